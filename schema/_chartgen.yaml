@@ -1,5 +1,5 @@
 # What `chartgen.yaml` holds: `make generate` makes schema/chartgen.schema.json of it, which chartgen and editors read.
-# A key of a chart is a field of a build: chartgen/project/plan.py has the table.
+# A key of a chart is a field of a build: chartgen/project/build.py has the table.
 title: The build file of chartgen
 description: Which charts a repository has, of which values each is made, and which findings count.
 type: object

@@ -15,7 +15,8 @@ from hypothesis import strategies as st
 from chartgen import project
 from chartgen.findings import Rejected
 from chartgen.project import fleet, patterns, reader
-from chartgen.project.plan import FILE_FIELDS, KEYS, Build, Builds, plan
+from chartgen.project.build import FILE_FIELDS, KEYS, Build, Charts
+from chartgen.project.entries import charts_in
 from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.schema import paths
 from chartgen.values import layer, spans_of
@@ -35,20 +36,20 @@ def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-def planned(text: str, **files: str) -> Builds:
+def listed(text: str, **files: str) -> Charts:
     """The builds of a file in the current folder, beside files whose names have `__` for a slash, and .yaml."""
     for name, content in files.items():
         path = Path(name.replace("__", "/") + ".yaml")
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(content)
-    return plan(project.of(text.encode()))
+    return charts_in(project.of(text.encode()))
 
 
-def files_of(builds: Builds) -> dict[str, tuple[str, ...]]:
+def files_of(builds: Charts) -> dict[str, tuple[str, ...]]:
     return {build.name: build.files for build in builds.builds}
 
 
-def codes(builds: Builds) -> list[str]:
+def codes(builds: Charts) -> list[str]:
     return [finding.code for finding in builds.findings] + [
         finding.code for build in builds.builds for finding in build.findings
     ]
@@ -59,7 +60,7 @@ def values(build: Build) -> dict[str, object]:
 
 
 def test_the_layer_with_all_variables_decides() -> None:
-    found = planned(
+    found = listed(
         "charts:\n"
         "  - name: c-{cluster}\n"
         "    values:\n"
@@ -86,7 +87,7 @@ def test_the_layer_with_all_variables_decides() -> None:
 
 
 def test_a_glob_is_a_layer_of_several_files() -> None:
-    found = planned(
+    found = listed(
         "charts:\n  - name: '{cluster}'\n    values: ['parts/*.yaml', 'clusters/{cluster}/**/*.yaml']\n",
         parts__b="{}",
         parts__a="{}",
@@ -101,7 +102,7 @@ def test_a_glob_is_a_layer_of_several_files() -> None:
 
 
 def test_what_stands_in_a_name_is_no_pattern() -> None:
-    found = planned("charts:\n  - name: a\n    values: ['{x}/*.yaml']\n", **{"[ab]__one": "{}", "a__two": "{}"})
+    found = listed("charts:\n  - name: a\n    values: ['{x}/*.yaml']\n", **{"[ab]__one": "{}", "a__two": "{}"})
     assert [build.files for build in found.builds] == [("[ab]/one.yaml",), ("a/two.yaml",)]
 
 
@@ -110,7 +111,7 @@ def test_what_all_charts_ask_of_the_files_is_asked_once(monkeypatch: pytest.Monk
     has, matching = Disk.has, Disk.matching
     monkeypatch.setattr(Disk, "has", lambda tree, path: asked.append(path) or has(tree, path))
     monkeypatch.setattr(Disk, "matching", lambda tree, glob: asked.append(f"glob {glob}") or matching(tree, glob))
-    builds = planned(
+    builds = listed(
         "charts:\n  - name: c-{x}\n    values: [base.yaml, shared/*.yaml, 'of/{x}.yaml']\n",
         base="", shared__a="", shared__b="", of__1="", of__2="", of__3="",
     )  # fmt: skip
@@ -122,25 +123,25 @@ def test_what_all_charts_ask_of_the_files_is_asked_once(monkeypatch: pytest.Monk
 
 def test_hidden_files_are_found_by_name_only() -> None:
     text = "charts:\n  - name: c\n    values: ['{a}.yaml']\n  - name: d\n    values: ['.{a}.yaml']\n"
-    found = planned(text, **{".hidden": "{}", "seen": "{}"})
+    found = listed(text, **{".hidden": "{}", "seen": "{}"})
     assert files_of(found) == {"c": ("seen.yaml",), "d": (".hidden.yaml",)}
 
 
 def test_a_layer_may_be_optional() -> None:
     text = "charts:\n  - name: c\n    values: [{file: a.yaml, optional: true}, {file: b.yaml}]\n"
-    assert files_of(planned(text, b="{}")) == {"c": ("b.yaml",)}
-    assert files_of(planned(text, a="{}")) == {"c": ("a.yaml", "b.yaml")}
-    nothing = planned("charts:\n  - name: '{c}'\n    values: [{file: '{c}/v.yaml', optional: true}]\n")
+    assert files_of(listed(text, b="{}")) == {"c": ("b.yaml",)}
+    assert files_of(listed(text, a="{}")) == {"c": ("a.yaml", "b.yaml")}
+    nothing = listed("charts:\n  - name: '{c}'\n    values: [{file: '{c}/v.yaml', optional: true}]\n")
     assert (nothing.builds, nothing.findings) == ((), ())
 
 
 def test_a_variable_that_stands_twice_is_the_same() -> None:
-    found = planned("charts:\n  - name: '{c}'\n    values: ['{c}/{c}.yaml']\n", a__a="{}", a__b="{}", b__b="{}")
+    found = listed("charts:\n  - name: '{c}'\n    values: ['{c}/{c}.yaml']\n", a__a="{}", a__b="{}", b__b="{}")
     assert [build.name for build in found.builds] == ["a", "b"]
 
 
 def test_defaults_hold_for_those_that_do_not_say_it_and_layers_lie_below() -> None:
-    found = planned(
+    found = listed(
         "defaults:\n"
         "  values: [base.yaml]\n"
         "  set: {server.replicas: 3, ui.enabled: true}\n"
@@ -170,7 +171,7 @@ def test_defaults_hold_for_those_that_do_not_say_it_and_layers_lie_below() -> No
 
 
 def test_a_set_is_a_layer_with_its_places() -> None:
-    (build,) = planned(
+    (build,) = listed(
         "charts:\n"
         "  - name: c\n"
         "    set:\n"
@@ -193,32 +194,32 @@ def test_a_set_is_a_layer_with_its_places() -> None:
 
 
 def test_one_bad_entry_leaves_the_others() -> None:
-    found = planned("charts:\n  - name: '{x}'\n  - name: a\n    values: [none.yaml]\n  - name: fine\n")
+    found = listed("charts:\n  - name: '{x}'\n  - name: a\n    values: [none.yaml]\n  - name: fine\n")
     assert codes(found) == ["unknown-variable", "values-missing"]
     assert [(build.name, bool(build.findings)) for build in found.builds] == [("a", True), ("fine", False)]
 
 
 def test_what_defaults_have_wrong_is_told_once() -> None:
-    found = planned("defaults: {output: 'out/{x}'}\ncharts: [{name: a}, {name: b}, {name: c, output: d}]\n")
+    found = listed("defaults: {output: 'out/{x}'}\ncharts: [{name: a}, {name: b}, {name: c, output: d}]\n")
     assert codes(found) == ["unknown-variable"]
     # who says it otherwise does not have it
     assert [build.name for build in found.builds] == ["c"]
 
 
 def test_two_charts_of_one_name_need_two_folders() -> None:
-    assert codes(planned("charts: [{name: a}, {name: a, output: ./charts/}]\n")) == ["chart-twice"]
-    assert codes(planned("charts: [{name: a}, {name: a, output: other}]\n")) == []
+    assert codes(listed("charts: [{name: a}, {name: a, output: ./charts/}]\n")) == ["chart-twice"]
+    assert codes(listed("charts: [{name: a}, {name: a, output: other}]\n")) == []
 
 
 def test_other_tools_braces_stay() -> None:
-    (build,) = planned("charts: [{name: a, set: {global.name: '${x}{{ .Release.Name }}'}}]\n").builds
+    (build,) = listed("charts: [{name: a, set: {global.name: '${x}{{ .Release.Name }}'}}]\n").builds
     assert values(build) == {"global": {"name": "${x}{{ .Release.Name }}"}}
 
 
 @pytest.mark.parametrize("text", ["", "charts: []\n", "charts: null\ndefaults: null\n", "findings: {}\n"])
 def test_a_file_without_charts_is_one(text: str) -> None:
     assert not project.of(text.encode()).has_charts
-    assert plan(project.of(text.encode())).builds == ()
+    assert charts_in(project.of(text.encode())).builds == ()
 
 
 def test_the_schema_says_what_the_table_of_keys_reads() -> None:
@@ -277,7 +278,7 @@ def test_patterns(pattern: str, path: str, found: bool) -> None:
 
 def test_the_example_checks_without_a_finding(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(FLEET)
-    whole = plan(project.read())
+    whole = charts_in(project.read())
     assert [build.name for build in whole.builds] == [
         "consul-payments",
         "consul-web",
@@ -288,7 +289,7 @@ def test_the_example_checks_without_a_finding(monkeypatch: pytest.MonkeyPatch) -
 
 
 def test_a_comment_that_does_something_in_one_chart_is_not_idle() -> None:
-    found = planned(
+    found = listed(
         "charts:\n  - name: '{c}'\n    values: [base.yaml, 'in/{c}.yaml']\n",
         base="# chartgen: ignore-file[server-replicas-even]\nserver: {replicas: 2}\n",
         in__a="{}",

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from chartgen import project
-from chartgen.project.plan import plan
+from chartgen.project.entries import charts_in
 from chartgen.project.revision import NoRevision, Revision, changed
 from chartgen.project.trees import Disk
 from tests.test_cli import run
@@ -67,7 +67,7 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def since(revision: str = "HEAD") -> tuple[list[str], list[str]]:
     """The names of the charts that are other ones than at a revision, and of those that are gone."""
-    found = changed(plan(project.read()), Revision(revision))
+    found = changed(charts_in(project.read()), Revision(revision))
     return [build.name for build in found.builds], [build.name for build in found.gone]
 
 

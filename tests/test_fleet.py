@@ -14,7 +14,7 @@ from chartgen import Rejected
 from chartgen.chart import index
 from chartgen.compiler import pipeline
 from chartgen.project import fleet, pool, stale
-from chartgen.project.plan import Build, Builds
+from chartgen.project.build import Build, Charts
 from chartgen.publishing import version as versions
 from chartgen.values.inputs import Inputs
 from tests import fleets
@@ -32,8 +32,8 @@ OBSERVED = [
 ]
 
 
-def plan(layers, output, *, folder=True):
-    return Builds(
+def charts_of(layers, output, *, folder=True):
+    return Charts(
         tuple(
             Build(name=f"chart-{number}", files=files, output=str(output), strict=number % 4 > 0, folder=folder)
             for number, files in enumerate(layers)
@@ -62,7 +62,7 @@ def layers(tmp_path_factory):
 
 @pytest.mark.parametrize("workers", [1, 2])
 def test_a_fleet_is_the_same_as_its_charts(workers, layers, tmp_path):
-    together, alone = plan(layers, tmp_path / "together"), tmp_path / "alone"
+    together, alone = charts_of(layers, tmp_path / "together"), tmp_path / "alone"
     made = fleet.build(together, workers=workers)
     assert [each.findings for each in made] == one_by_one(together, alone)
     assert written(tmp_path / "together") == written(alone)
@@ -76,7 +76,7 @@ def test_a_fleet_is_the_same_as_its_charts(workers, layers, tmp_path):
 
 def test_observed_values_in_a_fleet(tmp_path):
     drawn = random.Random(7).sample(OBSERVED, 40)
-    together, alone = plan([(str(path),) for path in drawn], tmp_path / "together"), tmp_path / "alone"
+    together, alone = charts_of([(str(path),) for path in drawn], tmp_path / "together"), tmp_path / "alone"
     made = fleet.build(together, workers=2)
     assert [each.findings for each in made] == one_by_one(together, alone)
     assert written(tmp_path / "together") == written(alone)
@@ -84,8 +84,8 @@ def test_observed_values_in_a_fleet(tmp_path):
 
 def test_archives_without_folders_are_the_same(layers, tmp_path):
     some = layers[:6]
-    fleet.build(plan(some, tmp_path / "whole"), workers=1)
-    fleet.build(plan(some, tmp_path / "packed", folder=False), workers=1)
+    fleet.build(charts_of(some, tmp_path / "whole"), workers=1)
+    fleet.build(charts_of(some, tmp_path / "packed", folder=False), workers=1)
     whole = written(tmp_path / "whole")
     assert written(tmp_path / "packed") == {name: data for name, data in whole.items() if "/" not in name}
 
@@ -100,7 +100,7 @@ def test_an_interruption_leaves_complete_charts(workers, layers, tmp_path):
         if count == 9:
             raise KeyboardInterrupt
 
-    whole = plan(layers, tmp_path)
+    whole = charts_of(layers, tmp_path)
     with pytest.raises(KeyboardInterrupt):
         fleet.build(whole, workers=workers, done=done)
     published = index.read(tmp_path).entries
@@ -116,7 +116,7 @@ def test_a_folder_without_a_chart_stays_and_other_charts_are_written(layers, tmp
     (tmp_path / "chart-1" / "0.1.0" / "thesis.tex").write_text("years of work")
     two = [layer for layer in layers if layer][:1] * 3
     with pytest.raises(FileExistsError):
-        fleet.build(plan(two, tmp_path), workers=1)
+        fleet.build(charts_of(two, tmp_path), workers=1)
     assert names(tmp_path / "chart-1" / "0.1.0") == {"thesis.tex"}
     assert set(index.read(tmp_path).entries) == {"chart-0", "chart-2"}
     assert names(tmp_path) == {
@@ -129,7 +129,7 @@ def test_a_version_that_appears_during_the_build_is_not_overwritten(layers, tmp_
         if build.name == "chart-1":
             chartgen.compile({"server": {"replicas": 5}}, name="chart-1").publish(tmp_path)
 
-    made = fleet.build(plan(layers[:1] * 3, tmp_path), workers=1, done=done)
+    made = fleet.build(charts_of(layers[:1] * 3, tmp_path), workers=1, done=done)
     told = [each.summary.version for each in made if each.summary is not None]
     assert told[0] == told[2] == "0.1.0"
     assert told[1] != "0.1.0"
@@ -138,7 +138,7 @@ def test_a_version_that_appears_during_the_build_is_not_overwritten(layers, tmp_
 
 def test_an_unreadable_index_is_reported(layers, tmp_path):
     (tmp_path / "index.yaml").write_text("entries: 5\n")
-    made = fleet.build(plan(layers[:2], tmp_path), workers=1)
+    made = fleet.build(charts_of(layers[:2], tmp_path), workers=1)
     assert [each.findings[-1].code for each in made] == ["bad-index", "bad-index"]
 
 
@@ -154,8 +154,8 @@ def thread():
 
 
 def test_builds_next_to_a_thread(layers, tmp_path, thread):
-    fleet.build(plan(layers[:18], tmp_path / "spawned"), workers=2)
-    fleet.build(plan(layers[:18], tmp_path / "here"), workers=1)
+    fleet.build(charts_of(layers[:18], tmp_path / "spawned"), workers=2)
+    fleet.build(charts_of(layers[:18], tmp_path / "here"), workers=1)
     assert written(tmp_path / "spawned") == written(tmp_path / "here")
 
 
@@ -212,7 +212,7 @@ def test_processes_end_when_their_parent_is_killed():
 
 @pytest.mark.parametrize("workers", [1, 2])
 def test_stale_charts_are_the_same_as_one_by_one(workers, layers, tmp_path):
-    whole = plan(layers, tmp_path)
+    whole = charts_of(layers, tmp_path)
     fleet.build(whole._replace(builds=whole.builds[::2]), workers=1)
     alone = []
     for build in whole.builds:
@@ -228,7 +228,7 @@ def test_stale_charts_are_the_same_as_one_by_one(workers, layers, tmp_path):
 
 @pytest.mark.parametrize("workers", [1, 2])
 def test_an_index_that_is_a_folder_is_an_error(workers, layers, tmp_path):
-    whole = plan(layers, tmp_path)
+    whole = charts_of(layers, tmp_path)
     (tmp_path / "index.yaml").mkdir()
     with pytest.raises(IsADirectoryError):
         list(fleet.compared(whole, workers=workers))

@@ -16,7 +16,7 @@ import pytest
 import chartgen
 from chartgen.chart import index
 from chartgen.project import fleet, pulls
-from chartgen.project.plan import Build, Builds
+from chartgen.project.build import Build, Charts
 from chartgen.project.portion import Result
 from tests.test_cli import run
 
@@ -90,7 +90,7 @@ def build(folder: Path, *registries: str, version: str = "auto") -> list[Result]
         Build(f"chart-{number}", output=str(folder), registry=registry, version=version)
         for number, registry in enumerate(registries)
     ]
-    return fleet.build(Builds(tuple(builds)), workers=1, plain_http=True)
+    return fleet.build(Charts(tuple(builds)), workers=1, plain_http=True)
 
 
 def findings(made: list[Result]) -> list[list[tuple[str, str]]]:

@@ -14,7 +14,7 @@ import chartgen
 from chartgen.chart import index, publish
 from chartgen.findings import Rejected
 from chartgen.project import stale
-from chartgen.project.plan import Build
+from chartgen.project.build import Build
 from chartgen.publishing import version as versions
 from tests.test_cli import run
 

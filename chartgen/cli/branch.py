@@ -14,7 +14,7 @@ from chartgen.diff.groups import Compared
 from chartgen.diff.state import Target
 from chartgen.findings import Rejected
 from chartgen.project import BuildFile, revision
-from chartgen.project.plan import Build
+from chartgen.project.build import Build
 from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.values.inputs import Inputs
 

@@ -24,7 +24,7 @@ from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.selection import Selection
 from chartgen.findings import Rejected
 from chartgen.project import FILE, BuildFile
-from chartgen.project.plan import Build
+from chartgen.project.build import Build
 from chartgen.publishing import version as versions
 from chartgen.publishing.version import Outcome, Step
 from chartgen.report.finding import with_lines
@@ -230,15 +230,15 @@ def _build_charts(
         raise click.UsageError("--name needs named values; --chart chooses a chart.")
     # reports wrong files once instead of for each chart
     adjustments.read()
-    plan = chosen(build_file, choice, output)
+    chosen_charts = chosen(build_file, choice, output)
     if extra.check:
-        return charts.compare(plan, output, fail_on)
+        return charts.compare(chosen_charts, output, fail_on)
     index_file = Path(asked.output) / index.FILE
-    if choice.shard is not None and not plan.builds and not index_file.exists():
+    if choice.shard is not None and not chosen_charts.builds and not index_file.exists():
         # `index merge` reads the folder of each shard, also of one without charts
         index_file.parent.mkdir(parents=True, exist_ok=True)
         index_file.write_text(index.Index().text(), encoding="utf-8")
-    return charts.build(plan, output, fail_on, extra.bump, extra.scheduler, plain_http=extra.plain_http)
+    return charts.build(chosen_charts, output, fail_on, extra.bump, extra.scheduler, plain_http=extra.plain_http)
 
 
 def _with_baseline(asked: Build, alterations: Alterations | None, extra: Extra) -> Alterations | None:

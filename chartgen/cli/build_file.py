@@ -14,7 +14,8 @@ from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
 from chartgen.findings import Rejected
 from chartgen.project import BuildFile
-from chartgen.project.plan import Build, Builds, plan
+from chartgen.project.build import Build, Charts
+from chartgen.project.entries import charts_in
 from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.schema import releases, suggest
 from chartgen.values.inputs import Inputs, Read
@@ -26,12 +27,12 @@ _REPLACED = (
 )  # fmt: skip
 
 
-def chosen(found: BuildFile, choice: Choice, output: Output) -> Builds:
+def chosen(found: BuildFile, choice: Choice, output: Output) -> Charts:
     """The charts that a command line chooses, with its options in place of those in the file.
 
     Raises BadParameter for a chart or a revision that does not exist.
     """
-    all_charts = plan(found)
+    all_charts = charts_in(found)
     some = _named(all_charts, choice.charts)
     if choice.changed_since is not None:
         some = _changed(some, all_charts, choice.changed_since, output)
@@ -58,7 +59,7 @@ def is_given(option: str) -> bool:
     return click.get_current_context().get_parameter_source(option) is ParameterSource.COMMANDLINE
 
 
-def _named(all_charts: Builds, names: tuple[str, ...]) -> Builds:
+def _named(all_charts: Charts, names: tuple[str, ...]) -> Charts:
     if not names:
         return all_charts
     for name in names:
@@ -70,7 +71,7 @@ def _named(all_charts: Builds, names: tuple[str, ...]) -> Builds:
     return all_charts._replace(builds=all_charts.named(names))
 
 
-def _changed(some: Builds, all_charts: Builds, since: str, output: Output) -> Builds:
+def _changed(some: Charts, all_charts: Charts, since: str, output: Output) -> Charts:
     # it starts git
     from chartgen.project import revision
 

@@ -14,7 +14,7 @@ from chartgen.cli.exit_codes import exit_code
 from chartgen.cli.output import Output, summary, table
 from chartgen.findings import Finding
 from chartgen.project import FILE, BuildFile, fleet
-from chartgen.project.plan import Build, Builds
+from chartgen.project.build import Build, Charts
 from chartgen.project.portion import Result
 from chartgen.project.stale import Compared
 from chartgen.publishing.version import Step, Summary
@@ -24,14 +24,14 @@ from chartgen.report.finding import with_lines
 
 def check(build_file: BuildFile, choice: Choice, output: Output, fail_on: str) -> int:
     """Checks charts, prints the findings, and returns the exit code."""
-    plan = chosen(build_file, choice, output)
+    charts = chosen(build_file, choice, output)
     found = []
-    with _progress(len(plan.builds), "checking", output) as advance:
-        for made in fleet.check(plan):
+    with _progress(len(charts.builds), "checking", output) as advance:
+        for made in fleet.check(charts):
             output.detail(f"checked {made.build.name}: {text.count(made.findings) or 'no findings'}")
             found.append(made)
             advance()
-    findings = with_lines((*plan.findings, *fleet.merged_findings(found)), [FILE])
+    findings = with_lines((*charts.findings, *fleet.merged_findings(found)), [FILE])
     output.report(findings)
     rejected = [made.build.name for made in found if exit_code(made.findings, fail_on)]
     if output.format == "text":
@@ -40,59 +40,61 @@ def check(build_file: BuildFile, choice: Choice, output: Output, fail_on: str) -
 
 
 def build(
-    plan: Builds, output: Output, fail_on: str, step: Step | None, scheduler: str | None, *, plain_http: bool
+    charts: Charts, output: Output, fail_on: str, step: Step | None, scheduler: str | None, *, plain_http: bool
 ) -> int:
     """Builds charts, prints the new ones and the findings, and returns the exit code.
 
     The workers of a Dask scheduler compile the charts if its address is given.
     """
-    made = _build(plan, output, fail_on, step, scheduler, plain_http=plain_http)
-    findings = with_lines((*plan.findings, *fleet.merged_findings(made)), [FILE])
-    charts = [each.summary for each in made if each.summary is not None]
+    made = _build(charts, output, fail_on, step, scheduler, plain_http=plain_http)
+    findings = with_lines((*charts.findings, *fleet.merged_findings(made)), [FILE])
+    summaries = [each.summary for each in made if each.summary is not None]
     rejected = [each.build.name for each in made if each.summary is None]
     if output.format == "json":
-        output.data(findings, charts=[chart_data(chart) for chart in charts], rejected=rejected)
+        output.data(findings, charts=[chart_data(chart) for chart in summaries], rejected=rejected)
         return exit_code(findings, fail_on)
     output.warn(findings)
     if output.format == "text":
-        rows = [_row(chart) for chart in charts if chart.published.written or output.verbose]
+        rows = [_row(chart) for chart in summaries if chart.published.written or output.verbose]
         if rows and not output.quiet:
             output.write(table(("chart", "version", "result"), rows) + "\n\n")
-        if rows and len(charts) == 1 and not output.quiet:
-            output.write(f"  {charts[0].next_step.command(charts[0].published.archive)}\n\n")
-        written = sum(chart.published.written for chart in charts)
-        counts = {"written": written, "unchanged": len(charts) - written, "rejected": len(rejected)}
+        if rows and len(summaries) == 1 and not output.quiet:
+            output.write(f"  {summaries[0].next_step.command(summaries[0].published.archive)}\n\n")
+        written = sum(chart.published.written for chart in summaries)
+        counts = {"written": written, "unchanged": len(summaries) - written, "rejected": len(rejected)}
         output.info(summary(counts, rejected))
     return exit_code(findings, fail_on)
 
 
 def _build(
-    plan: Builds, output: Output, fail_on: str, step: Step | None, scheduler: str | None, *, plain_http: bool
+    charts: Charts, output: Output, fail_on: str, step: Step | None, scheduler: str | None, *, plain_http: bool
 ) -> Sequence[Result]:
     built: list[Build] = []
-    with _progress(len(plan.builds), "building", output) as advance:
+    with _progress(len(charts.builds), "building", output) as advance:
 
         def done(build: Build) -> None:
             built.append(build)
             advance()
 
         try:
-            return fleet.build(plan, step=step, fail_on=fail_on, scheduler=scheduler, plain_http=plain_http, done=done)
+            return fleet.build(
+                charts, step=step, fail_on=fail_on, scheduler=scheduler, plain_http=plain_http, done=done
+            )
         except fleet.NoScheduler as error:
             raise click.BadParameter(str(error), param_hint="--scheduler") from None
         except KeyboardInterrupt:
-            output.info(f"{len(built)} of {len(plan.builds)} charts were built; none is incomplete")
+            output.info(f"{len(built)} of {len(charts.builds)} charts were built; none is incomplete")
             raise
 
 
-def compare(plan: Builds, output: Output, fail_on: str) -> int:
+def compare(charts: Charts, output: Output, fail_on: str) -> int:
     """Compares charts with those in their output folders, prints which are stale, and returns the exit code."""
     compared = []
-    with _progress(len(plan.builds), "comparing", output) as advance:
-        for each in fleet.compared(plan):
+    with _progress(len(charts.builds), "comparing", output) as advance:
+        for each in fleet.compared(charts):
             compared.append(each)
             advance()
-    return show_stale(compared, plan.findings, output, fail_on)
+    return show_stale(compared, charts.findings, output, fail_on)
 
 
 def show_stale(compared: Iterable[Compared], more: Sequence[Finding], output: Output, fail_on: str) -> int:

@@ -3,7 +3,7 @@
 from chartgen import project, rules, schema
 from chartgen.editor.explain.setting import accepted_words, setting_named
 from chartgen.findings import Rejected, dotted
-from chartgen.project.plan import plan
+from chartgen.project.entries import charts_in
 
 
 def assignments(typed: str) -> list[str]:
@@ -23,7 +23,7 @@ def assignments(typed: str) -> list[str]:
 def charts(typed: str) -> list[str]:
     """The charts of chartgen.yaml whose names start like this."""
     try:
-        return [build.name for build in plan(project.read()).builds if build.name.startswith(typed)]
+        return [build.name for build in charts_in(project.read()).builds if build.name.startswith(typed)]
     except Rejected:
         return []
 

@@ -19,7 +19,7 @@ from chartgen.diff import charts, comment, difference, upgrade
 from chartgen.diff.difference import Difference
 from chartgen.diff.state import State, Target
 from chartgen.diff.text import text
-from chartgen.project.plan import Build
+from chartgen.project.build import Build
 from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.publishing import registry
 from chartgen.publishing.next_step import Action, NextStep

@@ -11,7 +11,7 @@ from chartgen.chart import existing
 from chartgen.cli.output import Output
 from chartgen.compiler.baseline import baseline_file
 from chartgen.findings import Rejected
-from chartgen.project.plan import plan
+from chartgen.project.entries import charts_in
 from chartgen.project.trees import Disk
 from chartgen.schema import owner
 from chartgen.schema.owner import Owner
@@ -108,7 +108,7 @@ def _in_build_files(folders: Iterable[Path]) -> frozenset[Path]:
     for folder in folders:
         try:
             read = project.read(str(folder / project.FILE))
-            builds = plan(read, Disk(str(folder))).builds
+            builds = charts_in(read, Disk(str(folder))).builds
         except Rejected:
             continue
         found.update((folder / name).resolve() for build in builds for name in build.files)

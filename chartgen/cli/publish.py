@@ -14,7 +14,7 @@ from chartgen.cli.exit_codes import FINE, exit_code
 from chartgen.cli.options import PLAIN_HTTP, output_options, read_build_file
 from chartgen.cli.output import Output, summary, table
 from chartgen.findings import Finding, Rejected
-from chartgen.project.plan import Build
+from chartgen.project.build import Build
 from chartgen.publishing import merge, rebuild, registry
 from chartgen.publishing.registry import Key, Pushed
 from chartgen.values.inputs import Inputs
@@ -62,11 +62,11 @@ def push(
     if not named or choice != Choice():
         build_file = read_build_file()
         if names_charts(build_file, Inputs(), choice, files=bool(named)):
-            plan = chosen(build_file, choice, output)
+            charts = chosen(build_file, choice, output)
             uploads = {
-                build.name: partial(_push_build, build, secret, plain_http) for build in plan.builds if build.registry
+                build.name: partial(_push_build, build, secret, plain_http) for build in charts.builds if build.registry
             }
-            return _push_all(uploads, output, plan.findings, without=len(plan.builds) - len(uploads))
+            return _push_all(uploads, output, charts.findings, without=len(charts.builds) - len(uploads))
     *archives, remote = named or ("",)
     if not archives:
         raise click.UsageError("Name a chart and a registry: `chartgen push CHART oci://HOST/NAME`")

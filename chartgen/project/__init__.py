@@ -1,6 +1,6 @@
 """Reads `chartgen.yaml`, which lists the charts of a folder and the findings that count.
 
-`reader` compares the file with its schema, `plan` makes the list of builds, `patterns` finds the files of values.
+`reader` compares the file with its schema, `entries` makes the list of charts, `patterns` finds the files of values.
 """
 
 import os.path

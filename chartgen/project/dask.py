@@ -17,7 +17,7 @@ from distributed import Client
 from chartgen.chart.index import Index
 from chartgen.findings import Finding, Rejected
 from chartgen.project import pool, portion
-from chartgen.project.plan import FILE_FIELDS, Build
+from chartgen.project.build import FILE_FIELDS, Build
 from chartgen.project.portion import Portion, Result
 from chartgen.project.trees import normal
 from chartgen.publishing import version as versions

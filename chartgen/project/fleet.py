@@ -17,7 +17,7 @@ from chartgen.chart.index import Index
 from chartgen.chart.released import released
 from chartgen.findings import Finding, Rejected, extras
 from chartgen.project import portion, pulls
-from chartgen.project.plan import Build, Builds
+from chartgen.project.build import Build, Charts
 from chartgen.project.portion import Portion, Result
 from chartgen.project.stale import Compared
 from chartgen.project.trees import Disk, ValuesFiles
@@ -34,25 +34,25 @@ class NoScheduler(Exception):
     """There is no Dask scheduler with workers that can build the charts; the message says why."""
 
 
-def check(plan: Builds, *, workers: int | None = None) -> Iterator[Result]:
-    """Checks each build, in the order of the plan.
+def check(charts: Charts, *, workers: int | None = None) -> Iterator[Result]:
+    """Checks the charts, and yields their results in order.
 
     `workers` is the number of processes; by default, there is one for each processor.
     """
-    return _run(portion.check, _portions(plan.builds, Portion((), plan.selection)), workers)
+    return _run(portion.check, _portions(charts.builds, Portion((), charts.selection)), workers)
 
 
-def compared(plan: Builds, *, workers: int | None = None) -> Iterator[Compared]:
-    """Compares each build with what is published in its folder, in the order of the plan, and writes nothing.
+def compared(charts: Charts, *, workers: int | None = None) -> Iterator[Compared]:
+    """Compares the charts with what is published in their folders, yields the results in order, and writes nothing.
 
     Raises OSError if what is published cannot be read.
     """
-    common = Portion((), plan.selection, indexes=_indexes(plan.builds))
-    return _run(portion.compare, _portions(plan.builds, common), workers)
+    common = Portion((), charts.selection, indexes=_indexes(charts.builds))
+    return _run(portion.compare, _portions(charts.builds, common), workers)
 
 
 def build(
-    plan: Builds,
+    charts: Charts,
     *,
     step: Step | None = None,
     fail_on: str = "error",
@@ -67,26 +67,26 @@ def build(
     `done` is called after each build. `scheduler` is the address of a Dask scheduler whose workers compile the charts.
     Raises OSError after the others are written if a chart cannot be written, and NoScheduler if there is no such scheduler.
     """
-    common = Portion((), plan.selection, step, fail_on, _indexes(plan.builds))
+    common = Portion((), charts.selection, step, fail_on, _indexes(charts.builds))
     ready: list[Result] = []
     with ExitStack() as stack:
-        if any(build.registry for build in plan.builds):
+        if any(build.registry for build in charts.builds):
             folder = stack.enter_context(tempfile.TemporaryDirectory())
-            found = pulls.newest(plan.builds, folder, plain_http=plain_http)
-            common = common._replace(pulled=dict(zip(map(_place, plan.builds), found, strict=True)))
+            found = pulls.newest(charts.builds, folder, plain_http=plain_http)
+            common = common._replace(pulled=dict(zip(map(_place, charts.builds), found, strict=True)))
         stagings = {output: stack.enter_context(atomic.staging_in(Path(output))) for output in common.indexes}
         common = common._replace(stagings=stagings)
-        compiled = stack.enter_context(closing(_compiled(plan.builds, common, workers, scheduler)))
+        compiled = stack.enter_context(closing(_compiled(charts.builds, common, workers, scheduler)))
         try:
             for result in compiled:
                 ready.append(portion.staged(result, common))
                 done(result.build)
         finally:
-            charts = _moved(ready, common)
-    failed = next((chart.failed for chart in charts if chart.failed is not None), None)
+            results = _moved(ready, common)
+    failed = next((result.failed for result in results if result.failed is not None), None)
     if failed is not None:
         raise failed
-    return charts
+    return results
 
 
 def _indexes(builds: Iterable[Build]) -> dict[str, Index | Rejected | OSError]:
@@ -159,24 +159,24 @@ def _compiled(
 
 def _moved(ready: Sequence[Result], common: Portion) -> list[Result]:
     """Moves the staged charts into their output folders. Returns all charts, with the errors of those that cannot be written."""
-    charts = [*ready]
+    results = [*ready]
     for output, staging in common.stagings.items():
         staged = {
             number: chart.staged
             for number, chart in enumerate(ready)
             if chart.staged is not None and chart.build.output == output
         }
-        results = publish.place([*staged.values()], output, staging) if staged else []
-        for number, result in zip(staged, results, strict=True):
-            summary = charts[number].summary
+        placed = publish.place([*staged.values()], output, staging) if staged else []
+        for number, result in zip(staged, placed, strict=True):
+            summary = results[number].summary
             if isinstance(result, Rejected):
                 # a different process has written this version in the meantime
-                charts[number] = _built_again(charts[number].build, common)
+                results[number] = _built_again(results[number].build, common)
             elif isinstance(result, OSError):
-                charts[number] = charts[number]._replace(summary=None, failed=result)
+                results[number] = results[number]._replace(summary=None, failed=result)
             elif summary is not None:
-                charts[number] = charts[number]._replace(summary=summary._replace(published=result))
-    return charts
+                results[number] = results[number]._replace(summary=summary._replace(published=result))
+    return results
 
 
 def _built_again(build: Build, common: Portion) -> Result:

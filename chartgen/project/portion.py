@@ -15,7 +15,7 @@ from chartgen.compiler.selection import Selection
 from chartgen.findings import Finding, Rejected
 from chartgen.findings.kinds import Weight
 from chartgen.project import stale
-from chartgen.project.plan import Build
+from chartgen.project.build import Build
 from chartgen.project.pulls import Pulled
 from chartgen.project.stale import Compared
 from chartgen.project.trees import Disk, ValuesFiles

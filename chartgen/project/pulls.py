@@ -14,7 +14,7 @@ from typing import TypeAlias
 from chartgen.chart.index import Entry
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.project import pool
-from chartgen.project.plan import Build
+from chartgen.project.build import Build
 from chartgen.publishing import registry
 from chartgen.publishing.version import AUTO
 

@@ -8,7 +8,8 @@ from typing import NamedTuple
 from chartgen import project
 from chartgen.findings import Rejected
 from chartgen.project import patterns
-from chartgen.project.plan import FILE_FIELDS, KEYS, Build, Builds, plan
+from chartgen.project.build import FILE_FIELDS, KEYS, Build, Charts
+from chartgen.project.entries import charts_in
 from chartgen.project.trees import Disk, Tree, ValuesFiles, normal
 from chartgen.values import comments, layer
 from chartgen.values.findings import reject
@@ -85,8 +86,8 @@ class Changed(NamedTuple):
     before: tuple[Build | None, ...] = ()
 
 
-def changed(now: Builds, revision: Tree) -> Changed:
-    """The builds of a plan that are new or have different inputs than at a revision.
+def changed(now: Charts, revision: Tree) -> Changed:
+    """The charts that are new or have different inputs than at a revision.
 
     The inputs are the merged values, the chart's settings in `chartgen.yaml` and the selection of findings. A value that only moved
     to a different file is no change, and neither is a comment that ignores no finding.
@@ -95,7 +96,7 @@ def changed(now: Builds, revision: Tree) -> Changed:
         old = project.of(revision.read(project.FILE)) if revision.has(project.FILE) else project.BuildFile()
     except Rejected:
         return Changed(now.builds, (), (None,) * len(now.builds))
-    before = plan(old, revision)
+    before = charts_in(old, revision)
     old_builds = {_place(build): build for build in before.builds}
     places = {_place(build) for build in now.builds}
     gone = tuple(build for place, build in old_builds.items() if place not in places)

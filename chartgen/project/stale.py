@@ -6,7 +6,7 @@ from typing import NamedTuple
 from chartgen.chart import Chart, existing, index, publish, released
 from chartgen.chart.index import Index
 from chartgen.findings import Finding, Span
-from chartgen.project.plan import Build
+from chartgen.project.build import Build
 from chartgen.publishing import version as versions
 
 

@@ -18,7 +18,8 @@ from chartgen.editor.lsp.text import Text
 from chartgen.findings import Finding, Path, Rejected
 from chartgen.kubernetes.parts import mapped
 from chartgen.project import BuildFile
-from chartgen.project.plan import Build, plan
+from chartgen.project.build import Build
+from chartgen.project.entries import charts_in
 from chartgen.project.trees import Disk
 from chartgen.schema import owner, releases
 from chartgen.schema.owner import Owner
@@ -81,7 +82,7 @@ def place(file: File, roots: Sequence[File]) -> Place:
     name = file.relative_to(folder).as_posix()
     try:
         found = project.of(files.read(str(folder / project.FILE)))
-        builds = plan(found, Disk(str(folder))).builds
+        builds = charts_in(found, Disk(str(folder))).builds
     except Rejected:
         return Place(folder, BuildFile(), name)
     return Place(folder, found, name, tuple(build for build in builds if name in build.files))

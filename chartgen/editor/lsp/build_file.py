@@ -6,7 +6,7 @@ from typing import Any
 from chartgen import bundle, project, schema
 from chartgen.editor.explain.setting import Setting, setting_named
 from chartgen.findings import Finding, Path, Rejected, dotted
-from chartgen.project.plan import plan
+from chartgen.project.entries import charts_in
 from chartgen.project.trees import Disk
 
 # the key with values, which have their own keys
@@ -19,10 +19,10 @@ def findings(text: str, name: str, folder: File) -> tuple[Finding, ...]:
         said = project.of(text.encode("utf-8", "surrogatepass"), name)
     except Rejected as rejected:
         return rejected.diagnostics
-    planned = plan(said, Disk(str(folder)))
-    of_charts = [finding for build in planned.builds for finding in build.findings]
+    charts = charts_in(said, Disk(str(folder)))
+    of_charts = [finding for build in charts.builds for finding in build.findings]
     # several charts may have the same finding
-    return tuple(dict.fromkeys((*planned.findings, *of_charts)))
+    return tuple(dict.fromkeys((*charts.findings, *of_charts)))
 
 
 def at(path: Path) -> Setting | None:
