@@ -32,7 +32,7 @@ def wrong_hints(text: str) -> Iterator[str]:
         before = checked([source.read_text(text, "values.yaml")])
     except Rejected:
         return
-    for finding in findings.single(before.diagnostics):
+    for finding in findings.single(before.findings):
         for way in finding.hint.ways if isinstance(finding.hint, Hint) else ():
             values, idle = _followed(before, way)
             after = checked([source.from_mapping(values)])
@@ -60,7 +60,7 @@ def _followed(before: Checked, way: tuple[Edit, ...]) -> tuple[Any, list[str]]:
 
 def _unsolved(finding: Finding, before: Checked, after: Checked) -> Iterator[str]:
     """The finding, if it is still there, and errors that are new."""
-    old, new = ([*findings.single(each.diagnostics)] for each in (before, after))
+    old, new = ([*findings.single(each.findings)] for each in (before, after))
     if _count(old, finding) <= _count(new, finding):
         yield "the finding is still there"
     for error in new:

@@ -97,7 +97,7 @@ def test_a_typo_in_any_option_is_told_and_mended(kind: str) -> None:
 
     inject(OPTIONS, config, "server.extraConfig.")
     assert len(meant) > 350
-    found = checked([source.from_mapping({"server": {"extraConfig": config}})]).diagnostics
+    found = checked([source.from_mapping({"server": {"extraConfig": config}})]).findings
     # rules look at the text as a whole
     findings = [one for one in found if len(one.path) > 2]
     assert sorted(dotted(one.path) for one in findings) == sorted(meant)
@@ -108,7 +108,7 @@ def test_a_typo_in_any_option_is_told_and_mended(kind: str) -> None:
 @pytest.mark.parametrize("form", [dict, json.dumps], ids=["map", "text"])
 def test_a_production_configuration_is_right(form: Any) -> None:
     values = {"server": {"extraConfig": form(PRODUCTION)}}
-    assert [one for one in checked([source.from_mapping(values)]).diagnostics if one.severity == "error"] == []
+    assert [one for one in checked([source.from_mapping(values)]).findings if one.severity == "error"] == []
 
 
 @pytest.mark.parametrize("form", [dict, json.dumps], ids=["map", "text"])
@@ -133,7 +133,7 @@ def test_a_production_configuration_is_right(form: Any) -> None:
 def test_what_an_agent_refuses(form: Any, config: dict[str, Any], code: str, hint: str) -> None:
     for component in ("server", "client"):
         values = {"client": {"enabled": True}} | {component: {"enabled": True, "extraConfig": form(config)}}
-        findings = checked([source.from_mapping(values)]).diagnostics
+        findings = checked([source.from_mapping(values)]).findings
         (one,) = [one for one in findings if one.path[:2] == (component, "extraConfig")]
         assert (one.code, one.severity) == (code, "error")
         assert one.hint == (f"did you mean {component}.extraConfig.{hint}?" if code == "unknown-key" else hint)

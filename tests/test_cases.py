@@ -34,7 +34,7 @@ def findings(folder: Path) -> str:
     text = (folder / "values.yaml").read_bytes()
     try:
         read = source.read_text(text, "values.yaml")
-        return text_report.written(checked([read]).diagnostics)
+        return text_report.written(checked([read]).findings)
     except Rejected as rejected:
         return text_report.written(rejected.diagnostics)
 
@@ -54,12 +54,12 @@ def test_every_rule_has_a_rejected_case(slug: str) -> None:
     weight, rule = rules.by_slug()[slug]
     read = source.read_text((CASES / "rejected" / slug / "values.yaml").read_bytes(), "values.yaml")
     result = checked([read], strict=False)
-    found = {one.code: one.severity for one in result.diagnostics}
+    found = {one.code: one.severity for one in result.findings}
     if slug not in found:
         contradiction, *_ = rule(result.view, result.facts)
         found[slug] = next(
             one.severity
-            for one in result.diagnostics
+            for one in result.findings
             if dotted(one.path) == contradiction.paths[0] and one.code.startswith("bad-")
         )
     assert found[slug] == ("error" if weight == "refused" else "warning")
@@ -75,15 +75,15 @@ def test_near_miss(path: Path) -> None:
     """What only looks like the contradiction does not trip the rule, which was asked."""
     result = checked([source.read_text(path.read_bytes(), path.name)], strict=False)
     assert path.parent.name in result.reads
-    assert path.parent.name not in {one.code for one in result.diagnostics}
+    assert path.parent.name not in {one.code for one in result.findings}
 
 
 @pytest.mark.parametrize("path", _beside("doubtful*.yaml"), ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_doubtful(path: Path) -> None:
     """A set-up in which what looks contradictory may be right is warned of, and compiled."""
     result = checked([source.read_text(path.read_bytes(), path.name)])
-    assert {one.code: one.severity for one in result.diagnostics}[path.parent.name] == "warning"
-    assert "error" not in {one.severity for one in result.diagnostics}
+    assert {one.code: one.severity for one in result.findings}[path.parent.name] == "warning"
+    assert "error" not in {one.severity for one in result.findings}
 
 
 @pytest.mark.parametrize("folder", MIGRATED, ids=lambda path: path.name)
@@ -105,7 +105,7 @@ def test_migration(folder: Path) -> None:
 @pytest.mark.parametrize("file", ACCEPTED, ids=lambda path: path.stem)
 def test_values_as_people_write_them_raise_no_alarm(file: Path, tmp_path: Path) -> None:
     """Not even a warning; and Helm installs what they compile to."""
-    assert checked([source.read_file(str(file))]).diagnostics == ()
+    assert checked([source.read_file(str(file))]).findings == ()
     assert engine.objects(compile(file).write(tmp_path))
 
 
@@ -124,7 +124,7 @@ def test_values_as_people_write_them_raise_no_alarm(file: Path, tmp_path: Path) 
 def test_a_mistake_is_told_once_and_alike_in_both_modes(text: str, strict: list[str], lenient: list[str]) -> None:
     read = source.read_text(text, "values.yaml")
     for mode, expected in ((True, strict), (False, lenient)):
-        told = [one for one in checked([read], strict=mode).diagnostics if one.severity != "note"]
+        told = [one for one in checked([read], strict=mode).findings if one.severity != "note"]
         assert [one.code for one in told] == expected
 
 
@@ -132,6 +132,6 @@ def test_a_mistake_is_told_once_and_alike_in_both_modes(text: str, strict: list[
 def test_a_wrong_pull_policy_is_refused_if_there_are_pods(on: str, severity: str) -> None:
     """Helm installs the official chart with it where no pod has it."""
     text = f"global: {{enabled: {on}, imagePullPolicy: Sometimes}}\nconnectInject: {{enabled: false}}\ntests: {{enabled: false}}\n"
-    found = checked([source.read_text(text, "values.yaml")], strict=False).diagnostics
+    found = checked([source.read_text(text, "values.yaml")], strict=False).findings
     assert severity in {one.severity for one in found}
     assert any(one.severity == "error" for one in found) == (severity == "error")

@@ -21,6 +21,6 @@ def test_errors_of_drawn_values(consul: str) -> None:
             built = pipeline.compile_sources(read, options).diagnostics
         except Rejected as rejected:
             built = rejected.diagnostics
-        assert errors(pipeline.check(read, options).diagnostics) == errors(built), drawn
+        assert errors(pipeline.check(read, options).findings) == errors(built), drawn
 
     drawing.draw_each(500, 1, same)

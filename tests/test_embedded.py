@@ -15,7 +15,7 @@ from tests.checked import checked
 
 
 def findings(text: str, *, strict: bool = True) -> tuple[Finding, ...]:
-    found = checked([source.read_text(text, "values.yaml")], strict=strict).diagnostics
+    found = checked([source.read_text(text, "values.yaml")], strict=strict).findings
     return tuple(one for one in found if one.severity != "note")
 
 
@@ -77,7 +77,7 @@ def test_a_flag_is_the_place_of_what_it_sets() -> None:
     from chartgen.values import set_flag
 
     flag = set_flag.parse("set-json", 'server.tolerations="[{efect: NoSchedule}]"', {})
-    (one, *_) = checked([flag]).diagnostics
+    (one, *_) = checked([flag]).findings
     assert one.hint == "did you mean server.tolerations[0].effect?"
     assert one.spans[0].source.startswith("--set-json")
 
@@ -130,7 +130,7 @@ def test_defaults_hold_what_they_should() -> None:
     whole: Any = schema.defaults()
     texts = {"server": {"affinity": whole["server"]["affinity"], "extraConfig": whole["server"]["extraConfig"]},
              "connectInject": {"namespaceSelector": whole["connectInject"]["namespaceSelector"]}}  # fmt: skip
-    assert checked([source.from_mapping(texts)]).diagnostics == ()
+    assert checked([source.from_mapping(texts)]).findings == ()
 
 
 @pytest.mark.parametrize("section", ["server", "client", "meshGateway"])

@@ -30,7 +30,7 @@ client:
 
 
 def mended(text: str) -> str:
-    findings = checked([source.read_text(text, "values.yaml")]).diagnostics
+    findings = checked([source.read_text(text, "values.yaml")]).findings
     return fix.apply(text, [one.mend for one in findings if one.mend is not None])
 
 

@@ -105,5 +105,5 @@ def test_a_map_that_is_open_until_the_installation_is_not_merged(tmp_path: Path)
 def test_an_unknown_setting_is_reported(strict: bool) -> None:
     (one, *_) = checked(
         [source.from_mapping({"pods": {"defaults": {"nodSelector": {"a": "b"}}}}, "v")], strict=strict
-    ).diagnostics
+    ).findings
     assert (one.code, one.hint) == ("unknown-key", "did you mean pods.defaults.nodeSelector?")

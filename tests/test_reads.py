@@ -67,7 +67,7 @@ def test_what_is_wrong_stands_aside() -> None:
 )  # fmt: skip
 def test_one_mistake_hides_no_other(text: str, found: set[str], waiting: set[str]) -> None:
     result = checked([source.read_text(text, "values.yaml")])
-    told = {one.code for one in result.diagnostics}
+    told = {one.code for one in result.findings}
     assert found <= told
     assert not waiting & told
     assert not waiting & result.reads.keys()
@@ -76,9 +76,7 @@ def test_one_mistake_hides_no_other(text: str, found: set[str], waiting: set[str
 
 def test_what_waits_is_told_in_one_line() -> None:
     (note,) = [
-        one
-        for one in checked([source.from_mapping({"server": {"replicas": "x"}})]).diagnostics
-        if one.severity == "note"
+        one for one in checked([source.from_mapping({"server": {"replicas": "x"}})]).findings if one.severity == "note"
     ]
     assert note.message == "the rules that read server.replicas wait until it is right"
     assert not note.spans

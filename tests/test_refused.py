@@ -35,7 +35,7 @@ def verdict(values: Any) -> Checked:
 @pytest.mark.parametrize("name", CASES)
 def test_refused(name: str) -> None:
     values = CASES[name]["refused"]
-    errors = [one for one in verdict(values).diagnostics if one.severity == "error"]
+    errors = [one for one in verdict(values).findings if one.severity == "error"]
     assert errors
     # at a value that the case sets
     assert all(one.path and one.path[0] in values for one in errors)
@@ -46,7 +46,7 @@ def test_refused(name: str) -> None:
 @pytest.mark.parametrize("name", CASES)
 def test_admitted(name: str) -> None:
     values = CASES[name]["admitted"]
-    assert not any_error(verdict(values).diagnostics)
+    assert not any_error(verdict(values).findings)
     for _, data in chartgen.compile([BASE, values]).objects():
         assert [*fields.findings(data)] == []
 
@@ -57,7 +57,7 @@ def test_what_newer_versions_take(name: str) -> None:
 
     def errors(minor: int) -> bool:
         read = pipeline.read([BASE, values])
-        return any_error(pipeline.check(read, Options(kube_version=f"1.{minor}")).diagnostics)
+        return any_error(pipeline.check(read, Options(kube_version=f"1.{minor}")).findings)
 
     assert errors(since - 1)
     assert not errors(since)
@@ -78,7 +78,7 @@ def test_what_newer_versions_take(name: str) -> None:
 def test_fields_that_older_versions_have_not(values: Any, since: int) -> None:
     def codes(minor: int) -> list[str]:
         read = pipeline.read([values])
-        found = pipeline.check(read, Options(kube_version=f"1.{minor}")).diagnostics
+        found = pipeline.check(read, Options(kube_version=f"1.{minor}")).findings
         return [one.code for one in found if one.severity == "error"]
 
     assert codes(since - 1) == ["refused-by-kubernetes"]
@@ -90,7 +90,7 @@ def test_a_field_that_older_versions_drop_is_a_warning() -> None:
     values = {"pods": {"server": {"volumes": [volume]}}}
 
     def severities(minor: int) -> list[str]:
-        found = pipeline.check(pipeline.read([values]), Options(kube_version=f"1.{minor}")).diagnostics
+        found = pipeline.check(pipeline.read([values]), Options(kube_version=f"1.{minor}")).findings
         return [one.severity for one in found if one.code == "dropped-by-kubernetes"]
 
     assert severities(34) == ["warning"]
@@ -108,7 +108,7 @@ def certificates(count: int) -> list[str]:
 
 def test_text_that_no_object_holds() -> None:
     config = {"ui_config": {"dashboard_url_templates": {"service": noise(800_000)}}}
-    found = verdict({"server": {"extraConfig": config}}).diagnostics
+    found = verdict({"server": {"extraConfig": config}}).findings
     assert "refused-by-kubernetes" in {one.code for one in found}
     path = ("server", "extraConfig", "ui_config", "dashboard_url_templates", "service")
     assert path in {one.path for one in found if "the object has" in one.message}
@@ -116,7 +116,7 @@ def test_text_that_no_object_holds() -> None:
 
 @pytest.mark.parametrize(("count", "severities"), [(8, []), (18, ["warning"]), (30, ["error"])])
 def test_how_near_a_release_is_to_its_bound(count: int, severities: list[str]) -> None:
-    found = verdict({"global": {"trustedCAs": certificates(count)}}).diagnostics
+    found = verdict({"global": {"trustedCAs": certificates(count)}}).findings
     told = [one for one in found if one.code == "release-too-large"]
     assert [one.severity for one in told] == severities
     assert all("% of what a Secret holds" in one.message for one in told)

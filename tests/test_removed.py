@@ -309,7 +309,7 @@ def _along(one: Path, other: Path) -> bool:
 
 
 def told_of(text: str) -> tuple[Finding, ...]:
-    found = checked([source.read_text(text, "values.yaml")]).diagnostics
+    found = checked([source.read_text(text, "values.yaml")]).findings
     return tuple(one for one in found if one.code != "rules-wait")
 
 
@@ -322,7 +322,7 @@ def test_a_single_dead_line_is_a_warning_that_a_fix_removes() -> None:
 def test_a_value_that_its_replacement_has_can_go() -> None:
     [one] = checked(
         [source.from_mapping({"global": {"bootstrapACLs": False, "acls": {"manageSystemACLs": False}}})]
-    ).diagnostics
+    ).findings
     assert one.hint == "remove it: global.acls.manageSystemACLs has the same value"
 
 

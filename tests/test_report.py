@@ -56,7 +56,7 @@ def findings() -> tuple[Finding, ...]:
     for folder in CASES:
         try:
             read = source.read_text((folder / "values.yaml").read_bytes(), f"{folder.name}/values.yaml")
-            found += checked([read]).diagnostics
+            found += checked([read]).findings
         except Rejected as rejected:
             found += rejected.diagnostics
     for text in BROKEN:
@@ -70,7 +70,7 @@ def findings() -> tuple[Finding, ...]:
 
 def told(text: str, name: str = "values.yaml") -> tuple[Finding, ...]:
     try:
-        return checked([source.read_text(text.encode(), name)]).diagnostics
+        return checked([source.read_text(text.encode(), name)]).findings
     except Rejected as rejected:
         return rejected.diagnostics
 

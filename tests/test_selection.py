@@ -23,7 +23,7 @@ def told(folder: Path, options: Options) -> tuple[Finding, ...]:
         read = source.read_file(str(folder / "values.yaml"))
     except Rejected as rejected:
         return rejected.diagnostics
-    return pipeline.check(Read((read,)), options).diagnostics
+    return pipeline.check(Read((read,)), options).findings
 
 
 @pytest.mark.parametrize("folder", REJECTED, ids=lambda path: path.name)

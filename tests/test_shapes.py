@@ -54,7 +54,7 @@ def built(given: Read, options: Options) -> bool:
 
 def test_what_the_odd_values_are_put_into_is_valid() -> None:
     given = Read((source.from_mapping(EVERYTHING),))
-    assert not any_error(pipeline.check(given, Options()).diagnostics)
+    assert not any_error(pipeline.check(given, Options()).findings)
     assert built(given, Options())
 
 
@@ -62,7 +62,7 @@ def test_what_the_odd_values_are_put_into_is_valid() -> None:
 @pytest.mark.parametrize(("path", "value"), drawn("check", 60), ids=lambda one: str(one)[:40])
 def test_what_a_check_lets_pass_is_built(path: ValuePath, value: Any, strict: bool) -> None:
     given, options = read(EVERYTHING, path, value), Options(strict=strict)
-    assert any_error(pipeline.check(given, options).diagnostics) != built(given, options)
+    assert any_error(pipeline.check(given, options).findings) != built(given, options)
 
 
 @pytest.mark.parametrize(("path", "value"), drawn("explain", 15), ids=lambda one: str(one)[:40])
@@ -90,7 +90,7 @@ MET = [
 @pytest.mark.parametrize(("values", "strict"), MET, ids=str)
 def test_check_and_build_agree(values: dict[str, Any], strict: bool) -> None:
     given, options = Read((source.from_mapping(values),)), Options(strict=strict)
-    assert any_error(pipeline.check(given, options).diagnostics) != built(given, options)
+    assert any_error(pipeline.check(given, options).findings) != built(given, options)
 
 
 def test_sections_are_judged_one_by_one() -> None:

@@ -80,7 +80,7 @@ def _put(values: dict[str, Any], path: Path, value: Any) -> None:
 
 
 def told(values: dict[str, Any]) -> list[Finding]:
-    found = checked([source.from_mapping(values)]).diagnostics
+    found = checked([source.from_mapping(values)]).findings
     return [one for one in found if one.severity != "note"]
 
 

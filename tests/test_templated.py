@@ -312,7 +312,7 @@ def findings(text: str, *, strict: bool = True) -> list[tuple[str, str]]:
     read = [source.read_text(text, "values.yaml")]
     return [
         (one.code, one.spans[0].text[one.spans[0].column - 1 : one.spans[0].end_column - 1])
-        for one in checked(read, strict=strict).diagnostics
+        for one in checked(read, strict=strict).findings
         if one.severity != "note"
     ]
 
@@ -388,7 +388,7 @@ def test_an_own_value_is_in_the_chart_and_frozen() -> None:
 def test_quotes_around_a_configuration_are_no_part_of_it(wrapped: str) -> None:
     """As the official comments spell it for --set; the official chart takes them away."""
     read = [source.from_mapping({"server": {"extraConfig": wrapped}})]
-    assert [one.code for one in checked(read).diagnostics] == []
+    assert [one.code for one in checked(read).findings] == []
     config = chartgen.compile({"server": {"extraConfig": wrapped}})
     text = rendered(config)["ConfigMap/mesh-consul-server-tmp-extra-config"]["data"].get("extra-from-values.json", "")
     assert text == ({"log_level": "DEBUG"} if "log" in wrapped else "")

@@ -57,13 +57,13 @@ def mistakes(path: Path) -> Iterator[tuple[Path, dict[str, Any]]]:
 
 
 def test_the_set_up_is_right() -> None:
-    assert checked([source.from_mapping(VAULT)]).diagnostics == ()
+    assert checked([source.from_mapping(VAULT)]).findings == ()
 
 
 @pytest.mark.parametrize("path", list(sections(VAULT)), ids=dotted)
 def test_a_section_that_is_wrong_turns_no_other_into_a_mistake(path: Path) -> None:
     for wrong, values in mistakes(path):
-        found = [one for one in checked([source.from_mapping(values)]).diagnostics if one.severity != "note"]
+        found = [one for one in checked([source.from_mapping(values)]).findings if one.severity != "note"]
         assert [dotted(one.path) for one in found if one.path[: len(wrong)] != wrong] == []
         assert found
 
@@ -90,17 +90,17 @@ PARTS = {
     ids=str,
 )  # fmt: skip
 def test_nothing_below_an_unknown_key_is_judged(values: dict[str, Any], wrong: str, strict: bool) -> None:
-    found = checked([source.from_mapping(values)], strict=strict).diagnostics
+    found = checked([source.from_mapping(values)], strict=strict).findings
     assert [(one.code, dotted(one.path)) for one in found] == [("unknown-key", wrong)]
 
 
 def test_no_text_below_an_unknown_key_is_judged() -> None:
     read = source.read_text("common: {extraEnvironmentVars: {VERSION: 1.10}}\n", "values.yaml")
-    assert [one.code for one in checked([read]).diagnostics] == ["unknown-key"]
+    assert [one.code for one in checked([read]).findings] == ["unknown-key"]
 
 
 def test_a_wrong_key_hides_no_mistake_beside_it() -> None:
     """Only what was meant by the key is left open, not its section."""
     values = {"global": {"tls": {"tls": {"httpsOnly": False}}, "peering": {"enabled": True}}}
-    found = {one.code for one in checked([source.from_mapping(values)]).diagnostics}
+    found = {one.code for one in checked([source.from_mapping(values)]).findings}
     assert {"unknown-key", "peering-without-tls"} <= found

@@ -41,7 +41,7 @@ def reasons() -> Mapping[Path, Mapping[str, Reason | None]]:
     found: dict[Path, dict[str, Reason | None]] = {path: {} for path in settings()}
     for file in sorted(file for folder in _FOLDERS for file in (paths.ROOT / folder).glob("*.yaml")):
         checked = pipeline.check(pipeline.read(file), Options())
-        if any_error(checked.diagnostics):
+        if any_error(checked.findings):
             continue
         limits = Limits()
         # settings for pods cannot be merged with install-time values

@@ -57,7 +57,7 @@ def _expected_report(case: Path) -> str:
     if report.is_file():
         return report.read_text(encoding="utf-8")
     read = source.read_text((case / "values.yaml").read_bytes(), "values.yaml")
-    return text_report.written(pipeline.check(Read((read,)), Options()).diagnostics)
+    return text_report.written(pipeline.check(Read((read,)), Options()).findings)
 
 
 def _own_report(slug: str, file: Path) -> str:

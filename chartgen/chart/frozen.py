@@ -3,8 +3,8 @@
 A template of the chart (`templates/zzz-frozen.yaml.j2`) compares the values of an installation with `frozen.json`, and says what is
 different. A schema could only say "value must be 3", so `values.schema.json` describes these values and refuses nothing.
 
-`late` has the install-time values: settings with the schemas that their values must fit. Helm checks these with
-`values.schema.json`.
+`install_values` are the settings with install-time values, each with the schemas that its value must fit. Helm
+checks these with `values.schema.json`.
 """
 
 import json
@@ -17,31 +17,32 @@ from chartgen.render.document import without_nulls
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.schema import install_time
 
-_DESCRIPTION = "The values are fixed: to change one, compile the chart again. README.md has the command."
-_LATE = "Settings with a type can be changed when the chart is installed; to change others, compile it again."
+_FIXED = "The values are fixed: to change one, compile the chart again. README.md has the command."
+_PARTLY_FIXED = "Settings with a type can be changed when the chart is installed; to change others, compile it again."
 # in the file with the frozen values, this stands for an install-time value
 _ANY = "any"
 
-Late: TypeAlias = Mapping[Path, Sequence[Mapping[str, Any]]]
+InstallValues: TypeAlias = Mapping[Path, Sequence[Mapping[str, Any]]]
 
 
-def values_text(values: Mapping[str, Any], late: Late) -> str:
+def values_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
     """The text of `values.yaml`."""
-    others = f", except {', '.join(map(dotted, late))}" if late else ""
+    others = f", except {', '.join(map(dotted, install_values))}" if install_values else ""
     head = f"# Fixed when this chart was compiled{others}: to change one, compile again.\n"
     return head + block_yaml(without_nulls(values))
 
 
-def schema_text(values: Mapping[str, Any], late: Late) -> str:
+def schema_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
     """A draft-07 schema with each value as a default."""
     head = {"$schema": "http://json-schema.org/draft-07/schema#"}
-    about = {"$defs": install_time.definitions([*late.values()])} if late else {"readOnly": True}
-    return _by_line({**head, **about, "description": _LATE if late else _DESCRIPTION, **_described(values, late, ())})
+    about = {"$defs": install_time.definitions([*install_values.values()])} if install_values else {"readOnly": True}
+    description = _PARTLY_FIXED if install_values else _FIXED
+    return _by_line({**head, **about, "description": description, **_described(values, install_values, ())})
 
 
-def frozen_text(values: Mapping[str, Any], late: Late) -> str:
+def frozen_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
     """The values as JSON. Each is in a list of one item, which distinguishes it from a section."""
-    return _by_line(_listed(values, schema.sections(), late, ()))
+    return _by_line(_listed(values, schema.sections(), install_values, ()))
 
 
 def _by_line(data: Any) -> str:
@@ -49,31 +50,37 @@ def _by_line(data: Any) -> str:
     return json.dumps(data, separators=(",\n", ": ")) + "\n"
 
 
-def _described(value: Any, late: Late, path: Path) -> dict[str, Any]:
-    if not isinstance(value, dict) or not value or path in late:
+def _described(value: Any, install_values: InstallValues, path: Path) -> dict[str, Any]:
+    if not isinstance(value, dict) or not value or path in install_values:
         # Helm drops nulls in lists of a chart's own values
         default = {"default": without_nulls(value)}
-        return {**default, "allOf": late[path]} if path in late else default
-    if not late:
-        return {"properties": {key: _described(item, late, path) for key, item in value.items()}}
-    found: dict[str, Any] = {"properties": {key: _described(item, late, (*path, key)) for key, item in value.items()}}
-    if needed := [key for key in value if _is_needed((*path, key), late)]:
+        return {**default, "allOf": install_values[path]} if path in install_values else default
+    if not install_values:
+        return {"properties": {key: _described(item, install_values, path) for key, item in value.items()}}
+    found: dict[str, Any] = {
+        "properties": {key: _described(item, install_values, (*path, key)) for key, item in value.items()}
+    }
+    if needed := [key for key in value if _is_needed((*path, key), install_values)]:
         found["required"] = needed
     return found
 
 
-def _is_needed(path: Path, late: Late) -> bool:
+def _is_needed(path: Path, install_values: InstallValues) -> bool:
     """Whether templates need the key: a section with settings that can change, or a setting that cannot be empty.
 
     A null removes a key, which is how users empty a setting.
     """
-    is_section = any(each[: len(path)] == path != each for each in late)
-    return is_section or any("not" in each for each in late.get(path, ())[1:])
+    is_section = any(each[: len(path)] == path != each for each in install_values)
+    return is_section or any("not" in each for each in install_values.get(path, ())[1:])
 
 
-def _listed(value: Any, sections: Mapping[str, Any] | None, late: Late, path: Path) -> Any:
-    if path in late:
+def _listed(value: Any, sections: Mapping[str, Any] | None, install_values: InstallValues, path: Path) -> Any:
+    if path in install_values:
         return _ANY
-    if not isinstance(value, dict) or (sections is None and not any(each[: len(path)] == path for each in late)):
+    is_setting = sections is None and not any(each[: len(path)] == path for each in install_values)
+    if is_setting or not isinstance(value, dict):
         return [without_nulls(value)]
-    return {key: _listed(item, (sections or {}).get(key), late, (*path, key)) for key, item in sorted(value.items())}
+    return {
+        key: _listed(item, (sections or {}).get(key), install_values, (*path, key))
+        for key, item in sorted(value.items())
+    }

@@ -16,11 +16,11 @@ def text(
     build_command: str,
     values: Mapping[str, Any],
     objects: Iterable[Mapping[str, str]],
-    late: Iterable[Path],
+    install_values: Iterable[Path],
     diagram: str = "",
 ) -> str:
-    """The text of the README.md. `build_command` compiles the unpacked chart again, `late` are the settings with install-time values,
-    and `diagram` shows what runs."""
+    """The text of the README.md. `build_command` compiles the unpacked chart again, `install_values` are the settings with
+    install-time values, and `diagram` shows what runs."""
     archive = f"{chart_yaml['name']}-{chart_yaml['version']}.tgz"
     rows = "".join(f"| {each['kind']} | {each['name']} |\n" for each in objects)
     own = "".join(
@@ -38,9 +38,9 @@ def text(
         "It installs under any release name and in any namespace, also as a dependency of another chart, with or without an\n"
         "alias.\n\n"
         f"{_what_runs(diagram)}"
-        f"{_at_installation(values, sorted(late))}"
+        f"{_at_installation(values, sorted(install_values))}"
         "## Change a value\n\n"
-        f"The {'other ' if late else ''}values are fixed: Helm refuses to change or remove them. To change one, compile the chart again. Put the archive\n"
+        f"The {'other ' if install_values else ''}values are fixed: Helm refuses to change or remove them. To change one, compile the chart again. Put the archive\n"
         "into a folder `charts`, unpack it beside that folder, edit `values.yaml`, and build:\n\n"
         f"    tar -xzf charts/{archive}\n"
         f"    {build_command}\n\n"
@@ -54,11 +54,12 @@ def _what_runs(diagram: str) -> str:
     return f"## What runs\n\n```mermaid\n{diagram}```\n\n" if diagram else ""
 
 
-def _at_installation(values: Mapping[str, Any], late: Sequence[Path]) -> str:
-    if not late:
+def _at_installation(values: Mapping[str, Any], install_values: Sequence[Path]) -> str:
+    if not install_values:
         return ""
     rows = "".join(
-        f"| {code_in_cell(dotted(path))} | {code_in_cell(scalar.shortened(tree.at(values, path)))} |\n" for path in late
+        f"| {code_in_cell(dotted(path))} | {code_in_cell(scalar.shortened(tree.at(values, path)))} |\n"
+        for path in install_values
     )
     return (
         "## Values that you can set at the installation\n\n"

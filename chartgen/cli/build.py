@@ -247,10 +247,10 @@ def _with_baseline(asked: Build, alterations: Alterations | None, extra: Extra) 
         return baseline_file.with_baseline(asked.files, alterations)
     if baseline_file.path_for(asked.files) is None:
         raise click.UsageError("--baseline stores the baseline beside a file of values; name one with -f.")
-    from chartgen.compiler import baseline as running_release
+    from chartgen.compiler import baseline
     from chartgen.diff import charts as other_charts
 
-    read = other_charts.as_it_runs if other_charts.is_named(asked.baseline) else running_release.read
+    read = other_charts.as_it_runs if other_charts.is_named(asked.baseline) else baseline.read
     found = read(asked.baseline, extra.release, extra.namespace)
     return (alterations or Alterations())._replace(baseline=found)
 

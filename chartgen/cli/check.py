@@ -83,7 +83,7 @@ def check(
     findings: list[Finding] = []
     for group in groups:
         separated = parent_values.separated(group.read())
-        found = [finding for each in separated for finding in pipeline.check(each, options).diagnostics]
+        found = [finding for each in separated for finding in pipeline.check(each, options).findings]
         names = [*group.files, *(f"--{kind} {value}" for kind, value in group.flags)]
         output.detail(f"checked {', '.join(names)}: {text.count(found) or 'no findings'}")
         findings += with_lines(found, group.files)

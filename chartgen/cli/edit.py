@@ -219,7 +219,7 @@ def _edited(text: str, file: str, edit: Edit, output: Output, *, alone: bool) ->
             except NotEditable:
                 output.info(f"{name}: the values below {key} stay as they are: their YAML cannot be edited safely")
         now = parent_values.separated(Read((source.read_text(after, name),)))
-        return after, fixed, [finding for each in now for finding in pipeline.check(each, Options()).diagnostics]
+        return after, fixed, [finding for each in now for finding in pipeline.check(each, Options()).findings]
     after, done, left = edit(text, name)
     if after != text and file != "-" and (whose := owner.of_file(Path(file), read.data)).verdict in ("other", "none"):
         output.info(f"{file} stays as it is: {whose.reason}")

@@ -49,13 +49,13 @@ def runbook(given: OneChart, output: Output, release: str, namespace: str, task:
         stop_if_forgotten(given.inputs, output)
     read, options = given.read(output)
     checked = pipeline.check(read, options)
-    if any_error(checked.diagnostics):
+    if any_error(checked.findings):
         # the release runs with these values already, so they are checked as with --lenient
-        errors, options = checked.diagnostics, options._replace(strict=False)
+        errors, options = checked.findings, options._replace(strict=False)
         checked = pipeline.check(read, options)
-        if any_error(checked.diagnostics) or any(finding.about == "other file" for finding in errors):
+        if any_error(checked.findings) or any(finding.about == "other file" for finding in errors):
             raise Rejected(errors)
-        output.warn(checked.diagnostics)
+        output.warn(checked.findings)
     build_options = _build_options(given, options, output)
     if not task:
         rows = []

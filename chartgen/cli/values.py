@@ -35,8 +35,8 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
         output.info(f"These are the defaults. With your values: {typed(more=('-f', files[0]))}")
     read, options = given.read(output, strict=strict)
     result = pipeline.check(read, options)
-    if any_error(result.diagnostics):
-        raise Rejected(result.diagnostics)
+    if any_error(result.findings):
+        raise Rejected(result.findings)
     defaults = schema.defaults()
     effective = result.merged.effective
     shown = tree.different(effective, defaults) if changed else effective
@@ -50,9 +50,9 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
             if any(path[:length] in paths for length in range(len(path) + 1))
         ]
     if output.format == "json":
-        output.data(result.diagnostics, values=shown, **({"origins": rows} if provenance else {}))
+        output.data(result.findings, values=shown, **({"origins": rows} if provenance else {}))
         return 0
-    output.warn(result.diagnostics)
+    output.warn(result.findings)
     if provenance:
         cells = [(row["path"], scalar.shortened(row["value"]), row["setBy"]) for row in rows]
         output.write(table(("value", "is", "set by"), cells) + "\n")

@@ -21,7 +21,7 @@ def with_image_names(checked: Checked, alterations: Alterations) -> Checked:
     """The checked values with the new names of images. Findings stay those of the user's own names; but an image that gets a
     digest no longer moves."""
     checked = checked._replace(alterations=alterations)
-    if alterations.images is None or any_error(checked.diagnostics):
+    if alterations.images is None or any_error(checked.findings):
         return checked
     before = checked.merged
     added = images.in_values(before.effective, alterations.images)
@@ -37,9 +37,9 @@ def with_image_names(checked: Checked, alterations: Alterations) -> Checked:
     renamed = with_values(checked, effective)
     return renamed._replace(
         merged=Merged(sources, values.layer(sources), effective),
-        diagnostics=tuple(
+        findings=tuple(
             finding
-            for finding in checked.diagnostics
+            for finding in checked.findings
             if finding.code != "image-without-version" or not is_pinned(finding.path)
         ),
         old_names=images.old_names(before.effective, effective),
@@ -83,17 +83,17 @@ def with_baseline(
     rendered: Rendered, done: Done | None, checked: Checked, settled: Mapping[str, Any], options: Options
 ) -> tuple[Rendered, Done | None]:
     """The documents, with the objects of the baseline that mean the same."""
-    runs = checked.alterations.baseline if checked.alterations is not None else None
-    if runs is None or done is None:
+    baseline = checked.alterations.baseline if checked.alterations is not None else None
+    if baseline is None or done is None:
         return rendered, done
     # it compares objects, as `diff` does, and few charts have a baseline
     from chartgen.compiler.baseline import objects
 
     answer = install_time.at_install(
-        settled, runs.release, runs.namespace, upgrade=True, chart=options.name, version=options.version
+        settled, baseline.release, baseline.namespace, upgrade=True, chart=options.name, version=options.version
     )
-    documents, kept = objects.kept(rendered.documents, runs, answer)
-    return rendered._replace(documents=documents), done._replace(kept=kept, baseline=runs)
+    documents, kept = objects.kept(rendered.documents, baseline, answer)
+    return rendered._replace(documents=documents), done._replace(kept=kept, baseline=baseline)
 
 
 def patches_that_fail(found: Checked, options: Options) -> Iterator[Finding]:

@@ -45,7 +45,7 @@ class Checked(NamedTuple):
     opened: Merged
     view: Section
     facts: Facts
-    diagnostics: tuple[Finding, ...]
+    findings: tuple[Finding, ...]
     reads: Mapping[str, frozenset[Path]]
     selection: Selector
     wrong: frozenset[Path] = frozenset()

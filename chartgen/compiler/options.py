@@ -9,28 +9,31 @@ from chartgen.schema import releases
 
 
 class Options(NamedTuple):
-    """How values are compiled, and into which chart.
+    """How values are compiled, and into which chart. Most fields have the name of their flag."""
 
-    `consul` is the release of Consul, such as `2.0`; None is the one that applies (`releases.current`). With `strict` off, unknown keys and doubtful values are warnings, as the official chart accepts them. `kube_version` is
-    the cluster's, such as `1.33`; with `validate`, objects are checked against its strict schemas, too. `only` keeps the
-    templates whose output file name contains it. `selection` says which findings count. `alterations` are what is changed
-    beyond what values say. `late` are the settings that users can still change at the installation. `sign_key` is the fingerprint of the key that the chart is to be signed with, and the address of
-    its public half. `values_files` are the files of values, which the chart names. `about` has fields of
-    Chart.yaml that users write themselves: maintainers, home, sources and icon.
-    """
-
+    # if it is off, unknown keys and doubtful values are warnings, as the official chart accepts them
     strict: bool = True
+    # the release of Consul, such as `2.0`; None is the one that applies (`releases.current`)
     consul: str | None = None
+    # the version of the cluster, such as `1.33`
     kube_version: str | None = None
+    # whether objects are checked against the strict schemas of that version, too
     validate: bool = False
     name: str = "consul"
     version: str = "0.1.0"
+    # the settings with install-time values
     late: tuple[str, ...] = ()
+    # keeps only the templates whose output file name contains it
     only: str = ""
+    # which findings count
     selection: Selection = Selection()
+    # what is changed beyond what values say: patches, names of images, a baseline
     alterations: Alterations | None = None
+    # the fingerprint of the key that is to sign the chart, and the address of its public half
     sign_key: tuple[str, str] | None = None
+    # the files of values, which the chart names
     values_files: tuple[str, ...] = ()
+    # the fields of Chart.yaml that users write themselves: maintainers, home, sources and icon
     about: Mapping[str, Any] = {}
 
     @property

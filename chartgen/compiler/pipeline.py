@@ -74,7 +74,7 @@ def compile_sources(given: Read, options: Options) -> Chart:
     """The chart of what was read; raises Rejected with every finding."""
     found = check(given, options)
     if found.chart is None:
-        raise Rejected(found.diagnostics)
+        raise Rejected(found.findings)
     return found.chart
 
 
@@ -84,30 +84,30 @@ def check(given: Read, options: Options) -> Checked:
         # names and types first, as rules and templates rely on them
         found = checks.check(given, options)
         # lenient mode makes a chart of the defaults if a file has no values for Consul
-        if found.is_readable or not any_error(found.diagnostics):
+        if found.is_readable or not any_error(found.findings):
             found = _with_objects(found, options)
-        found = found._replace(diagnostics=unfilled.summarized(found.diagnostics, found.merged.user))
+        found = found._replace(findings=unfilled.summarized(found.findings, found.merged.user))
         # a comment ignores something if one of all these findings is the one that it names
         idle = found.selection.idle(judged=found.chart is not None)
         new = in_mode(filter(found.selection.counts, idle), strict=options.strict)
         if not new:
             return found
-        chart = found.chart._replace(diagnostics=(*found.diagnostics, *new)) if found.chart is not None else None
-        return found._replace(diagnostics=(*found.diagnostics, *new), chart=chart)
+        chart = found.chart._replace(diagnostics=(*found.findings, *new)) if found.chart is not None else None
+        return found._replace(findings=(*found.findings, *new), chart=chart)
 
 
 def _with_objects(found: Checked, options: Options) -> Checked:
     """What was checked, with the chart, or else with the findings about its objects."""
-    if any_error(found.diagnostics):
-        return found._replace(diagnostics=(*found.diagnostics, *_in_right_values(found, options)))
+    if any_error(found.findings):
+        return found._replace(findings=(*found.findings, *_in_right_values(found, options)))
     if options.alterations is not None:
         # before rendering, as templates write the new names
         found = adjustments.with_image_names(found, options.alterations)
     try:
         chart = _chart(found, options)
     except (Rejected, SetAside, AttributeError, KeyError, TypeError, ValueError) as failed:
-        return found._replace(diagnostics=_causes(failed, found, options))
-    return found._replace(diagnostics=chart.diagnostics, chart=None if any_error(chart.diagnostics) else chart)
+        return found._replace(findings=_causes(failed, found, options))
+    return found._replace(findings=chart.diagnostics, chart=None if any_error(chart.diagnostics) else chart)
 
 
 def _chart(found: Checked, options: Options) -> Chart:
@@ -128,7 +128,7 @@ def _chart(found: Checked, options: Options) -> Chart:
     removed = {each.document.name: each.mark.span for each in (done.gone if done is not None else ()) if each.mark.span}
     broken = verify.check(rendered, found.opened, target, removed, schemas=options.validate) if is_whole else []
     new = (*about_changes, *broken)
-    findings = (*found.diagnostics, *in_mode(filter(found.selection.counts, new), strict=options.strict))
+    findings = (*found.findings, *in_mode(filter(found.selection.counts, new), strict=options.strict))
     # the objects of a baseline mean the same, so they need no check
     settled = schema.settled(merged.effective)
     rendered, done = adjustments.with_baseline(rendered, done, found, settled, options)
@@ -164,7 +164,7 @@ def _in_right_values(found: Checked, options: Options) -> Iterable[Finding]:
         path[-1:] == ("enabled",) or isinstance(tree.at(schema.defaults(), path), (bool, dict)) for path in found.wrong
     ):
         return ()
-    wrong = {*found.wrong, *(each.path for each in single(found.diagnostics) if each.severity == "error")}
+    wrong = {*found.wrong, *(each.path for each in single(found.findings) if each.severity == "error")}
     right = checks.with_values(found, schema.without(found.merged.effective, found.wrong))
     target = kube_version.parsed(options.kube_version)
     rendered = render.render(right.view, right.facts, options.only, target, partly=True)
@@ -207,7 +207,7 @@ def _causes(failed: Exception, found: Checked, options: Options) -> tuple[Findin
     """The findings that explain why templates or checks failed. Raises the failure again if the fault is chartgen's own."""
     raised = failed.diagnostics if isinstance(failed, Rejected) else ()
     # only lenient mode gets here with values of a wrong type, or of another chart
-    wrong = [finding for finding in found.diagnostics if finding.about in (*WRONG_TYPE, "other file")]
+    wrong = [finding for finding in found.findings if finding.about in (*WRONG_TYPE, "other file")]
     if wrong:
         # without these values it works, or else something else is wrong, too
         right = schema.without(found.merged.effective, found.wrong) if found.is_readable else schema.defaults()
@@ -222,7 +222,7 @@ def _causes(failed: Exception, found: Checked, options: Options) -> tuple[Findin
             raise failed
     # a file of another chart is the cause only if no value is named
     causes = [finding._replace(weight="refused") for finding in wrong if not raised or finding.about != "other file"]
-    return (*(causes or found.diagnostics), *(_at_value(finding, found.merged.sources) for finding in raised))
+    return (*(causes or found.findings), *(_at_value(finding, found.merged.sources) for finding in raised))
 
 
 def _at_value(finding: Finding, sources: Sequence[Source]) -> Finding:

@@ -69,7 +69,7 @@ def of_values(name: str, given: Read, options: Options, target: Target) -> State
     """The state that some values produce. Raises Rejected with the errors in them."""
     checked = pipeline.check(given, options)
     if checked.chart is None:
-        raise Rejected(checked.diagnostics)
+        raise Rejected(checked.findings)
     chart = checked.chart
     objects = list(chart.objects(target.release, target.namespace, upgrade=True))
     return State(

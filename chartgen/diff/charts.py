@@ -86,7 +86,7 @@ def _own(
     path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], values: Mapping[str, Any], target: Target
 ) -> list[Mapping[str, Any]] | None:
     """The objects of a chart of chartgen; None if only Helm can evaluate a template in it."""
-    if recompile.late(meta):
+    if recompile.install_values(meta):
         # its templates read values; compiled again, they have the values at the build
         chart = recompile.compiled(path, files, meta)
         return [data for _, data in chart.objects(target.release, target.namespace, upgrade=True)]

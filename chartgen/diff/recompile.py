@@ -30,7 +30,7 @@ def compiled(path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], bas
     options = Options(
         strict="--lenient" not in build_flags,
         kube_version=pairs(build_flags).get("--kube-version"),
-        late=late(meta),
+        late=install_values(meta),
         name=str(meta.get("name")),
         version=str(meta.get("version")),
         # findings were reported when the chart was built
@@ -51,7 +51,7 @@ def flags(meta: Mapping[str, Any]) -> tuple[str, ...]:
     return tuple(str(part(meta, "annotations").get(metadata.FLAGS) or "").split())
 
 
-def late(meta: Mapping[str, Any]) -> tuple[str, ...]:
+def install_values(meta: Mapping[str, Any]) -> tuple[str, ...]:
     """The settings that users of the chart can change at the installation."""
     return tuple(pairs(flags(meta)).get("--late", "").split())
 

@@ -32,11 +32,11 @@ def decided(changes: Sequence[Change], old: State, new: State) -> Difference:
     return Difference(old.name, new.name, impacts(changes), found, bump(changes), flags_apart(old, new))
 
 
-def from_running(running: Baseline, chart: Chart) -> Difference:
-    """What an upgrade of a running release to a chart does."""
-    target = Target(running.release, running.namespace)
+def from_baseline(baseline: Baseline, chart: Chart) -> Difference:
+    """What an upgrade from the baseline to a chart does."""
+    target = Target(baseline.release, baseline.namespace)
     objects = tuple(data for _, data in chart.objects(target.release, target.namespace, upgrade=True))
-    old = State(running.release, "manifests", running.objects)
+    old = State(baseline.release, "manifests", baseline.objects)
     new = State(chart.name, "chart", objects, chart.values)
     return decided(compared_objects(old, new, target), old, new)
 

@@ -102,7 +102,7 @@ def for_each(function: Callable[[Build, Portion, ValuesFiles], T], portion: Port
 def check(build: Build, portion: Portion, files: ValuesFiles) -> Result:
     """The findings about a build."""
     try:
-        return Result(build, pipeline.check(build.read(files), build.options(portion.selection)).diagnostics)
+        return Result(build, pipeline.check(build.read(files), build.options(portion.selection)).findings)
     except Rejected as rejected:
         return Result(build, rejected.diagnostics)
 

@@ -63,7 +63,7 @@ def compared(chart: Chart, path: str, entry: Entry) -> Since:
             return Since(None, ())
         raise
     new = [data for _, data in chart.objects(target.release, target.namespace, upgrade=True)]
-    before, now = recompile.late(entry), sorted(map(dotted, chart.late))
+    before, now = recompile.install_values(entry), sorted(map(dotted, chart.late))
     opened, closed = (
         tuple(name for name in some if name not in others) for some, others in ((now, before), (before, now))
     )

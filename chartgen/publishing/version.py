@@ -148,21 +148,21 @@ def _after(chart: Chart, root: Path, *, is_first: bool) -> tuple[tuple[Finding, 
     """The next step after a build, with a warning if an upgrade of the running release does harm."""
     # older versions of a chart do not say which of them runs, and Helm refuses an installation if the release exists
     step = NextStep("install" if is_first else "diff", has_install_values=bool(chart.late))
-    running = chart.done.baseline if chart.done is not None else None
-    if running is None:
+    baseline = chart.done.baseline if chart.done is not None else None
+    if baseline is None:
         return (), step
-    step = step._replace(action="diff", release=running.release, namespace=running.namespace)
-    if not running.is_whole:
+    step = step._replace(action="diff", release=baseline.release, namespace=baseline.namespace)
+    if not baseline.is_whole:
         return (), step
-    # few builds know the running release
+    # few builds have a baseline
     from chartgen.diff import upgrade
 
-    found = upgrade.from_running(running, chart)
+    found = upgrade.from_baseline(baseline, chart)
     if not found.harm:
         return (), step._replace(action="upgrade") if found.is_simple else step
     warning = Finding(
         "harmful-upgrade",
-        f"release {running.release} cannot simply be upgraded to this chart: {found.harm}",
+        f"release {baseline.release} cannot simply be upgraded to this chart: {found.harm}",
         weight="unwise",
         hint=run(step.command(root / f"{chart.name}-{chart.version}.tgz", comment=False)).but(
             " says what to do before the upgrade"

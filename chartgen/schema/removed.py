@@ -94,7 +94,7 @@ def finding(path: Path, effective: Mapping[str, Any], user: Mapping[str, Any] | 
     whole = found[0]
     if len(found) > 1:
         gone, idle = _entry(path), all(part.weight == "unwise" for part in found)
-        whole = _diagnostic(path, idle, hint=gone.today or f"set {dotted(gone.to)}", parts=tuple(found))
+        whole = _was_removed(path, idle, hint=gone.today or f"set {dotted(gone.to)}", parts=tuple(found))
     for switch in reversed(off_by_default):
         whole = _if_on_elsewhere(whole, switch)
     return whole
@@ -142,7 +142,7 @@ def switches() -> dict[str, Any]:
     return found
 
 
-def _diagnostic(path: Path, idle: bool, **details: Any) -> Finding:
+def _was_removed(path: Path, idle: bool, **details: Any) -> Finding:
     gone = _entry(path)
     message = f"{dotted(path)} was removed after release {gone.last}: {gone.why}"
     weight: Weight = "unwise" if idle else "harmful"
@@ -173,7 +173,7 @@ def _finding(
     if fix and fix.action != "remove" and not _is_certain(gone, news, effective):
         fix = None
     idle = all(_had_no_effect(leaf, value, effective) for leaf, value in leaves.items())
-    return _diagnostic(path, idle, hint=hint, fix=fix, meant=target)
+    return _was_removed(path, idle, hint=hint, fix=fix, meant=target)
 
 
 def _replaced(path: Path, news: Iterable[tuple[Path, Any]]) -> tuple[Edit, ...]:

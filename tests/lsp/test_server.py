@@ -16,7 +16,7 @@ WRONG = "server:\n  replicas: 2\n  replicaz: 4\nglobal:\n  tls:\n    caCert:\n  
 
 def checked(text: str, name: str = "values.yaml") -> list[tuple[str, int, str]]:
     """(code, line, message) of what `check` finds in a text."""
-    found = pipeline.check(Read((source.read_text(text, name),)), Options()).diagnostics
+    found = pipeline.check(Read((source.read_text(text, name),)), Options()).findings
     return sorted((one.code, one.spans[0].line if one.spans else 1, findings.message(one)) for one in found)
 
 

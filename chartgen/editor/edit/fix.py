@@ -89,7 +89,7 @@ def _is_about(finding: Finding, name: str) -> bool:
 
 def findings(text: str, name: str, below: Sequence[Source] = ()) -> tuple[Finding, ...]:
     """The findings in the text, merged over the sources `below`."""
-    return pipeline.check(Read((*below, source.read_text(text, name))), Options()).diagnostics
+    return pipeline.check(Read((*below, source.read_text(text, name))), Options()).findings
 
 
 def _all_findings(text: str, name: str, below: Sequence[Source]) -> list[Finding]:

@@ -120,7 +120,7 @@ def data(what: str, checked: Checked, field: str = "") -> dict[str, Any]:
         "rules": [{"code": slug, "meaning": reason} for slug, reason in rules_about(found)],
         "keys": keys,
     }
-    if not any_error(checked.diagnostics):
+    if not any_error(checked.findings):
         answer["reaches"] = [{"object": name, "file": file} for name, file in reaches(found, checked)[0]]
     if not is_list and not found.keys:
         value = tree.at(checked.merged.effective, found.path)
@@ -223,7 +223,7 @@ def _value(found: Setting, path: Path, value: Any, set_by: str) -> str:
 
 def reaches(found: Setting, checked: Checked) -> tuple[list[tuple[str, str]], str]:
     """(object, file) of each object that the setting changes with these values, or else the reason why there is none."""
-    if any_error(checked.diagnostics):
+    if any_error(checked.findings):
         files = [source.name for source in checked.merged.sources]
         return [], f"unknown, because the values have errors: {on_files('check', files)} lists them"
     if objects := reach.reached(found.path, checked.merged.effective):

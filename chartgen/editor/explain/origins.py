@@ -47,7 +47,7 @@ def origins(what: str, field: str, checked: Checked) -> Origins:
     """
     chart, effective = checked.chart, checked.merged.effective
     if chart is None:
-        raise Rejected(checked.diagnostics)
+        raise Rejected(checked.findings)
     removed = {each.document: each.mark for each in chart.done.gone} if chart.done is not None else {}
     document = _named(what, (*chart.documents, *removed), effective)
     marks = (removed[document],) if document in removed else document.marks

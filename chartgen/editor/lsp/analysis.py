@@ -188,7 +188,7 @@ def analyse(text: Text, where: Place, settings: ClientSettings, before: Analysis
 def _shown(checked: Checked, restored: Collection[Path]) -> Iterator[Finding]:
     """The findings, except those about restored values: nobody sees these. Nor does a note say that rules wait for them."""
     is_explained = any(not reading.is_below(path, restored) for path in checked.waited_for)
-    for finding in checked.diagnostics:
+    for finding in checked.findings:
         if not reading.is_below(finding.path, restored) and (finding.code != "rules-wait" or is_explained):
             yield finding
 
