@@ -12,6 +12,7 @@ import chartgen
 from chartgen.compiler import pipeline
 from chartgen.compiler.checks import Checked
 from chartgen.compiler.options import Options
+from chartgen.compiler.selection import Selection
 from chartgen.findings import any_error
 from chartgen.kubernetes import fields
 
@@ -120,3 +121,10 @@ def test_how_near_a_release_is_to_its_bound(count: int, severities: list[str]) -
     told = [one for one in found if one.code == "release-too-large"]
     assert [one.severity for one in told] == severities
     assert all("% of what a Secret holds" in one.message for one in told)
+
+
+def test_a_release_near_its_bound_can_be_ignored() -> None:
+    given = pipeline.read([BASE, {"global": {"trustedCAs": certificates(18)}}])
+    found = pipeline.check(given, Options(selection=Selection(ignore=("release-too-large",))))
+    assert found.chart is not None
+    assert "release-too-large" not in {one.code for one in found.findings}

@@ -3,13 +3,13 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from chartgen import render, values, verify
+from chartgen import render, schema, values, verify
 from chartgen.adjust import Alterations, Done, images, patching
 from chartgen.adjust.patching import Gone
 from chartgen.chart import install_time
 from chartgen.compiler.checks import Checked, with_values
 from chartgen.compiler.options import Options
-from chartgen.findings import Finding, Path, any_error
+from chartgen.findings import Finding, Path
 from chartgen.kubernetes.image_name import reference
 from chartgen.render import Rendered
 from chartgen.schema import names
@@ -17,11 +17,11 @@ from chartgen.values import Merged, tree
 from chartgen.values.placeholders import FULL_NAME, placeholder
 
 
-def with_image_names(checked: Checked, alterations: Alterations) -> Checked:
+def with_image_names(checked: Checked, alterations: Alterations | None) -> Checked:
     """The checked values with the new names of images. Findings stay those of the user's own names; but an image that gets a
     digest no longer moves."""
     checked = checked._replace(alterations=alterations)
-    if alterations.images is None or any_error(checked.findings):
+    if alterations is None or alterations.images is None:
         return checked
     before = checked.merged
     added = images.in_values(before.effective, alterations.images)
@@ -80,7 +80,7 @@ def _fixed_names(effective: Mapping[str, Any]) -> dict[str, str]:
 
 
 def with_baseline(
-    rendered: Rendered, done: Done | None, checked: Checked, settled: Mapping[str, Any], options: Options
+    rendered: Rendered, done: Done | None, checked: Checked, options: Options
 ) -> tuple[Rendered, Done | None]:
     """The documents, with the objects of the baseline that mean the same."""
     baseline = checked.alterations.baseline if checked.alterations is not None else None
@@ -89,6 +89,7 @@ def with_baseline(
     # it compares objects, as `diff` does, and few charts have a baseline
     from chartgen.compiler.baseline import objects
 
+    settled = schema.settled(checked.merged.effective)
     answer = install_time.at_install(
         settled, baseline.release, baseline.namespace, upgrade=True, chart=options.name, version=options.version
     )

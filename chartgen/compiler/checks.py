@@ -1,9 +1,9 @@
-"""Checks values before they are rendered: names, types and contradictions."""
+"""Checks values before they are rendered: against the schema, then against the rules."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from chartgen import rules, schema, values
+from chartgen import rules, schema
 from chartgen.adjust import Alterations
 from chartgen.chart import Chart
 from chartgen.compiler.options import Options
@@ -46,8 +46,9 @@ class Checked(NamedTuple):
     view: Section
     facts: Facts
     findings: tuple[Finding, ...]
-    reads: Mapping[str, frozenset[Path]]
     selection: Selector
+    strict: bool
+    reads: Mapping[str, frozenset[Path]] = {}
     wrong: frozenset[Path] = frozenset()
     waited_for: frozenset[Path] = frozenset()
     is_readable: bool = True
@@ -55,35 +56,37 @@ class Checked(NamedTuple):
     old_names: Mapping[str, tuple[str, ...]] = {}
     chart: Chart | None = None
 
+    def adding(self, findings: Iterable[Finding]) -> "Checked":
+        """The same with more findings, as far as they are reported."""
+        return self._replace(findings=(*self.findings, *self.reported(findings)))
 
-def check(given: Read, options: Options) -> Checked:
-    """Merges what was read over the defaults, and finds wrong names, types and contradictions.
+    def reported(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
+        """The findings that are not ignored, with their severities in the mode of this check."""
+        return in_mode(filter(self.selection.counts, findings), strict=self.strict)
 
-    A value that is wrong is set aside, and the rules that read it wait. All rules wait if nobody can tell which values could
-    not be read, or if the values are for a different chart.
+
+def against_schema(merged: Merged, given: Read, options: Options) -> Checked:
+    """Finds wrong names and types, also in text that contains YAML, and sets these values aside.
+
+    The result also has the findings that are ignored, because `against_rules` joins some of them with those of rules.
     """
-    merged = values.merge(given.sources, schema.defaults())
     sources = merged.sources
     selection = selector(options.selection, sources)
-    # what cannot be read, or is no setting, explains most of what follows, so it comes first
-    findings = [
-        *kube_version.findings(options.kube_version),
-        *install_time.unknown(options.late),
-        *given.findings,
-        *(warning for source in sources for warning in source.warnings),
-    ]
     by_schema = validator.check(merged.effective, sources)
     is_ours = all(finding.about != "other file" for finding in by_schema)
     texts = text_values.opened(merged.user, merged.effective, sources)
     in_texts = text_values.check(texts, sources) if is_ours else []
-    findings += by_schema + in_texts
+    findings = [
+        # what cannot be read, or is no setting, explains most of what follows, so it comes first
+        *kube_version.findings(options.kube_version),
+        *install_time.unknown(options.late),
+        *given.findings,
+        *(warning for source in sources for warning in source.warnings),
+        *by_schema,
+        *in_texts,
+    ]
     if not options.strict:
         merged = merged._replace(effective=_unquoted(merged.effective, findings))
-    complete = schema.complete(merged.effective)
-    view = schema.view(complete)
-    facts = Facts(view)
-    findings = [_refused_as_text(finding, facts) for finding in findings]
-    # rules rely on names and types, so they do not see values that have wrong ones
     aside = {*(given.unread or ())}
     for finding in by_schema:
         aside |= {*_in_doubt(finding, merged.user, strict=options.strict and selection.counts(finding))}
@@ -91,21 +94,36 @@ def check(given: Read, options: Options) -> Checked:
         # rules read text with care: it may contain anything
         if finding.about in WRONG_TYPE and selection.counts(finding):
             aside |= {*_in_doubt(finding, merged.user, strict=True)}
-    opened = Merged((*sources, *texts.sources), texts.values, merged.effective)
-    reads: Mapping[str, frozenset[Path]] = {}
-    waited_for: frozenset[Path] = frozenset()
-    is_readable = is_ours and (not given.findings or given.unread is not None)
-    if is_readable:
-        trusted = schema.view(complete, aside) if aside else view
-        judged = rules.check(trusted, Facts(trusted) if aside else facts, opened.sources)
-        reads, waited_for = judged.reads, judged.waiting
-        findings = [*_once(findings, judged.findings), *_waiting(judged.waiting)]
-        findings += numbers_as_text.check(merged.user, sources)
-        reported = [each.path for each in single(findings)]
-        findings += switched_off.check(merged.user, merged.effective, sources, reported)
-    findings = [*unfilled.summarized(removed.summarized(findings, sources), merged.user)]
-    counting = in_mode(filter(selection.counts, findings), strict=options.strict)
-    return Checked(merged, opened, view, facts, counting, reads, selection, frozenset(aside), waited_for, is_readable)
+    view = schema.view(schema.complete(merged.effective))
+    facts = Facts(view)
+    return Checked(
+        merged=merged,
+        opened=Merged((*sources, *texts.sources), texts.values, merged.effective),
+        view=view,
+        facts=facts,
+        findings=tuple(_refused_as_text(finding, facts) for finding in findings),
+        selection=selection,
+        strict=options.strict,
+        wrong=frozenset(aside),
+        is_readable=is_ours and (not given.findings or given.unread is not None),
+    )
+
+
+def against_rules(found: Checked) -> Checked:
+    """Adds the findings of the rules, and leaves out all findings that are ignored.
+
+    The rules that read a wrong value wait. All rules wait if nobody can tell which values could not be read, or if the values
+    are for a different chart.
+    """
+    sources, user, effective = found.merged
+    findings = [*found.findings]
+    if found.is_readable:
+        trusted = schema.view(schema.complete(effective), found.wrong) if found.wrong else found.view
+        judged = rules.check(trusted, Facts(trusted) if found.wrong else found.facts, found.opened.sources)
+        found = found._replace(reads=judged.reads, waited_for=judged.waiting)
+        findings = [*_once(findings, judged.findings), *_waiting(judged.waiting), *numbers_as_text.check(user, sources)]
+        findings += switched_off.check(user, effective, sources, [each.path for each in single(findings)])
+    return found._replace(findings=found.reported(unfilled.summarized(removed.summarized(findings, sources), user)))
 
 
 def with_values(found: Checked, effective: dict[str, Any]) -> Checked:

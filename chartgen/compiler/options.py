@@ -5,6 +5,7 @@ from typing import Any, NamedTuple
 
 from chartgen.adjust import Alterations
 from chartgen.compiler.selection import Selection
+from chartgen.schema import kube_version as kube_versions
 from chartgen.schema import releases
 
 
@@ -35,6 +36,11 @@ class Options(NamedTuple):
     values_files: tuple[str, ...] = ()
     # the fields of Chart.yaml that users write themselves: maintainers, home, sources and icon
     about: Mapping[str, Any] = {}
+
+    @property
+    def cluster(self) -> tuple[int, int] | None:
+        """`kube_version` as major and minor number. Raises Rejected if it is no version."""
+        return kube_versions.parsed(self.kube_version)
 
     @property
     def flags(self) -> tuple[str, ...]:

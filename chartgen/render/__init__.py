@@ -1,22 +1,19 @@
 """Renders the templates of all components into Kubernetes objects."""
 
 import re
-import traceback
-from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
-from chartgen.findings import Finding, Rejected, Span
-from chartgen.findings import Path as ValuePath
-from chartgen.render import components, context, crds, environment, pods, scalar
+from chartgen.findings import Path, Rejected
+from chartgen.render import components, context, crds, environment, failures, pods, scalar
 from chartgen.render.components import Template
 from chartgen.render.context import WrongForm
 from chartgen.render.document import Document, data_of
 from chartgen.render.environment import ValuesEnvironment
 from chartgen.render.template_cache import TemplateCache
-from chartgen.schema import paths, releases
+from chartgen.schema import releases
 from chartgen.schema.facts import Facts
 from chartgen.values.placeholders import PLACEHOLDER
 from chartgen.values.reads import Reads, Section
@@ -48,7 +45,7 @@ class Conditions(NamedTuple):
     """
 
     on: Mapping[str, bool]
-    reads: Mapping[str, frozenset[ValuePath]]
+    reads: Mapping[str, frozenset[Path]]
     secrets: Mapping[str, Sequence[str]]
     holds: Mapping[str, bool]
 
@@ -69,14 +66,14 @@ def render(
     With `only`, renders just the templates whose output file name contains this text. Raises Rejected if a template cannot
     write a value; the finding names the line of the template.
     """
-    findings = [*_invalid_names(values)]
+    findings = [*failures.invalid_names(values)]
     if findings and partly:
         return Rendered((), frozenset(), {})
     if findings:
         raise Rejected(findings)
     variables, everywhere = values.reads.of(lambda: context.variables(values, facts, kube_version, templates))
 
-    def cached(template: Hashable, make: Callable[[], T], read: frozenset[ValuePath] = everywhere) -> T:
+    def cached(template: Hashable, make: Callable[[], T], read: frozenset[Path] = everywhere) -> T:
         """The result of `make`, cached for all values that it reads. `read` are values that were read for it before."""
 
         def with_reads() -> T:
@@ -100,7 +97,7 @@ def render(
                 documents += cached(template, partial(_documents, template, variables, values.reads, read), read)
             except Exception as error:
                 # reported at the line of the template, not as a traceback
-                findings.append(_failure(template, error))
+                findings.append(failures.finding(template, error, values))
     if conditions.on["crds"]:
         wanted = tuple(
             each
@@ -116,7 +113,7 @@ def render(
         try:
             texts[template.output] = _text(templates, template, variables, with_objects)
         except Exception as error:
-            findings.append(_failure(template, error))
+            findings.append(failures.finding(template, error, values))
     if findings and not partly:
         raise Rejected(findings)
     secrets = frozenset(variables["name"](end) for ends in conditions.secrets.values() for end in ends)
@@ -124,7 +121,7 @@ def render(
 
 
 def _conditions(templates: ValuesEnvironment, variables: Mapping[str, Any], reads: Reads) -> Conditions:
-    read: dict[str, frozenset[ValuePath]] = {}
+    read: dict[str, frozenset[Path]] = {}
 
     def noted(name: str, value: Any) -> bool:
         read[name] = reads.taken()
@@ -137,7 +134,7 @@ def _conditions(templates: ValuesEnvironment, variables: Mapping[str, Any], read
 
 
 def _documents(
-    template: Template, variables: Mapping[str, Any], reads: Reads, besides: frozenset[ValuePath]
+    template: Template, variables: Mapping[str, Any], reads: Reads, besides: frozenset[Path]
 ) -> tuple[Document, ...]:
     """The documents of a template. `besides` are the values that were read for it before."""
     text, read = reads.of(partial(variables["script"], template.source))
@@ -152,7 +149,7 @@ def _documents(
 
 
 def _definitions(
-    definitions: Sequence[crds.CrdFile], variables: Mapping[str, Any], reads: Sequence[frozenset[ValuePath]]
+    definitions: Sequence[crds.CrdFile], variables: Mapping[str, Any], reads: Sequence[frozenset[Path]]
 ) -> tuple[Document, ...]:
     labels = variables["labels"]("crd")
     return tuple(
@@ -171,18 +168,6 @@ def _text(
     )
 
 
-def _invalid_names(values: Mapping[str, Any]) -> Iterator[Finding]:
-    """Findings about name settings with characters that no name of an object can have."""
-    for path in (("nameOverride",), ("fullnameOverride",), ("global", "name")):
-        name = (values["global"] if len(path) > 1 else values).get(path[-1])
-        if isinstance(name, str) and re.fullmatch(r"[A-Za-z0-9._-]*", name) is None:
-            message, expected = (
-                "the names of Kubernetes objects cannot contain this text",
-                'letters, digits, "-" and "."',
-            )
-            yield Finding("unwritable-value", message, path=path, found=scalar.json_text(name), expected=expected)
-
-
 def _check_form(data: Mapping[str, Any]) -> None:
     """Raises WrongForm if annotations or labels are not maps, because all later code relies on that."""
     spec = data.get("spec")
@@ -194,26 +179,3 @@ def _check_form(data: Mapping[str, Any]) -> None:
             given = metadata.get(key) or {}
             if not isinstance(given, Mapping) and not PLACEHOLDER.fullmatch(str(given)):
                 raise WrongForm(f"the {key} of an object must be a map, not {scalar.json_text(metadata[key])[:80]}")
-
-
-def _failure(template: Template, error: Exception) -> Finding:
-    """The finding about an error in a template, at the line where it occurred."""
-    file, line = template.source, getattr(error, "lineno", 0) or 0
-    for frame, number in traceback.walk_tb(error.__traceback__):
-        name = frame.f_code.co_filename
-        if name.startswith(str(paths.TEMPLATES)):
-            file, line = Path(name).relative_to(paths.TEMPLATES).as_posix(), number
-    lines = (paths.TEMPLATES / file).read_text(encoding="utf-8").splitlines()
-    # the line of an error outside of the templates may be one of another text
-    excerpt = lines[line - 1] if 0 < line <= len(lines) else ""
-    if isinstance(error, scalar.Unwritable):
-        code, hint = "unwritable-value", "remove the character, or put the value into a file that the pod mounts"
-    elif isinstance(error, WrongForm):
-        code, hint = "wrong-type", "write YAML in the text, or write the map or list itself instead of text"
-    else:
-        code, hint = "template-error", "this is a bug in chartgen; please report it with your values"
-    column = len(excerpt) - len(excerpt.lstrip()) + 1
-    message = str(error).split("\n")[0] or type(error).__name__
-    found = error.text if isinstance(error, scalar.Unwritable) else ""
-    spans = (Span(f"templates/{file}", line, column, len(excerpt) + 1, excerpt),)
-    return Finding(code, message, hint=hint, found=found, spans=spans)

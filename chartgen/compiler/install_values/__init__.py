@@ -20,7 +20,7 @@ from chartgen.findings import Finding, Path, Rejected, Span, dotted
 from chartgen.render import Rendered
 from chartgen.render.document import Document
 from chartgen.render.scalar import json_text
-from chartgen.schema import kube_version, nodes
+from chartgen.schema import nodes
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 from chartgen.values.placeholders import expressions, go_entry
@@ -40,9 +40,8 @@ def added(
     """
     paths: list[Path] = [tuple(name.split(".")) for name in sorted(set(options.late))]
     limits = Limits()
-    target = kube_version.parsed(options.kube_version)
     try:
-        installed = with_values(found.merged.effective, paths, limits, options.only, target)
+        installed = with_values(found.merged.effective, paths, limits, options.only, options.cluster)
     except Rejected:
         if not limits.reasons:
             raise
