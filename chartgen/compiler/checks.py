@@ -179,7 +179,7 @@ def _once(findings: Sequence[Finding], by_rules: Sequence[Finding]) -> Iterable[
         for finding in findings
     ]
     by_rules = [finding for finding in by_rules if not (finding.expected and finding.path in twice)]
-    refused = {finding.path: finding for finding in by_rules if finding.code.startswith("removed-")}
+    refused = {finding.path: finding for finding in by_rules if removed.is_about(finding)}
     reported = set()
     for finding in findings:
         above = next((path for path in refused if finding.path[: len(path)] == path), None)

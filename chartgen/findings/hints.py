@@ -45,28 +45,36 @@ class Hint(str):
     """The text of a hint, with the data that it was made from.
 
     `ways` are alternatives, each with the edits that belong together. `command` is a command line that helps. A hint that is
-    only text has neither.
+    only text has neither. The text is `verb` and `rest`; a hint in words of its own has no `verb`.
     """
 
     ways: tuple[tuple[Edit, ...], ...]
     command: str
+    verb: str
+    rest: str
 
-    def __new__(cls, text: str = "", ways: Iterable[tuple[Edit, ...]] = (), command: str = "") -> "Hint":
-        hint = super().__new__(cls, text)
-        hint.ways, hint.command = tuple(ways), command
+    def __new__(
+        cls, rest: str = "", ways: Iterable[tuple[Edit, ...]] = (), command: str = "", verb: str = ""
+    ) -> "Hint":
+        hint = super().__new__(cls, f"{verb} {rest}" if verb else rest)
+        hint.ways, hint.command, hint.verb, hint.rest = tuple(ways), command, verb, rest
         return hint
 
     def __or__(self, other: "Hint") -> "Hint":
         """One of the two."""
-        verb = f"{self.ways[-1][-1].verb} " if self.ways else ""
-        text = other.removeprefix(verb) if verb and other.ways else str(other)
-        return Hint(f"{self}, or {text}", (*self.ways, *other.ways), self.command or other.command)
+        return self._joined(", or ", other, (*self.ways, *other.ways))
 
     def __and__(self, other: "Hint") -> "Hint":
         """Both of the two. Each of them has one way."""
         (first,), (then,) = self.ways, other.ways
-        text = other.removeprefix(f"{first[-1].verb} ")
-        return Hint(f"{self} and {text}", [(*first, *then)], self.command or other.command)
+        return self._joined(" and ", other, [(*first, *then)])
+
+    def _joined(self, word: str, other: "Hint", ways: Iterable[tuple[Edit, ...]]) -> "Hint":
+        """Both texts with a word between them. The verb of the last edit is not repeated."""
+        repeats = bool(self.ways) and other.verb == self.ways[-1][-1].verb
+        return Hint(
+            f"{self.rest}{word}{other.rest if repeats else other}", ways, self.command or other.command, self.verb
+        )
 
     def in_words(self, text: str) -> "Hint":
         """The same hint with a text of its own, where that is easier to read."""
@@ -74,7 +82,7 @@ class Hint(str):
 
     def but(self, text: str) -> "Hint":
         """The same hint with more text after it, such as a reason."""
-        return Hint(f"{self}{text}", self.ways, self.command)
+        return Hint(f"{self.rest}{text}", self.ways, self.command, self.verb)
 
 
 def set_to(path: str | Path, value: Any) -> Hint:
@@ -84,7 +92,7 @@ def set_to(path: str | Path, value: Any) -> Hint:
 
 def turn_on(*paths: str) -> Hint:
     """Sets all of these switches to true."""
-    return Hint(f"set {' and '.join(paths)}: true", [tuple(Edit(_path(path), True) for path in paths)])
+    return Hint(f"{' and '.join(paths)}: true", [tuple(Edit(_path(path), True) for path in paths)], verb="set")
 
 
 def choose(path: str | Path, example: Any) -> Hint:
@@ -94,10 +102,8 @@ def choose(path: str | Path, example: Any) -> Hint:
 
 def remove(*paths: str | Path) -> Hint:
     """Removes settings, so that their defaults apply."""
-    return Hint(
-        f"remove {' and '.join(dotted(_path(path)) for path in paths)}",
-        [tuple(Edit(_path(path), REMOVED) for path in paths)],
-    )
+    edits = tuple(Edit(_path(path), REMOVED) for path in paths)
+    return Hint(" and ".join(map(str, edits)), [edits], verb="remove")
 
 
 def together(first: Hint, *others: Hint) -> Hint:
@@ -118,7 +124,7 @@ def on_files(command: str, sources: Iterable[str]) -> str:
 
 
 def _edit(edit: Edit) -> Hint:
-    return Hint(f"{edit.verb} {edit}", [(edit,)])
+    return Hint(str(edit), [(edit,)], verb=edit.verb)
 
 
 def _path(path: str | Path) -> Path:

@@ -302,10 +302,15 @@ _HINTS: dict[Effect, tuple[str, str]] = {
 }
 
 
+def is_about(finding: Finding) -> bool:
+    """Whether a finding is about a removed setting. The codes of these begin alike, so that users can ignore them together."""
+    return finding.code.startswith("removed-")
+
+
 def summarized(findings: Sequence[Finding], sources: Sequence[Source]) -> list[Finding]:
     """The findings, with one for all removed settings of the same effect if there are many."""
-    others = [finding for finding in findings if not finding.code.startswith("removed-")]
-    about_removed = [_with_lines(finding, sources) for finding in findings if finding.code.startswith("removed-")]
+    others = [finding for finding in findings if not is_about(finding)]
+    about_removed = [_with_lines(finding, sources) for finding in findings if is_about(finding)]
     if len(about_removed) <= _MAX_SEPARATE:
         return [*others, *about_removed]
     for effect in _MESSAGES:

@@ -11,7 +11,7 @@ from chartgen.editor.lsp.analysis import Analysis
 from chartgen.editor.lsp.text import Text
 from chartgen.findings import Finding, Span
 from chartgen.report import finding as report
-from chartgen.schema import nodes, paths
+from chartgen.schema import nodes, paths, removed
 
 SOURCE = "chartgen"
 _SEVERITIES = {
@@ -104,4 +104,4 @@ def _tags(finding: Finding) -> list[lsp.DiagnosticTag]:
     kind = rules.kinds().get(finding.code)
     if (kind and kind.about == "no effect") or (finding.weight == "unwise" and finding.code == "removed-value"):
         return [lsp.DiagnosticTag.Unnecessary]
-    return [lsp.DiagnosticTag.Deprecated] if finding.code.startswith("removed-") else []
+    return [lsp.DiagnosticTag.Deprecated] if removed.is_about(finding) else []
