@@ -148,3 +148,10 @@ def test_text_replaces_a_default(section: str) -> None:
     assert requests in [container.get("resources") for pod in pods for container in pod["containers"]]
     with pytest.raises(chartgen.Rejected, match="more memory"):
         compiled(requests)
+
+
+@pytest.mark.parametrize("text", ["x", "[a]", "5"])
+@pytest.mark.parametrize("setting", ["server:\n  annotations", "ui:\n  service:\n    annotations"])
+def test_text_that_is_no_map_is_one_error_at_its_line_in_lenient_mode(setting: str, text: str) -> None:
+    (one,) = findings(f'{setting}: "{text}"\n', strict=False)
+    assert (one.code, one.severity, one.spans[0].source) == ("wrong-type", "error", "values.yaml")

@@ -1,12 +1,13 @@
 """What can still be said about values that make no chart: what else is wrong with them, and why the templates failed."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from chartgen import render, schema, values
 from chartgen.compiler import adjustments, checks
 from chartgen.compiler.checks import WRONG_TYPE, Checked
 from chartgen.compiler.options import Options
-from chartgen.findings import Finding, Rejected, single
+from chartgen.findings import Finding, Path, Rejected, single
 from chartgen.values import tree
 from chartgen.values.reads import SetAside, touches
 from chartgen.values.source import Source
@@ -43,11 +44,12 @@ def causes(failed: Exception, found: Checked, options: Options) -> tuple[Finding
     wrong = [finding for finding in found.findings if finding.about in (*WRONG_TYPE, "other file")]
     if wrong:
         # without these values the templates work, or else something else is wrong, too
-        effective = schema.without(found.merged.effective, found.wrong) if found.is_readable else schema.defaults()
+        aside = {*found.wrong, *_texts_with(wrong, found.merged.effective)}
+        effective = schema.without(found.merged.effective, aside) if found.is_readable else schema.defaults()
         right = checks.with_values(found, effective)
         try:
             render.render(right.view, right.facts, options.only, options.cluster)
-            raised = tuple(finding for finding in raised if finding.code != "template-error")
+            raised = tuple(finding for finding in raised if finding.code not in ("template-error", "wrong-type"))
         except Rejected as still:
             raised = still.diagnostics
     elif not raised:
@@ -57,6 +59,12 @@ def causes(failed: Exception, found: Checked, options: Options) -> tuple[Finding
     # a file of another chart is the cause only if no value is named
     named = [finding._replace(weight="refused") for finding in wrong if not raised or finding.about != "other file"]
     return (*(named or found.findings), *(_at_value(finding, found.merged.sources) for finding in raised))
+
+
+def _texts_with(findings: Sequence[Finding], effective: Mapping[str, Any]) -> list[Path]:
+    """The paths of the texts that findings are about or are in. Lenient mode does not set text with wrong YAML in it aside."""
+    above = (path for finding in findings for path in tree.upwards(finding.path))
+    return [path for path in above if isinstance(tree.at(effective, path), str)]
 
 
 def _at_value(finding: Finding, sources: Sequence[Source]) -> Finding:
