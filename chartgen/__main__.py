@@ -93,11 +93,6 @@ def _run(arguments: Sequence[str]) -> int:
         return BUG
 
 
-# Python gets memory for its stack in parts of 16 KB, and returns a part at once when the calls in it have ended. A loop whose calls
-# begin at the end of a part spends most of its time on that. After a frame of this size, there is room for all calls in one part.
-_run.__code__ = _run.__code__.replace(co_stacksize=7_200)
-
-
 def _report_bug(error: Exception, arguments: Sequence[str]) -> None:
     command = shlex.join(["chartgen", *arguments])
     _print_error(f"error: a bug in chartgen {__version__}: {type(error).__name__}: {error}")
