@@ -25,7 +25,7 @@ SECURE = ROOT / "examples" / "secure.yaml"
 OFFICIAL = os.environ.get("CONSUL_CHART")
 ENVIRONMENT = {**os.environ, "PYTHONPATH": str(ROOT)}
 COMPILED = 1 if OFFICIAL else 0.9
-RUNS = 15
+RUNS, FLEET_RUNS = 31, 7
 CHARTS, RENDERED = 200, 40
 
 
@@ -86,18 +86,20 @@ def one_chart(folder: Path) -> None:
 
 
 def fleet(folder: Path) -> None:
-    """A build file with many charts, against `helm template` for each, two at a time."""
+    """A build file with many charts, against `helm template` for each, two at a time. Both take turns, as a machine's speed varies."""
     layers = fleets.written(folder, CHARTS)
-    ours = measure(lambda: chartgen(folder, "build", "--quiet")).clock / CHARTS
+    chartgen(folder, "build", "--quiet")
     rendered = [
         (OFFICIAL, *files) if OFFICIAL else (str(folder / f"charts/consul-{Path(files[-1]).stem}/0.1.0"),)
         for files in layers[:: CHARTS // RENDERED]
     ]
+    ours, theirs = [], []
     with ThreadPoolExecutor(2) as pool:
-        theirs = measure(lambda: list(pool.map(lambda each: helm(*each), rendered))).clock / len(rendered) / COMPILED
-    print(
-        f"{CHARTS} charts: {ours * 1000:.0f} ms each by the clock, {theirs / ours:.1f} times faster than helm template"
-    )
+        for _ in range(FLEET_RUNS):
+            ours.append(measure(lambda: chartgen(folder, "build", "--quiet", "-o", tempfile.mkdtemp(dir=folder))).clock)
+            theirs.append(measure(lambda: list(pool.map(lambda each: helm(*each), rendered))).clock)
+    each, base = statistics.median(ours) / CHARTS, statistics.median(theirs) / len(rendered) / COMPILED
+    print(f"{CHARTS} charts: {each * 1000:.0f} ms each by the clock, {base / each:.1f} times faster than helm template")
 
 
 def growth(folder: Path) -> None:
