@@ -16,6 +16,7 @@ from chartgen.findings import Path, dotted
 from chartgen.render.document import without_nulls
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.schema import install_time
+from chartgen.values.reads import touches
 
 _FIXED = "The values are fixed: to change one, compile the chart again. README.md has the command."
 _PARTLY_FIXED = "Settings with a type can be changed when the chart is installed; to change others, compile it again."
@@ -77,8 +78,7 @@ def _is_needed(path: Path, install_values: InstallValues) -> bool:
 def _listed(value: Any, sections: Mapping[str, Any] | None, install_values: InstallValues, path: Path) -> Any:
     if path in install_values:
         return _ANY
-    is_setting = sections is None and not any(each[: len(path)] == path for each in install_values)
-    if is_setting or not isinstance(value, dict):
+    if not isinstance(value, dict) or (sections is None and not any(touches(path, each) for each in install_values)):
         return [without_nulls(value)]
     return {
         key: _listed(item, (sections or {}).get(key), install_values, (*path, key))
