@@ -20,7 +20,7 @@ properties:
     description: The words with which to greet everybody who comes by.
 """
 TEMPLATE = """\
-{% set object = macros("_macros/object.j2") %}
+{% import "_macros/object.j2" as object with context %}
 apiVersion: v1
 kind: ConfigMap
 {{ object.metadata("greeter") }}

@@ -1,10 +1,8 @@
 """The variables and functions of the templates."""
 
 import hashlib
-from collections.abc import Callable, Mapping
-from typing import Any, TypeVar
-
-from jinja2 import Template
+from collections.abc import Mapping
+from typing import Any
 
 from chartgen.findings import Path
 from chartgen.kubernetes import auto_join, image_name
@@ -17,8 +15,6 @@ from chartgen.schema.facts import Facts
 from chartgen.values import helm_scalar
 from chartgen.values.placeholders import as_template, go_entry, go_quote, placeholder
 from chartgen.values.reads import Section
-
-T = TypeVar("T")
 
 
 class WrongForm(Exception):
@@ -46,21 +42,16 @@ def variables(
         "short_namespace": placeholder("trunc 58 .Release.Namespace"),
         "service": placeholder(".Release.Service"),
     }
+    texts: dict[str, tuple[str, frozenset[Path]]] = {}
 
-    def once(use: Callable[[Template], T]) -> Callable[[str], T]:
-        """Applies `use` to each template only once. The values that it reads count as read by each caller."""
-        results: dict[str, tuple[T, frozenset[Path]]] = {}
-
-        def result(source: str) -> T:
-            if source not in results:
-                results[source] = values.reads.of(lambda: use(jinja.get_template(source)))
-            found, read = results[source]
-            values.reads.paths |= read
-            return found
-
-        return result
-
-    rendered = once(lambda template: template.render(context))
+    def rendered(source: str) -> str:
+        """The text of a template, rendered only once. The values that it reads count as read by each caller."""
+        if source not in texts:
+            template = jinja.get_template(source)
+            texts[source] = values.reads.of(lambda: template.render(context))
+        text, read = texts[source]
+        values.reads.paths |= read
+        return text
 
     def objects(source: str) -> Any:
         return data_of(rendered(source))
@@ -106,8 +97,6 @@ def variables(
         "objects": objects,
         # the text of a shell script, for a container's command
         "script": rendered,
-        # the macros and variables of another template
-        "macros": once(lambda template: template.make_module(context)),
         "chart": components.chart(),
         "control_plane_version": releases.current().control_plane,
         "consul_at_least": releases.at_least,
