@@ -55,7 +55,7 @@ class Installation(NamedTuple):
 
 def installation(objects: Objects) -> Installation:
     """What some objects install."""
-    boxes = {}
+    boxes, ports = {}, {}
     for key in bundle.table("picture")["boxes"]:
         found = workloads(objects, key)
         if key == "server":
@@ -65,8 +65,7 @@ def installation(objects: Objects) -> Installation:
         else:
             facts = (_size(found),) if found else None
         if facts is not None:
-            boxes[key] = Box(key, facts)
-    ports = {key: [*_ports(workloads(objects, key))] for key in boxes}
+            boxes[key], ports[key] = Box(key, facts), [*_ports(found)]
     settings = _settings(objects)
     if "server" in boxes and not ports["server"]:
         # servers outside: the programs here know their ports; agents always use the same ones

@@ -11,7 +11,7 @@ import yaml12
 from chartgen.findings import Path, Span
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.values import placeholders
-from chartgen.values.placeholders import PLACEHOLDER, Expression, go_quote, is_entries
+from chartgen.values.placeholders import OPEN, PLACEHOLDER, Expression, go_quote, is_entries
 
 # returns the value of a Helm expression: text, or data for entries that Helm writes
 Answer: TypeAlias = Callable[[Expression], Any]
@@ -178,6 +178,8 @@ def installed_text(document: Document, answer: Answer) -> str:
 def resolved(data: Any, answer: Answer) -> Any:
     """`data` with the placeholders replaced: with text inside a longer text, else with data."""
     if isinstance(data, str):
+        if OPEN not in data:
+            return data
         if PLACEHOLDER.fullmatch(data):
             return answer(placeholders.expression(data))
         return placeholders.replaced(data, lambda found: str(answer(found)))
