@@ -10,6 +10,7 @@ from chartgen.compiler.checks import Checked
 from chartgen.editor import explain
 from chartgen.editor.explain import reach
 from chartgen.editor.explain.setting import setting_named
+from chartgen.findings import Finding
 from chartgen.schema import releases
 from chartgen.values import source
 from tests.checked import checked
@@ -47,6 +48,37 @@ def test_a_setting() -> None:
         r".*server-replicas-even: An even number of servers .*",
     ):
         assert re.search(f"^{line}$", shown, re.MULTILINE), (line, shown)
+
+
+@pytest.mark.parametrize("path", ["client.enabled", "dns.enableRedirection"])
+def test_each_rule_that_reads_a_setting_is_listed(path: str) -> None:
+    """Most rules read a switch through a fact, and do not name it."""
+    found = validated("client: {enabled: true}")
+    reading = {code for code, read in found.reads.items() if tuple(path.split(".")) in read}
+    assert len(reading) > 1
+    assert reading <= {rule["code"] for rule in explain.data(path, found)["rules"]}
+
+
+@pytest.mark.parametrize(
+    ("code", "strict", "lenient"),
+    [
+        ("refused-by-kubernetes", "error", "warning"),
+        ("name-too-long", "error", "warning"),
+        ("no-values", "warning", "warning"),
+        ("text-respelt", "warning", "warning"),
+        ("pod-not-restricted", "warning", "warning"),
+        ("different-cluster", "warning", "warning"),
+        ("dropped-by-kubernetes", "warning", "warning"),
+        ("install-value-without-effect", "warning", "warning"),
+        ("old-values-wrong", "note", "note"),
+        ("install-value-unchecked", "note", "note"),
+    ],
+)
+def test_a_code_has_the_severity_of_its_findings(code: str, strict: str, lenient: str) -> None:
+    finding = Finding(code, "a message")
+    assert (finding.severity, finding._replace(lenient=True).severity) == (strict, lenient)
+    explained = explain.data(code, validated())
+    assert (explained["severity"], explained["lenient"]) == (strict, lenient)
 
 
 def test_nothing_lists_the_sections() -> None:

@@ -111,6 +111,16 @@ def test_wrong_objects_are_reported_with_their_line(entry, found):
 
 
 @pytest.mark.parametrize(
+    ("kind", "spec"), [("Job", "%s"), ("CronJob", "{schedule: '@daily', jobTemplate: {spec: %s}}")]
+)
+def test_the_pods_of_each_kind_need_what_they_refer_to(kind, spec):
+    container = "{name: a, image: 'a:1', envFrom: [{configMapRef: {name: '{{ .Release.Name }}-consul-a'}}]}"
+    job = f"{{template: {{spec: {{restartPolicy: Never, containers: [{container}]}}}}}}"
+    text = f"objects:\n  - apiVersion: batch/v1\n    kind: {kind}\n    metadata: {{name: a}}\n    spec: {spec % job}\n"
+    assert [*codes(text)] == [("dangling-reference", 5)]
+
+
+@pytest.mark.parametrize(
     ("api_version", "kind", "expected"),
     [
         ("batch/v1", "CronJobs", "CronJob"),
