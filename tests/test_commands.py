@@ -16,6 +16,8 @@ from chartgen.cli import commands
 from tests.test_cli import run
 
 COMMANDS = sorted((Path(__file__).parent / "cases" / "commands").iterdir())
+# in text and in JSON; each new rule may be among them, so test_explain.py asks for them
+_RULES = re.compile(r'^(  rules +).*(?:\n {13}.*)*|^( +"rules": )\[\n(?s:.*?)\n +\]', re.MULTILINE)
 
 
 def told(folder: Path, there: Path) -> str:
@@ -40,6 +42,8 @@ def told(folder: Path, there: Path) -> str:
     if written:
         parts.append("--- files written\n" + "".join(f"{name}\n" for name in written))
     said = "".join([*parts, f"exit {done.returncode}\n"])
+    if line.startswith("explain"):
+        said = _RULES.sub(lambda found: f"{found[1] or found[2]}<the rules that read it>", said)
     # a chart's digest is another one whenever a template is
     return re.sub(r"(sha256[ :])[0-9a-f]{64}\b", r"\1<digest>", said)
 

@@ -56,7 +56,13 @@ def test_each_rule_that_reads_a_setting_is_listed(path: str) -> None:
     found = validated("client: {enabled: true}")
     reading = {code for code, read in found.reads.items() if tuple(path.split(".")) in read}
     assert len(reading) > 1
-    assert reading <= {rule["code"] for rule in explain.data(path, found)["rules"]}
+    listed = {rule["code"]: rule["meaning"] for rule in explain.data(path, found)["rules"]}
+    assert reading <= listed.keys()
+    assert listed == {code: rules.kinds()[code].text for code in listed}
+    assert "server-replicas-even" not in listed
+    assert (
+        re.findall(r"^(?:  rules| {7}) {6}([a-z]+(?:-[a-z0-9]+)+): ", told(path), re.MULTILINE)[:20] == [*listed][:20]
+    )
 
 
 @pytest.mark.parametrize(
