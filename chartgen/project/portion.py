@@ -1,5 +1,6 @@
 """Checks, compares or compiles a few builds of a fleet. New charts are written beside their places."""
 
+import gc
 import pickle
 import sys
 from collections.abc import Callable, Mapping
@@ -96,7 +97,12 @@ class Result(NamedTuple):
 def for_each(function: Callable[[Build, Portion, ValuesFiles], T], portion: Portion) -> list[T]:
     """What a function of this module returns for each build. Files that several builds use are read once."""
     files = ValuesFiles(Disk())
-    return [function(build, portion, files) for build in portion.builds]
+    results = []
+    for build in portion.builds:
+        results.append(function(build, portion, files))
+        # Jinja's macros refer to themselves; to free them at once takes less time and memory than to search for them later
+        gc.collect(0)
+    return results
 
 
 def check(build: Build, portion: Portion, files: ValuesFiles) -> Result:
