@@ -7,6 +7,7 @@ import base64
 import math
 import re
 from decimal import Decimal
+from functools import lru_cache
 from typing import Any
 
 Scalar = None | bool | int | float | str
@@ -71,6 +72,8 @@ def is_ordinary(text: str) -> bool:
     return re.fullmatch(_ORDINARY, text) is not None and isinstance(plain(text), str)
 
 
+# the same keys and words are in many objects
+@lru_cache(4000)
 def is_plain(text: str) -> bool:
     """True if `text` needs no quotes: every YAML reader takes it for this string."""
     return _BARE.fullmatch(text) is not None and text.lower() not in _NOT_TEXT
