@@ -111,7 +111,7 @@ def test_what_a_snippet_writes_is_valid(editor: Editor, text: str, label: str) -
     written = chosen(text, editor.complete(text)[label])
     assert written.count("\n") >= text.count("\n")
     result = checked([source.read_text(written, "values.yaml")])
-    assert [one.code for one in result.diagnostics if one.severity == "error"] == [], written
+    assert [one.code for one in result.findings if one.severity == "error"] == [], written
 
 
 def test_whatever_is_chosen_is_yaml(editor: Editor) -> None:
