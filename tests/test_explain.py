@@ -66,6 +66,28 @@ def test_each_rule_that_reads_a_setting_is_listed(path: str) -> None:
 
 
 @pytest.mark.parametrize(
+    ("path", "codes"),
+    [
+        ("dns.enabled", ["dns-redirection-without-dns", "dns-service-without-pods", "enabled-given-as-text"]),
+        (
+            "server.replicas",
+            [
+                "bootstrap-expect-below-replicas", "extra-config-same-node-name", "server-replicas-even",
+                "server-replicas-none", "update-partition-holds-all", "exposed-servers-on-one-node",
+                "server-budget-below-quorum", "bootstrap-expect-above-replicas", "extra-config-undoes-chart",
+            ],
+        ),
+    ],
+)  # fmt: skip
+def test_rules_that_read_few_settings_come_first(path: str, codes: list[str]) -> None:
+    """New rules may stand between them."""
+    listed = [rule["code"] for rule in explain.data(path, validated())["rules"]]
+    assert [code for code in listed if code in codes] == codes
+    shown = " ".join(told(path).split())
+    assert all(f"{code}: {rules.kinds()[code].text}" in shown for code in codes)
+
+
+@pytest.mark.parametrize(
     ("code", "strict", "lenient"),
     [
         ("refused-by-kubernetes", "error", "warning"),
