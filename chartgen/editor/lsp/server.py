@@ -25,7 +25,7 @@ from chartgen.version import __version__
 
 T = TypeVar("T")
 log = logging.getLogger(__name__)
-# seconds without typing before a document is checked; with the check, findings are there within 0.2 seconds
+# seconds without typing before a document is checked; with the check, findings are usually there within 0.2 seconds
 _PAUSE = 0.1
 
 
