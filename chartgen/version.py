@@ -2,7 +2,7 @@
 
 from chartgen.findings import Finding, Rejected, Span
 
-__version__ = "0.2.0"
+__version__ = "0.3.0"
 # the format of charts, of *.adopted.yaml and of chartgen.yaml: it grows when older versions would misread new files
 FORMAT = 1
 

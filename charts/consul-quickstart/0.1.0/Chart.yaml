@@ -12,7 +12,7 @@ keywords:
 home: https://developer.hashicorp.com/consul
 annotations:
   chartgen/name: consul-quickstart
-  chartgen/version: "0.2.0"
+  chartgen/version: "0.3.0"
   chartgen/format: "1"
   chartgen/consul: "2.1"
   chartgen/inputs: sha256:355db48a77d69677cd1120e3eaea5cc485e1cffcd586e2712a20ebc04b365e40
