@@ -17,9 +17,10 @@ from chartgen.changes.changes import Change, changes
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.diff import comment, difference
-from chartgen.diff.state import State, Target
+from chartgen.diff.state import State
 from chartgen.diff.text import text
 from chartgen.findings import Rejected, dotted
+from chartgen.target import Target
 from chartgen.values.inputs import Inputs
 from tests import compiled
 

@@ -13,6 +13,7 @@ STAGES = (
     ("values",),
     ("gotemplate", "schema"),
     ("kubernetes",),
+    ("target",),
     ("rules",),
     ("render", "changes"),
     ("report",),

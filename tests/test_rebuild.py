@@ -16,9 +16,9 @@ import chartgen
 from chartgen import schema
 from chartgen.chart import metadata
 from chartgen.diff import charts
-from chartgen.diff.state import Target
 from chartgen.publishing import rebuild
 from chartgen.publishing import version as versions
+from chartgen.target import Target
 from chartgen.values import effective, tree
 from tests import compiled
 from tests.test_cli import run

@@ -6,6 +6,7 @@ from typing import Any, Literal, NamedTuple, TypeAlias
 
 from chartgen.adjust import Done
 from chartgen.render.document import Document
+from chartgen.target import Target, resolve_target
 
 # the kind and description of each change since the previous version, which Artifact Hub shows
 Changes = Sequence[tuple[str, str]]
@@ -41,6 +42,8 @@ class Fields(NamedTuple):
     values_files: tuple[str, ...] = ()
     # the settings that users can still change at the installation, each with JSON Schemas that its value must fit
     late: Mapping[Any, Any] = {}
+    # what the chart was compiled for, and where each part came from; only the Consul version affects its files
+    target: Target = resolve_target()
 
 
 # Where a chart's folder is, beside its archive: NAME/VERSION, NAME (always the last build), or nowhere. True and False are what

@@ -11,11 +11,11 @@ from chartgen.cli.chart_options import Choice, names_charts
 from chartgen.cli.output import Output, table
 from chartgen.diff import groups, upgrade
 from chartgen.diff.groups import Compared
-from chartgen.diff.state import Target
 from chartgen.findings import Rejected
 from chartgen.project import BuildFile, revision
 from chartgen.project.build import Build
 from chartgen.project.trees import Disk, ValuesFiles
+from chartgen.target import Target
 from chartgen.values.inputs import Inputs
 
 

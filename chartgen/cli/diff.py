@@ -17,13 +17,14 @@ from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
 from chartgen.diff import charts, comment, difference, upgrade
 from chartgen.diff.difference import Difference
-from chartgen.diff.state import State, Target
+from chartgen.diff.state import State
 from chartgen.diff.text import text
 from chartgen.project.build import Build
 from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.publishing import registry
 from chartgen.publishing.next_step import Action, NextStep
 from chartgen.schema import releases
+from chartgen.target import Target
 from chartgen.values.inputs import Inputs
 
 # from the worst consequence of an upgrade to none

@@ -12,8 +12,9 @@ from chartgen.cli.build_file import OneChart, one_chart_options
 from chartgen.cli.command import command
 from chartgen.cli.options import KUBE_VERSION, STRICT, output_options
 from chartgen.cli.output import Output
-from chartgen.diff.state import State, Target
+from chartgen.diff.state import State
 from chartgen.findings import Finding, Span, dotted, extras
+from chartgen.target import Target
 
 
 @command()

@@ -9,8 +9,8 @@ from chartgen.cli.options import NAMESPACE, RELEASE, Compiling, compile_options,
 from chartgen.cli.output import Output
 from chartgen.diff import page as pages
 from chartgen.diff import upgrade
-from chartgen.diff.state import Target
 from chartgen.picture import parts, svg
+from chartgen.target import Target
 
 
 @command()

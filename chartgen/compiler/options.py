@@ -1,12 +1,15 @@
 """How values are compiled, and into which chart."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from chartgen.adjust import Alterations
 from chartgen.compiler.selection import Selection
 from chartgen.schema import kube_version as kube_versions
 from chartgen.schema import releases
+from chartgen.target import Candidate, Origin, Target, inputs, resolve_target
+from chartgen.values import layer
+from chartgen.values.source import Source
 
 
 class Options(NamedTuple):
@@ -14,7 +17,7 @@ class Options(NamedTuple):
 
     # if it is off, unknown keys and doubtful values are warnings, as the official chart accepts them
     strict: bool = True
-    # the release of Consul, such as `2.0`; None is the one that applies (`releases.current`)
+    # the Consul version that the caller specified, such as `2.0`
     consul: str | None = None
     # the version of the cluster, such as `1.33`
     kube_version: str | None = None
@@ -36,6 +39,14 @@ class Options(NamedTuple):
     values_files: tuple[str, ...] = ()
     # the fields of Chart.yaml that users write themselves: maintainers, home, sources and icon
     about: Mapping[str, Any] = {}
+    # what is known about the target apart from the values
+    candidates: tuple[Candidate, ...] = ()
+
+    def resolve_target(self, sources: Sequence[Source]) -> Target:
+        """Resolve the target for which these values are compiled."""
+        stated = self.consul or (releases.current().name if releases.is_stated() else None)
+        pinned = inputs.inspect_values(layer(sources))
+        return resolve_target([Candidate(Origin.FLAG, consul=stated), *self.candidates, pinned])
 
     @property
     def cluster(self) -> tuple[int, int] | None:

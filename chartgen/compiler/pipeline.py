@@ -35,7 +35,7 @@ def compile(
 ) -> Chart:
     """Compiles values (a mapping, a file's path, or several of them, the last winning) into a chart.
 
-    `consul` is the release of Consul that the chart is for, such as `2.0`; by default the newest.
+    `consul` is the release of Consul that the chart is for, such as `2.0`; by default that of pinned images, or the newest.
     With `strict` off, unknown keys and doubtful values are warnings (`Chart.diagnostics`) instead of errors. If the last file
     has a baseline beside it, the chart keeps that. Raises Rejected with every finding.
     `given` is the name of `values` in chartgen 0.1.
@@ -74,7 +74,8 @@ def compile_sources(given: Read, options: Options) -> Chart:
 
 def check(given: Read, options: Options) -> Checked:
     """Compiles what was read, and finds everything that is wrong with it. A build writes the chart of the result."""
-    with releases.use(options.consul):
+    target = options.resolve_target(given.sources)
+    with target.use_consul():
         merged = values.merge(given.sources, schema.defaults())
         # names and types before the rules, which rely on both; a wrong value is set aside
         found = checks.against_schema(merged, given, options)
@@ -109,7 +110,8 @@ def check(given: Read, options: Options) -> Checked:
         found = found._replace(findings=unfilled.summarized(found.findings, found.merged.user))
         # when all findings are known, as a comment may ignore any of them
         found = found.adding(found.selection.idle(judged=chart is not None))
-        return found if chart is None else found._replace(chart=chart._replace(diagnostics=found.findings))
+        chart = None if chart is None else chart._replace(diagnostics=found.findings, target=target)
+        return found._replace(chart=chart)
 
 
 def _with_install_values(

@@ -12,9 +12,10 @@ from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
 from chartgen.diff import causes, charts
-from chartgen.diff.state import Flag, State, Target
+from chartgen.diff.state import Flag, State
 from chartgen.findings import Finding, Rejected
 from chartgen.kubernetes import manifests
+from chartgen.target import Target
 from chartgen.values import files
 from chartgen.values.findings import reject
 from chartgen.values.inputs import Inputs, Read

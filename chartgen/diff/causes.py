@@ -15,12 +15,13 @@ from chartgen.changes.meaning import KEYED
 from chartgen.chart import Chart, install_time
 from chartgen.diff import trials
 from chartgen.diff.recompile import IMAGE_FLAGS
-from chartgen.diff.state import State, Target
+from chartgen.diff.state import State
 from chartgen.diff.trials import Trial
 from chartgen.findings import Path
 from chartgen.render import pods
 from chartgen.render.document import Document, Mark, resolved
 from chartgen.schema import kube_version
+from chartgen.target import Target
 from chartgen.values import tree
 from chartgen.values.reads import Section, touches
 from chartgen.values.source import Source

@@ -9,12 +9,13 @@ from typing import Any
 from chartgen.adjust import Baseline, images
 from chartgen.chart import existing, metadata
 from chartgen.diff import causes, recompile
-from chartgen.diff.state import State, Target
+from chartgen.diff.state import State
 from chartgen.findings import Rejected, extras
 from chartgen.kubernetes import images as named_in
 from chartgen.kubernetes import manifests
 from chartgen.kubernetes.parts import mapped
 from chartgen.schema import releases, template_results
+from chartgen.target import Target
 from chartgen.values import layer, source, tree
 from chartgen.values.findings import reject
 from chartgen.values.inputs import Inputs

@@ -13,14 +13,6 @@ from chartgen.values.source import Source
 Kind = Literal["values", "chart", "manifests"]
 
 
-@dataclass(frozen=True, slots=True)
-class Target:
-    """The release whose objects are compared."""
-
-    release: str = "consul"
-    namespace: str = "default"
-
-
 class Flag(NamedTuple):
     """A flag of `chartgen build` that differs between two states, with its arguments: None if the flag was not used, "" if it
     has no argument."""

@@ -9,11 +9,11 @@ from typing import Any, NamedTuple
 from chartgen import render, schema
 from chartgen.changes.changes import Identity, identity
 from chartgen.chart import install_time
-from chartgen.diff.state import Target
 from chartgen.findings import Rejected
 from chartgen.render.document import Answer, Document, resolved
 from chartgen.schema import kube_version, names
 from chartgen.schema.facts import Facts
+from chartgen.target import Target
 from chartgen.values.reads import SetAside
 
 

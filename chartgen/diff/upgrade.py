@@ -15,11 +15,12 @@ from chartgen.changes.effects import bump, impacts
 from chartgen.chart import Chart
 from chartgen.diff import compared_objects, flags_apart
 from chartgen.diff.difference import Difference
-from chartgen.diff.state import State, Target
+from chartgen.diff.state import State
 from chartgen.kubernetes import images
 from chartgen.render import context, environment
 from chartgen.schema import releases
 from chartgen.schema.facts import Facts
+from chartgen.target import Target
 
 _OF_CONSUL = re.compile(r"(?:^|/)consul(?:-enterprise|-k8s-control-plane)?(?:-fips)?:v?(\d+\.\d+)")
 # what a row of the table is based on

@@ -9,8 +9,8 @@ from chartgen.chart import Chart
 from chartgen.chart.fields import Changes
 from chartgen.chart.index import Entry
 from chartgen.diff import charts, recompile
-from chartgen.diff.state import Target
 from chartgen.findings import Finding, Rejected, Span, dotted
+from chartgen.target import Target
 from chartgen.values import tree
 
 # how many changed fields of an object, and how many objects, Chart.yaml lists

@@ -69,11 +69,17 @@ def number(release: str) -> tuple[int, ...]:
 
 
 _chosen: ContextVar[Release | None] = ContextVar("release", default=None)
+_is_stated: ContextVar[bool] = ContextVar("is_stated", default=False)
 
 
 def current() -> Release:
     """The release that applies here."""
     return _chosen.get() or newest()
+
+
+def is_stated() -> bool:
+    """Return whether the user specified the current Consul version, rather than an input or the default."""
+    return _is_stated.get()
 
 
 def at_least(release: str) -> bool:
@@ -82,13 +88,20 @@ def at_least(release: str) -> bool:
 
 
 @contextmanager
-def use(release: str | None) -> Iterator[None]:
-    """Applies a release to what runs inside; None changes nothing. Raises Rejected as `named` does."""
-    before = _chosen.set(named(release) if release is not None else _chosen.get())
+def use(release: str | None, *, stated: bool = True) -> Iterator[None]:
+    """Apply a Consul version inside the block; None changes nothing. Raise `Rejected` as `named` does.
+
+    Pass `stated=False` for a version that the user did not specify.
+    """
+    if release is None:
+        yield
+        return
+    release_token, stated_token = _chosen.set(named(release)), _is_stated.set(stated)
     try:
         yield
     finally:
-        _chosen.reset(before)
+        _chosen.reset(release_token)
+        _is_stated.reset(stated_token)
 
 
 def cached(function: Callable[..., T]) -> Callable[..., T]:

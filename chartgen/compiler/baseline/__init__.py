@@ -3,19 +3,16 @@
 `objects` keeps them, `baseline_file` stores them beside the values for later builds.
 """
 
-from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any
 
 from chartgen.adjust import Baseline
 from chartgen.kubernetes import manifests
 from chartgen.kubernetes.parts import mapped, part
+from chartgen.target.inputs import inspect_manifests
 from chartgen.values import files, source
 from chartgen.values.findings import reject
 from chartgen.version import check_format
-
-# labels that contain the name of the release
-_RELEASE_LABELS = ("release", "app.kubernetes.io/instance")
 
 
 def read(path: str, release: str | None = None, namespace: str | None = None) -> Baseline:
@@ -51,8 +48,8 @@ def of_objects(
 ) -> Baseline:
     """A baseline of manifests. Raises Rejected if neither they nor the arguments name the release and its namespace."""
     running = tuple(objects)
-    release = release or _most_common(_release_label(each) for each in running)
-    namespace = namespace or _most_common(part(each, "metadata").get("namespace") for each in running)
+    candidate = inspect_manifests(running, name)
+    release, namespace = release or candidate.release, namespace or candidate.namespace
     if not release or not namespace:
         missing = [flag for flag, text in (("--release", release), ("--namespace", namespace)) if not text]
         reject(
@@ -63,13 +60,3 @@ def of_objects(
             hint=f"add {' and '.join(missing)}",
         )
     return Baseline(release, namespace, running)
-
-
-def _release_label(data: Mapping[str, Any]) -> Any:
-    labels = part(part(data, "metadata"), "labels")
-    return next((labels[key] for key in _RELEASE_LABELS if labels.get(key)), None)
-
-
-def _most_common(texts: Iterable[Any]) -> str | None:
-    counted = Counter(text for text in texts if isinstance(text, str) and text)
-    return counted.most_common(1)[0][0] if counted else None

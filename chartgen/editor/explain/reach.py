@@ -6,10 +6,10 @@ from typing import Any
 
 from chartgen import schema
 from chartgen.diff import trials
-from chartgen.diff.state import Target
 from chartgen.editor.explain.setting import setting_at
 from chartgen.findings import Path
 from chartgen.schema import nodes
+from chartgen.target import Target
 from chartgen.values import tree
 
 TARGET = Target("RELEASE", "NAMESPACE")

@@ -1,0 +1,101 @@
+"""The target of a command: the Consul version, Helm release name, namespace and install-time values.
+
+Each place that knows something about the target contributes a `Candidate`, and `resolve_target` picks the best one for each part.
+`inputs` derives candidates from values and manifests.
+"""
+
+from collections.abc import Iterable, Mapping
+from contextlib import AbstractContextManager
+from dataclasses import dataclass, field
+from enum import Enum
+from typing import Any, Literal, NamedTuple, TypeAlias
+
+from chartgen.schema import releases
+
+Part: TypeAlias = Literal["consul", "release", "namespace", "install_values"]
+PARTS: tuple[Part, ...] = ("consul", "release", "namespace", "install_values")
+
+
+class Origin(Enum):
+    """Where a part of the target comes from, in order of precedence. The values appear in JSON output."""
+
+    FLAG = "flag"
+    BUILD_FILE = "chartgen.yaml"
+    PINNED_IMAGES = "pinned-images"
+    MANIFESTS = "manifests"
+    CHART = "chart"
+    BASELINE = "baseline"
+    PREVIOUS_VERSION = "previous-version"
+    DEFAULT = "default"
+
+
+class Candidate(NamedTuple):
+    """What one place knows about the target; a part that it does not know is None.
+
+    `location` names the place for users, such as a file, an image or a chart version.
+    """
+
+    origin: Origin
+    location: str = ""
+    consul: str | None = None
+    release: str | None = None
+    namespace: str | None = None
+    install_values: Mapping[str, Any] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Target:
+    """The Helm release that a chart is compiled, rendered or compared for.
+
+    `sources` has the candidate that supplied each part. A part without a source was passed to the constructor, and counts as
+    stated. `install_values` is None if the release's install-time values are unknown.
+    """
+
+    release: str = "consul"
+    # as for `helm template`
+    namespace: str = "default"
+    consul: str = field(default_factory=lambda: releases.current().name)
+    install_values: Mapping[str, Any] | None = field(default=None, hash=False)
+    sources: Mapping[Part, Candidate] = field(default_factory=dict, compare=False)
+
+    def get_origin(self, part: Part) -> Origin:
+        """Return where a part comes from."""
+        return self.sources[part].origin if part in self.sources else Origin.FLAG
+
+    def is_stated(self, part: Part) -> bool:
+        """Return whether the user specified a part, with a flag or in `chartgen.yaml`."""
+        return self.get_origin(part) in (Origin.FLAG, Origin.BUILD_FILE)
+
+    def is_known(self, part: Part) -> bool:
+        """Return whether a part is stated or follows from an input, rather than being the default."""
+        return self.get_origin(part) is not Origin.DEFAULT
+
+    def use_consul(self) -> AbstractContextManager[None]:
+        """Apply the schema, rules and templates of the target's Consul version inside the block."""
+        return releases.use(self.consul, stated=self.is_stated("consul"))
+
+    @property
+    def printed_release(self) -> str:
+        """The release name for a printed command: a placeholder if it is unknown. No real release has an uppercase name."""
+        return self.release if self.is_known("release") else "RELEASE"
+
+    @property
+    def printed_namespace(self) -> str:
+        """The namespace for a printed command: a placeholder if it is unknown. No real namespace has an uppercase name."""
+        return self.namespace if self.is_known("namespace") else "NAMESPACE"
+
+
+def resolve_target(candidates: Iterable[Candidate] = ()) -> Target:
+    """Take each part of the target from the candidate with the highest precedence that knows it.
+
+    Of several candidates with the same origin, the first one wins.
+    """
+    precedence = list(Origin)
+    ordered = sorted(candidates, key=lambda candidate: precedence.index(candidate.origin))
+    parts: dict[str, Any] = {"consul": releases.newest().name}
+    sources = dict.fromkeys(PARTS, Candidate(Origin.DEFAULT))
+    for part in PARTS:
+        source = next((candidate for candidate in ordered if getattr(candidate, part) is not None), None)
+        if source is not None:
+            parts[part], sources[part] = getattr(source, part), source
+    return Target(**parts, sources=sources)

@@ -1,0 +1,74 @@
+"""What values and manifests reveal about their target."""
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from chartgen import bundle
+from chartgen.kubernetes import image_name, images
+from chartgen.kubernetes.parts import part
+from chartgen.schema import releases
+from chartgen.target import Candidate, Origin
+from chartgen.values import tree
+
+_RELEASE_LABELS = ("release", "app.kubernetes.io/instance")
+_MINOR_VERSION = re.compile(r"v?(\d+)\.(\d+)(?:$|[-_+.])")
+# up to 1.9, control plane 1.N belongs to Consul 1.(N+13); from 2.0 on, both have the same number
+_CONTROL_PLANE_OFFSET = 13
+
+
+def inspect_values(values: Mapping[str, Any]) -> Candidate:
+    """Return the Consul version that the pinned server and control plane images select.
+
+    Images that disagree select none. Clients and dataplanes do not count, as they lag behind during an upgrade.
+    """
+    server = tree.at(values, ("server", "image")) or tree.at(values, ("global", "image"))
+    pinned = [image for image in (server, tree.at(values, ("global", "imageK8S"))) if isinstance(image, str)]
+    versions = {version: image for image in reversed(pinned) if (version := parse_consul_version(image))}
+    if len(versions) != 1:
+        return Candidate(Origin.PINNED_IMAGES)
+    ((version, image),) = versions.items()
+    return Candidate(Origin.PINNED_IMAGES, image, consul=releases.of_version(version))
+
+
+def inspect_manifests(objects: Sequence[Mapping[str, Any]], location: str) -> Candidate:
+    """Return the release name and namespace that most objects have, and the Consul version of their images."""
+    version = find_consul_version(objects)
+    return Candidate(
+        Origin.MANIFESTS,
+        location,
+        consul=releases.of_version(version) if version else None,
+        release=_find_most_common(_get_release_label(data) for data in objects),
+        namespace=_find_most_common(part(data, "metadata").get("namespace") for data in objects),
+    )
+
+
+def find_consul_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
+    """Return the newest Consul version among the images of some objects, even if chartgen builds no charts for it."""
+    versions = (parse_consul_version(use.image) for data in objects for use in images.uses(data))
+    return max(filter(None, versions), key=releases.number, default=None)
+
+
+def parse_consul_version(image: str) -> str | None:
+    """Return the Consul version, such as `1.21`, that a Consul or control plane image belongs to; None for other images."""
+    kinds = bundle.table("versions")["images"]
+    name, match = image_name.short(image).removesuffix("-fips"), _MINOR_VERSION.match(image_name.tag(image))
+    if match is None:
+        return None
+    major, minor = int(match[1]), int(match[2])
+    if name in kinds["consul"]["names"]:
+        return f"{major}.{minor}"
+    if name in kinds["control_plane"]["names"] and major > 0:
+        return f"{major}.{minor + _CONTROL_PLANE_OFFSET if major == 1 else minor}"
+    return None
+
+
+def _get_release_label(data: Mapping[str, Any]) -> Any:
+    labels = part(part(data, "metadata"), "labels")
+    return next((labels[key] for key in _RELEASE_LABELS if labels.get(key)), None)
+
+
+def _find_most_common(names: Iterable[Any]) -> str | None:
+    counts = Counter(name for name in names if isinstance(name, str) and name)
+    return counts.most_common(1)[0][0] if counts else None
