@@ -2,13 +2,22 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from itertools import islice
 from typing import Any
 
+from chartgen.findings import Finding, Rejected, Span, any_error
 from chartgen.kubernetes.parts import part
-from chartgen.values import source
 from chartgen.values.files import encoding_of
 from chartgen.values.findings import reject
+from chartgen.values.yaml_reader import Reader
+from chartgen.values.yaml_text import YamlText
 
+# Limits for a whole file. The largest Consul release has about 150 objects and 30,000 values.
+MAX_OBJECTS = 5_000
+MAX_VALUES = 500_000
+# Errors in a values file that Helm accepts in manifests: the last of two equal keys wins, and unknown tags are ignored.
+_ACCEPTED_BY_HELM = ("duplicate-key", "bad-tag")
+_CONTENT = re.compile(r"^[ \t]*[^\s#]", re.MULTILINE)
 _DOCUMENT = re.compile(r"^---(?=\s|$).*$", re.MULTILINE)
 # fields that the API server, controllers, Helm and kubectl add to an object
 _ADDED_METADATA = (
@@ -29,13 +38,42 @@ def if_any(name: str, data: bytes) -> list[Mapping[str, Any]]:
 
 
 def objects(name: str, text: str) -> list[Mapping[str, Any]]:
-    """The objects in manifests, including the items of lists. Raises Rejected if the text cannot be read."""
-    found: list[Mapping[str, Any]] = []
-    for lines, piece in _documents(text):
-        # empty lines before it keep the line numbers of the file
-        document = source.read_text("\n" * lines + piece, name, any_shape=True).data if piece.strip() else None
-        found += _flattened(name, document)
-    return found
+    """Parse manifests as Helm does, and expand lists into their items. Raise `Rejected` on invalid or oversized input."""
+    documents = [*islice(_split_documents(text), MAX_OBJECTS + 1)]
+    if len(documents) > MAX_OBJECTS:
+        raise _make_limit_error(name, f"{MAX_OBJECTS:,} objects")
+    parsed: list[Mapping[str, Any]] = []
+    values_left = MAX_VALUES
+    for line_offset, document in documents:
+        data, value_count = _parse_document(name, document, line_offset, values_left)
+        values_left -= value_count
+        parsed += _flattened(name, data)
+        if len(parsed) > MAX_OBJECTS:
+            raise _make_limit_error(name, f"{MAX_OBJECTS:,} objects")
+    return parsed
+
+
+def _parse_document(name: str, text: str, line_offset: int, max_values: int) -> tuple[Any, int]:
+    """Parse one YAML document; return its data and its number of values."""
+    reader = Reader(YamlText(text, name), max_nodes=max_values, ignored_codes=_ACCEPTED_BY_HELM)
+    try:
+        data = reader.read()
+        if any_error(reader.findings):
+            raise Rejected(reader.findings)
+    except Rejected as rejected:
+        if rejected.diagnostics[0].code == "too-many-values":
+            raise _make_limit_error(name, f"{MAX_VALUES:,} values") from None
+        if not line_offset:
+            raise
+        # Parse it again with padding, so that the error has the line numbers of the file. Padding every document is quadratic.
+        return _parse_document(name, "\n" * line_offset + text, 0, max_values)
+    return data, reader.node_count
+
+
+def _make_limit_error(name: str, limit: str) -> Rejected:
+    message = f"{name} exceeds the limit of {limit} for manifests"
+    hint = "pass only the manifests of the Consul release, as `helm get manifest` prints them"
+    return Rejected([Finding("too-many-values", message, spans=(Span(name, 0, 0),), hint=hint)])
 
 
 def _looks_like_manifests(text: str) -> bool:
@@ -46,14 +84,13 @@ def _looks_like_manifests(text: str) -> bool:
     return bool(re.search(r"^apiVersion:", start, re.MULTILINE) and re.search(r"^kind:", start, re.MULTILINE))
 
 
-def _documents(text: str) -> Iterator[tuple[int, str]]:
-    """(number of lines before it, text) of each YAML document."""
-    start = 0
-    for end in [*_DOCUMENT.finditer(text), None]:
-        piece = text[start : end.start() if end else len(text)]
-        if re.sub(r"(?m)^\s*(#.*)?$", "", piece).strip():
-            yield text.count("\n", 0, start), piece
-        start = end.end() if end else start
+def _split_documents(text: str) -> Iterator[tuple[int, str]]:
+    """Yield each nonempty YAML document with the number of lines before it."""
+    line_offset = 0
+    for document in _DOCUMENT.split(text):
+        if _CONTENT.search(document):
+            yield line_offset, document
+        line_offset += document.count("\n")
 
 
 def _flattened(name: str, data: Any) -> Iterator[Mapping[str, Any]]:

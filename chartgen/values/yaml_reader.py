@@ -6,7 +6,7 @@ findings where Helm would refuse the text or read it differently than it looks.
 
 import math
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any, NamedTuple
@@ -66,9 +66,14 @@ class Reader:
     """
 
     def __init__(
-        self, text: YamlText, read_placeholder: PlaceholderReader | None = None, max_nodes: int = MAX_NODES
+        self,
+        text: YamlText,
+        read_placeholder: PlaceholderReader | None = None,
+        max_nodes: int = MAX_NODES,
+        ignored_codes: Collection[str] = (),
     ) -> None:
         self.text, self.read_placeholder, self.max_nodes = text, read_placeholder, max_nodes
+        self.ignored_codes = ignored_codes
         self.spans: dict[Path, Span] = {}
         self.value_spans: dict[Path, Span] = {}
         self.findings: list[Finding] = []
@@ -76,7 +81,7 @@ class Reader:
         # the collections around the next event, the innermost last
         self._open: list[_Collection] = []
         self._anchors: dict[str, _Anchored | _Collection] = {}
-        self._nodes = self._aliased = 0
+        self.node_count = self._aliased = 0
 
     def read(self) -> Any:
         """The data of the text. Adds to `findings`, and raises Rejected where reading cannot go on."""
@@ -130,7 +135,7 @@ class Reader:
         allowed = ("map", "set") if is_map else ("seq", "omap", "pairs")
         span = self.text.span(event.start_mark)
         if event.tag and event.tag != "!" and event.tag not in [_TAGS + name for name in allowed]:
-            self.findings.append(Finding("bad-tag", "Helm ignores this tag", spans=(span,), hint=_TAG_HINT))
+            self._add_error(Finding("bad-tag", "Helm ignores this tag", spans=(span,), hint=_TAG_HINT))
         path = self._next_path(event)
         self.value_spans[path] = span
         collection = _Collection({} if is_map else [], path, event.anchor, bool(event.flow_style))
@@ -203,7 +208,7 @@ class Reader:
         around = self._open[-1]
         path = (*around.path, key)
         span = self._span(event)
-        if key in around.keys:
+        if key in around.keys and "duplicate-key" not in self.ignored_codes:
             around.duplicates[key] = len(self.findings)
             message, hint = f"{dotted(path)} is there twice", "keep one of the two: Helm would silently take the last"
             spans = (span, around.keys[key])
@@ -343,13 +348,13 @@ class Reader:
 
     def _count(self, event: Any, nodes: int, *, aliased: bool = False) -> None:
         """Counts values, and raises Rejected if there are too many of them, or too many findings."""
-        self._nodes += nodes
+        self.node_count += nodes
         self._aliased += nodes if aliased else 0
         if len(self.findings) > MAX_FINDINGS and self.findings[-1].severity == "error":
             raise Rejected(bounded(self.findings))
         if self._aliased > MAX_ALIASED:
             code, message = "alias-bomb", f"aliases expand to more than {MAX_ALIASED:,} values"
-        elif self._nodes > self.max_nodes:
+        elif self.node_count > self.max_nodes:
             code, message = "too-many-values", f"{self.text.name} contains more than {self.max_nodes:,} values"
         else:
             return
@@ -360,7 +365,11 @@ class Reader:
         return self.text.span(event.start_mark, event.end_mark)
 
     def _fail(self, code: str, message: str, event: Any, **details: Any) -> None:
-        self.findings.append(Finding(code, message, spans=(self._span(event),), **details))
+        self._add_error(Finding(code, message, spans=(self._span(event),), **details))
+
+    def _add_error(self, error: Finding) -> None:
+        if error.code not in self.ignored_codes:
+            self.findings.append(error)
 
     def _warn(self, code: str, message: str, spans: tuple[Span, ...], **details: Any) -> None:
         self._add_warning(Finding(code, message, weight="unwise", spans=spans, **details))
