@@ -11,7 +11,7 @@ from chartgen.changes import consul, immutable
 from chartgen.changes.changes import Change
 from chartgen.changes.consequences import Consequence, Effect, effect, gravest, worst_first
 from chartgen.changes.stored import parts
-from chartgen.changes.workloads import CONFIGURATION, WORKLOADS, effect_of_configuration, effects_on_pods
+from chartgen.changes.workloads import CONFIGURATION, WORKLOADS, WorkloadIndex, effect_of_configuration, effects_on_pods
 from chartgen.kubernetes.parts import part
 
 Bump = Literal["major", "minor", "patch"]
@@ -41,7 +41,8 @@ class Impact:
 
 
 def impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
-    found = ((change, worst_first(_effects(change, changes))) for change in changes)
+    index = WorkloadIndex(changes)
+    found = ((change, worst_first(_effects(change, changes, index))) for change in changes)
     return tuple(Impact(change, tuple(effects) or (Effect("nothing", ""),)) for change, effects in found)
 
 
@@ -83,7 +84,7 @@ def reason(changes: Sequence[Change]) -> str:
     return ""
 
 
-def _effects(change: Change, changes: Sequence[Change]) -> Iterator[Effect]:
+def _effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
     """The effects of one of the changes, in no order."""
     if change.what == "added":
         yield Effect("nothing", "created; running objects are not affected")
@@ -98,9 +99,9 @@ def _effects(change: Change, changes: Sequence[Change]) -> Iterator[Effect]:
     elif refused := immutable.refused(change):
         yield from refused
     elif change.kind in WORKLOADS:
-        yield from effects_on_pods(change, changes)
+        yield from effects_on_pods(change, index)
     elif change.kind in CONFIGURATION:
-        yield effect_of_configuration(change, changes)
+        yield effect_of_configuration(change, index)
     else:
         yield from _updated(change)
 

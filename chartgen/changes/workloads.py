@@ -1,8 +1,10 @@
 """What an upgrade does with pods: when they are replaced, how many there are, and when they read new configuration."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import chain
-from typing import Any
+from functools import cached_property
+from itertools import product
+from typing import Any, NamedTuple
 
 from chartgen.changes.changes import Change
 from chartgen.changes.consequences import Effect, effect
@@ -32,19 +34,115 @@ def replaces_pods(change: Change) -> bool:
     )
 
 
-def effects_on_pods(change: Change, changes: Sequence[Change]) -> Iterator[Effect]:
-    """The effects of a changed workload, which is one of the changes."""
-    autoscaler = _autoscaler(change, change.new, change.new_objects)
-    scaled = _scaled(change, changes, autoscaler)
+class Reader(NamedTuple):
+    """A workload that reads a ConfigMap or Secret.
+
+    `sees_updates` is true for a mounted volume, which Kubernetes updates. Variables and single files are read at pod start only.
+    """
+
+    title: str
+    sees_updates: bool
+
+
+class WorkloadIndex:
+    """The relations between the workloads of an upgrade and its other objects, each computed once for all changes."""
+
+    def __init__(self, changes: Sequence[Change]) -> None:
+        self._changes = changes
+        self._new_objects = changes[0].new_objects if changes else ()
+
+    @cached_property
+    def restarted(self) -> set[str]:
+        """The titles of the workloads whose pod templates change."""
+        return {change.title for change in self._changes if replaces_pods(change)}
+
+    @cached_property
+    def readers(self) -> Mapping[str, Sequence[Reader]]:
+        """The workloads that read each ConfigMap or Secret, by its title."""
+        readers = defaultdict(list)
+        for workload in (data for data in self._new_objects if data.get("kind") in WORKLOADS):
+            for title, sees_updates in _find_configuration(workload).items():
+                readers[title].append(Reader(_format_title(workload), sees_updates))
+        return readers
+
+    @cached_property
+    def changed_configuration(self) -> Mapping[str, Sequence[str]]:
+        """The titles of the changed ConfigMaps and Secrets that each workload reads, by its title."""
+        titles = defaultdict(list)
+        for change in self._changes:
+            if change.kind in CONFIGURATION and change.weight == "meaning":
+                for reader in self.readers.get(change.title, ()):
+                    titles[reader.title].append(change.title)
+        return titles
+
+    @cached_property
+    def autoscalers(self) -> Mapping[str, str]:
+        """The title of each workload's HorizontalPodAutoscaler after the upgrade."""
+        return _index_autoscalers(self._new_objects)
+
+    @cached_property
+    def removed_autoscalers(self) -> Mapping[str, str]:
+        """The title of each workload's HorizontalPodAutoscaler, if the upgrade removes it."""
+        return _index_autoscalers(mapped(change.old) for change in self._changes if change.what == "removed")
+
+
+def effects_on_pods(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
+    """Yield the effects of a changed workload."""
+    autoscaler = "" if _has_replicas(change.new) else index.autoscalers.get(change.title, "")
+    scaled = _scaled(change, index, autoscaler)
     if replaces_pods(change):
-        yield _replaced(change, changes, has_autoscaler=autoscaler != "")
+        yield _replaced(change, index, has_autoscaler=autoscaler != "")
+    elif released := _describe_released_rollout(change):
+        yield Effect("restarts", released, source=WORKLOADS[change.kind], path=("spec",))
     elif scaled is None:
         yield Effect("reloads", "takes effect immediately")
     if scaled is not None:
         yield scaled
 
 
-def _replaced(change: Change, changes: Sequence[Change], *, has_autoscaler: bool) -> Effect:
+def _describe_released_rollout(change: Change) -> str:
+    """Describe the pods that the old workload held at their revision and the new one updates; "" if there are none.
+
+    An earlier upgrade may have changed the pod template, so these pods restart although this upgrade does not change it.
+    """
+    old, new = (part(stored(mapped(data)), "spec") for data in (change.old, change.new))
+    if change.kind != "StatefulSet":
+        is_released = _holds_all_pods(old) and not _holds_all_pods(new)
+        return "the rollout resumes: pods that still run an older revision will be replaced" if is_released else ""
+    held, still_held, kept = _list_held_ordinals(old), _list_held_ordinals(new), _list_ordinals(new)
+    ordinals = range(max(held.start, kept.start, still_held.stop), min(held.stop, kept.stop))
+    if not ordinals:
+        return ""
+    first, last = f"{change.name}-{ordinals[0]}", f"{change.name}-{ordinals[-1]}"
+    if first == last:
+        return f"the rollout continues: {first} will be replaced if it still runs an older revision"
+    return f"the rollout continues: pods {last} to {first} will be replaced if they still run an older revision"
+
+
+def _holds_all_pods(spec: Mapping[str, Any]) -> bool:
+    return spec.get("paused") is True or part(spec, "updateStrategy").get("type") == "OnDelete"
+
+
+def _list_ordinals(spec: Mapping[str, Any]) -> range:
+    """Return the ordinals of a StatefulSet's pods."""
+    start, replicas = _int_or_zero(part(spec, "ordinals").get("start")), _int_or_zero(spec.get("replicas"))
+    return range(start, start + replicas)
+
+
+def _list_held_ordinals(spec: Mapping[str, Any]) -> range:
+    """Return the ordinals of the pods that a StatefulSet's controller does not update."""
+    ordinals = _list_ordinals(spec)
+    if _holds_all_pods(spec):
+        return ordinals
+    partition = _int_or_zero(part(part(spec, "updateStrategy"), "rollingUpdate").get("partition"))
+    return range(ordinals.start, min(ordinals.stop, partition))
+
+
+def _int_or_zero(value: Any) -> int:
+    return value if isinstance(value, int) else 0
+
+
+def _replaced(change: Change, index: WorkloadIndex, *, has_autoscaler: bool) -> Effect:
     old, spec = (part(stored(mapped(each)), "spec") for each in (change.old, change.new))
     counts = [count for each in (old, spec) if isinstance(count := each.get("replicas"), int) and count]
     if has_autoscaler:
@@ -54,8 +152,7 @@ def _replaced(change: Change, changes: Sequence[Change], *, has_autoscaler: bool
         # those that the upgrade adds are new already
         spec = {**spec, "replicas": min(counts)}
     reason = _how_pods_are_replaced(change.kind, change.name, spec)
-    changed = [other for other in changes if other.kind in CONFIGURATION and other.weight == "meaning"]
-    configuration = [other.title for other in changed if change.title in chain(*_readers(other))]
+    configuration = index.changed_configuration.get(change.title)
     if configuration:
         reason += f"; the new pods read the changed {', '.join(configuration)}"
     is_needed = configuration or any(
@@ -99,7 +196,7 @@ def _pods(count: Any) -> str:
     return "the pods" if count is None else "1 pod" if count == 1 else f"{count} pods"
 
 
-def _scaled(change: Change, changes: Sequence[Change], autoscaler: str) -> Effect | None:
+def _scaled(change: Change, index: WorkloadIndex, autoscaler: str) -> Effect | None:
     """What happens to the number of pods; None if it stays the same. `autoscaler` chooses the new one, if there is one."""
     given = part(change.old, "spec").get("replicas")
     if autoscaler and isinstance(given, int):
@@ -107,7 +204,7 @@ def _scaled(change: Change, changes: Sequence[Change], autoscaler: str) -> Effec
         return effect(name, change, _REPLICAS, autoscaler=autoscaler, count=given)
     spec = part(stored(mapped(change.new)), "spec")
     old, new = part(stored(mapped(change.old)), "spec").get("replicas"), spec.get("replicas")
-    if _autoscaler(change, change.old, [other.old for other in changes if other.what == "removed"]):
+    if not _has_replicas(change.old) and change.title in index.removed_autoscalers:
         return Effect("reloads", f"the number of pods becomes {new}", path=_REPLICAS)
     if not isinstance(old, int) or not isinstance(new, int) or old == new:
         return None
@@ -122,25 +219,32 @@ def _scaled(change: Change, changes: Sequence[Change], autoscaler: str) -> Effec
     return effect("claims-deleted", change, _REPLICAS, stopping=stopping)
 
 
-def _autoscaler(change: Change, workload: Any, objects: Iterable[Any]) -> str:
-    """The HorizontalPodAutoscaler that chooses the number of pods, if the old or new workload itself has none."""
-    if part(workload, "spec").get("replicas") is not None:
-        return ""
-    for data in map(mapped, objects):
-        target = part(part(data, "spec"), "scaleTargetRef")
-        is_target = (target.get("kind"), target.get("name")) == (change.kind, change.name)
-        if data.get("kind") == "HorizontalPodAutoscaler" and is_target:
-            return f"HorizontalPodAutoscaler/{part(data, 'metadata').get('name')}"
-    return ""
+def _has_replicas(workload: Mapping[str, Any] | None) -> bool:
+    return part(workload, "spec").get("replicas") is not None
 
 
-def effect_of_configuration(change: Change, changes: Sequence[Change]) -> Effect:
-    """When the workloads read the new data of a ConfigMap or Secret, which is one of the changes."""
+def _index_autoscalers(objects: Iterable[Mapping[str, Any]]) -> dict[str, str]:
+    """Map the title of each autoscaled workload to the title of its HorizontalPodAutoscaler."""
+    autoscalers: dict[str, str] = {}
+    for data in objects:
+        if data.get("kind") == "HorizontalPodAutoscaler":
+            target = part(part(data, "spec"), "scaleTargetRef")
+            autoscalers.setdefault(f"{target.get('kind')}/{target.get('name')}", _format_title(data))
+    return autoscalers
+
+
+def _format_title(data: Mapping[str, Any]) -> str:
+    return f"{data['kind']}/{part(data, 'metadata').get('name')}"
+
+
+def effect_of_configuration(change: Change, index: WorkloadIndex) -> Effect:
+    """Describe when the workloads read the new data of a changed ConfigMap or Secret."""
     source = "Kubernetes: ConfigMaps, “Mounted ConfigMaps are updated automatically”"
     if change.weight == "spelling":
         return Effect("reloads", "the data is the same; only the formatting differs", source=source)
-    at_start, mounted = _readers(change)
-    restarted = {other.title for other in changes if replaces_pods(other)}
+    readers, restarted = index.readers.get(change.title, ()), index.restarted
+    mounted = [reader.title for reader in readers if reader.sees_updates]
+    at_start = [reader.title for reader in readers if not reader.sees_updates]
     now = [title for title in (*mounted, *at_start) if title in restarted]
     soon, later = ([each for each in titles if each not in restarted] for titles in (mounted, at_start))
     reasons = (
@@ -152,26 +256,19 @@ def effect_of_configuration(change: Change, changes: Sequence[Change]) -> Effect
     return Effect("reloads", reason or "takes effect when it is read the next time", source=source)
 
 
-def _readers(change: Change) -> tuple[list[str], list[str]]:
-    """The workloads that read a ConfigMap or Secret: only when a pod starts (variables, single files), and as mounted files,
-    which Kubernetes updates."""
-    kind, name = change.kind, change.name
-    at_start, mounted = [], []
-    for data in change.new_objects:
-        if data.get("kind") not in WORKLOADS:
-            continue
-        spec = pod_spec(data)
-        containers = [*parts(spec, "containers"), *parts(spec, "initContainers")]
-        volumes = [volume.get("name") for volume in parts(spec, "volumes") if name in referred(volume, kind)]
-        all_mounts = [mount for each in containers for mount in parts(each, "volumeMounts")]
-        mounts = [mount for mount in all_mounts if mount.get("name") in volumes]
-        variables = [[each.get("env"), each.get("envFrom")] for each in containers]
-        title = f"{data['kind']}/{part(data, 'metadata').get('name')}"
-        if any(not mount.get("subPath") for mount in mounts):
-            mounted.append(title)
-        elif mounts or name in referred(variables, kind):
-            at_start.append(title)
-    return at_start, mounted
+def _find_configuration(workload: Mapping[str, Any]) -> dict[str, bool]:
+    """Map the title of each ConfigMap and Secret that a workload reads to whether running pods see its updates."""
+    spec = pod_spec(workload)
+    containers = [*parts(spec, "containers"), *parts(spec, "initContainers")]
+    mounts = [mount for container in containers for mount in parts(container, "volumeMounts")]
+    variables = [[container.get("env"), container.get("envFrom")] for container in containers]
+    sees_updates = {f"{kind}/{name}": False for kind in CONFIGURATION for name in referred(variables, kind)}
+    volumes = {str(volume.get("name")): volume for volume in parts(spec, "volumes")}
+    for mount, kind in product(mounts, CONFIGURATION):
+        for name in referred(volumes.get(str(mount.get("name"))), kind):
+            title = f"{kind}/{name}"
+            sees_updates[title] = sees_updates.get(title, False) or not mount.get("subPath")
+    return sees_updates
 
 
 def referred(node: Any, kind: str) -> set[str]:

@@ -1,0 +1,58 @@
+"""Restart verdicts for changes that release a held rollout."""
+
+from typing import Any
+
+import pytest
+
+from chartgen.changes.changes import changes
+from chartgen.changes.effects import Impact, impacts
+
+ON_DELETE = {"updateStrategy": {"type": "OnDelete"}}
+
+
+def make_partition(partition: int, replicas: int = 3) -> dict[str, Any]:
+    return {
+        "replicas": replicas,
+        "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": partition}},
+    }
+
+
+def assess_upgrade(kind: str, old_spec: dict[str, Any], new_spec: dict[str, Any]) -> Impact:
+    old, new = (
+        {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": "web"}, "spec": {"replicas": 3, **spec}}
+        for spec in (old_spec, new_spec)
+    )
+    (impact,) = impacts(changes([old], [new]))
+    return impact
+
+
+@pytest.mark.parametrize(
+    ("kind", "old", "new", "pods"),
+    [
+        ("StatefulSet", make_partition(3), {}, "pods web-2 to web-0 will"),
+        ("StatefulSet", make_partition(3), make_partition(2), "web-2 will"),
+        ("StatefulSet", make_partition(9), make_partition(1), "pods web-2 to web-1 will"),
+        ("StatefulSet", make_partition(5, replicas=5), make_partition(2), ": web-2 will"),
+        ("StatefulSet", ON_DELETE, make_partition(1), "pods web-2 to web-1 will"),
+        ("DaemonSet", ON_DELETE, {}, "older revision will"),
+        ("Deployment", {"paused": True}, {}, "older revision will"),
+    ],
+)
+def test_released_rollout_restarts_pods(kind: str, old: dict[str, Any], new: dict[str, Any], pods: str) -> None:
+    impact = assess_upgrade(kind, old, new)
+    assert impact.consequence == "restarts"
+    assert f"{pods} be replaced" in impact.sentence
+
+
+@pytest.mark.parametrize(
+    ("kind", "old", "new"),
+    [
+        ("StatefulSet", {}, make_partition(3)),
+        ("StatefulSet", make_partition(5), make_partition(3)),
+        ("StatefulSet", make_partition(5), make_partition(3, replicas=5)),
+        ("StatefulSet", ON_DELETE, make_partition(3)),
+        ("Deployment", {}, {"paused": True}),
+    ],
+)
+def test_held_rollout_restarts_no_pods(kind: str, old: dict[str, Any], new: dict[str, Any]) -> None:
+    assert assess_upgrade(kind, old, new).consequence == "reloads"
