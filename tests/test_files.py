@@ -1,52 +1,13 @@
-"""How pipes are read, and how users' files are written."""
+"""How pipes are read."""
 
 import re
-import resource
-import signal
 import subprocess
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
 
-from chartgen.values.files import replace_text
 from tests.test_cli import run
-
-
-@contextmanager
-def files_of_at_most(size: int) -> Iterator[None]:
-    """The system refuses to write more into a file, as a full disk does."""
-    before, handler = resource.getrlimit(resource.RLIMIT_FSIZE), signal.getsignal(signal.SIGXFSZ)
-    signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (size, before[1]))
-    try:
-        yield
-    finally:
-        resource.setrlimit(resource.RLIMIT_FSIZE, before)
-        signal.signal(signal.SIGXFSZ, handler)
-
-
-def test_links_and_mode_stay(tmp_path: Path) -> None:
-    file, link, hard_link = (tmp_path / name for name in ("values.yaml", "link.yaml", "hard-link.yaml"))
-    file.write_text("server:\n  replica: 3\n")
-    file.chmod(0o640)
-    link.symlink_to(file)
-    hard_link.hardlink_to(file)
-    replace_text(link, "näme: ä\r\n")
-    assert link.is_symlink()
-    assert file.read_bytes() == "näme: ä\r\n".encode()
-    assert file.samefile(hard_link)
-    assert file.stat().st_mode & 0o777 == 0o640
-
-
-def test_a_file_keeps_its_text_where_the_disk_is_full(tmp_path: Path) -> None:
-    file = tmp_path / "values.yaml"
-    file.write_text("old: text\n")
-    with files_of_at_most(1000), pytest.raises(OSError, match=r"values\.yaml"):
-        replace_text(file, "new: text\n" * 1000)
-    assert file.read_text() == "old: text\n"
 
 
 @pytest.mark.parametrize(

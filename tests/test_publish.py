@@ -186,19 +186,19 @@ def test_what_is_published_is_not_overwritten(tmp_path: Path) -> None:
 
 def test_what_went_missing_of_a_published_chart_is_put_back(tmp_path: Path) -> None:
     made = chartgen.compile(VALUES).publish(tmp_path)
-    (made.folder / "values.yaml").write_text("tampered: true\n")
+    (made.folder / "values.yaml").unlink()
     made.archive.unlink()
     assert chartgen.compile(VALUES).publish(tmp_path).written
     assert agreeing(tmp_path) == ["0.1.0"]
 
 
 def test_what_killed_builds_left_is_swept_away_later(tmp_path: Path) -> None:
-    for name, age in (("old", 7200), ("young", 60)):
+    for name, age in (("a" * 16, 7200), ("b" * 16, 60), ("notes", 7200)):
         (tmp_path / f".chartgen-{name}").mkdir()
         then = time.time() - age
         os.utime(tmp_path / f".chartgen-{name}", (then, then))
     chartgen.compile(VALUES).publish(tmp_path)
-    assert names(tmp_path) == {*PUBLISHED, ".chartgen-young"}
+    assert names(tmp_path) == {*PUBLISHED, ".chartgen-" + "b" * 16, ".chartgen-notes"}
 
 
 def test_where_nothing_can_be_written_it_is_told(tmp_path: Path) -> None:
@@ -208,7 +208,10 @@ def test_where_nothing_can_be_written_it_is_told(tmp_path: Path) -> None:
     (tmp_path / "consul" / "0.1.0").mkdir(parents=True)
     (tmp_path / "consul" / "0.1.0" / "mine").write_text("")
     told = run("build", "-f", "-", "-o", ".", stdin="{}", cwd=tmp_path)
-    assert (told.returncode, told.stderr) == (2, "error: consul/0.1.0: holds something other than a chart\n")
+    assert told.returncode == 2
+    assert told.stderr.startswith(
+        "error: consul/0.1.0: was not replaced because it is not a chart that chartgen compiled"
+    )
 
 
 @pytest.mark.skipif(os.name != "posix", reason="symbolic links")

@@ -130,7 +130,7 @@ def test_what_cannot_be_made_again_is_told(tmp_path: Path) -> None:
         return refused.value.diagnostics[0].code
 
     about.write_text(whole.replace("chartgen/version: ", "chartgen/version: 0."))
-    assert code(folder) == "made-by-another"
+    assert [one.code for one in rebuild.verified(str(folder)).findings] == ["chart-differs"]
     about.write_text(whole.replace("chartgen/version: ", "other/version: "))
     assert code(folder) == "not-compiled"
     about.write_text(whole)

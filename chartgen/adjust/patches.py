@@ -22,7 +22,7 @@ _KEYS = ("kind", "name", "namespace", "merge", "json")
 _EXAMPLE = "such as {kind: StatefulSet, name: server, merge: {spec: …}}"
 _OBJECT = "such as {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {…}}"
 # the file in the chart's `templates/` that contains the objects
-_FILE = "objects.yaml"
+OBJECTS_FILE = "objects.yaml"
 # what only an API server writes, and refuses in a new object
 _BY_SERVER = ("resourceVersion", "uid")
 
@@ -213,4 +213,4 @@ def _object(read: Source, path: Path) -> Document:
     data = read.data[path[0]][path[1]]
     spans = {place[len(path) :]: span for place, span in read.spans.items() if place[: len(path)] == path}
     mark = Mark((), f"{spans[()].source}:{spans[()].line}", spans[()])
-    return Document(without_nulls(data), _FILE, marks=(mark,), written=spans)
+    return Document(without_nulls(data), OBJECTS_FILE, marks=(mark,), written=spans)

@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 from chartgen import bundle
-from chartgen.chart import frozen, install_time, metadata, readme, release_name
-from chartgen.chart.fields import Content, Fields, Folder, Published
+from chartgen.chart import checksums, frozen, install_time, metadata, readme, release_name
+from chartgen.chart.fields import PATCHES, Content, Fields, Folder, Published
 from chartgen.findings import Rejected
 from chartgen.render import components, document
 from chartgen.render.document import Answer, Document
@@ -19,8 +19,6 @@ from chartgen.schema import names, paths, releases
 
 T = TypeVar("T")
 
-# the folder in a chart that contains the patches of its build
-PATCHES = "patches"
 # the named templates for values that are set at the installation
 _INSTALL_VALUES = "_install-values.tpl"
 
@@ -80,6 +78,7 @@ class Chart(Fields):
         for each in self.documents:
             manifests.setdefault(f"templates/{each.template}", []).append(document.chart_text(each))
         files |= {path: "---\n".join(texts) for path, texts in manifests.items()}
+        files[checksums.FILE] = checksums.format_checksums(files)
         return dict(sorted(files.items()))
 
     @property
@@ -190,14 +189,14 @@ class Chart(Fields):
         return [(file, text) for order, file, text in sorted(entries) if every_hook or order[0] != document.ELSE]
 
     def write(self, directory: str | os.PathLike[str]) -> Path:
-        """Writes the chart folder `directory` and returns it. An older chart there is replaced.
+        """Write the chart directory, replacing an unedited compiled chart, and return it.
 
-        Raises FileExistsError if something else is there.
+        Raise FileExistsError if anything else is there.
         """
         # here, as a check writes nothing
         from chartgen.chart import publish
 
-        return publish.write_folder(self.files, directory)
+        return publish.write_folder(self.files, directory, self.inputs)
 
     def publish(self, directory: str | os.PathLike[str], *, folder: Folder = "version") -> Published:
         """Writes the chart to a folder of charts: the folder NAME/VERSION (or NAME, or none, as `folder` says), the archive
@@ -213,7 +212,7 @@ class Chart(Fields):
     @property
     def content(self) -> Content:
         """The chart as `publish` writes it."""
-        return Content(self.name, self.version, self.files, self.chart_yaml, self.archive(), self.digest)
+        return Content(self.name, self.version, self.files, self.chart_yaml, self.archive(), self.digest, self.inputs)
 
     @cached_property
     def _packed(self) -> bytes:

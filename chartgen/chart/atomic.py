@@ -57,7 +57,7 @@ def staging_in(parent: Path) -> Iterator[Path]:
 
 def _delete_stale(parent: Path) -> None:
     with suppress(OSError):
-        for folder in parent.glob(f"{_STAGING}*"):
+        for folder in parent.glob(_STAGING + "[0-9a-f]" * 16):
             if time.time() - folder.stat().st_mtime > _STALE:
                 shutil.rmtree(folder, ignore_errors=True)
 

@@ -8,6 +8,8 @@ from chartgen.adjust import Done
 from chartgen.render.document import Document
 from chartgen.target import Target, resolve_target
 
+# the directory in a chart that contains the patches of its build
+PATCHES = "patches"
 # the kind and description of each change since the previous version, which Artifact Hub shows
 Changes = Sequence[tuple[str, str]]
 # the fingerprint of the key that signs a chart, and the address of the public key
@@ -42,6 +44,8 @@ class Fields(NamedTuple):
     values_files: tuple[str, ...] = ()
     # the settings that users can still change at the installation, each with JSON Schemas that its value must fit
     late: Mapping[Any, Any] = {}
+    # the paths of the values files as they were given; writing the chart never replaces them
+    inputs: tuple[str, ...] = ()
     # what the chart was compiled for, and where each part came from; only the Consul version affects its files
     target: Target = resolve_target()
 
@@ -60,6 +64,7 @@ class Content(NamedTuple):
     metadata: Mapping[str, Any]
     archive: bytes
     digest: str
+    inputs: tuple[str, ...] = ()
 
 
 class Published(NamedTuple):

@@ -117,6 +117,11 @@ def epoch() -> int | None:
     return int(given)
 
 
+def is_file_name(text: str) -> bool:
+    """Return whether a chart name or version stays inside the output directory when it is used as a file name."""
+    return text not in ("", ".", "..") and not any(character in text for character in "/\\:\0")
+
+
 def is_entry(entry: Any) -> bool:
     """Whether this is an index entry or the data of a Chart.yaml: both have a name and a version."""
     return isinstance(entry, dict) and all(isinstance(entry.get(key), str) for key in ("name", "version"))

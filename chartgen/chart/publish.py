@@ -5,17 +5,18 @@ import os
 import shutil
 import tempfile
 from collections.abc import Mapping, Sequence
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack
 from pathlib import Path
 from typing import NamedTuple
 
-from chartgen.chart import atomic, existing, index
+from chartgen.chart import atomic, existing, index, ownership
 from chartgen.chart.archive import tgz
 from chartgen.chart.fields import Content, Folder, Published
 from chartgen.chart.released import released
 from chartgen.findings import Rejected
 from chartgen.values import files as user_files
 from chartgen.values.findings import reject
+from chartgen.values.writing import write_file
 
 # in the folder of a staged chart
 _ARCHIVE, _FOLDER = "chart.tgz", "chart"
@@ -23,24 +24,25 @@ _ARCHIVE, _FOLDER = "chart.tgz", "chart"
 
 class Staged(NamedTuple):
     """A chart that is ready to be renamed into its place: its index entry, where its archive and folder are, and where the folder
-    goes."""
+    goes. `inputs` are the files that the build read."""
 
     entry: index.Entry
     staging: Path
     folder: Folder = "version"
+    inputs: tuple[str, ...] = ()
 
 
-def write_folder(files: Mapping[str, str], directory: str | os.PathLike[str]) -> Path:
-    """Writes a chart folder and returns it. An older chart there is replaced.
+def write_folder(files: Mapping[str, str], directory: str | os.PathLike[str], inputs: Sequence[str] = ()) -> Path:
+    """Write a chart directory, replacing an unedited compiled chart, and return it.
 
-    Raises FileExistsError if something else is there.
+    Raise FileExistsError if anything else is there, or if the directory contains one of the `inputs`.
     """
     target = Path(directory)
     atomic.make_folder(target.parent)
     with atomic.locked(target.parent), atomic.staging_in(target.parent) as staging:
         staging.mkdir(mode=0o700)
         atomic.write_files(files, staging / _FOLDER)
-        _check_replaceable(target)
+        ownership.check_directory(target, inputs)
         with atomic.signals_blocked(), atomic.replaced(target, staging / _FOLDER, staging / "old"):
             pass
     return target
@@ -50,10 +52,7 @@ def write_archive(name: str, files: Mapping[str, str], path: str | os.PathLike[s
     """Writes the archive of the chart `name` to `path`, and returns the path."""
     target = Path(path)
     atomic.make_folder(target.parent)
-    with atomic.staging_in(target.parent) as staging:
-        staging.mkdir(mode=0o700)
-        (staging / _ARCHIVE).write_bytes(tgz(name, files))
-        (staging / _ARCHIVE).replace(target)
+    write_file(target, tgz(name, files))
     return target
 
 
@@ -70,7 +69,7 @@ def publish(chart: Content, directory: str | os.PathLike[str], *, folder: Folder
         staged = stage(chart, before.entry(chart.name, chart.version), staging, root, folder=folder)
         if isinstance(staged, Published):
             return staged
-        (result,) = _place([staged], root, staging, before)
+        (result,) = _place([staged], root, before)
     if isinstance(result, Exception):
         raise result
     return result
@@ -95,7 +94,8 @@ def stage(
         (own / _ARCHIVE).write_bytes(chart.archive)
         if folder not in ("none", False):
             atomic.write_files(chart.files, own / _FOLDER)
-    return Staged(entry or index.entry(chart.metadata, chart.digest, f"{chart.name}-{chart.version}.tgz"), own, folder)
+    entry = entry or index.entry(chart.metadata, chart.digest, f"{chart.name}-{chart.version}.tgz")
+    return Staged(entry, own, folder, chart.inputs)
 
 
 def stage_copy(entry: index.Entry, root: Path, staging: Path) -> Staged:
@@ -111,9 +111,7 @@ def stage_copy(entry: index.Entry, root: Path, staging: Path) -> Staged:
     return Staged(entry, own, place)
 
 
-def place(
-    charts: Sequence[Staged], directory: str | os.PathLike[str], staging: Path
-) -> list[Published | OSError | Rejected]:
+def place(charts: Sequence[Staged], directory: str | os.PathLike[str]) -> list[Published | OSError | Rejected]:
     """Renames staged charts into a folder of charts, and adds them to its index.
 
     Returns for each chart what became of it: Rejected if the version was released with different content in the meantime,
@@ -121,12 +119,10 @@ def place(
     """
     root = Path(directory)
     with user_files.naming(root), atomic.locked(root):
-        return _place(charts, root, staging, released(root))
+        return _place(charts, root, released(root))
 
 
-def _place(
-    charts: Sequence[Staged], root: Path, staging: Path, before: index.Index
-) -> list[Published | OSError | Rejected]:
+def _place(charts: Sequence[Staged], root: Path, before: index.Index) -> list[Published | OSError | Rejected]:
     with atomic.signals_blocked(), ExitStack() as changes:
         results = [_placed(chart, root, before, changes) for chart in charts]
         entries = [
@@ -135,7 +131,7 @@ def _place(
             if isinstance(result, Published)
         ]
         if entries:
-            _write_index(before.with_entries(entries), root, staging)
+            write_file(root / index.FILE, before.with_entries(entries).text().encode())
     return results
 
 
@@ -148,9 +144,11 @@ def _placed(chart: Staged, root: Path, before: index.Index, changes: ExitStack) 
             _check_same(entry, digest, root)
         if archive.is_dir():
             raise FileExistsError(errno.EISDIR, "is a folder, where the archive has to go", str(archive))
+        if entry is None:
+            ownership.check_archive(archive)
         with ExitStack() as own:
             if (chart.staging / _FOLDER).exists():
-                _check_place(folder, root)
+                _check_place(folder, root, chart.inputs)
                 folder.parent.mkdir(parents=True, exist_ok=True)
                 own.enter_context(atomic.replaced(folder, chart.staging / _FOLDER, chart.staging / "old"))
             own.enter_context(atomic.replaced(archive, chart.staging / _ARCHIVE, chart.staging / "old.tgz"))
@@ -163,26 +161,13 @@ def _placed(chart: Staged, root: Path, before: index.Index, changes: ExitStack) 
 def places(entry: index.Entry, root: Path, folder: Folder = "version") -> tuple[Path, Path]:
     """Where the folder and the archive of a chart are. A chart without a folder of its own is in `root`."""
     name, version = entry["name"], entry["version"]
+    for part in (name, version):
+        if not index.is_file_name(part):
+            reject("bad-chart-name", f"{part!r} cannot be used in a file name", str(root / index.FILE))
     archive = root / f"{name}-{version}.tgz"
     if folder in ("none", False):
         return root, archive
     return root / name if folder == "name" else root / name / version, archive
-
-
-def _write_index(new: index.Index, root: Path, staging: Path) -> None:
-    """Replaces the index of a folder. Its owner and mode stay, and so does a link."""
-    target, written = root / index.FILE, staging / index.FILE
-    if target.is_symlink():
-        target.touch()
-        user_files.replace_text(target, new.text())
-        return
-    written.write_text(new.text(), encoding="utf-8", newline="\n")
-    if target.exists():
-        status = target.stat()
-        written.chmod(status.st_mode)
-        with suppress(PermissionError):
-            os.chown(written, status.st_uid, status.st_gid)
-    written.replace(target)
 
 
 def _check_same(entry: index.Entry, digest: str, root: Path) -> None:
@@ -213,22 +198,20 @@ def _is_complete(chart: Content, root: Path, *, folder: Folder) -> bool:
     )
 
 
-def _check_place(folder: Path, root: Path) -> None:
-    """Raises FileExistsError if a chart's folder cannot go to its place in a folder of charts."""
-    if folder.parent != root and (folder.parent / "Chart.yaml").exists():
-        why = "is a chart from a build with --folder name: add this option again, or delete the folder (its archive stays)"
-        raise FileExistsError(errno.ENOTEMPTY, why, str(folder.parent))
-    versions = [*folder.iterdir()] if folder.parent == root and folder.is_dir() else []
-    # folders of versions may go, as their archives stay
-    if not versions or not all((root / f"{folder.name}-{version.name}.tgz").is_file() for version in versions):
-        _check_replaceable(folder)
-
-
-def _check_replaceable(folder: Path) -> None:
-    """Raises FileExistsError if something is there that is neither a chart nor an empty folder."""
-    if not folder.is_symlink():
-        if not folder.exists():
-            return
-        if folder.is_dir() and ((folder / "Chart.yaml").is_file() or not any(folder.iterdir())):
-            return
-    raise FileExistsError(errno.ENOTEMPTY, "holds something other than a chart", str(folder))
+def _check_place(folder: Path, root: Path, inputs: Sequence[str]) -> None:
+    """Raise FileExistsError if writing the chart directory `folder` would destroy or alter anything but a compiled chart."""
+    if folder.parent != root:
+        if (folder.parent / "Chart.yaml").is_file():
+            ownership.check_directory(folder.parent)
+            why = "is a chart from a build with --folder name: add this option again, or delete the folder (its archive stays)"
+            raise FileExistsError(errno.ENOTEMPTY, why, str(folder.parent))
+        ownership.check_directory(folder, inputs, [root / f"{folder.parent.name}-{folder.name}.tgz"])
+        return
+    versions = [*folder.iterdir()] if folder.is_dir() and not folder.is_symlink() else []
+    archives = [root / f"{folder.name}-{version.name}.tgz" for version in versions]
+    if versions and all(archive.is_file() for archive in archives):
+        # the switch to --folder name removes the directories of earlier versions; their archives stay
+        for version, archive in zip(versions, archives, strict=True):
+            ownership.check_directory(version, inputs, [archive])
+    else:
+        ownership.check_directory(folder, inputs, root.glob(f"{folder.name}-*.tgz"))

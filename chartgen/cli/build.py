@@ -30,6 +30,7 @@ from chartgen.publishing.version import Outcome, Step
 from chartgen.report.finding import with_lines
 from chartgen.report.formats import FORMATS
 from chartgen.values.inputs import Inputs
+from chartgen.values.writing import write_file
 
 
 class Extra(NamedTuple):
@@ -237,7 +238,7 @@ def _build_charts(
     if choice.shard is not None and not chosen_charts.builds and not index_file.exists():
         # `index merge` reads the folder of each shard, also of one without charts
         index_file.parent.mkdir(parents=True, exist_ok=True)
-        index_file.write_text(index.Index().text(), encoding="utf-8")
+        write_file(index_file, index.Index().text().encode())
     return charts.build(chosen_charts, output, fail_on, extra.bump, extra.scheduler, plain_http=extra.plain_http)
 
 

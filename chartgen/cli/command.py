@@ -1,5 +1,7 @@
 """A command whose help shows its options in groups, and the command line that the user typed."""
 
+import os
+import re
 import shlex
 from collections.abc import Mapping, Sequence
 from functools import partial
@@ -66,3 +68,18 @@ def typed(*, more: Sequence[str] = (), changed: Mapping[str, str | None] = {}) -
     name, *arguments = context.obj or [context.info_name]
     now = (changed.get(each, each) for each in arguments)
     return shlex.join(["chartgen", name, *more, *(each for each in now if each is not None)])
+
+
+def reject_input_as_output(output_file: str | None) -> None:
+    """Raise BadParameter if --output-file is a file that the command line also gives as an input."""
+    if output_file is None or not os.path.isfile(output_file):
+        return
+    for parameter, value in click.get_current_context().params.items():
+        arguments = value if isinstance(value, tuple) else (value,)
+        # files come alone, in comma-separated lists, and as KEY=FILE
+        names = [name for each in arguments if isinstance(each, str) for name in (each, *re.split("[,=]", each))]
+        if parameter not in GROUPS["Output"] and any(
+            os.path.isfile(name) and os.path.samefile(name, output_file) for name in names
+        ):
+            message = f"{output_file} is also an input and would be overwritten. Choose another output file."
+            raise click.BadParameter(message, param_hint="--output-file")

@@ -23,9 +23,10 @@ from chartgen.findings import Finding, Rejected, any_error
 from chartgen.findings import Path as KeyPath
 from chartgen.schema import owner, parent_values
 from chartgen.values import layer, source
-from chartgen.values.files import display_name, replace_text
+from chartgen.values.files import display_name
 from chartgen.values.inputs import Inputs, Read
 from chartgen.values.source import Source
+from chartgen.values.writing import write_file
 
 # the new text of a file, what was changed, and what is left to the user
 Edited: TypeAlias = tuple[str, Sequence[Finding], Sequence[Finding]]
@@ -197,7 +198,7 @@ def _edit_file(
     else:
         output.write(fixing.unified_diff(before, after, file))
         if after != before and not only_diff:
-            replace_text(file, after)
+            write_file(file, after.encode())
     return fixed, left
 
 

@@ -11,7 +11,8 @@ from chartgen.cli.output import Output
 from chartgen.editor.edit import starter
 from chartgen.editor.edit.starter import Kind
 from chartgen.findings import Rejected
-from chartgen.values.files import decoded, naming, read, replace_text
+from chartgen.values.files import decoded, read
+from chartgen.values.writing import write_file
 
 
 @command()
@@ -57,7 +58,7 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
         if force and schema.exists() and not starter.is_schema(schema):
             raise click.UsageError(f"{schema} exists and is no schema. Name a new file for the schema.")
         if file and (force or not schema.exists()):
-            schema.write_bytes(starter.schema_of(kind))
+            write_file(schema, starter.schema_of(kind))
             output.write(f"wrote {schema}, which editors read\n")
         location = starter.relative_path(schema, path)
     elif location is None and (found := starter.nearest_schema(kind, path.parent)):
@@ -67,15 +68,14 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
             before = decoded(read(str(path)), str(path))
         except Rejected as rejected:
             raise click.UsageError(str(rejected)) from None
-        replace_text(path, starter.with_schema(before, location))
+        write_file(path, starter.with_schema(before, location).encode())
         output.write(f"{path} names its schema at {location}; all else in it is as before\n")
         return 0
     text = starter.text(kind, location, full=full)
     if file is None:
         output.write(text)
         return 0
-    with naming(path):
-        path.write_text(text, encoding="utf-8", newline="\n")
+    write_file(path, text.encode())
     output.write(f"wrote {path}" + (f", with its schema at {location}" if location else "") + "\n")
     output.write(_next_commands(path, kind, with_schema=location is not None))
     return 0

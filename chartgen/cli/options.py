@@ -11,6 +11,7 @@ import click
 
 from chartgen import project, rules
 from chartgen.adjust import Alterations, images, patches
+from chartgen.cli.command import reject_input_as_output
 from chartgen.cli.exit_codes import exit_code
 from chartgen.cli.output import Output
 from chartgen.compiler.selection import Selection
@@ -113,15 +114,17 @@ def output_options(
     def decorate(command: Command) -> Command:
         @functools.wraps(command)
         def with_output(**given: Any) -> int:
-            output = Output(**{field: given.pop(field) for field in Output._fields if field in given})
-            try:
-                return command(output=output, **given)
-            except Rejected as rejected:
-                if findings:
-                    output.report(rejected.diagnostics)
-                else:
-                    output.refuse(rejected.diagnostics)
-                return exit_code(rejected.diagnostics)
+            asked = Output(**{field: given.pop(field) for field in Output._fields if field in given})
+            reject_input_as_output(asked.file)
+            with asked.saving_result() as output:
+                try:
+                    return command(output=output, **given)
+                except Rejected as rejected:
+                    if findings:
+                        output.report(rejected.diagnostics)
+                    else:
+                        output.refuse(rejected.diagnostics)
+                    return exit_code(rejected.diagnostics)
 
         options = [
             click.option("-q", "--quiet", is_flag=True, help="Print only findings."),

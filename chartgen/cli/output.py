@@ -1,14 +1,14 @@
 """What a command prints: its result to standard output or a file, messages to standard error."""
 
 import sys
-from collections.abc import Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from typing import Any, NamedTuple, TextIO
 
 from chartgen.findings import Finding
 from chartgen.report import formats, json, terminal, text
-from chartgen.values.files import naming
 from chartgen.values.user_text import visible
+from chartgen.values.writing import write_file
 
 
 class Output(NamedTuple):
@@ -19,19 +19,27 @@ class Output(NamedTuple):
     quiet: bool = False
     verbose: bool = False
     colour: str = "auto"
+    # collects the parts of the result inside `saving_result`
+    parts: list[str] | None = None
 
     def write(self, text: str) -> None:
-        """Writes the result. Raises OSError with the file's name if that fails."""
+        """Write the result, or a part of it inside `saving_result`. Raise OSError with the file's name."""
         if self.file is None:
             sys.stdout.write(text)
-            return
-        with (
+        elif self.parts is not None:
+            self.parts.append(text)
+        else:
             # the file may be a pipe whose reader stops early, such as `head`
-            suppress(BrokenPipeError),
-            naming(self.file),
-            open(self.file, "w", encoding="utf-8", errors="surrogateescape", newline="\n") as file,
-        ):
-            file.write(text)
+            with suppress(BrokenPipeError):
+                write_file(self.file, text.encode(errors="surrogateescape"))
+
+    @contextmanager
+    def saving_result(self) -> Iterator["Output"]:
+        """Collect everything that the block writes, and write it to the output file at once unless the block fails."""
+        parts: list[str] = []
+        yield self._replace(parts=parts)
+        if parts:
+            self.write("".join(parts))
 
     def info(self, message: str) -> None:
         """Prints a message, unless --quiet is given."""

@@ -1,5 +1,6 @@
 """The command `render`."""
 
+import errno
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -11,7 +12,7 @@ from chartgen.cli.options import NAMESPACE, RELEASE, Compiling, compile_options,
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.schema import suggest
-from chartgen.values.files import naming
+from chartgen.values.writing import write_file
 
 
 @command()
@@ -90,12 +91,24 @@ def _files(names: Sequence[str], existing: set[str]) -> set[str]:
 
 
 def _write(manifests: Sequence[tuple[str, str]], folder: Path) -> list[str]:
-    """Writes manifests into files as `helm template --output-dir` does, and returns the paths."""
-    texts: dict[Path, str] = {}
+    """Write manifests to files as `helm template --output-dir` does, and return the paths.
+
+    Raise FileExistsError, before writing anything, if a file is in the way that `render` did not write.
+    """
+    texts: dict[str, str] = {}
     for file, text in manifests:
-        texts[folder / file] = texts.get(folder / file, "") + f"---\n# {file}\n{text}"
-    for path, text in texts.items():
-        path.parent.mkdir(parents=True, exist_ok=True)
-        with naming(path):
-            path.write_text(text, encoding="utf-8", newline="\n")
-    return [path.as_posix() for path in texts]
+        texts[file] = texts.get(file, "") + f"---\n# {file}\n{text}"
+    for file in texts:
+        if (folder / file).is_file() and not _is_rendered(folder / file, file):
+            problem = "was not replaced because `chartgen render` did not write it. Choose another --output-dir"
+            raise FileExistsError(errno.ENOTEMPTY, problem, str(folder / file))
+    for file, text in texts.items():
+        (folder / file).parent.mkdir(parents=True, exist_ok=True)
+        write_file(folder / file, text.encode())
+    return [(folder / file).as_posix() for file in texts]
+
+
+def _is_rendered(path: Path, template: str) -> bool:
+    """Return whether a file is empty, or has the header that `render` or `helm template` writes."""
+    head = path.read_text("utf-8", errors="replace").splitlines()[:2]
+    return not head or (head[0] == "---" and head[-1].startswith("# ") and head[-1].endswith(template))

@@ -147,6 +147,7 @@ def _chart(
         done=done,
         sign_key=options.sign_key,
         values_files=user_files.portable_names(options.values_files),
+        inputs=options.values_files,
         about=options.about,
         consul=releases.current().name,
         late=install_values,

@@ -6,7 +6,8 @@ from typing import Any
 from chartgen.adjust import Alterations, Baseline, patches
 from chartgen.adjust.images import Renaming
 from chartgen.adjust.patches import Patches
-from chartgen.chart import PATCHES, Chart, metadata
+from chartgen.chart import Chart, metadata
+from chartgen.chart.fields import PATCHES
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection

@@ -160,13 +160,13 @@ def _compiled(
 def _moved(ready: Sequence[Result], common: Portion) -> list[Result]:
     """Moves the staged charts into their output folders. Returns all charts, with the errors of those that cannot be written."""
     results = [*ready]
-    for output, staging in common.stagings.items():
+    for output in common.stagings:
         staged = {
             number: chart.staged
             for number, chart in enumerate(ready)
             if chart.staged is not None and chart.build.output == output
         }
-        placed = publish.place([*staged.values()], output, staging) if staged else []
+        placed = publish.place([*staged.values()], output) if staged else []
         for number, result in zip(staged, placed, strict=True):
             summary = results[number].summary
             if isinstance(result, Rejected):

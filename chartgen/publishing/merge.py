@@ -61,7 +61,7 @@ def _copy(charts: Sequence[tuple[Path, Entry]], root: Path) -> None:
     with atomic.staging_in(root) as staging:
         staging.mkdir(mode=0o700)
         staged = [publish.stage_copy(entry, folder, staging) for folder, entry in charts]
-        for result in publish.place(staged, root, staging):
+        for result in publish.place(staged, root):
             if isinstance(result, Exception):
                 raise result
 

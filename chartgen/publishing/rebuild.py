@@ -1,16 +1,16 @@
 """Compiles a chart again and compares it with what is there.
 
 A chart contains what it was compiled from: its values in values.yaml; the flags, the version of chartgen and the list of
-changes in the annotations of its Chart.yaml.
+changes in the annotations of its Chart.yaml. Its checksums tell an altered chart from one that another chartgen compiled.
 """
 
 import difflib
 import shlex
 from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, NoReturn
 
-from chartgen.chart import Chart, existing, metadata
+from chartgen.chart import Chart, checksums, existing, metadata
 from chartgen.diff import charts, recompile
 from chartgen.findings import Finding, Rejected, Span, shortened
 from chartgen.values import source
@@ -50,28 +50,64 @@ def verified(path: str) -> Verified:
             path,
             expected=f"the annotations {metadata.COMPILER} and {metadata.INPUTS} in its Chart.yaml",
         )
-    _check_version(str(annotations[metadata.COMPILER]), path)
-    chart = _compiled(path, files, chart_yaml, annotations)
+    altered = _find_altered_files(path, files)
+    compiler = str(annotations[metadata.COMPILER])
+    if compiler != __version__:
+        if not altered:
+            _reject_other_compiler(_describe_compiler(compiler, files), path)
+        name, version, inputs = chart_yaml.get("name"), chart_yaml.get("version"), annotations.get(metadata.INPUTS)
+        return Verified(str(name), str(version), str(inputs), tuple(altered), recompile.flags(chart_yaml))
+    # if the files are as their compiler wrote them, any difference comes from the compiler
+    is_intact = checksums.FILE in files and not altered
+    other_build = f"another build of chartgen {compiler}"
+    try:
+        chart = _compiled(path, files, chart_yaml, annotations)
+    except Rejected:
+        if is_intact:
+            _reject_other_compiler(other_build, path)
+        raise
     findings = [*_differences(path, files, {name: text.encode() for name, text in chart.files.items()})]
+    if findings and is_intact:
+        _reject_other_compiler(other_build, path)
     if not findings and Path(path).is_file() and Path(path).read_bytes() != chart.archive():
         findings = [_finding(path, "the archive has the right files, but another tool packed it")]
     inputs = chart.chart_yaml["annotations"][metadata.INPUTS]
     return Verified(chart.name, chart.version, inputs, tuple(findings), chart.flags)
 
 
-def _check_version(made_by: str, path: str) -> None:
-    """Raises Rejected if another version of chartgen made the chart, and says how to run that version."""
-    if made_by == __version__:
-        return
+def _find_altered_files(path: str, files: Mapping[str, bytes]) -> list[Finding]:
+    """Compare a chart's files with the checksums that its compiler recorded, if it recorded any."""
+    recorded = checksums.parse_checksums(files)
+    if recorded is None:
+        return []
+    findings = []
+    for name in sorted({*files, *recorded}):
+        if name not in files or name not in recorded:
+            findings.append(_report_missing_or_extra(path, name, files))
+        elif checksums.hash_content(files[name]) != recorded[name]:
+            findings.append(_finding(f"{path}/{name}", f"{name} was changed after the chart was built"))
+    return findings
+
+
+def _describe_compiler(version: str, files: Mapping[str, bytes]) -> str:
+    """Name the chartgen that compiled a chart, with its commit if that is known."""
+    commit = {"0.1.0": "3bb8a56", "0.2.0": "d029a6f7"}.get(version)
+    # two released commits call themselves 0.2.0; only the later one declares this variable
+    if version == "0.2.0" and b"$last :=" in files.get("templates/zzz-frozen.yaml", b""):
+        commit = "44062cab"
+    return f"chartgen {version}" + (f" (commit {commit})" if commit else "")
+
+
+def _reject_other_compiler(compiler: str, path: str) -> NoReturn:
     verify = f"chartgen verify {shlex.quote(path)}"
     reject(
         "made-by-another",
-        f"chartgen {made_by} made this chart, and only that version can verify it",
+        f"{compiler} made this chart, and only that compiler can verify it",
         path,
-        found=f"chartgen {made_by}",
-        expected=f"chartgen {__version__}, which runs now",
-        hint=f"run `uvx --from SOURCE {verify}` or `pipx run --spec SOURCE {verify}`; SOURCE is a checkout of chartgen "
-        f"{made_by}, or git+ADDRESS@TAG with the address of its repository",
+        found=compiler,
+        expected=f"this build of chartgen {__version__}",
+        hint=f"run `uvx --from SOURCE {verify}` or `pipx run --spec SOURCE {verify}`, where SOURCE is a checkout of "
+        "that compiler or git+URL@COMMIT",
     )
 
 
@@ -94,13 +130,17 @@ def _compiled(
 
 
 def _differences(path: str, files: Mapping[str, bytes], expected: Mapping[str, bytes]) -> Iterator[Finding]:
-    for name in sorted({*files, *expected}):
-        if name not in expected:
-            yield _finding(f"{path}/{name}", f"{name} does not belong to the chart")
-        elif name not in files:
-            yield _finding(f"{path}/{name}", f"{name} is missing")
-        elif files[name] != expected[name]:
+    names = [name for name in sorted({*files, *expected}) if files.get(name) != expected.get(name)]
+    for name in names:
+        if name not in files or name not in expected:
+            yield _report_missing_or_extra(path, name, files)
+        # the checksums differ whenever another file does
+        elif name != checksums.FILE or len(names) == 1:
             yield _changed_lines(path, name, files[name], expected[name])
+
+
+def _report_missing_or_extra(path: str, name: str, files: Mapping[str, bytes]) -> Finding:
+    return _finding(f"{path}/{name}", f"{name} does not belong to the chart" if name in files else f"{name} is missing")
 
 
 def _changed_lines(path: str, name: str, found: bytes, expected: bytes) -> Finding:

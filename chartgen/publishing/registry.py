@@ -24,6 +24,7 @@ from chartgen.publishing.version import AUTO
 from chartgen.schema import names
 from chartgen.values import source
 from chartgen.values.findings import reject
+from chartgen.values.writing import write_file
 
 SCHEME = "oci://"
 # the name of a repository in the "Distribution Specification" of the Open Container Initiative
@@ -102,7 +103,7 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: Key | None
                     client.push(str(copy), remote, plain_http=plain_http)
                     manifest = str(client.resolve(tagged)["digest"])
         if key is not None:
-            shutil.move(f"{copy}.prov", signed)
+            write_file(signed, Path(f"{copy}.prov").read_bytes())
     return Pushed(tagged, manifest, digest, str(signed) if provenance else None, written=manifest != before)
 
 

@@ -31,7 +31,7 @@ AUTO, FIRST = "auto", "0.1.0"
 # files of a chart that do not change what it installs; the last two are in charts of chartgen 0.1
 _DESCRIPTION = (
     "Chart.yaml", "README.md", "LICENSE", ".helmignore", "values.schema.json", "frozen.json", "templates/zzz-frozen.yaml",
-    "global.json", "templates/frozen.yaml", "templates/NOTES.txt",
+    "templates/NOTES.txt", "SHA256SUMS", "global.json", "templates/frozen.yaml",
 )  # fmt: skip
 # how often another build may take the chosen version first
 _TRIES = 20

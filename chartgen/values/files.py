@@ -1,4 +1,4 @@
-"""Reads the files, pipes and standard input that a command line names, decodes their text, and writes users' files."""
+"""Reads the files, pipes and standard input that a command line names, and decodes their text."""
 
 import codecs
 import os
@@ -7,7 +7,6 @@ import shlex
 import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from io import FileIO
 from pathlib import Path
 
 from chartgen.findings import Span
@@ -144,28 +143,6 @@ def _why_missing(path: str) -> str:
         if near := get_close_matches(Path(path).name, [each.name for each in folder.iterdir()], n=1):
             return f"did you mean {folder / near[0]}?"
     return "paths are relative to the current folder" if not path.startswith("/") else ""
-
-
-def replace_text(path: str | os.PathLike[str], text: str) -> None:
-    """Replaces the text of a user's file. Links to the file, its owner and its mode stay.
-
-    If writing fails, for example because the disk is full, the file keeps its old content. Raises OSError with the file's name.
-    """
-    with naming(path), FileIO(path, "r+") as file:
-        before = file.readall()
-        try:
-            _overwrite(file, text.encode())
-        except BaseException:
-            _overwrite(file, before)
-            raise
-
-
-def _overwrite(file: FileIO, content: bytes) -> None:
-    file.seek(0)
-    while content:
-        # a nearly full disk writes only a part
-        content = content[file.write(content) :]
-    file.truncate()
 
 
 @contextmanager

@@ -1,13 +1,14 @@
 """The file `VALUES.adopted.yaml` beside a chart's values: the baseline of later builds."""
 
+import errno
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
 from chartgen.adjust import Alterations, KeptBaseline
-from chartgen.chart.atomic import staging_in
 from chartgen.compiler.baseline import read
 from chartgen.render.yaml_writer import block_yaml
+from chartgen.values.writing import write_file
 from chartgen.version import FORMAT
 
 # as in production.adopted.yaml
@@ -58,6 +59,9 @@ def written(path: str, kept: KeptBaseline | None) -> Iterator[None]:
     """Writes the file, or deletes it if the chart keeps nothing. If the block fails, the old file comes back."""
     target = Path(path)
     before = target.read_bytes() if target.is_file() else None
+    if before and not _is_written_by_chartgen(before):
+        problem = "was not replaced because chartgen did not write it. Rename it, and build again"
+        raise FileExistsError(errno.ENOTEMPTY, problem, path)
     _write(target, text(kept).encode() if kept is not None else None)
     try:
         yield
@@ -66,13 +70,15 @@ def written(path: str, kept: KeptBaseline | None) -> Iterator[None]:
         raise
 
 
+def _is_written_by_chartgen(content: bytes) -> bool:
+    """Return whether a file has the header comment of a baseline, or its keys if the comment was removed."""
+    keys = {line.partition(b":")[0] for line in content.splitlines()}
+    return b"`chartgen build --baseline`" in content or {b"release", b"namespace", b"objects"} <= keys
+
+
 def _write(target: Path, content: bytes | None) -> None:
     """Replaces a file at once, or deletes it if there is no content."""
     if content is None:
         target.unlink(missing_ok=True)
         return
-    with staging_in(target.parent) as staging:
-        staging.mkdir(mode=0o700)
-        new = staging / target.name
-        new.write_bytes(content)
-        new.replace(target)
+    write_file(target, content)

@@ -1,0 +1,118 @@
+"""Decides whether a build may replace an existing chart directory or archive.
+
+chartgen replaces only what it can prove it wrote. Each check raises FileExistsError, naming what would be lost.
+"""
+
+import errno
+import os
+from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
+from typing import NoReturn
+
+from chartgen.adjust import patches
+from chartgen.chart import checksums, existing
+from chartgen.chart.fields import PATCHES
+from chartgen.findings import Rejected
+from chartgen.render import components, crds
+from chartgen.schema import releases
+
+# file managers drop these into any directory that they display
+_LITTER = (".DS_Store", "Thumbs.db", "desktop.ini")
+# what chartgen 0.1 and 0.2 wrote besides manifests and patches
+_LEGACY_FILES = (
+    "Chart.yaml .helmignore LICENSE README.md frozen.json global.json values.schema.json values.yaml "
+    "templates/NOTES.txt templates/_helpers.tpl templates/_install-values.tpl templates/frozen.yaml "
+    "templates/release-name.yaml templates/zzz-frozen.yaml"
+)
+_MAX_LISTED = 5
+_CHOOSE_ANOTHER = "or choose another output directory or chart name"
+
+
+def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Iterable[Path] = ()) -> None:
+    """Raise FileExistsError unless `directory` is missing, is empty, or holds nothing but a chart that chartgen wrote.
+
+    `inputs` are the files that the build read. `archives` may include the archive of the chart in the directory.
+    """
+    if directory.is_symlink():
+        _reject(directory, f"is a symbolic link. Remove it, {_CHOOSE_ANOTHER}")
+    if not directory.exists():
+        return
+    if not directory.is_dir():
+        _reject(directory, f"is a file, not a chart directory. Move it, {_CHOOSE_ANOTHER}")
+    if inside := [name for name in inputs if Path(name).resolve().is_relative_to(directory.resolve())]:
+        _reject(directory, f"contains {_join(inside)}, an input of this build. Move the input, {_CHOOSE_ANOTHER}")
+    if all(entry.name in _LITTER for entry in directory.iterdir()):
+        return
+    chart_yaml = directory / "Chart.yaml"
+    if not chart_yaml.is_file() or not existing.is_ours(chart_yaml.read_text("utf-8", errors="replace")):
+        _reject(directory, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
+    if foreign := _find_foreign_files(directory, archives):
+        _reject(
+            directory,
+            f"contains files that were added or edited after the build: {_join(foreign)}. Move or delete those files "
+            "and build again; to keep a change, put it in your values or in a --patches file",
+        )
+
+
+def check_archive(archive: Path) -> None:
+    """Raise FileExistsError unless `archive` is missing, is empty, or is a chart that chartgen wrote."""
+    if not archive.exists() or not archive.stat().st_size:
+        return
+    if not existing.is_ours(_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
+        _reject(archive, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
+
+
+def _find_foreign_files(directory: Path, archives: Iterable[Path]) -> list[str]:
+    """List the files and links in a compiled chart's directory that are not as chartgen wrote them."""
+    files = {name: data for name, data in existing.in_folder(directory).items() if Path(name).name not in _LITTER}
+    links = [path.relative_to(directory).as_posix() for path in directory.rglob("*") if path.is_symlink()]
+    recorded = checksums.parse_checksums(files) or _hash_matching_archive(files, archives)
+    if recorded is None:
+        # an older chart without its archive: only the file names can be checked
+        known = _list_legacy_files(files)
+        return sorted({*links, *(name for name in files if name not in known)})
+    return sorted({*links, *(name for name, data in files.items() if not _has_checksum(data, recorded.get(name)))})
+
+
+def _has_checksum(content: bytes, checksum: str | None) -> bool:
+    # git on Windows checks text files out with CRLF
+    return checksum in (checksums.hash_content(content), checksums.hash_content(content.replace(b"\r\n", b"\n")))
+
+
+def _hash_matching_archive(files: Mapping[str, bytes], archives: Iterable[Path]) -> dict[str, str] | None:
+    """Return the checksums of the files in the archive that has the same Chart.yaml, if there is one."""
+    for archive in archives:
+        packed = _read_archive(archive)
+        if packed.get("Chart.yaml") == files["Chart.yaml"]:
+            return {name: checksums.hash_content(content) for name, content in packed.items()}
+    return None
+
+
+def _list_legacy_files(files: Mapping[str, bytes]) -> set[str]:
+    """List the file names that a chart without checksums can have."""
+    manifests = [template.output for component in components.shipped() for template in component.templates]
+    manifests += [crd.file for version in releases.all_releases() for crd in crds.expanded(version)]
+    patch_count = files["Chart.yaml"].count(b"--patches sha256:")
+    if patch_count:
+        manifests.append(patches.OBJECTS_FILE)
+    return {
+        *_LEGACY_FILES.split(),
+        *(f"templates/{name}" for name in manifests),
+        *(f"{PATCHES}/{number}.yaml" for number in range(1, patch_count + 1)),
+    }
+
+
+def _read_archive(archive: Path) -> Mapping[str, bytes]:
+    try:
+        return existing.files(archive) if archive.is_file() else {}
+    except Rejected:
+        return {}
+
+
+def _join(names: Sequence[str]) -> str:
+    more = len(names) - _MAX_LISTED
+    return ", ".join(names[:_MAX_LISTED]) + (f" and {more} more" if more > 0 else "")
+
+
+def _reject(path: Path, problem: str) -> NoReturn:
+    raise FileExistsError(errno.ENOTEMPTY, f"was not replaced because it {problem}", os.fspath(path))
