@@ -54,6 +54,12 @@ file-not-found:
   weight: refused
   about: setup
   text: There is no file at this path. Paths are relative to the current folder.
+file-skipped:
+  weight: note
+  about: chart
+  text: >-
+    The file may contain values for Consul, but `check` did not check it, because it is encrypted or more likely belongs to
+    another chart. If it is for Consul, pass the file itself or list it in `chartgen.yaml`.
 file-too-large:
   weight: refused
   about: whole text
@@ -127,6 +133,12 @@ several-documents:
   weight: refused
   about: text
   text: A values file must be one YAML document. Versions of Helm treat a second one differently.
+nothing-checked:
+  weight: refused
+  about: setup
+  text: >-
+    The command found no values to check, so it cannot report success. Check the path, the patterns in `chartgen.yaml`, or the
+    command before the pipe.
 old-values-wrong:
   weight: note
   about: chart
@@ -653,6 +665,19 @@ no-release:
     `helm get manifest` prints nothing if there is no release of this name in the namespace. Then the comparison shows what an
     installation creates.
   hint: see what the command before the pipe prints
+cannot-compare:
+  weight: refused
+  about: chart
+  text: >-
+    One side of a comparison is missing, empty or invalid, so the effect of the upgrade is unknown. Every `--fail-on` level
+    except `never` fails in that case.
+no-merge-base:
+  weight: unwise
+  about: chart
+  text: >-
+    `--changed-since` compares with the commit where the branch started. A shallow clone may not contain that commit; the
+    revision itself is used then, and other people's changes can appear, reversed, as changes of the branch.
+  hint: fetch the full history with `git fetch --unshallow`, or `fetch-depth` 0 in GitHub's checkout action
 harmful-upgrade:
   weight: unwise
   about: chart

@@ -39,6 +39,13 @@ silent: [
   overrides, prod, production, qa, stage, staging, test, uat, value, values,
 ]
 
+# other well-known charts: `check` skips a file with one of these words in its path unless its keys identify Consul
+names: [
+  airflow, alertmanager, argo, argocd, boundary, cilium, elasticsearch, gitlab, grafana, harbor, istio, jenkins, kafka, keycloak,
+  loki, minio, mongodb, mysql, nginx, nomad, postgres, postgresql, prometheus, rabbitmq, redis, spire, temporal, traefik, vault,
+  victoria, waypoint,
+]
+
 # YAML files of other programs
 files: [
   Chart.yaml, chartgen.yaml, docker-compose.yaml, docker-compose.yml, helmfile.yaml, kustomization.yaml, mkdocs.yml,

@@ -34,7 +34,7 @@ def test_a_pipe_is_read_as_the_file_that_it_carries(line: str, pipe: str, tmp_pa
     assert told(before, pipe) == told("", "./base.yaml")
 
 
-@pytest.mark.parametrize(("piped", "warns"), [("", True), ("# nothing\n---\nnull\n", True), ("{}", False)])
+@pytest.mark.parametrize(("piped", "warns"), [("# nothing\n---\nnull\n", True), ("{}", False)])
 def test_a_pipe_without_values_is_reported(piped: str, warns: bool) -> None:
     """As from a yq that finds nothing: the defaults are taken, with a warning."""
     done = run("check", "-", stdin=piped)

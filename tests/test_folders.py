@@ -47,10 +47,12 @@ def test_only_values_for_consul_are_written(repository: Path, command: str, expe
 def test_findings_are_about_consul_only(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert commands.run(["check", "--format", "concise", "."]) == 1
     told = capsys.readouterr()
-    assert {line.partition(":")[0] for line in told.out.splitlines() if ".yaml:" in line} == CONSULS
+    assert {
+        line.partition(":")[0] for line in told.out.splitlines() if ".yaml:" in line and "[file-skipped]" not in line
+    } == CONSULS
     # what may be Consul's is named, so that nothing is left out silently
-    assert "left out apps/argocd/values-small.yaml: other charts have the same settings" in told.err
-    assert "left out apps/monitoring/values.yaml" in told.err
+    assert "apps/argocd/values-small.yaml was not checked: other charts have the same settings" in told.out
+    assert "apps/monitoring/values.yaml was not checked" in told.out
 
 
 def test_beside_values_for_consul_only_settings_of_many_charts_are_consuls(
@@ -69,8 +71,10 @@ def test_beside_values_for_consul_only_settings_of_many_charts_are_consuls(
     # another chart's values beside them make it uncertain, and what is uncertain is never written
     assert changed(tmp_path, "fix", ".") == set()
     Path("vault.yaml").write_text("injector:\n  enabled: true\nserver:\n  ha:\n    enabled: true\n")
-    assert commands.run(["check", "."]) == 0
+    assert changed(tmp_path, "fix", ".") == set()
     assert "left out eu/values.yaml" in capsys.readouterr().err
+    assert commands.run(["check", "."]) == 1
+    assert "eu/values.yaml:2" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize("folder", ["vault", "argocd", "monitoring"])

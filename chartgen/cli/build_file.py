@@ -12,7 +12,7 @@ from chartgen.cli.missing_values import stop_if_forgotten
 from chartgen.cli.output import Output
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
-from chartgen.findings import Rejected
+from chartgen.findings import Finding, Rejected, Span, any_error
 from chartgen.project import BuildFile
 from chartgen.project.build import Build, Charts
 from chartgen.project.entries import charts_in
@@ -33,6 +33,10 @@ def chosen(found: BuildFile, choice: Choice, output: Output) -> Charts:
     Raises BadParameter for a chart or a revision that does not exist.
     """
     all_charts = charts_in(found)
+    if not all_charts.builds and not any_error(all_charts.findings):
+        message, hint = f"{project.FILE} defines no charts: no file matches its patterns", "check the paths in `values`"
+        empty = Finding("nothing-checked", message, "unwise", spans=(Span(project.FILE, 0, 0),), hint=hint)
+        all_charts = all_charts._replace(findings=(*all_charts.findings, empty))
     some = _named(all_charts, choice.charts)
     if choice.changed_since is not None:
         some = _changed(some, all_charts, choice.changed_since, output)
@@ -64,7 +68,7 @@ def _named(all_charts: Charts, names: tuple[str, ...]) -> Charts:
         return all_charts
     for name in names:
         # a chart may be missing because its entry is wrong, which the findings say
-        if not all_charts.named([name]) and not all_charts.findings:
+        if not all_charts.named([name]) and not any_error(all_charts.findings):
             near = suggest.closest(name, sorted({build.name for build in all_charts.builds}))
             hint = f"; did you mean {near}?" if near else ""
             raise click.BadParameter(f"{project.FILE} has no chart {name}{hint}", param_hint="--chart")

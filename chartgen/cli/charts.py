@@ -24,19 +24,31 @@ from chartgen.report.finding import with_lines
 
 def check(build_file: BuildFile, choice: Choice, output: Output, fail_on: str) -> int:
     """Checks charts, prints the findings, and returns the exit code."""
-    charts = chosen(build_file, choice, output)
-    found = []
-    with _progress(len(charts.builds), "checking", output) as advance:
-        for made in fleet.check(charts):
-            output.detail(f"checked {made.build.name}: {text.count(made.findings) or 'no findings'}")
-            found.append(made)
-            advance()
-    findings = with_lines((*charts.findings, *fleet.merged_findings(found)), [FILE])
+    findings, results = check_charts(chosen(build_file, choice, output), output)
     output.report(findings)
-    rejected = [made.build.name for made in found if exit_code(made.findings, fail_on)]
+    rejected = [result.build.name for result in results if exit_code(result.findings, fail_on)]
     if output.format == "text":
-        output.info(summary({"valid": len(found) - len(rejected), "rejected": len(rejected)}, rejected))
+        output.info(summary({"valid": len(results) - len(rejected), "rejected": len(rejected)}, rejected))
     return exit_code(findings, fail_on)
+
+
+def check_charts(charts: Charts, output: Output) -> tuple[list[Finding], list[Result]]:
+    """Check charts; return their merged findings and the result of each chart."""
+    results = []
+    with _progress(len(charts.builds), "checking", output) as advance:
+        for result in fleet.check(charts):
+            output.detail(f"checked {result.build.name}: {text.count(result.findings) or 'no findings'}")
+            results.append(result)
+            advance()
+    return with_lines((*_require_charts(charts), *fleet.merged_findings(results)), [FILE]), results
+
+
+def _require_charts(charts: Charts) -> list[Finding]:
+    """Return the findings about chartgen.yaml. Having no charts, a warning for a build, is an error for a check."""
+    return [
+        finding._replace(weight="refused") if finding.code == "nothing-checked" else finding
+        for finding in charts.findings
+    ]
 
 
 def build(
@@ -94,7 +106,7 @@ def compare(charts: Charts, output: Output, fail_on: str) -> int:
         for each in fleet.compared(charts):
             compared.append(each)
             advance()
-    return show_stale(compared, charts.findings, output, fail_on)
+    return show_stale(compared, _require_charts(charts), output, fail_on)
 
 
 def show_stale(compared: Iterable[Compared], more: Sequence[Finding], output: Output, fail_on: str) -> int:

@@ -1,6 +1,8 @@
 """The command `check`."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from functools import partial
 from itertools import chain
 from pathlib import Path
 
@@ -9,16 +11,17 @@ import click
 from chartgen.cli import options as common
 from chartgen.cli.chart_options import Choice, chart_options, names_charts
 from chartgen.cli.command import command
-from chartgen.cli.exit_codes import FINE, exit_code
+from chartgen.cli.exit_codes import exit_code
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.findings import Finding, single
+from chartgen.findings import Finding, Span, single
 from chartgen.findings.hints import on_files
 from chartgen.report import text
 from chartgen.report.finding import with_lines
 from chartgen.report.formats import FORMATS
 from chartgen.schema import parent_values
+from chartgen.values.files import display_name, is_empty_pipe, pipes_read_once
 from chartgen.values.inputs import Inputs
 
 
@@ -47,8 +50,9 @@ def check(
 ) -> int:
     """Validate values: names, types, contradictions.
 
-    Each FILE is checked on its own. The files of -f are merged, and each FILE is merged over them. In a folder, it checks each
-    file that contains values of Consul's chart, except those that git ignores. Exits with 1 if there are errors.
+    Each FILE is checked on its own. The files of -f are merged, and each FILE is merged over them. In a directory, it checks the
+    charts of each chartgen.yaml, and every other file with values for Consul that git does not ignore. Exits with 1 if there are
+    errors, and with 2 if there is nothing to check.
 
     Without values, it checks the charts that chartgen.yaml lists, or those of --chart. A finding about a file that several
     charts share is reported once.
@@ -62,50 +66,63 @@ def check(
       chartgen check --chart consul-production
       chartgen check --changed-since origin/main
     """
-    build_file = common.read_build_file(select, ignore)
-    failing = "never" if exit_zero else fail_on or build_file.fail_on
-    if names_charts(build_file, inputs, choice, files=bool(paths)):
-        # only a build file needs what compiles many charts
-        from chartgen.cli import charts
+    with _report_failure(output):
+        build_file = common.read_build_file(select, ignore)
+        failing = "never" if exit_zero else fail_on or build_file.fail_on
+        if names_charts(build_file, inputs, choice, files=bool(paths)):
+            # only a build file needs what compiles many charts
+            from chartgen.cli import charts
 
-        return charts.check(build_file, choice, output, failing)
-    if not paths and inputs == Inputs():
-        raise click.UsageError(
-            "Name a file of values, a folder, or - for standard input; or list charts in chartgen.yaml."
-        )
-    groups = [inputs]
-    if paths:
-        files = _files(paths, output, skip_others=skip_others)
-        groups = [inputs._replace(files=(*inputs.files, path)) for path in files]
-    if not groups:
-        return FINE
-    options = Options(**compiling._asdict(), selection=build_file.selection)
-    findings: list[Finding] = []
-    for group in groups:
-        separated = parent_values.separated(group.read())
-        found = [finding for each in separated for finding in pipeline.check(each, options).findings]
-        names = [*group.files, *(f"--{kind} {value}" for kind, value in group.flags)]
-        output.detail(f"checked {', '.join(names)}: {text.count(found) or 'no findings'}")
-        findings += with_lines(found, group.files)
+            return charts.check(build_file, choice, output, failing)
+        if not paths and inputs == Inputs():
+            raise click.UsageError(
+                "Name a file of values, a folder, or - for standard input; or list charts in chartgen.yaml."
+            )
+        files, findings = paths, list[Finding]()
+        if skip_others or any(path and Path(path).is_dir() for path in paths):
+            # only a search has to recognize other charts and the files that git ignores
+            from chartgen.cli import check_directories
+
+            read_build_file = partial(common.read_build_file, select, ignore)
+            files, findings = check_directories.search(paths, inputs, read_build_file, output, skip_others=skip_others)
+        options = Options(**compiling._asdict(), selection=build_file.selection)
+        for group in [inputs._replace(files=(*inputs.files, file)) for file in files] if paths else [inputs]:
+            findings += _check_inputs(group, options, output)
     output.report(findings)
-    if output.format == "text":
-        places = [[span.source for span in finding.spans] for finding in single(findings) if finding.fix is not None]
-        in_files = [files for files in places if not any(file.startswith("--") for file in files)]
-        if not findings:
-            output.info("the values are valid")
-        elif in_files:
-            output.info(f"{on_files('fix', [*chain(*in_files)])} corrects {len(in_files)} of them")
+    if output.format == "text" and (files or findings or not skip_others):
+        _print_conclusion(findings, output)
     return exit_code(findings, failing)
 
 
-def _files(paths: Sequence[str], output: Output, *, skip_others: bool) -> Sequence[str]:
-    """The paths, with the values files of a folder in its place. Raises UsageError if there are none."""
-    if not skip_others and not any(path and Path(path).is_dir() for path in paths):
-        return paths
-    # only a search through folders has to recognize charts and files that git ignores
-    from chartgen.cli import folders
+@contextmanager
+def _report_failure(output: Output) -> Iterator[None]:
+    """Write the requested report even if the check cannot run, so that CI never finds a missing or outdated one."""
+    try:
+        yield
+    except (click.UsageError, OSError) as error:
+        if output.file is not None or output.format != "text":
+            output.report([Finding("nothing-checked", str(error))])
+        raise
 
-    found = folders.values_files(paths, output, skip_others=skip_others)
-    if not found.files and not found.left_out:
-        raise click.UsageError(f"No file in {', '.join(paths)} contains values of Consul's chart.")
-    return found.files
+
+def _check_inputs(inputs: Inputs, options: Options, output: Output) -> list[Finding]:
+    """Check values that are merged together."""
+    with pipes_read_once():
+        read = inputs.read()
+        is_empty = not inputs.flags and not read.findings and all(map(is_empty_pipe, inputs.files))
+    if is_empty:
+        name, hint = display_name(inputs.files[0]), "check the command before the pipe; for the defaults, pass `{}`"
+        return [Finding("nothing-checked", f"{name} is empty", spans=(Span(name, 0, 0),), hint=hint)]
+    findings = [finding for part in parent_values.separated(read) for finding in pipeline.check(part, options).findings]
+    names = [*inputs.files, *(f"--{kind} {value}" for kind, value in inputs.flags)]
+    output.detail(f"checked {', '.join(names)}: {text.count(findings) or 'no findings'}")
+    return with_lines(findings, inputs.files)
+
+
+def _print_conclusion(findings: Sequence[Finding], output: Output) -> None:
+    places = [[span.source for span in finding.spans] for finding in single(findings) if finding.fix is not None]
+    in_files = [files for files in places if not any(file.startswith("--") for file in files)]
+    if not findings:
+        output.info("the values are valid")
+    elif in_files:
+        output.info(f"{on_files('fix', [*chain(*in_files)])} corrects {len(in_files)} of them")

@@ -10,7 +10,7 @@ from chartgen import project
 from chartgen.chart import existing
 from chartgen.cli.output import Output
 from chartgen.compiler.baseline import baseline_file
-from chartgen.findings import Rejected
+from chartgen.findings import Finding, Rejected, Span
 from chartgen.project.entries import charts_in
 from chartgen.project.trees import Disk
 from chartgen.schema import owner
@@ -24,51 +24,64 @@ _Ignored = tuple[Path, GitIgnoreSpec]
 
 
 class Found(NamedTuple):
-    """The files with values for Consul, and whether there are others that may have some, or that have a chart's defaults."""
+    """The result of a search: values files, a note for each doubtful file that was skipped, and the chartgen.yaml files."""
 
-    files: Sequence[str]
-    left_out: bool = False
+    files: Sequence[str] = ()
+    skipped: Sequence[Finding] = ()
+    build_files: Sequence[Path] = ()
 
 
-def values_files(paths: Sequence[str], output: Output, *, to_write: bool = False, skip_others: bool = False) -> Found:
-    """Each path that is a file, and the files with values in each path that is a folder, sorted by name.
+def values_files(
+    paths: Sequence[str], output: Output, *, to_write: bool = False, skip_others: bool = False, plausible: bool = False
+) -> Found:
+    """Return each path that is a file, and the values files in each path that is a directory, sorted by name.
 
-    Prints which files may have values of this chart but are left out, how many others there are, and with --verbose which. Files
-    `to_write` have to be in the folder themselves: a link may lead to anybody's file. With `skip_others`, a path that is a file is
-    left out as well if its values are not certainly for this chart.
+    Files `to_write` must be in the directory themselves, because a link may lead to anybody's file. With `skip_others`, a path
+    that is a file is treated like one that was found. With `plausible`, files that are probably Consul's are included, and the
+    caller reports the skipped files; otherwise they are printed here.
     """
-    found: list[str] = []
-    left_out = False
+    results: list[Found] = []
     listed = _in_build_files({folder for path in paths for folder in Path(path).parents}) if skip_others else ()
     for path in paths:
         # Path("") would be the current folder
         if not path or not Path(path).is_dir():
-            if not skip_others or _is_certain(Path(path), listed, output, to_write=to_write):
-                found.append(path)
+            if skip_others:
+                results.append(_filter_file(path, listed, output, to_write=to_write, plausible=plausible))
             else:
-                left_out = True
+                results.append(Found([path]))
         elif is_compiled(Path(path)):
             output.info(f"skipped {path}: a chart that chartgen compiled")
-            left_out = True
         else:
-            inside = _in_folder(Path(path), output, to_write=to_write)
-            found += inside.files
-            left_out |= inside.left_out
-    return Found(found, left_out)
+            results.append(_in_folder(Path(path), output, to_write=to_write, plausible=plausible))
+    return Found(
+        [file for result in results for file in result.files],
+        [note for result in results for note in result.skipped],
+        [file for result in results for file in result.build_files],
+    )
 
 
-def _is_certain(file: Path, listed: Collection[Path], output: Output, *, to_write: bool) -> bool:
-    """Whether the values in a file that a pattern has found are certainly for this chart. Prints why not."""
-    verdict, reason, _ = _owner(file, Path(), listed, chosen=True)
+def _filter_file(path: str, listed: Collection[Path], output: Output, *, to_write: bool, plausible: bool) -> Found:
+    """Keep a file that a hook passed only if it has values for Consul."""
+    file = Path(path)
+    verdict, reason, _ = _owner(file, Path(), listed, chosen=True, plausible=plausible)
     if to_write and file.is_symlink():
         verdict, reason = "none", f"a link to {file.readlink()}"
-    if verdict != "ours":
-        output.info(f"left out {file.as_posix()}: {reason}")
-    return verdict == "ours"
+    if verdict == "ours":
+        return Found([path])
+    if plausible and verdict == "uncertain":
+        return Found(skipped=[_report_skipped(file, reason)])
+    output.info(f"left out {file.as_posix()}: {reason}")
+    return Found()
 
 
-def _in_folder(folder: Path, output: Output, *, to_write: bool) -> Found:
-    owners = _owners(folder, to_write=to_write)
+def _report_skipped(file: Path, reason: str) -> Finding:
+    name = file.as_posix()
+    hint = f"if it has values for Consul, pass the file itself or list it in {project.FILE}"
+    return Finding("file-skipped", f"{name} was not checked: {reason}", spans=(Span(name, 0, 0),), hint=hint)
+
+
+def _in_folder(folder: Path, output: Output, *, to_write: bool, plausible: bool) -> Found:
+    owners = _owners(folder, to_write=to_write, plausible=plausible)
     verdicts = {each.verdict for each in owners.values()}
     if not to_write and "ours" in verdicts and "other" not in verdicts:
         # beside values for Consul only, a file such as `server: {replicas: 3}` is for Consul, too
@@ -76,28 +89,29 @@ def _in_folder(folder: Path, output: Output, *, to_write: bool) -> Found:
     found = [file.as_posix() for file, each in owners.items() if each.verdict == "ours"]
     uncertain = [file for file, each in owners.items() if each.verdict == "uncertain"]
     skipped = [file for file in owners if file.as_posix() not in found and file not in uncertain]
-    for file in uncertain:
-        output.info(f"left out {file.as_posix()}: {owners[file].reason}")
     for file in skipped:
         output.detail(f"skipped {file.as_posix()}: {owners[file].reason}")
-    if uncertain:
+    if uncertain and not plausible:
+        for file in uncertain:
+            output.info(f"left out {file.as_posix()}: {owners[file].reason}")
         output.info("If a file that is left out has values for Consul, name the file itself.")
     noun, others = ("file" if len(found) == 1 else "files"), ("other" if len(skipped) == 1 else "others")
     more = "" if output.verbose or not skipped else " (-v lists them)"
     output.info(f"{folder}: {len(found)} {noun} with values, skipped {len(skipped)} {others}{more}")
-    return Found(found, bool(uncertain) or any(owner.is_default(file) for file in skipped))
+    notes = [_report_skipped(file, owners[file].reason) for file in uncertain]
+    return Found(found, notes, [file for file in owners if file.name == project.FILE])
 
 
-def _owners(folder: Path, *, to_write: bool) -> dict[Path, Owner]:
+def _owners(folder: Path, *, to_write: bool, plausible: bool) -> dict[Path, Owner]:
     """The files in a folder, and whose values each has."""
     above = [each for parent in _folders_above(folder) for each in _gitignore(parent)]
     walked = [*_walk(folder, above)]
     themselves = {file.resolve() for file in walked if not file.is_symlink()}
-    listed = _in_build_files([file.parent for file in walked if file.name == project.FILE])
+    listed = _in_build_files([Path(), *(file.parent for file in walked if file.name == project.FILE)])
     return {
         file: Owner("none", f"a link to {file.readlink()}")
         if file.is_symlink() and (to_write or file.resolve() in themselves)
-        else _owner(file, folder, listed)
+        else _owner(file, folder, listed, plausible=plausible)
         for file in walked
     }
 
@@ -167,7 +181,7 @@ def _is_ignored(entry: Path, is_folder: bool, ignored: Sequence[_Ignored]) -> bo
     return result
 
 
-def _owner(file: Path, top: Path, listed: Collection[Path], *, chosen: bool = False) -> Owner:
+def _owner(file: Path, top: Path, listed: Collection[Path], *, chosen: bool = False, plausible: bool = False) -> Owner:
     """Whose values a file has. One that cannot be read counts by the keys in its text."""
     if baseline_file.is_baseline_file(file.name):
         return Owner("none", "a baseline")
@@ -181,6 +195,13 @@ def _owner(file: Path, top: Path, listed: Collection[Path], *, chosen: bool = Fa
     except Rejected as rejected:
         broken, data = rejected.diagnostics[0].code, owner.outline(text)
     found = owner.of_file(file, data, top, text=text, listed=file.resolve() in listed, chosen=chosen)
+    if plausible and found.verdict == "uncertain" and owner.is_plausible(file, data, top):
+        return Owner("ours")
+    if plausible and found.verdict == "other":
+        # one unknown key beside known ones may be a mistake in values for Consul
+        is_near_miss = owner.of_file(file, data, top, text=text, chosen=True).verdict != "other"
+        if is_near_miss and not owner.has_other_chart_nearby(file, top):
+            return Owner("uncertain", found.reason)
     if broken and found.verdict in ("other", "none"):
         return Owner("none", f"cannot be read as values ({broken})")
     return found

@@ -159,7 +159,7 @@ FAIL_ON = click.option(
     help="The least severe finding that makes the command fail.  [default: error]",
 )  # fmt: skip
 SKIP_OTHERS = click.option(
-    "--skip-others", is_flag=True, help="Skip each FILE that is not certainly for Consul's chart. Hooks need this."
+    "--skip-others", is_flag=True, help="Skip each FILE that is for another chart, or may be. Hooks need this."
 )
 
 

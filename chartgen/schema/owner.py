@@ -137,6 +137,24 @@ def of_data(data: Mapping[str, Any], named: str = "", *, chosen: bool = False) -
     return SHARED_SETTINGS
 
 
+def is_plausible(file: File, data: Mapping[str, Any], top: File) -> bool:
+    """Return whether an uncertain file below `top` is likely enough to be Consul's to be checked, though not to be written."""
+    known = keys(data)
+    matching = (*known.telling, *known.shared)
+    fits = len(matching) >= len(known.foreign) and any(path[0] in _MAIN for path in matching)
+    return fits and "sops" not in data and not has_other_chart_nearby(file, top)
+
+
+def has_other_chart_nearby(file: File, top: File) -> bool:
+    """Return whether the path of a file below `top`, or the values.yaml beside it, points to another chart."""
+    path, start = file.resolve(), top.resolve().parent
+    parts = path.relative_to(start).parts if path.is_relative_to(start) else path.parts
+    if not set(re.split(r"[^a-z]+", "/".join(parts).lower())).isdisjoint(_TABLE["names"]):
+        return True
+    base = file.parent / "values.yaml"
+    return file != base and base.is_file() and of_file(base, _read(base), top).verdict == "other"
+
+
 def _named(file: File, top: File) -> str:
     """The nearest name on the way from a file up to a folder that says which chart the values are for; "" if none does."""
     name = file.name.partition(".")[0]

@@ -88,6 +88,11 @@ def is_pipe(path: str) -> bool:
     return path in _STDIN or Path(path).is_fifo()
 
 
+def is_empty_pipe(path: str) -> bool:
+    """Return whether a path is a pipe without content, which usually means that the command before it failed."""
+    return is_pipe(path) and not read(path).strip()
+
+
 def display_name(path: str) -> str:
     """The name of a file in findings."""
     return "<stdin>" if path == "-" else path

@@ -1,0 +1,82 @@
+"""What `check` does with directories: it finds the values files, and checks those of a `chartgen.yaml` as charts."""
+
+from collections.abc import Callable, Collection, Sequence
+from contextlib import chdir
+from pathlib import Path
+
+from chartgen import project
+from chartgen.cli import folders
+from chartgen.cli.chart_options import Choice
+from chartgen.cli.output import Output
+from chartgen.compiler import selection
+from chartgen.findings import Finding, Rejected
+from chartgen.project import BuildFile
+from chartgen.project.trees import normal
+from chartgen.report.finding import is_file, line
+from chartgen.values.inputs import Inputs
+
+
+def search(
+    paths: Sequence[str], inputs: Inputs, read_build_file: Callable[[], BuildFile], output: Output, *, skip_others: bool
+) -> tuple[list[str], list[Finding]]:
+    """Return the files that remain to be checked one by one, and the findings about charts and skipped files.
+
+    A layer of a chart can be valid alone and invalid with the other layers, or the reverse, so it is checked only as part of its
+    charts. That does not apply to files that the user named, or if `inputs` supplies other layers.
+    """
+    found = folders.values_files(paths, output, skip_others=skip_others, plausible=True)
+    findings = [*filter(selection.selector(read_build_file().selection, ()).counts, found.skipped)]
+    discovered = {Path(file).resolve() for file in found.files if file not in paths}
+    # None selects every chart; a chartgen.yaml above the searched directories contributes the charts that use a discovered file
+    projects: dict[Path, Collection[Path] | None] = {Path(): discovered} if project.there() and discovered else {}
+    projects |= {Path() if file.parent.samefile(".") else file.parent: None for file in found.build_files}
+    layers: set[Path] = set()
+    for directory, wanted in projects.items() if inputs == Inputs() else ():
+        with chdir(directory):
+            chart_findings, chart_files = _check_project(read_build_file, wanted, output)
+        findings += [_relocate(finding, directory) for finding in chart_findings]
+        layers |= chart_files
+    files = [file for file in found.files if file in paths or Path(file).resolve() not in layers]
+    # a hook passes the files of all charts, and most commits touch none of Consul's
+    is_hook = skip_others and not any(Path(path).is_dir() for path in paths)
+    if not files and not layers and not is_hook:
+        message = f"found no values for Consul in {', '.join(paths)}"
+        hint = f"pass the values file itself, or list it in {project.FILE}; -v shows why each file was skipped"
+        findings.append(Finding("nothing-checked", message, hint=hint))
+    return files, findings
+
+
+def _check_project(
+    read_build_file: Callable[[], BuildFile], wanted: Collection[Path] | None, output: Output
+) -> tuple[Sequence[Finding], set[Path]]:
+    """Check the charts of the current directory that use a wanted file. Return the findings and the files that were covered."""
+    try:
+        build_file = read_build_file()
+    except Rejected as rejected:
+        return rejected.diagnostics, {Path(project.FILE).resolve()}
+    if not build_file.has_charts:
+        return (), set()
+    # most directories have no charts, and need nothing that compiles many
+    from chartgen.cli.build_file import chosen
+    from chartgen.cli.charts import check_charts
+
+    charts = chosen(build_file, Choice(), output)
+    if wanted is not None:
+        builds = (build for build in charts.builds if any(Path(file).resolve() in wanted for file in build.files))
+        charts = charts._replace(builds=tuple(builds))
+        if not charts.builds:
+            return (), set()
+    findings, _ = check_charts(charts, output)
+    files = {project.FILE, *(file for build in charts.builds for file in build.files)}
+    return findings, {Path(file).resolve() for file in files}
+
+
+def _relocate(finding: Finding, directory: Path) -> Finding:
+    """Make the locations of a finding, which are relative to `directory`, relative to the current directory."""
+    if directory == Path():
+        return finding
+    spans = [
+        span._replace(source=normal(str(directory / span.source))) if is_file(span) else span
+        for span in finding.spans or (line(finding),)
+    ]
+    return finding._replace(spans=tuple(spans), parts=tuple(_relocate(part, directory) for part in finding.parts))
