@@ -52,10 +52,26 @@ properties:
             variables of the values' paths.
           type: [object, "null"]
         consul: &consul
-          description: The release of Consul that the chart is for, such as "2.0", in quotes. By default it is the newest.
+          description: >-
+            The Consul version that the chart is for, such as "2.0", in quotes. Defaults to the version of pinned images,
+            then to that of the chart's previous version, then to the newest.
           type: [string, "null"]
           pattern: ^[0-9]+\.[0-9]+$
           patternErrorMessage: 'Expected a release such as "2.1"; `chartgen version` lists them'
+        release: &release
+          description: >-
+            The name of the Helm release, such as `consul` or `consul-{cluster}`. Rendered objects and printed commands use
+            it; the chart itself installs under any name.
+          type: [string, "null"]
+          pattern: ^([-.a-z0-9]|\{[^{}]+\})+$
+          patternErrorMessage: "Expected lowercase letters, digits, hyphens, dots and path variables"
+        namespace: &namespace
+          description: >-
+            The namespace of the Helm release, such as `consul` or `mesh-{cluster}`. Rendered objects and printed commands
+            use it; the chart itself installs in any namespace.
+          type: [string, "null"]
+          pattern: ^([-a-z0-9]|\{[^{}]+\})+$
+          patternErrorMessage: "Expected lowercase letters, digits, hyphens and path variables"
         kubeVersion: &kubeVersion
           description: The Kubernetes version of the clusters, such as "1.33"; in quotes, as 1.30 would be 1.3.
           type: [string, "null"]
@@ -182,6 +198,8 @@ properties:
       values: *values
       set: *set
       consul: *consul
+      release: *release
+      namespace: *namespace
       kubeVersion: *kubeVersion
       strict: *strict
       validate: *validate

@@ -432,6 +432,25 @@ bad-chart-name:
   weight: refused
   about: chart
   text: A chart's name consists of lower-case letters, digits and hyphens. This also applies after its variables are replaced.
+bad-target-name:
+  weight: refused
+  about: chart
+  text: >-
+    Helm or Kubernetes will reject this `release` or `namespace` in chartgen.yaml. Both consist of lowercase letters, digits and
+    hyphens, also after their variables are filled in.
+consul-change-not-major:
+  weight: unwise
+  about: chart
+  text: >-
+    The chart changes the Consul version, but --version or --bump keeps its major version. Tools such as Flux install minor and patch
+    versions unattended, and a Consul upgrade needs an operator and may not roll back.
+  hint: use a new major version, or omit --version and --bump
+install-values-not-compared:
+  weight: unwise
+  about: chart
+  text: >-
+    The chart has install-time values, and `diff` does not know which ones the Helm release has. It uses the chart's defaults, so it
+    reports each value that the release overrides as a change, although `helm upgrade` keeps that value.
 chart-stale:
   weight: refused
   about: chart

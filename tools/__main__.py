@@ -99,7 +99,7 @@ def _quickstart() -> Mapping[str, bytes]:
     """
     with tempfile.TemporaryDirectory() as folder:
         command = [sys.executable, "-m", "chartgen", "build", "-f", str(_QUICKSTART), "--name", EXAMPLE, "-o", folder]
-        subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
+        subprocess.run([*command, "--quiet"], check=True, stdout=subprocess.DEVNULL)
         return {
             f"{CHARTS}/{path.relative_to(folder).as_posix()}": path.read_bytes()
             for path in sorted(Path(folder).rglob("*"))

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from chartgen.adjust.images import Renaming
 from chartgen.adjust.patches import Patches
 from chartgen.adjust.patching import Gone
+from chartgen.target import Candidate, Origin
 
 
 class Baseline(NamedTuple):
@@ -21,6 +22,11 @@ class Baseline(NamedTuple):
     namespace: str
     objects: tuple[Mapping[str, Any], ...]
     is_whole: bool = True
+
+    @property
+    def helm_release(self) -> Candidate:
+        """The release name and namespace. A stored baseline outlives upgrades, so it says nothing about the Consul version."""
+        return Candidate(Origin.BASELINE, release=self.release, namespace=self.namespace)
 
 
 class Alterations(NamedTuple):

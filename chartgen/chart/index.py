@@ -35,6 +35,12 @@ class Index(NamedTuple):
         """The entry of a version, if there is one."""
         return next((entry for entry in self.entries.get(name, ()) if entry["version"] == version), None)
 
+    def find_previous(self, name: str, version: str) -> Entry | None:
+        """Return the chart that a build of `version` follows: the newest one up to that version, or the newest for `auto`."""
+        limit = parsed_if_any(version)
+        versions = ((parsed_if_any(entry["version"]), entry) for entry in self.entries.get(name, ()))
+        return next((entry for own, entry in versions if own is not None and (limit is None or own <= limit)), None)
+
     def with_entries(self, entries: Iterable[Entry]) -> "Index":
         """The index with more entries. They replace entries of the same chart and version."""
         versions: dict[str, dict[str, Entry]] = {}
@@ -60,8 +66,13 @@ def read(directory: Path) -> Index:
     path = directory / FILE
     if not path.exists():
         return Index()
+    return parse(path.read_bytes(), path)
+
+
+def parse(content: bytes, path: str | Path) -> Index:
+    """Parse the index file at `path`. Raise `Rejected` if it is no index."""
     try:
-        text = path.read_text(encoding="utf-8")
+        text = content.decode("utf-8")
     except UnicodeDecodeError:
         raise _unreadable(path, "the text", "UTF-8") from None
     try:
@@ -141,7 +152,7 @@ def _sorted(data: Mapping[str, Any]) -> dict[str, Any]:
     return {key: _sorted(value) if isinstance(value, Mapping) else value for key, value in sorted(data.items())}
 
 
-def _unreadable(path: Path, place: str, expected: str) -> Rejected:
+def _unreadable(path: str | Path, place: str, expected: str) -> Rejected:
     found = Finding(
         "bad-index",
         f"{path} is not an index of charts: {place} has the wrong form",

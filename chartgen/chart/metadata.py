@@ -15,10 +15,12 @@ from chartgen import schema
 from chartgen.chart import images
 from chartgen.chart.fields import Changes, Fields, SignKey
 from chartgen.kubernetes import image_name
+from chartgen.kubernetes.parts import part
 from chartgen.render import components, scalar
 from chartgen.render.document import without_nulls
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.schema import paths, releases
+from chartgen.target import Candidate, Origin
 from chartgen.values import source, tree
 from chartgen.version import FORMAT, __version__
 
@@ -113,6 +115,13 @@ def release_in(chart_yaml: Mapping[str, Any]) -> str | None:
     annotations = chart_yaml.get("annotations")
     release = annotations.get(CONSUL) if isinstance(annotations, Mapping) else None
     return releases.of_version(str(release or chart_yaml.get("appVersion")))
+
+
+def inspect_chart(chart_yaml: Mapping[str, Any], origin: Origin = Origin.CHART) -> Candidate:
+    """Return a chart's Consul version and, if it was built with a baseline, the Helm release of that baseline."""
+    release, namespace = baseline_of(part(chart_yaml, "annotations")) or (None, None)
+    location = f"{chart_yaml.get('name')} {chart_yaml.get('version')}"
+    return Candidate(origin, location, release_in(chart_yaml), release, namespace)
 
 
 def renamed_in(annotations: Mapping[str, Any]) -> dict[str, str]:

@@ -14,12 +14,12 @@ from chartgen.diff.groups import Compared
 from chartgen.findings import Rejected
 from chartgen.project import BuildFile, revision
 from chartgen.project.build import Build
+from chartgen.project.states import RevisionTargets, compile_state
 from chartgen.project.trees import Disk, ValuesFiles
-from chartgen.target import Target
 from chartgen.values.inputs import Inputs
 
 
-def compared(found: BuildFile, choice: Choice, since: str, target: Target, output: Output) -> list[Compared]:
+def compared(found: BuildFile, choice: Choice, since: str, output: Output) -> list[Compared]:
     """Each chart that has changed since a git revision, with what the change does. Raises BadParameter if there is no such revision."""
     names_charts(found, Inputs(), choice._replace(changed_since=since))
     try:
@@ -27,25 +27,25 @@ def compared(found: BuildFile, choice: Choice, since: str, target: Target, outpu
     except revision.NoRevision as error:
         raise click.BadParameter(str(error), param_hint="--changed-since") from None
     changed = revision.changed(chosen(found, choice, output), then)
-    files, old_files = ValuesFiles(Disk()), ValuesFiles(then)
+    files, old_files, targets = ValuesFiles(Disk()), ValuesFiles(then), RevisionTargets(then)
 
     def compare(build: Build, old: Build | None) -> Compared:
         try:
-            new_state = comparison.of_values(build.name, build.read(files), build.options(found.selection), target)
+            new_state = compile_state(targets.prepare_new(build, old), files, found.selection)
         except Rejected:
             return Compared(build.name, "wrong")
         if old is None:
             return Compared(build.name, "new")
         try:
-            lenient = old.options(found.selection)._replace(strict=False)
-            old_state = comparison.of_values(f"{build.name} at {since}", old.read(old_files), lenient, target)
+            old_build = targets.prepare_old(old, build)._replace(strict=False)
+            old_state = compile_state(old_build, old_files, found.selection, name=f"{build.name} at {since}")
         except Rejected:
             # what was wrong before has no release
             return Compared(build.name, "new")
         if old.strict:
             # it is read leniently only because it may have mistakes
             old_state = replace(old_state, flags=tuple(flag for flag in old_state.flags or () if flag != "--lenient"))
-        found_changes = comparison.compared_objects(old_state, new_state, target)
+        found_changes = comparison.compared_objects(old_state, new_state, new_state.target)
         difference = upgrade.decided(found_changes, old_state, new_state)
         return Compared(build.name, "changed", difference, groups.settings(new_state, old_state))
 

@@ -19,16 +19,20 @@ from chartgen.cli.command import command
 from chartgen.cli.exit_codes import FINDINGS, FINE, exit_code
 from chartgen.cli.missing_values import stop_if_forgotten
 from chartgen.cli.output import Output, table
+from chartgen.cli.target import print_next_step, report_target
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.selection import Selection
 from chartgen.findings import Rejected
 from chartgen.project import FILE, BuildFile
 from chartgen.project.build import Build
+from chartgen.project.targets import TargetFinder
 from chartgen.publishing import version as versions
 from chartgen.publishing.version import Outcome, Step
 from chartgen.report.finding import with_lines
 from chartgen.report.formats import FORMATS
+from chartgen.target import Candidate, resolve_target
+from chartgen.target.inputs import inspect_manifests
 from chartgen.values.inputs import Inputs
 from chartgen.values.writing import write_file
 
@@ -40,8 +44,6 @@ class Extra(NamedTuple):
     plain_http: bool
     check: bool
     scheduler: str | None
-    release: str | None
-    namespace: str | None
 
 
 def _maintainers(_: click.Context, __: click.Parameter, given: tuple[str, ...]) -> tuple[Mapping[str, str], ...]:
@@ -103,14 +105,7 @@ def _sign_key(_: click.Context, __: click.Parameter, given: tuple[str, str] | No
     "--baseline", metavar="FILE|CHART", type=click.Path(),
     help="Keep the formatting of this running release: its manifests (- for the output of `helm get manifest`) or its chart.",
 )  # fmt: skip
-@click.option(
-    "--release", metavar="NAME", callback=common.release_name,
-    help="With --baseline: the release's name, if its objects do not contain it.",
-)  # fmt: skip
-@click.option(
-    "-n", "--namespace", metavar="NAME", callback=common.namespace_name,
-    help="With --baseline: the release's namespace, if its objects do not contain it.",
-)  # fmt: skip
+@common.target_options
 @click.option(
     "--scheduler", metavar="ADDRESS",
     help="Build the charts of chartgen.yaml on the workers of this Dask scheduler, such as tcp://10.0.0.1:8786.",
@@ -139,6 +134,7 @@ def build(
     inputs: Inputs,
     adjustments: common.Adjustments,
     extra: Extra,
+    target_flags: Candidate,
     compiling: common.Compiling,
     choice: Choice,
     output: Output,
@@ -152,6 +148,9 @@ def build(
     Writes the folder OUTPUT_DIR/NAME/VERSION/ (see --folder), the archive OUTPUT_DIR/NAME-VERSION.tgz and an entry in OUTPUT_DIR/index.yaml.
     The same values always make the same files, byte for byte. Nothing is written if the values are rejected, or if the chart has
     not changed. An existing version is never overwritten with different content.
+
+    Without --consul, the chart stays on the Consul version of its pinned images or its previous version. A change of Consul version
+    is a major version. --release and --namespace appear only in printed commands.
 
     With --baseline, the chart keeps the formatting of a running release, so that `helm upgrade` changes only what has a different
     meaning, and restarts no other pod. VALUES.adopted.yaml beside the values stores this formatting.
@@ -183,16 +182,17 @@ def build(
         raise click.UsageError(f"--scheduler builds the charts of {FILE}, not named values.")
     stop_if_forgotten(inputs, output)
     try:
-        alterations = _with_baseline(asked, adjustments.read(), extra)
-        options = asked._replace(baseline=None).options(build_file.selection)._replace(alterations=alterations)
-        chart = pipeline.compile_sources(inputs.read(expected=True), options)
-        if extra.check:
-            # what builds many charts takes as long to load as one takes to build
-            from chartgen.cli import charts
-            from chartgen.project import stale
-
-            return charts.show_stale([stale.compare(chart, asked)], (), output, failing)
+        finder = TargetFinder(build_file)
+        asked = asked.with_candidates(target_flags, finder.inspect_build_file(asked.files))
+        alterations = _with_baseline(asked, adjustments.read())
         with _pulled(asked, plain_http=extra.plain_http) as pulled:
+            chart = _compile(finder.add_previous_version(asked, pulled), inputs, alterations, build_file.selection)
+            if extra.check:
+                # what builds many charts takes as long to load as one takes to build
+                from chartgen.cli import charts
+                from chartgen.project import stale
+
+                return charts.show_stale([stale.compare(chart, asked)], (), output, failing)
             return _write(chart, asked, extra.bump, pulled, build_file.selection, output, failing)
     except Rejected as rejected:
         raise Rejected(with_lines(rejected.diagnostics, inputs.files)) from None
@@ -207,7 +207,6 @@ def _refuse_contradictions(asked: Build, extra: Extra) -> None:
         (extra.check and asked.registry, "--check compares with the charts in the output folder, not with a registry."),
         (extra.check and extra.bump, "--bump always makes a new version, and --check writes nothing."),
         (extra.check and extra.scheduler, "--check compares charts here, and --scheduler builds them elsewhere."),
-        (not asked.baseline and (extra.release or extra.namespace), "--release and --namespace belong to --baseline."),
     ):
         if is_wrong:
             raise click.UsageError(why)
@@ -242,7 +241,15 @@ def _build_charts(
     return charts.build(chosen_charts, output, fail_on, extra.bump, extra.scheduler, plain_http=extra.plain_http)
 
 
-def _with_baseline(asked: Build, alterations: Alterations | None, extra: Extra) -> Alterations | None:
+def _compile(build: Build, inputs: Inputs, alterations: Alterations | None, selection: Selection) -> Chart:
+    options = build._replace(baseline=None).options(selection)._replace(alterations=alterations)
+    if build.baseline is not None and alterations is not None and (baseline := alterations.baseline) is not None:
+        running = inspect_manifests(baseline.objects) if baseline.is_whole else baseline.helm_release
+        options = options.with_candidates(running._replace(release=baseline.release, namespace=baseline.namespace))
+    return pipeline.compile_sources(inputs.read(expected=True), options)
+
+
+def _with_baseline(asked: Build, alterations: Alterations | None) -> Alterations | None:
     """The alterations with the baseline that is named, or with the one that an earlier build stored."""
     if asked.baseline is None:
         return baseline_file.with_baseline(asked.files, alterations)
@@ -252,7 +259,8 @@ def _with_baseline(asked: Build, alterations: Alterations | None, extra: Extra) 
     from chartgen.diff import charts as other_charts
 
     read = other_charts.as_it_runs if other_charts.is_named(asked.baseline) else baseline.read
-    found = read(asked.baseline, extra.release, extra.namespace)
+    stated = resolve_target(asked.candidates)
+    found = read(asked.baseline, stated.sources["release"].release, stated.sources["namespace"].namespace)
     return (alterations or Alterations())._replace(baseline=found)
 
 
@@ -300,8 +308,9 @@ def _write(
 
         output.data(outcome.decision.findings(selection), chart=charts.chart_data(versions.summary(outcome)))
     elif output.format == "text" and not output.quiet:
+        report_target(chart.target, output)
         output.write(_summary(outcome, output) + _about_baseline(kept, stored))
-        output.write(f"\n  {outcome.decision.next_step.command(outcome.published.archive)}\n")
+        print_next_step(outcome.decision.next_step, outcome.published.archive, output)
     return FINE
 
 

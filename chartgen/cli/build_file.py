@@ -1,5 +1,6 @@
 """The charts of `chartgen.yaml` that a command line chooses, with the options that it gives them."""
 
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 import click
@@ -16,8 +17,10 @@ from chartgen.findings import Finding, Rejected, Span, any_error
 from chartgen.project import BuildFile
 from chartgen.project.build import Build, Charts
 from chartgen.project.entries import charts_in
+from chartgen.project.targets import TargetFinder
 from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.schema import releases, suggest
+from chartgen.target import Candidate, Origin
 from chartgen.values.inputs import Inputs, Read
 
 # options that replace the field of the same name in all charts
@@ -50,12 +53,14 @@ def chosen(found: BuildFile, choice: Choice, output: Output) -> Charts:
         replaced["output"] = context.params["output_dir"]
     if is_given("consul"):
         replaced["consul"] = releases.current().name
+    release, namespace = context.params.get("release"), context.params.get("namespace")
+    flags = Candidate(Origin.FLAG, consul=replaced.get("consul"), release=release, namespace=namespace)
     patches = context.params.get("patches", ())
     builds = [
         build._replace(**replaced, patches=(*build.patches, *(file for file in patches if file not in build.patches)))
         for build in some.builds
     ]
-    return some._replace(builds=tuple(builds))
+    return some._replace(builds=tuple(build.with_candidates(flags) for build in builds))
 
 
 def is_given(option: str) -> bool:
@@ -106,7 +111,7 @@ def single(found: BuildFile, name: str, inputs: Inputs, adjustments: common.Adju
     if len(charts.builds) > 1:
         names = ", ".join(build.name for build in charts.builds)
         raise click.BadParameter(f"{name} matches several charts: {names}", param_hint="--chart")
-    return charts.builds[0]
+    return TargetFinder().add_previous_version(charts.builds[0])
 
 
 class OneChart(NamedTuple):
@@ -116,21 +121,24 @@ class OneChart(NamedTuple):
     adjustments: common.Adjustments
     chart_name: str | None
 
-    def read(self, output: Output, *, expected: bool = False, **given: Any) -> tuple[Read, Options]:
+    def read(
+        self, output: Output, *, expected: bool = False, ignore: Sequence[str] = (), **given: Any
+    ) -> tuple[Read, Options]:
         """The values, and the options to compile them with.
 
         If a chart is `expected`, the options have the baseline beside the values, a finding says when there are no values, and
         UsageError is raised if the current folder has some. `given` are fields of `Options` for values that are not of the build
         file. Raises as `single`, `Inputs.read` and `Adjustments.read` do.
         """
-        found = common.read_build_file()
+        found = common.read_build_file(ignore=ignore)
         if self.chart_name is None:
             if expected:
                 stop_if_forgotten(self.inputs, output)
             with_baseline = self.inputs.files if expected else ()
             alterations = baseline_file.with_baseline(with_baseline, self.adjustments.read())
             read = self.inputs.read(expected=expected)
-            return read, Options(selection=found.selection, alterations=alterations, **given)
+            options = Options(selection=found.selection, alterations=alterations, **given)
+            return read, options.with_candidates(*TargetFinder(found).inspect_files(self.inputs.files))
         build = single(found, self.chart_name, self.inputs, self.adjustments, output)
         return build.read(ValuesFiles(Disk())), build.options(found.selection)
 

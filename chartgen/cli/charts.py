@@ -12,6 +12,7 @@ from chartgen.cli.chart_options import Choice
 from chartgen.cli.command import typed
 from chartgen.cli.exit_codes import exit_code
 from chartgen.cli.output import Output, summary, table
+from chartgen.cli.target import print_next_step, report_fleet_targets
 from chartgen.findings import Finding
 from chartgen.project import FILE, BuildFile, fleet
 from chartgen.project.build import Build, Charts
@@ -20,6 +21,7 @@ from chartgen.project.stale import Compared
 from chartgen.publishing.version import Step, Summary
 from chartgen.report import text
 from chartgen.report.finding import with_lines
+from chartgen.target.text import serialize_target
 
 
 def check(build_file: BuildFile, choice: Choice, output: Output, fail_on: str) -> int:
@@ -68,10 +70,12 @@ def build(
     output.warn(findings)
     if output.format == "text":
         rows = [_row(chart) for chart in summaries if chart.published.written or output.verbose]
+        report_fleet_targets({chart.name: chart.target for chart in summaries}, output)
         if rows and not output.quiet:
-            output.write(table(("chart", "version", "result"), rows) + "\n\n")
-        if rows and len(summaries) == 1 and not output.quiet:
-            output.write(f"  {summaries[0].next_step.command(summaries[0].published.archive)}\n\n")
+            output.write(table(("chart", "version", "result"), rows) + "\n")
+            if len(summaries) == 1:
+                print_next_step(summaries[0].next_step, summaries[0].published.archive, output)
+            output.write("\n")
         written = sum(chart.published.written for chart in summaries)
         counts = {"written": written, "unchanged": len(summaries) - written, "rejected": len(rejected)}
         output.info(summary(counts, rejected))
@@ -155,6 +159,8 @@ def chart_data(chart: Summary) -> dict[str, Any]:
         "digest": f"sha256:{chart.published.digest}",
         "objects": [*chart.objects],
         "adopted": {"release": kept.release, "namespace": kept.namespace, "objects": kept.total} if kept else None,
+        "reason": chart.reason,
+        "target": serialize_target(chart.target),
     }
 
 

@@ -17,6 +17,7 @@ from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Span, single
 from chartgen.findings.hints import on_files
+from chartgen.project.targets import TargetFinder
 from chartgen.report import text
 from chartgen.report.finding import with_lines
 from chartgen.report.formats import FORMATS
@@ -86,8 +87,9 @@ def check(
             read_build_file = partial(common.read_build_file, select, ignore)
             files, findings = check_directories.search(paths, inputs, read_build_file, output, skip_others=skip_others)
         options = Options(**compiling._asdict(), selection=build_file.selection)
+        finder = TargetFinder(build_file)
         for group in [inputs._replace(files=(*inputs.files, file)) for file in files] if paths else [inputs]:
-            findings += _check_inputs(group, options, output)
+            findings += _check_inputs(group, options.with_candidates(*finder.inspect_files(group.files)), output)
     output.report(findings)
     if output.format == "text" and (files or findings or not skip_others):
         _print_conclusion(findings, output)

@@ -1,6 +1,6 @@
 """The command `diff`."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 import click
 
@@ -13,18 +13,23 @@ from chartgen.cli.command import command, typed
 from chartgen.cli.exit_codes import FINDINGS, FINE
 from chartgen.cli.missing_values import values_here
 from chartgen.cli.output import Output
+from chartgen.cli.target import print_next_step
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
 from chartgen.diff import charts, comment, difference, upgrade
 from chartgen.diff.difference import Difference
 from chartgen.diff.state import State
 from chartgen.diff.text import text
+from chartgen.project import BuildFile
 from chartgen.project.build import Build
+from chartgen.project.states import compile_state
+from chartgen.project.targets import TargetFinder
 from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.publishing import registry
 from chartgen.publishing.next_step import Action, NextStep
 from chartgen.schema import releases
-from chartgen.target import Target
+from chartgen.target import Candidate, Target, resolve_target
+from chartgen.target.text import describe_target, serialize_target
 from chartgen.values.inputs import Inputs
 
 # from the worst consequence of an upgrade to none
@@ -40,8 +45,8 @@ _FAIL_ON = ("refused", "loses-data", "restarts", "any", "never")
 )  # fmt: skip
 @common.adjust_options
 @common.compile_options
-@common.RELEASE
-@common.NAMESPACE
+@common.target_options
+@common.IGNORE
 @click.option(
     "--object", "objects", multiple=True, metavar="NAME",
     help="Show the fields that differ in this object, such as Service/consul-ui; a glob; repeat it for more.",
@@ -59,8 +64,8 @@ def diff(
     adjustments: common.Adjustments,
     output: Output,
     compiling: common.Compiling,
-    release: str,
-    namespace: str,
+    target_flags: Candidate,
+    ignore: Sequence[str],
     objects: Sequence[str],
     spelling: bool,
     fail_on: str,
@@ -82,17 +87,16 @@ def diff(
       chartgen diff -f base.yaml staging.yaml production.yaml
       chartgen diff charts/consul-1.3.0.tgz values.yaml --fail-on refused
       chartgen diff consul-2.1.1.tgz,values.yaml values.yaml
-      helm get manifest consul -n consul | chartgen diff - values.yaml --namespace consul
+      helm get manifest consul -n consul | chartgen diff - values.yaml
       chartgen diff main.yaml values.yaml --format markdown --output-file comment.md
       chartgen diff --chart consul-production
       chartgen diff --changed-since origin/main
     """
-    target = Target(release, namespace)
-    build_file = common.read_build_file()
+    build_file = common.read_build_file(ignore=ignore)
     if changed_since is not None:
         if old is not None or inputs != Inputs():
             raise click.UsageError("--changed-since compares the charts of chartgen.yaml: leave out files and values.")
-        charts_of_file = branch.compared(build_file, Choice(tuple(chart_names)), changed_since, target, output)
+        charts_of_file = branch.compared(build_file, Choice(tuple(chart_names)), changed_since, output)
         branch.write(charts_of_file, changed_since, output)
         return FINDINGS if any(_fails(each.difference, fail_on) for each in charts_of_file if each.difference) else FINE
     if chart_names:
@@ -101,13 +105,15 @@ def diff(
         if len(chart_names) > 2:
             raise click.UsageError("--chart can be given once or twice.")
         builds = [single(build_file, name, inputs, adjustments, output) for name in chart_names]
-        first, second = _charts(builds, build_file.selection, target)
+        first, second = _charts(builds, build_file.selection)
     elif old is None or new is None:
         raise click.UsageError("Name two states: `chartgen diff OLD NEW`, or `chartgen diff --chart NAME`")
     else:
         _stop_if_forgotten(old, new, inputs)
         options = Options(**compiling._asdict(), selection=build_file.selection, alterations=adjustments.read())
-        first, second = comparison.read(old, new, inputs, options, target)
+        options = options.with_candidates(target_flags, *_inspect_states(old, new, inputs, build_file))
+        first, second = comparison.read(old, new, inputs, options, resolve_target(options.candidates))
+    target = second.target
     found = upgrade.decided(comparison.compared(first, second, target), first, second)
     _print(found, first, second, output, objects, spelling=spelling)
     if output.format == "text" and (stops := found.stops):
@@ -128,22 +134,29 @@ def _stop_if_forgotten(old: str, new: str, inputs: Inputs) -> None:
         )
 
 
-def _charts(builds: Sequence[Build], selection: Selection, target: Target) -> tuple[State, State]:
+def _inspect_states(old: str, new: str, inputs: Inputs, build_file: BuildFile) -> Iterator[Candidate]:
+    """Yield what both states know about the target: the old one is what runs, the new one is what gets built."""
+    yield from (*comparison.inspect(old), *comparison.inspect(new))
+    finder = TargetFinder(build_file)
+    yield from finder.inspect_files(*([*inputs.files, *comparison.list_files(state)] for state in (new, old)))
+
+
+def _charts(builds: Sequence[Build], selection: Selection) -> tuple[State, State]:
     """Two charts as a build makes them now; or of one chart, its newest version and what a build makes now."""
     files = ValuesFiles(Disk())
-    now = [comparison.of_values(build.name, build.read(files), build.options(selection), target) for build in builds]
-    if len(now) == 2:
-        return now[0], now[1]
-    (build,) = builds
-    built = registry.built(build.output, build.name, build.version)
-    return charts.state(built, target, with_causes=True), now[0]
+    new = compile_state(builds[-1], files, selection)
+    if len(builds) == 2:
+        # the same Helm release for both, so that only the charts differ
+        return compile_state(builds[0], files, selection, target=new.target), new
+    built = registry.built(builds[0].output, builds[0].name, builds[0].version)
+    return charts.state(built, new.target, with_causes=True), new
 
 
 def _print_first_stop(stops: Sequence[str], new: State, output: Output) -> None:
     """Prints the command for the first of several steps to a newer release of Consul."""
     name = ".".join(stops[0].split(".")[:2])
     if new.kind == "values" and name in releases.all_releases():
-        given = releases.current().name
+        given = new.target.consul
         command = typed(more=("--consul", name), changed=dict.fromkeys(("--consul", given, f"--consul={given}")))
         output.write(f"\n  {command}   # the first of {len(stops)} steps: {', then '.join(stops)}\n")
 
@@ -153,9 +166,9 @@ def _print_next(found: Difference, running: State, chart: State, target: Target,
     if running.objects and found.harm:
         return
     action: Action = "upgrade" if running.objects else "install"
-    step = NextStep(action, target.release, target.namespace, has_install_values="--late" in chart.arguments)
-    note = "" if found.is_simple or not running.objects else "   # after the steps that come before the upgrade"
-    output.write(f"\n  {step.command(chart.name)}{note}\n")
+    step = NextStep(action, target, has_install_values="--late" in chart.arguments)
+    note = "" if found.is_simple or not running.objects else "after the steps that come before the upgrade"
+    print_next_step(step, chart.name, output, note)
 
 
 def _print(
@@ -163,9 +176,11 @@ def _print(
 ) -> None:
     findings = tuple(dict.fromkeys((*first.findings, *second.findings)))
     if output.format == "json":
-        output.data(findings, difference=difference.data(found))
+        output.data(findings, difference=difference.data(found), target=serialize_target(second.target))
         return
     output.warn(findings)
+    if used := describe_target(second.target):
+        output.info(f"target: {used}")
     if output.format == "markdown":
         output.write(comment.markdown(found, spelling=spelling))
     else:

@@ -43,11 +43,12 @@ def explain(given: OneChart, output: Output, what: str, field: str) -> int:
     read, options = given.read(output)
     # wrong values have an explanation, too
     checked = pipeline.check(read, options._replace(strict=False, selection=Selection()))
-    if output.format == "json":
-        output.data((), explained=explanations.data(what, checked, field))
-        return 0
-    width = min(output.columns(), _WIDEST)
-    output.write(explanations.answer(what, checked, field, width=width, colour=output.wants_colour()))
+    with options.resolve_target(read.sources).use_consul():
+        if output.format == "json":
+            output.data((), explained=explanations.data(what, checked, field))
+        else:
+            width = min(output.columns(), _WIDEST)
+            output.write(explanations.answer(what, checked, field, width=width, colour=output.wants_colour()))
     return 0
 
 

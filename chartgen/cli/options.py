@@ -1,7 +1,6 @@
 """Options that several commands have, and how a command gets their values."""
 
 import functools
-import re
 from collections.abc import Callable, Iterable, Sequence
 from fnmatch import filter as matching
 from pathlib import Path
@@ -19,6 +18,8 @@ from chartgen.findings import Rejected
 from chartgen.findings.kinds import OLD_CODES
 from chartgen.project import BuildFile
 from chartgen.schema import releases, suggest
+from chartgen.target import Candidate, Origin, names
+from chartgen.target.names import NameRule
 from chartgen.values.inputs import FLAGS, Inputs
 
 Command: TypeAlias = Callable[..., int]
@@ -54,7 +55,8 @@ def _use_release(context: click.Context, _: click.Parameter, release: str | None
 
 CONSUL = click.option(
     "--consul", type=click.Choice(tuple(releases.all_releases())), expose_value=False, callback=_use_release,
-    help=f"The release of Consul that the chart is for.  [default: {releases.newest().name}]",
+    help="The Consul version that the chart is for.  "
+    f"[default: from chartgen.yaml, the input or the chart's previous version, otherwise {releases.newest().name}]",
 )  # fmt: skip
 
 
@@ -222,36 +224,45 @@ def adjust_options(command: Command) -> Command:
 PLAIN_HTTP = click.option(
     "--plain-http", is_flag=True, help="Connect without TLS: others in the network can read and change everything."
 )
-_LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 
 
-def _name(
-    whose: str, most: int = 63, pattern: str = _LABEL, letters: str = "digits and hyphens"
-) -> Callable[..., str | None]:
-    """A callback that raises BadParameter for a name that Helm or Kubernetes does not accept."""
+def _validate_name(rule: NameRule) -> Callable[..., str | None]:
+    """Return a callback that raises BadParameter for a name that Helm or Kubernetes rejects."""
 
-    def checked(_: click.Context, __: click.Parameter, name: str | None) -> str | None:
-        if name is not None and (not re.fullmatch(pattern, name) or len(name) > most):
-            raise click.BadParameter(f"{whose} name has at most {most} lower-case letters, {letters}")
+    def validate(_: click.Context, __: click.Parameter, name: str | None) -> str | None:
+        if name is not None and not rule.allows(name):
+            raise click.BadParameter(f"a {rule.subject}'s name has {rule.expected}")
         return name
 
-    return checked
+    return validate
 
 
-chart_name = _name("a chart's")
-namespace_name = _name("a namespace's")
-release_name = _name("a release's", 53, rf"{_LABEL}(\.{_LABEL})*", "digits, hyphens and dots")
-RELEASE = click.option(
-    "--release", default="consul", show_default=True, callback=release_name, help="The release's name."
-)
-# the documentation installs a release in the namespace consul, so a running one is looked for there
-NAMESPACE, RUNNING_NAMESPACE = (
-    click.option(
-        "-n", "--namespace", default=default, show_default=True, callback=namespace_name,
-        help="The namespace of the release.",
+chart_name = _validate_name(names.CHART)
+
+
+def target_options(command: Command) -> Command:
+    """Add the options that identify the Helm release. The command gets them as `target_flags`."""
+
+    @functools.wraps(command)
+    def with_target_flags(release: str | None, namespace: str | None, **given: Any) -> int:
+        return command(target_flags=Candidate(Origin.FLAG, release=release, namespace=namespace), **given)
+
+    return with_options(
+        with_target_flags,
+        click.option(
+            "--release",
+            metavar="NAME",
+            callback=_validate_name(names.RELEASE),
+            help="The name of the Helm release.  [default: from chartgen.yaml or the input]",
+        ),
+        click.option(
+            "-n",
+            "--namespace",
+            metavar="NAME",
+            callback=_validate_name(names.NAMESPACE),
+            help="The namespace of the Helm release.  [default: from chartgen.yaml or the input]",
+        ),
     )
-    for default in ("default", "consul")
-)  # fmt: skip
 
 
 def _complete_code(_: click.Context, __: click.Parameter, incomplete: str) -> list[str]:

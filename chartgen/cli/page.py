@@ -1,29 +1,38 @@
 """The command `page`."""
 
+from collections.abc import Sequence
+
 import click
 
 from chartgen import diff as comparison
 from chartgen.cli.build_file import OneChart, one_chart_options
 from chartgen.cli.command import command
-from chartgen.cli.options import NAMESPACE, RELEASE, Compiling, compile_options, output_options
+from chartgen.cli.options import IGNORE, Compiling, compile_options, output_options, target_options
 from chartgen.cli.output import Output
 from chartgen.diff import page as pages
 from chartgen.diff import upgrade
 from chartgen.picture import parts, svg
-from chartgen.target import Target
+from chartgen.target import Candidate
 
 
 @command()
 @one_chart_options
 @compile_options
-@RELEASE
-@NAMESPACE
+@target_options
+@IGNORE
 @click.option(
     "--from", "old", metavar="OLD",
     help="Show what changes from this state: values, a chart, or manifests, as for `chartgen diff`.",
 )  # fmt: skip
 @output_options(("html", "svg"), to_file=True)
-def page(given: OneChart, output: Output, compiling: Compiling, release: str, namespace: str, old: str | None) -> int:
+def page(
+    given: OneChart,
+    output: Output,
+    compiling: Compiling,
+    target_flags: Candidate,
+    ignore: Sequence[str],
+    old: str | None,
+) -> int:
     """Write a page that shows what the values install.
 
     It has a picture, the settings that differ from the defaults, the components with their images, ports, Secrets and findings. With
@@ -34,8 +43,9 @@ def page(given: OneChart, output: Output, compiling: Compiling, release: str, na
       chartgen page -f values.yaml --from old.yaml --output-file change.html
       chartgen page -f values.yaml --format svg --output-file consul.svg
     """
-    target = Target(release, namespace)
-    read, options = given.read(output, expected=True, **compiling._asdict())
+    read, options = given.read(output, expected=True, ignore=ignore, **compiling._asdict())
+    options = options.with_candidates(target_flags, *(comparison.inspect(old) if old is not None else ()))
+    target = options.resolve_target(read.sources)
     name = given.chart_name or ", ".join(given.inputs.files) or options.name
     new = comparison.of_values(name, read, options, target)
     before = None if old is None else comparison.single(old, given.inputs._replace(files=(), flags=()), options, target)
@@ -43,9 +53,7 @@ def page(given: OneChart, output: Output, compiling: Compiling, release: str, na
         was = parts.installation(before.objects) if before is not None else None
         output.write(svg.svg(parts.installation(new.objects), was, name))
         return 0
-    if before is None:
-        output.write(pages.html(new))
-    else:
-        found = upgrade.decided(comparison.compared(before, new, target), before, new)
+    found = None if before is None else upgrade.decided(comparison.compared(before, new, target), before, new)
+    with target.use_consul():
         output.write(pages.html(new, found, before))
     return 0

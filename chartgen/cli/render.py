@@ -8,18 +8,18 @@ import click
 
 from chartgen.cli.build_file import OneChart, one_chart_options
 from chartgen.cli.command import command
-from chartgen.cli.options import NAMESPACE, RELEASE, Compiling, compile_options, output_options
+from chartgen.cli.options import Compiling, compile_options, output_options, target_options
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.schema import suggest
+from chartgen.target import Candidate
 from chartgen.values.writing import write_file
 
 
 @command()
 @one_chart_options
 @compile_options
-@RELEASE
-@NAMESPACE
+@target_options
 @click.option("--upgrade", is_flag=True, help="Render as `helm upgrade` would, instead of `helm install`.")
 @click.option(
     "--every-hook", is_flag=True, help="Include the hooks of deletion and tests, which kubectl must not apply."
@@ -36,8 +36,7 @@ def render(
     given: OneChart,
     output: Output,
     compiling: Compiling,
-    release: str,
-    namespace: str,
+    target_flags: Candidate,
     upgrade: bool,
     every_hook: bool,
     show_only: Sequence[str],
@@ -45,7 +44,8 @@ def render(
 ) -> int:
     """Print plain manifests, for review and kubectl.
 
-    They are in the order in which Helm creates the objects. Hooks that an installation does not run are left out.
+    They are in the order in which Helm creates the objects. Hooks that an installation does not run are left out. Unless a flag
+    or chartgen.yaml specifies them, the release is `consul` and the namespace is `default`.
 
     \b
       chartgen render -f values.yaml --release consul --namespace consul | kubectl apply -f -
@@ -55,7 +55,8 @@ def render(
       chartgen render --chart consul-production
     """
     read, options = given.read(output, expected=True, **compiling._asdict())
-    chart = pipeline.compile_sources(read, options)
+    chart = pipeline.compile_sources(read, options.with_candidates(target_flags))
+    release, namespace = chart.target.release, chart.target.namespace
     longest = chart.release_name
     if longest is not None and not longest.fits(release):
         raise click.BadParameter(

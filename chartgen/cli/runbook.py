@@ -5,15 +5,17 @@ import click
 from chartgen.cli.build_file import OneChart, one_chart_options, single
 from chartgen.cli.command import command
 from chartgen.cli.missing_values import stop_if_forgotten
-from chartgen.cli.options import RELEASE, RUNNING_NAMESPACE, Adjustments, output_options, read_build_file
+from chartgen.cli.options import Adjustments, output_options, read_build_file, target_options
 from chartgen.cli.output import Output, table
 from chartgen.compiler import pipeline
+from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
 from chartgen.editor import runbooks
 from chartgen.editor.explain import page
 from chartgen.findings import Rejected, any_error, dotted
 from chartgen.render import scalar
 from chartgen.schema import suggest
+from chartgen.target import Candidate
 from chartgen.values import tree
 
 _WIDEST = 120
@@ -21,14 +23,13 @@ _WIDEST = 120
 
 @command()
 @one_chart_options
-@RELEASE
-@RUNNING_NAMESPACE
+@target_options
 @output_options(("text", "markdown"), to_file=True)
 @click.argument(
     "task", metavar="[TASK]", default="",
     shell_complete=lambda _, __, typed: [name for name in runbooks.all_names() if name.startswith(typed)],
 )  # fmt: skip
-def runbook(given: OneChart, output: Output, release: str, namespace: str, task: str) -> int:
+def runbook(given: OneChart, output: Output, target_flags: Candidate, task: str) -> int:
     """Print the steps of a task on a running release.
 
     The steps are commands for these values, with all names in them. Each says how to see that it worked, what can go wrong, and
@@ -48,6 +49,8 @@ def runbook(given: OneChart, output: Output, release: str, namespace: str, task:
     if task and given.chart_name is None:
         stop_if_forgotten(given.inputs, output)
     read, options = given.read(output)
+    baseline = baseline_file.with_baseline(given.inputs.files, options.alterations)
+    target = options._replace(alterations=baseline).with_candidates(target_flags).resolve_target(read.sources)
     checked = pipeline.check(read, options)
     if any_error(checked.findings):
         # the release runs with these values already, so they are checked as with --lenient
@@ -56,16 +59,16 @@ def runbook(given: OneChart, output: Output, release: str, namespace: str, task:
         if any_error(checked.findings) or any(finding.about == "other file" for finding in errors):
             raise Rejected(errors)
         output.warn(checked.findings)
-    build_options = _build_options(given, options, output)
+    build_options = _build_options(given, options._replace(consul=target.consul), output)
     if not task:
         rows = []
         for name in names:
-            found = runbooks.runbook(name, checked, release, namespace, build_options)
+            found = runbooks.runbook(name, checked, target, build_options)
             reasons = f" (not for these values: {'; '.join(found.unfit)})" if found.unfit else ""
             rows.append((name, found.title + reasons))
         output.write(table(("run-book", "what it is for"), rows) + "\n")
         return 0
-    found = runbooks.runbook(task, checked, release, namespace, build_options)
+    found = runbooks.runbook(task, checked, target, build_options)
     if found.unfit:
         reasons = "; ".join(found.unfit)
         raise click.BadParameter(f"{task} is not for these values: {reasons}", param_hint="TASK")

@@ -37,7 +37,8 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
     result = pipeline.check(read, options)
     if any_error(result.findings):
         raise Rejected(result.findings)
-    defaults = schema.defaults()
+    with options.resolve_target(read.sources).use_consul():
+        defaults = schema.defaults()
     effective = result.merged.effective
     shown = tree.different(effective, defaults) if changed else effective
     rows = []

@@ -42,11 +42,23 @@ class Options(NamedTuple):
     # what is known about the target apart from the values
     candidates: tuple[Candidate, ...] = ()
 
+    def with_candidates(self, *candidates: Candidate) -> "Options":
+        """Return the options with more candidates for the target."""
+        return self._replace(candidates=(*self.candidates, *candidates))
+
     def resolve_target(self, sources: Sequence[Source]) -> Target:
         """Resolve the target for which these values are compiled."""
-        stated = self.consul or (releases.current().name if releases.is_stated() else None)
+        in_context = releases.current().name if releases.is_stated() else None
         pinned = inputs.inspect_values(layer(sources))
-        return resolve_target([Candidate(Origin.FLAG, consul=stated), *self.candidates, pinned])
+        candidates = [
+            Candidate(Origin.FLAG, consul=self.consul),
+            *self.candidates,
+            Candidate(Origin.FLAG, consul=in_context),
+            pinned,
+        ]
+        if self.alterations is not None and self.alterations.baseline is not None:
+            candidates.append(self.alterations.baseline.helm_release)
+        return resolve_target(candidates)
 
     @property
     def cluster(self) -> tuple[int, int] | None:

@@ -3,7 +3,9 @@
 import os
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
+from functools import lru_cache
 from typing import Any
 
 from chartgen.changes.changes import Change, changes, identity
@@ -15,7 +17,8 @@ from chartgen.diff import causes, charts
 from chartgen.diff.state import Flag, State
 from chartgen.findings import Finding, Rejected
 from chartgen.kubernetes import manifests
-from chartgen.target import Target
+from chartgen.target import Candidate, Target, resolve_target
+from chartgen.target.inputs import inspect_manifests
 from chartgen.values import files
 from chartgen.values.findings import reject
 from chartgen.values.inputs import Inputs, Read
@@ -84,12 +87,14 @@ def of_values(name: str, given: Read, options: Options, target: Target) -> State
         flags=chart.flags,
         renamed=checked.merged.sources[len(given.sources) :],
         marks=causes.marks(chart, target),
+        target=target.with_consul_of(chart.target),
     )
 
 
 def compared(old: State, new: State, target: Target) -> tuple[Change, ...]:
     """The differences between two states. Each field has the values that cause the difference, if they are known."""
-    return causes.with_causes(compared_objects(old, new, target), old, new, target)
+    with new.target.use_consul():
+        return causes.with_causes(compared_objects(old, new, target), old, new, target)
 
 
 def compared_objects(old: State, new: State, target: Target) -> tuple[Change, ...]:
@@ -141,10 +146,38 @@ def _is_assignment(text: str) -> bool:
     return _ASSIGNMENT.match(text) is not None and not os.path.exists(text)
 
 
+def list_files(text: str) -> list[str]:
+    """Return the chart and the files that a state names."""
+    return [part for part in _parts(text) if not _is_assignment(part)]
+
+
+def inspect(text: str) -> list[Candidate]:
+    """Return what a state's chart, manifests or stored baseline know about the target.
+
+    A state that cannot be read knows nothing; `read` reports why.
+    """
+    named = list_files(text)
+    with suppress(Rejected):
+        if named and charts.is_named(named[0]):
+            return [charts.inspect(named[0])]
+        if len(named) == 1 and (objects := _parse_manifests(files.display_name(named[0]), files.read(named[0]))):
+            return [inspect_manifests(objects)]
+        alterations = baseline_file.with_baseline(named, None)
+        if alterations is not None and alterations.baseline is not None:
+            return [alterations.baseline.helm_release]
+    return []
+
+
+# both states are inspected before either is read
+@lru_cache(maxsize=2)
+def _parse_manifests(name: str, data: bytes) -> tuple[Mapping[str, Any], ...]:
+    return tuple(map(manifests.without_additions, manifests.if_any(name, data)))
+
+
 def single(text: str, common: Inputs, options: Options, target: Target, *, with_causes: bool = False) -> State:
     """One state that a command line names. Raises Rejected with the errors in it."""
     parts = _parts(text)
-    named = [part for part in parts if not _is_assignment(part)]
+    named = list_files(text)
     flags = tuple(("set", part) for part in parts if _is_assignment(part))
     inputs = Inputs((*common.files, *named), (*common.flags, *flags))  # type: ignore[arg-type]
     first = named[0] if named else ""
@@ -152,8 +185,9 @@ def single(text: str, common: Inputs, options: Options, target: Target, *, with_
         own = inputs._replace(files=tuple(named[1:]), flags=inputs.flags[len(common.flags) :])
         every = inputs._replace(files=(*common.files, *named[1:]))
         return replace(charts.state(first, target, own, every, with_causes=with_causes), name=text)
-    if len(named) == 1 and (found := manifests.if_any(files.display_name(first), files.read(first))):
-        return State(text, "manifests", tuple(map(manifests.without_additions, found)))
+    if len(named) == 1 and (objects := _parse_manifests(files.display_name(first), files.read(first))):
+        running = resolve_target([inspect_manifests(objects)])
+        return State(text, "manifests", objects, target=target.with_consul_of(running))
     alterations = baseline_file.with_baseline(inputs.files, options.alterations)
     state = of_values(text, inputs.read(), options._replace(alterations=alterations), target)
     if inputs.files:

@@ -15,7 +15,7 @@ from chartgen.kubernetes import images as named_in
 from chartgen.kubernetes import manifests
 from chartgen.kubernetes.parts import mapped
 from chartgen.schema import releases, template_results
-from chartgen.target import Target
+from chartgen.target import Candidate, Target, resolve_target
 from chartgen.values import layer, source, tree
 from chartgen.values.findings import reject
 from chartgen.values.inputs import Inputs
@@ -44,6 +44,7 @@ def state(
     files = existing.files(Path(path))
     meta: Mapping[str, Any] = source.read_text(files[_CHART], f"{path}/{_CHART}").data
     found = State(path, "chart", (), chart=str(meta.get("name", "")), version=str(meta.get("version", "")))
+    found = replace(found, target=target.with_consul_of(resolve_target([metadata.inspect_chart(meta)])))
     annotations = mapped(meta.get("annotations"))
     own = _OWN in annotations
     with releases.use(metadata.release_in(meta)):
@@ -60,6 +61,12 @@ def state(
                 return _with_causes(found, path, files, meta, target) if with_causes else found
         found = replace(found, objects=tuple(_by_helm(path, layer(read.sources), target)))
     return replace(found, values=values.data, sources=(values,)) if own else found
+
+
+def inspect(path: str) -> Candidate:
+    """Return what the chart in a directory or archive knows about its target. Raise `Rejected` if it is not a chart."""
+    chart_yaml = existing.files(Path(path))[_CHART]
+    return metadata.inspect_chart(source.read_text(chart_yaml, f"{path}/{_CHART}").data)
 
 
 def is_named(path: str) -> bool:

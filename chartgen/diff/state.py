@@ -8,6 +8,7 @@ from chartgen.changes.changes import Identity
 from chartgen.diff import recompile
 from chartgen.findings import Finding
 from chartgen.render.document import Mark
+from chartgen.target import Target, resolve_target
 from chartgen.values.source import Source
 
 Kind = Literal["values", "chart", "manifests"]
@@ -31,6 +32,7 @@ class State:
     - `flags` are the flags of `chartgen build` that made the chart; None if chartgen did not make it.
     - `renamed` are the values that these flags changed (`--mirror`, `--digests`).
     - `marks` are the fields that patches and flags changed, by object. The mark of a removed object has no path.
+    - `target` is the Helm release that the objects belong to, with the Consul version of this state.
     """
 
     name: str
@@ -45,6 +47,7 @@ class State:
     flags: tuple[str, ...] | None = None
     renamed: tuple[Source, ...] = ()
     marks: Mapping[Identity, tuple[Mark, ...]] = field(default_factory=dict)
+    target: Target = field(default_factory=resolve_target)
 
     @property
     def arguments(self) -> dict[str, str]:

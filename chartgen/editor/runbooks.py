@@ -16,6 +16,8 @@ from chartgen.compiler.checks import Checked
 from chartgen.render import environment
 from chartgen.render.scalar import Markup
 from chartgen.schema import names, paths
+from chartgen.target import Target
+from chartgen.target.text import describe_placeholders
 from chartgen.values import helm_scalar, tree
 
 _FOLDER = "_runbooks"
@@ -36,7 +38,7 @@ def all_names() -> list[str]:
     return sorted(file.name.removesuffix(_ENDING) for file in files)
 
 
-def runbook(name: str, checked: Checked, release: str, namespace: str, build_options: Sequence[str]) -> Runbook:
+def runbook(name: str, checked: Checked, target: Target, build_options: Sequence[str]) -> Runbook:
     """A run-book for a release of these values. `build_options` are the options of `chartgen build` that name them."""
     templates = environment.shared().overlay(finalize=lambda value: Markup(helm_scalar.go_text(value)))
     variables: dict[str, Any] = {
@@ -44,18 +46,20 @@ def runbook(name: str, checked: Checked, release: str, namespace: str, build_opt
         "global": checked.view["global"],
         "facts": checked.facts,
         "app": names.app(checked.view) or names.CHART,
-        "fullname": names.full(checked.view, release),
-        "release": release,
-        "namespace": namespace,
+        "fullname": names.full(checked.view, target.printed_release),
+        "release": target.printed_release,
+        "namespace": target.printed_namespace,
         "build_options": build_options,
         "added": _added,
     }
-    page: Any = templates.get_template(f"{_FOLDER}/{name}{_ENDING}").make_module(variables)
+    with target.use_consul():
+        page: Any = templates.get_template(f"{_FOLDER}/{name}{_ENDING}").make_module(variables)
     unfit = tuple(reason for reason, applies in page.unfit.items() if applies)
     # the headings get their numbers here, because some steps are only for certain values
     numbers = count(1)
     text = re.sub(r"^## ", lambda _: f"## {next(numbers)}. ", str(page), flags=re.MULTILINE)
-    return Runbook(name, page.title, unfit, f"# {page.title}\n\n{text.strip()}\n")
+    paragraphs = (f"# {page.title}", describe_placeholders(target, text), text.strip())
+    return Runbook(name, page.title, unfit, "\n\n".join(filter(None, paragraphs)) + "\n")
 
 
 def _added(config: Any, more: Mapping[str, Any]) -> str:

@@ -5,9 +5,10 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from fnmatch import fnmatchcase
 from functools import lru_cache, partial
-from typing import NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from chartgen.adjust import Alterations, images, patches
+from chartgen.chart import metadata
 from chartgen.chart.fields import Folder
 from chartgen.compiler import baseline
 from chartgen.compiler.options import Options
@@ -15,8 +16,12 @@ from chartgen.compiler.selection import Selection
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.project.patterns import Variables
 from chartgen.project.trees import ValuesFiles
+from chartgen.target import Candidate, Origin
 from chartgen.values.inputs import Read, read_each
 from chartgen.values.source import Source
+
+if TYPE_CHECKING:
+    from chartgen.chart.index import Entry, Index
 
 T = TypeVar("T")
 
@@ -25,7 +30,8 @@ class Build(NamedTuple):
     """A chart to build, with its files of values and its settings in `chartgen.yaml`.
 
     `sets` has the values of `set`, which win over those of the files. `variables` are those of the paths. `span` is the chart's place
-    in `chartgen.yaml`, and `findings` are the errors there.
+    in `chartgen.yaml`, and `findings` are the errors there. `candidates` are what flags and the previous version know about the
+    target.
     """
 
     name: str
@@ -34,7 +40,10 @@ class Build(NamedTuple):
     variables: Variables = ()
     span: Span | None = None
     findings: tuple[Finding, ...] = ()
+    candidates: tuple[Candidate, ...] = ()
     consul: str | None = None
+    release: str | None = None
+    namespace: str | None = None
     kube_version: str | None = None
     strict: bool = True
     validate: bool = False
@@ -53,13 +62,29 @@ class Build(NamedTuple):
     sources: tuple[str, ...] = ()
     icon: str | None = None
 
+    @property
+    def configured_target(self) -> Candidate:
+        """What `chartgen.yaml` says about the chart's target."""
+        return Candidate(Origin.BUILD_FILE, consul=self.consul, release=self.release, namespace=self.namespace)
+
+    def with_candidates(self, *candidates: Candidate) -> "Build":
+        """Return the build with more candidates for its target."""
+        return self._replace(candidates=(*self.candidates, *candidates))
+
+    def with_previous_version(self, index: "Index", pulled: Sequence["Entry"] = ()) -> "Build":
+        """Return the build with what the previous version of its chart knows, in the output directory or a registry."""
+        previous = index.with_entries(pulled).find_previous(self.name, self.version)
+        if previous is None:
+            return self
+        return self.with_candidates(metadata.inspect_chart(previous, Origin.PREVIOUS_VERSION))
+
     def options(self, selection: Selection) -> Options:
         """The options for the compiler. Raises Rejected if a file with patches, digests or a baseline is invalid."""
         return Options(
-            strict=self.strict, consul=self.consul, kube_version=self.kube_version, validate=self.validate, name=self.name,
+            strict=self.strict, kube_version=self.kube_version, validate=self.validate, name=self.name,
             late=self.late, selection=selection, alterations=self._alterations(),
             sign_key=(self.sign_key["fingerprint"], self.sign_key["url"]) if self.sign_key else None,
-            values_files=self.files,
+            values_files=self.files, candidates=(*self.candidates, self.configured_target),
             about={"maintainers": self.maintainers, "home": self.home, "sources": self.sources, "icon": self.icon},
         )  # fmt: skip
 

@@ -15,12 +15,10 @@ from chartgen.project.build import KEYS, Build, Charts
 from chartgen.project.patterns import Variables
 from chartgen.project.trees import CachedTree, Disk, Tree, normal
 from chartgen.schema import suggest
+from chartgen.target import names
 from chartgen.values import tree
 from chartgen.values.source import Source
 
-# as for `build --name`
-_NAME = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
-_LONGEST_NAME = 63
 # a dot in a key of `set`, such as server.replicas; not \.
 _DOT = r"(?<!\\)\."
 
@@ -156,20 +154,21 @@ class _Entry:
         findings: list[Finding] = []
         files = list(self._files(values, findings))
         name = patterns.filled(self.entry["name"], values)
-        if not re.fullmatch(_NAME, name) or len(name) > _LONGEST_NAME:
+        if not names.CHART.allows(name):
             self._report(
                 findings,
                 "bad-chart-name",
                 (*self.path, "name"),
                 f"{name} is not a valid chart name",
                 found=name,
-                expected=f"at most {_LONGEST_NAME} lower-case letters, digits and hyphens",
+                expected=names.CHART.expected,
             )
         settings: dict[str, Any] = {}
         for key, value in (*self.defaults.items(), *self.entry.items()):
             if key in KEYS and value is not None:
                 filled = patterns.filled_in(value, values)
                 settings[KEYS[key]] = tuple(filled) if isinstance(filled, list) else filled
+        self._validate_helm_release(settings, findings)
         baseline_path = baseline_file.path_for(files)
         if baseline_path is not None and self.tree.has(baseline_path):
             settings.setdefault("baseline", baseline_path)
@@ -183,6 +182,15 @@ class _Entry:
             findings=tuple(findings),
             **settings,
         )
+
+    def _validate_helm_release(self, settings: Mapping[str, Any], findings: list[Finding]) -> None:
+        """Report an invalid `release` or `namespace`, whose variables are filled in."""
+        for rule in (names.RELEASE, names.NAMESPACE):
+            key, name = rule.subject, settings.get(rule.subject)
+            if name is not None and not rule.allows(name):
+                path = (*self.path, key) if self.entry.get(key) is not None else ("defaults", key)
+                message = f"{name} is not a valid {key} name"
+                self._report(findings, "bad-target-name", path, message, found=name, expected=rule.expected)
 
     def _files(self, values: Mapping[str, str], findings: list[Finding]) -> Iterator[str]:
         """The chart's files of values. If a path has none and is not optional, an error is added to `findings`."""

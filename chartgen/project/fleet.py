@@ -20,6 +20,7 @@ from chartgen.project import portion, pulls
 from chartgen.project.build import Build, Charts
 from chartgen.project.portion import Portion, Result
 from chartgen.project.stale import Compared
+from chartgen.project.targets import TargetFinder
 from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.publishing import version as versions
 from chartgen.publishing.version import Step
@@ -39,7 +40,8 @@ def check(charts: Charts, *, workers: int | None = None) -> Iterator[Result]:
 
     `workers` is the number of processes; by default, there is one for each processor.
     """
-    return _run(portion.check, _portions(charts.builds, Portion((), charts.selection)), workers)
+    builds = [*map(TargetFinder().add_previous_version, charts.builds)]
+    return _run(portion.check, _portions(builds, Portion((), charts.selection)), workers)
 
 
 def compared(charts: Charts, *, workers: int | None = None) -> Iterator[Compared]:

@@ -123,6 +123,10 @@ def compare(build: Build, portion: Portion, files: ValuesFiles) -> Compared:
 
 def chart(build: Build, portion: Portion, files: ValuesFiles) -> Chart:
     """The chart of a build, without its version. Raises Rejected."""
+    # an unreadable index is reported when the version is chosen, after the findings about the values
+    index = portion.indexes[build.output]
+    if isinstance(index, Index):
+        build = build.with_previous_version(index, portion.newest(build))
     return pipeline.compile_sources(build.read(files), build.options(portion.selection))
 
 

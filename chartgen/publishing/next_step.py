@@ -4,29 +4,43 @@ import shlex
 from pathlib import Path
 from typing import Literal, NamedTuple, TypeAlias
 
+from chartgen.target import Target, resolve_target
+
 Action: TypeAlias = Literal["install", "upgrade", "diff"]
-# where the documentation installs a chart
-_RELEASE = _NAMESPACE = "consul"
+# a first installation creates its release and namespace, so it may propose their names
+_PROPOSED_NAME = "consul"
 
 
 class NextStep(NamedTuple):
-    """What to do next, and the release that it is about. `has_install_values` means that users set values at the installation."""
+    """What to do next, and for which target. `has_install_values` means that the chart has install-time values."""
 
     action: Action
-    release: str = _RELEASE
-    namespace: str = _NAMESPACE
+    target: Target = resolve_target()
     has_install_values: bool = False
 
     def command(self, archive: str | Path, *, comment: bool = True) -> str:
-        """The command line for this step with a chart, with or without a comment that explains it."""
-        chart, release, namespace = shlex.quote(str(archive)), self.release, self.namespace
+        """Return the command line for a chart, with placeholders for an existing release's unknown name and namespace."""
+        chart, target = shlex.quote(str(archive)), self.target
         if self.action == "install":
+            release = target.release if target.is_known("release") else _PROPOSED_NAME
+            namespace = target.namespace if target.is_known("namespace") else _PROPOSED_NAME
             return f"helm install {release} {chart} --namespace {namespace} --create-namespace"
         if self.action == "upgrade":
             # Helm passes the values of the last installation to the new chart, which refuses those that it has itself
             reset = "" if self.has_install_values else " --reset-values"
-            return f"helm upgrade {release} {chart} --namespace {namespace}{reset}"
-        name = f" --release {release}" if release != "consul" else ""
-        running = f"helm get manifest {release} --namespace {namespace}"
+            return f"helm upgrade {target.printed_release} {chart} --namespace {target.printed_namespace}{reset}"
+        running = f"helm get manifest {target.printed_release} --namespace {target.printed_namespace}"
+        values = f" {format_install_values_flag(target)}" if self.has_install_values else ""
         explained = "   # says what the upgrade does" if comment else ""
-        return f"{running} | chartgen diff - {chart}{name} --namespace {namespace}{explained}"
+        # the manifests tell `diff` the release name and namespace, but they are empty if the release does not exist
+        release = (
+            f" --release {target.release}" if target.is_known("release") and target.release != _PROPOSED_NAME else ""
+        )
+        namespace = f" --namespace {target.namespace}" if target.is_known("namespace") else ""
+        return f"{running} | chartgen diff - {chart}{release}{namespace}{values}{explained}"
+
+
+def format_install_values_flag(target: Target) -> str:
+    """Return the option of `diff` that passes the release's install-time values."""
+    release = f"{target.printed_release} --namespace {target.printed_namespace}"
+    return f"--install-values <(helm get values {release} --output yaml)"

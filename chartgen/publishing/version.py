@@ -19,6 +19,7 @@ from chartgen.compiler.selection import Selection, Selector
 from chartgen.findings import Finding, Rejected
 from chartgen.findings.hints import run
 from chartgen.publishing.next_step import NextStep
+from chartgen.target import Target
 from chartgen.values import source
 from chartgen.values.findings import reject
 
@@ -85,6 +86,11 @@ class Summary(NamedTuple):
     reason: str = ""
     next_step: NextStep = NextStep("diff")
 
+    @property
+    def target(self) -> Target:
+        """What the chart was built for."""
+        return self.next_step.target
+
 
 def summary(outcome: Outcome) -> Summary:
     """What commands print about an outcome."""
@@ -147,11 +153,11 @@ def decided(
 def _after(chart: Chart, root: Path, *, is_first: bool) -> tuple[tuple[Finding, ...], NextStep]:
     """The next step after a build, with a warning if an upgrade of the running release does harm."""
     # older versions of a chart do not say which of them runs, and Helm refuses an installation if the release exists
-    step = NextStep("install" if is_first else "diff", has_install_values=bool(chart.late))
+    step = NextStep("install" if is_first else "diff", chart.target, has_install_values=bool(chart.late))
     baseline = chart.done.baseline if chart.done is not None else None
     if baseline is None:
         return (), step
-    step = step._replace(action="diff", release=baseline.release, namespace=baseline.namespace)
+    step = step._replace(action="diff")
     if not baseline.is_whole:
         return (), step
     # few builds have a baseline

@@ -1,12 +1,12 @@
 """The target of a command: the Consul version, Helm release name, namespace and install-time values.
 
 Each place that knows something about the target contributes a `Candidate`, and `resolve_target` picks the best one for each part.
-`inputs` derives candidates from values and manifests.
+`inputs` derives candidates from values and manifests, and `text` describes the result.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import Any, Literal, NamedTuple, TypeAlias
 
@@ -70,6 +70,11 @@ class Target:
         """Return whether a part is stated or follows from an input, rather than being the default."""
         return self.get_origin(part) is not Origin.DEFAULT
 
+    def with_consul_of(self, other: "Target") -> "Target":
+        """Return this Helm release with the Consul version of another target. The two sides of an upgrade differ in it."""
+        source = other.sources.get("consul", Candidate(Origin.FLAG))
+        return replace(self, consul=other.consul, sources={**self.sources, "consul": source})
+
     def use_consul(self) -> AbstractContextManager[None]:
         """Apply the schema, rules and templates of the target's Consul version inside the block."""
         return releases.use(self.consul, stated=self.is_stated("consul"))
@@ -99,3 +104,17 @@ def resolve_target(candidates: Iterable[Candidate] = ()) -> Target:
         if source is not None:
             parts[part], sources[part] = getattr(source, part), source
     return Target(**parts, sources=sources)
+
+
+def find_agreement(candidates: Sequence[Candidate]) -> Candidate:
+    """Merge candidates of one origin that apply equally, such as those of all charts that share a values file.
+
+    The result knows only the parts on which they all agree.
+    """
+    if not candidates:
+        return Candidate(Origin.DEFAULT)
+    first = candidates[0]
+    disputed: dict[str, Any] = {
+        part: None for part in PARTS if any(getattr(other, part) != getattr(first, part) for other in candidates)
+    }
+    return first._replace(**disputed)

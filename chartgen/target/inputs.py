@@ -32,12 +32,11 @@ def inspect_values(values: Mapping[str, Any]) -> Candidate:
     return Candidate(Origin.PINNED_IMAGES, image, consul=releases.of_version(version))
 
 
-def inspect_manifests(objects: Sequence[Mapping[str, Any]], location: str) -> Candidate:
+def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> Candidate:
     """Return the release name and namespace that most objects have, and the Consul version of their images."""
     version = find_consul_version(objects)
     return Candidate(
         Origin.MANIFESTS,
-        location,
         consul=releases.of_version(version) if version else None,
         release=_find_most_common(_get_release_label(data) for data in objects),
         namespace=_find_most_common(part(data, "metadata").get("namespace") for data in objects),

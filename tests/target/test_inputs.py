@@ -37,5 +37,5 @@ def test_compile_follows_pinned_images_unless_the_version_is_specified() -> None
 
 def test_manifests_reveal_release_namespace_and_consul_version() -> None:
     objects = [data for _, data in chartgen.compile({}, consul="1.21").objects("mesh", "eu")]
-    candidate = inspect_manifests(objects, "running.yaml")
+    candidate = inspect_manifests(objects)
     assert (candidate.release, candidate.namespace, candidate.consul) == ("mesh", "eu", "1.21")

@@ -48,7 +48,7 @@ def of_objects(
 ) -> Baseline:
     """A baseline of manifests. Raises Rejected if neither they nor the arguments name the release and its namespace."""
     running = tuple(objects)
-    candidate = inspect_manifests(running, name)
+    candidate = inspect_manifests(running)
     release, namespace = release or candidate.release, namespace or candidate.namespace
     if not release or not namespace:
         missing = [flag for flag, text in (("--release", release), ("--namespace", namespace)) if not text]

@@ -20,9 +20,11 @@ from chartgen.kubernetes.parts import mapped
 from chartgen.project import BuildFile
 from chartgen.project.build import Build
 from chartgen.project.entries import charts_in
+from chartgen.project.targets import TargetFinder
 from chartgen.project.trees import Disk
 from chartgen.schema import owner, releases
 from chartgen.schema.owner import Owner
+from chartgen.target import Candidate
 from chartgen.values import files, source
 from chartgen.values.inputs import Read, read_each
 from chartgen.values.source import Source
@@ -129,10 +131,17 @@ def _options(where: Place, settings: ClientSettings) -> Options:
     lenient = bool(where.builds) and not any(build.strict for build in where.builds)
     return Options(
         strict=settings.strict and not lenient,
-        consul=settings.consul or _only([build.consul for build in where.builds]),
+        consul=settings.consul,
+        candidates=_inspect_target(where),
         kube_version=settings.kube_version or _only([build.kube_version for build in where.builds]),
         selection=where.build_file.selection,
     )
+
+
+def _inspect_target(where: Place) -> tuple[Candidate, ...]:
+    """Return what the build file and the built charts know about a document's target."""
+    finder = TargetFinder(where.build_file, str(where.folder))
+    return tuple(finder.inspect_files([str(where.folder / where.name)]))
 
 
 def _only(of_charts: Sequence[str | None]) -> str | None:
@@ -180,9 +189,12 @@ def analyse(text: Text, where: Place, settings: ClientSettings, before: Analysis
         return Analysis(where, text, read, None, (), is_ours=False)
     around, options = layers(where, settings), _options(where, settings)
     own, restored = reading.restored(read, before.values if before is not None else None)
-    checked = pipeline.check(_given(around, own, read, restored), options)
+    given = _given(around, own, read, restored)
+    checked = pipeline.check(given, options)
     found = tuple(_shown(checked, restored))
-    return Analysis(where, text, read, checked, found, around, values=own, consul=options.consul)
+    return Analysis(
+        where, text, read, checked, found, around, values=own, consul=options.resolve_target(given.sources).consul
+    )
 
 
 def _shown(checked: Checked, restored: Collection[Path]) -> Iterator[Finding]:

@@ -1,0 +1,45 @@
+"""Prints which target a command used, and the commands for it."""
+
+from collections.abc import Mapping
+from pathlib import Path
+
+from chartgen.cli.output import Output
+from chartgen.publishing.next_step import NextStep
+from chartgen.target import Part, Target
+from chartgen.target.text import describe_newer_consul, describe_placeholders, describe_target
+
+_MAX_NAMES = 3
+
+
+def report_target(target: Target, output: Output) -> None:
+    """Print what a build used that no flag specifies, and whether a newer Consul version exists."""
+    # a chart does not depend on its release name and namespace, so their defaults are not used
+    parts: list[Part] = ["consul"]
+    parts += filter(target.is_known, ("release", "namespace"))
+    if used := describe_target(target, parts):
+        output.info(f"target: {used}")
+    if newer := describe_newer_consul(target):
+        output.info(newer)
+
+
+def report_fleet_targets(targets: Mapping[str, Target], output: Output) -> None:
+    """Print the Consul version of each chart that no flag specifies, with one line for charts that have the same reason."""
+    if len(targets) == 1:
+        report_target(next(iter(targets.values())), output)
+        return
+    names_by_text: dict[str, list[str]] = {}
+    for name, target in targets.items():
+        if used := describe_target(target, ["consul"], with_locations=False):
+            text = ". ".join(filter(None, (used, describe_newer_consul(target))))
+            names_by_text.setdefault(text, []).append(name)
+    for text, names in names_by_text.items():
+        more = f" and {len(names) - _MAX_NAMES} more" if len(names) > _MAX_NAMES else ""
+        output.info(f"target of {', '.join(names[:_MAX_NAMES])}{more}: {text}")
+
+
+def print_next_step(step: NextStep, archive: str | Path, output: Output, comment: str = "") -> None:
+    """Print the command for a step, and explain its placeholders."""
+    command = step.command(archive)
+    output.write(f"\n  {command}{f'   # {comment}' if comment else ''}\n")
+    if explanation := describe_placeholders(step.target, command):
+        output.info(explanation)

@@ -1,0 +1,65 @@
+"""Compiles the charts of `chartgen.yaml` into states that `diff` compares, each for its own target."""
+
+from contextlib import suppress
+
+from chartgen import diff
+from chartgen.chart import index, metadata
+from chartgen.chart.index import Index
+from chartgen.compiler.selection import Selection
+from chartgen.diff.state import State
+from chartgen.findings import Rejected
+from chartgen.project.build import Build
+from chartgen.project.targets import TargetFinder
+from chartgen.project.trees import Tree, ValuesFiles, normal
+from chartgen.target import Candidate, Origin, Target
+from chartgen.values import source
+
+
+def compile_state(
+    build: Build, files: ValuesFiles, selection: Selection, *, name: str = "", target: Target | None = None
+) -> State:
+    """Compile a build and render it for its own Helm release, or for that of `target`. Raise `Rejected` on errors."""
+    values, options = build.read(files), build.options(selection)
+    return diff.of_values(name or build.name, values, options, target or options.resolve_target(values.sources))
+
+
+class RevisionTargets:
+    """Prepares the targets for comparing charts with their counterparts at a git revision."""
+
+    def __init__(self, revision: Tree) -> None:
+        self._revision, self._finder = revision, TargetFinder()
+        self._indexes: dict[str, Index] = {}
+
+    def prepare_new(self, new: Build, old: Build | None) -> Build:
+        """Return today's build with the candidates for its target."""
+        return self._finder.add_previous_version(new if old is None else _share_helm_release(new, old))
+
+    def prepare_old(self, old: Build, new: Build) -> Build:
+        """Return the revision's build with the candidates for its target.
+
+        --consul does not override the version that the revision states. Charts that were committed at the revision come
+        before those on disk, which may already have the change.
+        """
+        flags = [each._replace(consul=old.consul) for each in new.candidates if each.origin is Origin.FLAG]
+        old = _share_helm_release(old, new).with_candidates(*flags, *self._inspect_committed_folder(old))
+        return self._finder.add_previous_version(old.with_previous_version(self._read_index(old.output)))
+
+    def _inspect_committed_folder(self, build: Build) -> list[Candidate]:
+        with suppress(Rejected):
+            if self._revision.has(path := normal(f"{build.output}/{build.name}/Chart.yaml")):
+                chart_yaml = source.read_text(self._revision.read(path), path).data
+                return [metadata.inspect_chart(chart_yaml, Origin.PREVIOUS_VERSION)]
+        return []
+
+    def _read_index(self, output: str) -> Index:
+        if output not in self._indexes:
+            self._indexes[output] = Index()
+            with suppress(Rejected):
+                if self._revision.has(path := normal(f"{output}/{index.FILE}")):
+                    self._indexes[output] = index.parse(self._revision.read(path), path)
+        return self._indexes[output]
+
+
+def _share_helm_release(build: Build, other: Build) -> Build:
+    """Fill in the release name and namespace from the other side: adding or removing these keys moves nothing."""
+    return build._replace(release=build.release or other.release, namespace=build.namespace or other.namespace)

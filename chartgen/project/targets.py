@@ -1,0 +1,87 @@
+"""What `chartgen.yaml` and previously built charts know about the target of some values."""
+
+import os.path
+from collections.abc import Iterable, Sequence
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from chartgen.chart import metadata
+from chartgen.findings import Rejected
+from chartgen.project import BuildFile, patterns
+from chartgen.project.build import Build
+from chartgen.project.entries import charts_in
+from chartgen.project.trees import Disk, normal
+from chartgen.target import Candidate, Origin, find_agreement
+from chartgen.values.files import portable_names
+
+if TYPE_CHECKING:
+    from chartgen.chart.index import Entry, Index
+
+
+class TargetFinder:
+    """Finds candidates for the targets in the directory `root`. Reads each directory of charts once."""
+
+    def __init__(self, build_file: BuildFile | None = None, root: str = ".") -> None:
+        self._build_file, self._root = build_file or BuildFile(), root
+        self._defaults = self._build_file.source.data.get("defaults") or {}
+        self._indexes: dict[str, Index] = {}
+
+    def add_previous_version(self, build: Build, pulled: Sequence["Entry"] = ()) -> Build:
+        """Return the build with what the previous version of its chart knows, in the output directory or a registry."""
+        return build.with_previous_version(self._read_index(build.output), pulled)
+
+    def inspect_files(self, *file_lists: Sequence[str]) -> list[Candidate]:
+        """Return the candidates for values files that a command line names; one list of files for each state."""
+        of_charts_first = sorted(file_lists, key=lambda files: not self._find_builds(files))
+        return [*map(self.inspect_build_file, of_charts_first), *map(self._inspect_previous_version, file_lists)]
+
+    def inspect_build_file(self, files: Sequence[str]) -> Candidate:
+        """Return what the charts that use the last file agree on; for a file of no chart, the `defaults`."""
+        if builds := self._find_builds(files):
+            return find_agreement([build.configured_target for build in builds])
+        consul, release, namespace = (self._get_default(key) for key in ("consul", "release", "namespace"))
+        return Candidate(Origin.BUILD_FILE, consul=consul, release=release, namespace=namespace)
+
+    def _inspect_previous_version(self, files: Sequence[str]) -> Candidate:
+        if builds := self._find_builds(files):
+            builds = [*map(self.add_previous_version, builds)]
+            return find_agreement([candidate for build in builds for candidate in build.candidates])
+        return find_agreement([*self._inspect_charts_built_from(portable_names(files))])
+
+    def _inspect_charts_built_from(self, files: tuple[str, ...]) -> Iterable[Candidate]:
+        output = self._get_default("output") or "charts"
+        # without an index, the directory may hold any number of other people's charts
+        is_indexed = os.path.isfile(os.path.join(self._root, output, "index.yaml"))
+        for entries in self._read_index(output).entries.values() if files and is_indexed else ():
+            if entries and metadata.values_files_in(entries[0].get("annotations") or {}) == files:
+                yield metadata.inspect_chart(entries[0], Origin.PREVIOUS_VERSION)
+
+    def _get_default(self, key: str) -> str | None:
+        """Return a key of `defaults`, unless it has path variables, which only a chart can fill in."""
+        value: str | None = self._defaults.get(key)
+        return None if value is None or patterns.variables(value) else value
+
+    def _find_builds(self, files: Sequence[str]) -> Sequence[Build]:
+        return self._builds_by_file.get(normal(os.path.relpath(files[-1], self._root)), ()) if any(files[-1:]) else ()
+
+    @cached_property
+    def _builds_by_file(self) -> dict[str, list[Build]]:
+        builds: dict[str, list[Build]] = {}
+        for build in charts_in(self._build_file, Disk(self._root)).builds:
+            for file in build.files:
+                builds.setdefault(file, []).append(build)
+        return builds
+
+    def _read_index(self, output: str) -> "Index":
+        """Return the charts in an output directory; none if it is unreadable, which `build` reports."""
+        # a check of values that belong to no chart does not need these
+        from chartgen.chart.index import Index
+        from chartgen.chart.released import released
+
+        if output not in self._indexes:
+            try:
+                self._indexes[output] = released(Path(self._root, output))
+            except (Rejected, OSError):
+                self._indexes[output] = Index()
+        return self._indexes[output]

@@ -1,0 +1,63 @@
+"""Tells users which target a command used, and why."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from chartgen.schema import releases
+from chartgen.target import Origin, Part, Target
+
+_NAMED_PARTS: tuple[Part, ...] = ("consul", "release", "namespace")
+_NOUNS = {"consul": "Consul", "release": "release", "namespace": "namespace"}
+_REASONS = {
+    Origin.BUILD_FILE: "from chartgen.yaml",
+    Origin.PINNED_IMAGES: "from pinned images",
+    Origin.MANIFESTS: "from the manifests",
+    Origin.CHART: "from the chart",
+    Origin.BASELINE: "from the baseline",
+    Origin.PREVIOUS_VERSION: "from the previous version",
+    Origin.DEFAULT: "default",
+}
+
+
+def describe_target(target: Target, parts: Iterable[Part] = _NAMED_PARTS, *, with_locations: bool = True) -> str:
+    """Describe the parts that no flag specifies, such as `release mesh, namespace eu (from the manifests)`."""
+    by_reason: dict[str, list[str]] = {}
+    for part in parts:
+        if (origin := target.get_origin(part)) is not Origin.FLAG:
+            location = target.sources[part].location if with_locations else ""
+            reason = f"{_REASONS[origin]}: {location}" if location else _REASONS[origin]
+            by_reason.setdefault(reason, []).append(f"{_NOUNS[part]} {getattr(target, part)}")
+    return "; ".join(f"{', '.join(names)} ({reason})" for reason, names in by_reason.items())
+
+
+def describe_newer_consul(target: Target) -> str:
+    """Say how to upgrade if the chart stays on an older Consul version that the user did not specify."""
+    newer = [name for name in releases.all_releases() if releases.number(name) > releases.number(target.consul)]
+    if not newer or target.is_stated("consul"):
+        return ""
+    action = f"pass --consul {newer[0]}"
+    if target.get_origin("consul") is Origin.PINNED_IMAGES:
+        action = f"pin the images of Consul {newer[0]}, or remove the pins and {action}"
+    through = f" (upgrade through {' and '.join(newer[:-1])})" if newer[:-1] else ""
+    return f"Consul {newer[-1]} is available{through}; to upgrade, {action}"
+
+
+def describe_placeholders(target: Target, text: str) -> str:
+    """Explain the placeholders that commands in a text have for the unknown parts of a target."""
+    unknown = [
+        (placeholder, noun, flag)
+        for placeholder, noun, flag in (("RELEASE", "name", "--release"), ("NAMESPACE", "namespace", "--namespace"))
+        if placeholder in (target.printed_release, target.printed_namespace) and placeholder in text
+    ]
+    if not unknown:
+        return ""
+    placeholders, nouns, flags = (" and ".join(words) for words in zip(*unknown, strict=True))
+    return f"Replace {placeholders} with your Helm release's {nouns}, or pass {flags} to chartgen."
+
+
+def serialize_target(target: Target) -> dict[str, Any]:
+    """Return the target for JSON output. Install-time values are omitted, as they may be secret."""
+    named: dict[str, Any] = {
+        part: {"value": getattr(target, part), "origin": target.get_origin(part).value} for part in _NAMED_PARTS
+    }
+    return {**named, "installValuesKnown": target.install_values is not None}
