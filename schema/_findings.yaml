@@ -508,8 +508,14 @@ removed-value:
   weight: harmful
   about: key
   text: >-
-    Older charts had this setting, and today's chart ignores it. The hint says what to write instead. `chartgen migrate`
-    changes what it can.
+    Older charts had this key, and the current chart ignores it. The hint says which chart versions still need it and what to
+    write for later ones. `chartgen migrate --from CHART_VERSION` converts what it can.
+needs-newer-chart:
+  weight: note
+  about: chart
+  text: >-
+    `chartgen migrate` converted values that older charts still need. Installing the result with one of those charts changes
+    or deletes objects, so keep the previous values for the upgrade steps before the version in the message.
 section-not-a-map:
   weight: refused
   about: chart
@@ -554,8 +560,8 @@ default-changed:
   weight: unwise
   about: chart
   text: >-
-    The values were written for a release with a different default for this setting. Set the value, so that the upgrade does
-    not change it.
+    The default of this value depends on the chart version. `chartgen migrate --from CHART_VERSION` reports the defaults that an
+    upgrade from that version changes, and how to keep each one.
 values-of-a-parent-chart:
   weight: harmful
   about: other file

@@ -17,7 +17,7 @@
 #
 # A value that is today's default in the place that took it over asks for nothing either.
 #
-# `chartgen migrate` carries out `to`, `becomes`, `idle` and `drop`; the rest it lists.
+# `chartgen migrate --from` carries out `to`, `becomes`, `idle` and `drop`; the rest it lists.
 
 # The API gateway controller of its own, a program beside the injector from 2022 to 2024.
 

@@ -124,7 +124,7 @@ instead:
     to: [server.exposeService.type]
     also: {server.exposeService.enabled: true}
     idle: [ClusterIP]
-    why: the servers' own Service always has type ClusterIP, and this one is for the outside
+    why: the servers' own Service is always ClusterIP, and server.exposeService.type is for external access
   server.exposeWANPorts:
     why: >-
       no release of the chart had it; server.exposeGossipAndRPCPorts opens the servers' ports on their nodes, also that for other

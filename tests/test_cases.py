@@ -20,6 +20,7 @@ CASES = Path(__file__).parent / "cases"
 REJECTED = sorted(path for path in (CASES / "rejected").iterdir() if path.is_dir())
 ACCEPTED = sorted((CASES / "accepted").iterdir())
 MIGRATED = sorted((CASES / "migrated").iterdir())
+CHART_VERSIONS = {"2018": "0.2.0", "2019": "0.13.0", "2020": "0.19.0", "2021": "0.36.0", "2022": "0.49.0"}
 
 
 def _beside(pattern: str) -> list[Path]:
@@ -92,13 +93,14 @@ def test_migration(folder: Path) -> None:
 
     Another run changes nothing.
     """
-    after, done, left = fix.migrate(fix.read(str(folder / "values.yaml")), "values.yaml")
+    since = CHART_VERSIONS.get(folder.name)
+    after, done, left = fix.migrate(fix.read(str(folder / "values.yaml")), "values.yaml", since=since)
     told = "".join(f"done: {one.message}; {one.hint}\n" for one in done) + "\n" + text_report.written(left)
     for name, text in (("migrated.yaml", after), ("report.txt", told)):
         if UPDATE:
             (folder / name).write_text(text, encoding="utf-8")
         assert text == (folder / name).read_text(encoding="utf-8")
-    again, done, _ = fix.migrate(after, "values.yaml")
+    again, done, _ = fix.migrate(after, "values.yaml", since=since)
     assert (again, done) == (after, [])
 
 

@@ -142,7 +142,7 @@ def test_migrate_keeps_line_ends_and_permissions(tmp_path: Path) -> None:
         b"# old\r\nglobal:\r\n  bootstrapACLs: true\r\nmeshGateway:\r\n  enabled: true\r\n  globalMode: local\r\n"
     )
     file.chmod(0o600)
-    done = run("migrate", str(file))
+    done = run("migrate", "--from", "0.21.0", str(file))
     assert done.returncode == 1  # globalMode is left
     assert "+    manageSystemACLs: true" in done.stdout
     # besides globalMode the defaults that such an old file relies on, and that are others today
@@ -162,7 +162,7 @@ def test_old_values_are_read_together_with_the_charts_other_files(tmp_path: Path
     production.write_text("meshGateway:\n  enabled: true\n")
     idle = run("fix", "--diff", "-f", str(base), str(base))
     assert "-    host: a.example" in idle.stdout and "\n+ " not in idle.stdout
-    run("migrate", "-f", str(base), "-f", str(production), str(base), str(production))
+    run("migrate", "--from", "0.18.0", "-f", str(base), "-f", str(production), str(base), str(production))
     assert base.read_text() == "meshGateway:\n  wanAddress:\n    static: a.example\n    source: Static\n"
     assert production.read_text() == "meshGateway:\n  enabled: true\n"
 
@@ -326,7 +326,7 @@ def test_a_json_file_stays_one() -> None:
     "enabled": true, "managedGatewayClass": {"serviceType": "NodePort"}
   }
 }"""
-    after, _, _ = fix.fixed(text, "values.json", others=())
+    after, _, _ = fix.fixed(text, "values.json", others=(), since="1.4.10", convert=True)
     assert json.loads(after) == {
         "server": {"replicas": 3},
         "connectInject": {"apiGateway": {"managedGatewayClass": {"serviceType": "NodePort"}}},

@@ -6,12 +6,12 @@ from typing import Any
 import pytest
 import yaml
 
-from chartgen import bundle, compile, schema
+from chartgen import compile, schema
 from chartgen import values as merging
 from chartgen.editor.edit import fix
 from chartgen.findings import Finding, Fix, Path, dotted, single
 from chartgen.schema import removed
-from chartgen.values import source, tree
+from chartgen.values import source
 from tests import old_values
 from tests.checked import checked
 
@@ -333,28 +333,6 @@ def test_a_removed_value_that_asked_for_something_is_an_error() -> None:
         "connectInject:\n  certs:\n    secretName: webhook\n",
     ):
         assert [(one.code, one.severity) for one in told_of(text)] == [("removed-value", "error")]
-
-
-def test_changed_defaults_are_told_where_they_count() -> None:
-    """Values of a release before 1.0 that leave them out; others are taken to know today's."""
-    old = "meshGateway:\n  enabled: true\n  globalMode: none\nserver:\n  replicas: 3\n"
-    told = {dotted(one.path) for one in fix.migrate(old)[2] if one.code == "default-changed"}
-    assert told == {
-        "client.enabled",
-        "connectInject.enabled",
-        "connectInject.replicas",
-        "meshGateway.replicas",
-    }
-    asked = {dotted(one.path) for one in fix.migrate("controller:\n  enabled: true\n" + old)[2]}
-    assert "connectInject.enabled" not in asked  # today's controllers need it
-    recent = old.replace("  globalMode: none\n", "")
-    # nothing shows how old these are
-    assert {one.severity for one in fix.migrate(recent)[2] if one.code == "default-changed"} == {"note"}
-
-
-def test_changed_defaults_are_others_today() -> None:
-    changed = bundle.table("changed_defaults")
-    assert [name for name, one in changed.items() if tree.at(schema.defaults(), name.split(".")) == one["was"]] == []
 
 
 def test_changed_defaults_are_nothing_to_other_files() -> None:

@@ -44,7 +44,7 @@ def is_part_of(after: str, before: str) -> bool:
 
 
 def test_a_full_copy_of_the_defaults_is_nothing() -> None:
-    after, done, left = tidy.tidied(bundle.read("schema/values.yaml").decode(), "values.yaml")
+    after, done, left = tidy.tidied(bundle.read("schema/values.yaml").decode(), "values.yaml", since="2.1.1")
     assert source.read_text(after, "v.yaml").data == {}
     assert len(done) > 10 and left == ()
 
@@ -53,7 +53,7 @@ def test_a_full_copy_with_one_change_keeps_that() -> None:
     text = bundle.read("schema/values.yaml").decode()
     changed = text.replace("\n  replicas: 1\n", "\n  replicas: 3\n", 1)
     assert changed != text
-    after, _, _ = tidy.tidied(changed, "values.yaml")
+    after, _, _ = tidy.tidied(changed, "values.yaml", since="2.1.1")
     assert source.read_text(after, "v.yaml").data == {"server": {"replicas": 3}}
 
 
@@ -76,7 +76,7 @@ server:
 
 
 def test_comments_stay_but_for_those_about_what_goes() -> None:
-    after, _, _ = tidy.tidied(COMMENTS, "values.yaml")
+    after, _, _ = tidy.tidied(COMMENTS, "values.yaml", since="2.1.1")
     gone = [line.strip() for line in COMMENTS.splitlines() if line not in after.splitlines()]
     assert gone == ["# about what goes", "replicas: 1 # beside what goes"]
 

@@ -10,6 +10,7 @@ from typing import TypeAlias
 from chartgen.chart import index
 from chartgen.schema import paths
 from tools import (
+    chart_versions,
     crd_expansion,
     doc_rows,
     install_time,
@@ -28,6 +29,7 @@ GENERATORS: tuple[Generator, ...] = (
     schema_build.outputs,
     kubernetes_fields.outputs,
     object_names.outputs,
+    chart_versions.outputs,
     removed_page.outputs,
     crd_expansion.outputs,
     rule_pages.outputs,

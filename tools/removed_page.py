@@ -6,8 +6,9 @@ from typing import Any
 
 from ruamel.yaml import YAML
 
-from chartgen import bundle, schema
-from chartgen.schema import paths
+from chartgen import schema
+from chartgen.findings import dotted
+from chartgen.schema import chart_versions, paths
 from chartgen.values import tree
 
 
@@ -19,14 +20,14 @@ def build() -> str:
 
 def page(removed_values: Mapping[str, Mapping[str, Any]]) -> str:
     """The text of `docs/removed.md`: removed values with what to use today, and changed defaults."""
-    defaults = schema.defaults()
     lines = [
         "# Removed values",
         "",
         "<!-- made by `make generate` from schema/_removed.yaml: edit there -->",
         "",
-        "These values exist in earlier releases of the official chart, but not in 2.0.3. `chartgen migrate values.yaml` converts",
-        "them where it can, and lists the others. An entry also applies to the values below it.",
+        "These values exist in earlier versions of the official chart, but not in 2.0.3. Keep them for as long as you deploy such a",
+        "version. `chartgen migrate --from CHART_VERSION values.yaml` converts them where it can, and lists the others. An entry also",
+        "applies to the values below it.",
     ]
     section = ""
     for name, entry in removed_values.items():
@@ -45,15 +46,23 @@ def page(removed_values: Mapping[str, Mapping[str, Any]]) -> str:
         "",
         "## Defaults that changed",
         "",
-        "Releases before 1.0 have different defaults for these values. `chartgen migrate FILE` lists those that matter for a file.",
+        "`chartgen migrate --from CHART_VERSION FILE` lists the changes that affect a values file. Image tags are omitted here.",
         "",
-        "| value | before | today |",
-        "|---|---|---|",
+        "| value | until chart | default then | default now |",
+        "|---|---|---|---|",
     ]
-    for name, change in bundle.table("changed_defaults").items():
-        was, today = (f"`{json.dumps(value)}`" for value in (change["was"], tree.at(defaults, name.split("."))))
-        lines.append(f"| `{name}` | {was} | {today} |")
+    for path, default in tree.leaves(schema.defaults()).items():
+        versions = chart_versions.list_affected_versions(path, default, path)
+        if versions and dotted(path) not in schema.referring("imageReference"):
+            before = chart_versions.get_default(path, versions[-1])
+            lines.append(
+                f"| `{dotted(path)}` | {versions[-1]} | {_format_default(before)} | {_format_default(default)} |"
+            )
     return "\n".join(lines) + "\n"
+
+
+def _format_default(default: Any) -> str:
+    return "a YAML string" if isinstance(default, str) and "\n" in default else f"`{json.dumps(default)}`"
 
 
 def outputs() -> dict[str, str]:

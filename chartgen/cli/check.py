@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
-from itertools import chain
 from pathlib import Path
 
 import click
@@ -16,7 +15,6 @@ from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Span, single
-from chartgen.findings.hints import on_files
 from chartgen.project.targets import TargetFinder
 from chartgen.report import text
 from chartgen.report.finding import with_lines
@@ -122,9 +120,11 @@ def _check_inputs(inputs: Inputs, options: Options, output: Output) -> list[Find
 
 
 def _print_conclusion(findings: Sequence[Finding], output: Output) -> None:
-    places = [[span.source for span in finding.spans] for finding in single(findings) if finding.fix is not None]
-    in_files = [files for files in places if not any(file.startswith("--") for file in files)]
     if not findings:
         output.info("the values are valid")
-    elif in_files:
-        output.info(f"{on_files('fix', [*chain(*in_files)])} corrects {len(in_files)} of them")
+    elif any(finding.fix for finding in single(findings)):
+        # only values with mistakes need the YAML editor
+        from chartgen.cli import edit
+
+        if suggestion := edit.suggest_fix(findings):
+            output.info(suggestion)

@@ -3,6 +3,7 @@
 import os
 from collections import Counter
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from typing import TypeAlias
@@ -19,9 +20,10 @@ from chartgen.editor.edit import fix as fixing
 from chartgen.editor.edit import part
 from chartgen.editor.edit import tidy as tidying
 from chartgen.editor.edit.yaml_edits import NotEditable
-from chartgen.findings import Finding, Rejected, any_error
+from chartgen.findings import Finding, Rejected, any_error, single
 from chartgen.findings import Path as KeyPath
-from chartgen.schema import owner, parent_values
+from chartgen.findings.hints import on_files
+from chartgen.schema import chart_versions, owner, parent_values
 from chartgen.values import layer, source
 from chartgen.values.files import display_name
 from chartgen.values.inputs import Inputs, Read
@@ -32,6 +34,8 @@ from chartgen.values.writing import write_file
 Edited: TypeAlias = tuple[str, Sequence[Finding], Sequence[Finding]]
 # from a file's text and name
 Edit: TypeAlias = Callable[[str, str], Edited]
+# from a file's name: the paths at which other files change a default
+ListOverrides: TypeAlias = Callable[[str], Sequence[KeyPath]]
 
 _FILES = click.argument(
     "files", nargs=-1, required=True, metavar="FILE...", type=click.Path(exists=True, allow_dash=True)
@@ -43,14 +47,38 @@ _OTHERS = click.option(
 )  # fmt: skip
 
 
+def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | None) -> str | None:
+    """Return the recorded chart version for the argument of --from."""
+    if text is None:
+        return None
+    if version := chart_versions.find_version(text):
+        return version
+    versions = chart_versions.list_versions()
+    raise click.BadParameter(
+        f"{text} is not a version of the official chart. Expected MAJOR.MINOR.PATCH between {versions[0]} and "
+        f"{versions[-1]}, as in the CHART column of `helm list` (not the Consul version under APP VERSION)."
+    )
+
+
+_FROM = click.option(
+    "--from", "since", metavar="CHART_VERSION", callback=_resolve_chart_version,
+    help="The version of the official chart that the values are deployed with, as `helm list` shows it. "
+    "Without it, values that any chart version needs are kept.",
+)  # fmt: skip
+
+
 def _edit_options(*options: Callable[[Command], Command]) -> Callable[[Command], Command]:
     """Adds the options of all commands that edit files, after these."""
-    return lambda command: with_options(command, *options, _DIFF, CONSUL, SKIP_OTHERS, _FILES, output_options(()))
+    return lambda command: with_options(
+        command, *options, _FROM, _DIFF, CONSUL, SKIP_OTHERS, _FILES, output_options(())
+    )
 
 
 @command()
 @_edit_options(_OTHERS)
-def fix(output: Output, files: Sequence[str], only_diff: bool, skip_others: bool, others: Sequence[str]) -> int:
+def fix(
+    output: Output, files: Sequence[str], only_diff: bool, skip_others: bool, others: Sequence[str], since: str | None
+) -> int:
     """Fix mistakes that have only one solution.
 
     For example a typo in a key, a number in quotes, or a key in the wrong place. Comments and order stay. It lists the findings
@@ -62,24 +90,32 @@ def fix(output: Output, files: Sequence[str], only_diff: bool, skip_others: bool
       chartgen fix values.yaml
       chartgen fix .
     """
-    paths, edit = _paths(files, output, skip_others=skip_others), partial(_beside, fixing.fixed, others)
+    paths = _paths(files, output, skip_others=skip_others)
+    edit = partial(_beside, partial(fixing.fixed, since=since), others, _index_overrides(paths))
     return _edit(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
 @command()
 @_edit_options(_OTHERS)
-def migrate(output: Output, files: Sequence[str], only_diff: bool, skip_others: bool, others: Sequence[str]) -> int:
+def migrate(
+    output: Output, files: Sequence[str], only_diff: bool, skip_others: bool, others: Sequence[str], since: str | None
+) -> int:
     """Convert values of older charts to the current names.
 
-    Comments and order stay. It lists the settings that it leaves to you. With -, it reads standard input and writes the new text
-    to standard output.
+    With --from, it converts the values that this chart version reads, and lists the defaults that have changed since. The result
+    may no longer work with that version. Without --from, it only makes changes that no chart version notices.
+
+    Comments and order stay. With -, it reads standard input and writes the new text to standard output.
 
     \b
-      chartgen migrate --diff values-2019.yaml
-      chartgen migrate values-2019.yaml
-      chartgen migrate -f base.yaml production.yaml
+      chartgen migrate --from 0.49.8 --diff values.yaml
+      chartgen migrate --from 0.49.8 values.yaml
+      chartgen migrate --from 1.4.10 -f base.yaml production.yaml
     """
-    paths, edit = _paths(files, output, skip_others=skip_others), partial(_beside, fixing.migrate, others)
+    paths = _paths(files, output, skip_others=skip_others)
+    if since is None:
+        output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
+    edit = partial(_beside, partial(fixing.migrate, since=since), others, _index_overrides(paths))
     return _edit(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
@@ -92,28 +128,61 @@ def migrate(output: Output, files: Sequence[str], only_diff: bool, skip_others: 
     click.option("--sort", "ordered", is_flag=True, help="Also sort the sections as the schema does."),
 )  # fmt: skip
 def tidy(
-    output: Output, files: Sequence[str], only_diff: bool, skip_others: bool, ordered: bool, below: Sequence[str]
+    output: Output,
+    files: Sequence[str],
+    only_diff: bool,
+    skip_others: bool,
+    ordered: bool,
+    below: Sequence[str],
+    since: str | None,
 ) -> int:
     """Remove values that repeat the default.
 
-    The chart is the same without them. Comments directly above and beside a removed value are removed with it; everything else
-    stays as it is. With -, it reads standard input and writes to standard output.
+    A value stays if another chart version has a different default; --from rules out the versions before it. Comments directly
+    above and beside a removed value are removed with it; everything else stays as it is. With -, it reads standard input and
+    writes to standard output.
 
     \b
       chartgen tidy --diff values.yaml
-      chartgen tidy --sort values.yaml
+      chartgen tidy --from 2.0.3 --sort values.yaml
       chartgen tidy -f base.yaml production.yaml
     """
     sources, paths = _read(below), _paths(files, output, skip_others=skip_others)
-    changed = {} if below else _changed_defaults(paths)
-    counts = Counter(path for of_file in changed.values() for path in of_file)
+    list_overrides = _index_overrides(() if below else paths)
 
     def tidied(text: str, name: str) -> Edited:
-        own = changed.get(os.path.realpath(name), ())
-        elsewhere = [path for path, count in counts.items() if count > (path in own)]
-        return tidying.tidied(text, name, sources, ordered=ordered, set_elsewhere=elsewhere)
+        return tidying.tidied(text, name, sources, ordered=ordered, set_elsewhere=list_overrides(name), since=since)
 
     return _edit(paths, tidied, output, only_diff=only_diff, alone=not below)
+
+
+def suggest_fix(findings: Sequence[Finding]) -> str:
+    """Return a sentence that says how many findings `chartgen fix` corrects, or "" for none. It tries the fixes to find out."""
+    fixable = {
+        (finding.spans[0].source, finding.code, finding.path)
+        for finding in single(findings)
+        if finding.fix and finding.spans
+    }
+    paths = sorted({file for file, _, _ in fixable if Path(file).is_file() and not owner.is_default(Path(file))})
+    edit = partial(_beside, fixing.fixed, (), _index_overrides(paths))
+    corrected = []
+    for file in paths:
+        with suppress(Rejected):
+            _, fixed, _ = _edited(fixing.read(file), file, edit, lambda _: None, alone=True)
+            corrected += [file for finding in fixed if (file, finding.code, finding.path) in fixable]
+    return f"{on_files('fix', corrected)} corrects {len(corrected)} of them" if corrected else ""
+
+
+def _index_overrides(paths: Sequence[str]) -> ListOverrides:
+    """Return a function that lists the defaults changed by the other files, which a given file may be merged over."""
+    changed = _changed_defaults(paths)
+    counts = Counter(path for of_file in changed.values() for path in of_file)
+
+    def list_overrides(file: str) -> list[KeyPath]:
+        own = changed.get(os.path.realpath(file), ())
+        return [path for path, count in counts.items() if count > (path in own)]
+
+    return list_overrides
 
 
 def _changed_defaults(paths: Sequence[str]) -> dict[str, frozenset[KeyPath]]:
@@ -131,11 +200,14 @@ def _changed_defaults(paths: Sequence[str]) -> dict[str, frozenset[KeyPath]]:
     return found
 
 
-def _beside(edit: Callable[..., Edited], others: Sequence[str], text: str, file: str) -> Edited:
+def _beside(
+    edit: Callable[..., Edited], others: Sequence[str], list_overrides: ListOverrides, text: str, file: str
+) -> Edited:
     """Edits the text of a file that belongs to a chart with other files of values. Without any, nobody knows the others."""
     itself = os.path.realpath(file)
     read = _read([other for other in others if os.path.realpath(other) != itself]) if others else None
-    return edit(text, file, others=read)
+    elsewhere = list_overrides(file) if read is None else tidying.changed_defaults(layer(read))
+    return edit(text, file, others=read, set_elsewhere=elsewhere)
 
 
 def _read(files: Sequence[str]) -> Sequence[Source]:
@@ -192,7 +264,7 @@ def _edit_file(
             "Write your values into a file of your own."
         )
         return (), ()
-    after, fixed, left = _edited(before, file, edit, output, alone=alone)
+    after, fixed, left = _edited(before, file, edit, output.info, alone=alone)
     if is_stdin and not only_diff:
         output.write(after)
     else:
@@ -202,7 +274,7 @@ def _edit_file(
     return fixed, left
 
 
-def _edited(text: str, file: str, edit: Edit, output: Output, *, alone: bool) -> Edited:
+def _edited(text: str, file: str, edit: Edit, inform: Callable[[str], object], *, alone: bool) -> Edited:
     """The edited text, what was fixed, and what is left. `alone` means that the command line names no other values files."""
     name = display_name(file)
     read = source.read_text(text, name)
@@ -212,17 +284,17 @@ def _edited(text: str, file: str, edit: Edit, output: Output, *, alone: bool) ->
         for key in below:
             if not alone or parent_values.has_global(read.data):
                 why = "the parent's `global` counts too" if alone else "-f is for values at the top"
-                output.info(f"{name}: the values below {key} stay as they are: {why}")
+                inform(f"{name}: the values below {key} stay as they are: {why}")
                 continue
             try:
                 after, done = part.edited(after, key, lambda own: edit(own, name)[:2])
                 fixed += done
             except NotEditable:
-                output.info(f"{name}: the values below {key} stay as they are: their YAML cannot be edited safely")
+                inform(f"{name}: the values below {key} stay as they are: their YAML cannot be edited safely")
         now = parent_values.separated(Read((source.read_text(after, name),)))
         return after, fixed, [finding for each in now for finding in pipeline.check(each, Options()).findings]
     after, done, left = edit(text, name)
     if after != text and file != "-" and (whose := owner.of_file(Path(file), read.data)).verdict in ("other", "none"):
-        output.info(f"{file} stays as it is: {whose.reason}")
+        inform(f"{file} stays as it is: {whose.reason}")
         return text, (), fixing.findings(text, name)
     return after, done, left

@@ -14,6 +14,7 @@ from chartgen.rules.rule import Harmful, Refused, Rule, RuleFinding, Unwise, nee
 from chartgen.rules.settings import Values, at, loads_files, names_option, whole_number
 from chartgen.schema import templated
 from chartgen.schema.facts import Facts
+from chartgen.schema.words import format_nested
 
 Option: TypeAlias = tuple[Path, Any]
 
@@ -170,7 +171,9 @@ def renamed_agent_option(v: Values, s: Facts) -> Unwise:
         if new:
             renamed = (Edit(path, REMOVED), Edit((*path[:2], *new.split(".")), value))
             yield RuleFinding(
-                f"the agent's option {_name(path)} has a new name", (path,), Hint(f"write {new}", [renamed])
+                f"the agent's option {_name(path)} has a new name",
+                (path,),
+                Hint(f"replace it with {format_nested(new.split('.'), value)}", [renamed]),
             )
         elif new is not None:
             yield RuleFinding(f"the agent's option {_name(path)} is deprecated", (path,), _remove_it(path))

@@ -2,6 +2,7 @@
 
 import shlex
 from collections.abc import Mapping, Sequence
+from pathlib import PurePath
 from typing import Any, NamedTuple
 
 from chartgen.findings import Hint, running_command
@@ -53,6 +54,26 @@ def helmfile_hint(helmfile: Mapping[str, Any], file: str) -> Hint:
         return _command(_Values(flags=flags), "pass the values of the release: ")
     also = f", except for {' '.join(flags)}" if flags else ""
     return run(f"helmfile --file {file} write-values", "name the values of the release: ").but(f" writes them{also}")
+
+
+def is_kustomization(data: Mapping[str, Any], file: str) -> bool:
+    """Return whether a file is kustomize's, which needs neither `apiVersion` nor `kind`."""
+    is_named = PurePath(file).name in ("kustomization.yaml", "kustomization.yml", "Kustomization")
+    return is_named or "helmCharts" in data or str(data.get("apiVersion")).startswith("kustomize.config.k8s.io/")
+
+
+def suggest_kustomization_values(kustomization: Mapping[str, Any], file: str) -> Hint:
+    """Return the command that passes on the values of the Consul chart in a kustomization's `helmCharts`."""
+    directory = "/".join(PurePath(file).as_posix().split("/")[:-1])
+    for number, chart in enumerate(map(_map, _list(kustomization.get("helmCharts")))):
+        first, more = (
+            [_in_repository(str(name), directory) for name in names if name]
+            for names in ([chart.get("valuesFile")], _list(chart.get("additionalValuesFiles")))
+        )
+        inputs = [*first, *_printed(kustomization, ("helmCharts", number, "valuesInline"), shlex.quote(file)), *more]
+        if inputs and chart.get("name") == "consul":
+            return _command(_Values(inputs), "pass the values of its Consul chart: ")
+    return Hint("Consul's values go in valuesFile or valuesInline under helmCharts; this kustomization has none")
 
 
 def _set_flag(item: Mapping[str, Any]) -> str:

@@ -2,10 +2,12 @@
 
 import shlex
 from collections.abc import Mapping, Sequence
+from pathlib import PurePath
 from typing import Any
 
 from chartgen import bundle, schema
 from chartgen.findings import Finding, running_command
+from chartgen.findings.hints import run
 from chartgen.schema import installers, owner, removed
 from chartgen.values.source import Source
 
@@ -13,6 +15,8 @@ from chartgen.values.source import Source
 _TABLE = bundle.table("other_charts")
 # keys that every chart has
 _COMMON = frozenset(("global", "nameOverride", "fullnameOverride"))
+# they read no chartgen.yaml and take no patches
+_EDITING_COMMANDS = ("fix", "migrate", "tidy")
 
 
 def summarized(found: Sequence[Finding], user: Mapping[str, Any], sources: Sequence[Source] = ()) -> list[Finding]:
@@ -22,8 +26,9 @@ def summarized(found: Sequence[Finding], user: Mapping[str, Any], sources: Seque
     the name of the file if there is only one.
     """
     files = [source.name for source in sources if not source.name.startswith(("--", "<"))]
-    file = shlex.quote(files[0]) if len(files) == 1 else "FILE"
-    if (wrapped := _wrapped(user, file)) is not None:
+    name = files[0] if len(files) == 1 else "FILE"
+    file = shlex.quote(name)
+    if (wrapped := _find_kustomization(user, name) or _wrapped(user, name)) is not None:
         return [wrapped]
     if below := owner.of_data(user).below:
         # in a file, the other keys belong to other charts; flags are all for this one
@@ -43,8 +48,19 @@ def summarized(found: Sequence[Finding], user: Mapping[str, Any], sources: Seque
     return [_of_another_chart(*chart)] if chart else list(found)
 
 
-def _wrapped(user: Mapping[str, Any], file: str) -> Finding | None:
+def _find_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
+    """Return the finding for a kustomization that was passed as a values file."""
+    if not user or user.keys() & _sections() or not installers.is_kustomization(user, name):
+        return None
+    code = "object-as-values" if "kind" in user and "apiVersion" in user else "file-without-values"
+    path = ("helmCharts" if "helmCharts" in user else next(iter(user)),)
+    hint = installers.suggest_kustomization_values(user, name)
+    return Finding(code, "this is a kustomization, not a values file", path=path, hint=hint)
+
+
+def _wrapped(user: Mapping[str, Any], name: str) -> Finding | None:
     """The finding for a file of another program, a Kubernetes object, or values that are encrypted with SOPS."""
+    file = shlex.quote(name)
     kind = str(user.get("kind", ""))
     if kind and "apiVersion" in user:
         message, hint = f"this is a Kubernetes object ({kind}), not a values file", installers.hint(user, file)
@@ -56,7 +72,11 @@ def _wrapped(user: Mapping[str, Any], file: str) -> Finding | None:
     for key, row in _TABLE["contents"].items():
         if key in user and not user.keys() & schema.defaults().keys():
             message, hint = f"this is {row['what']}, not a values file", row["hint"]
-            hint = hint or installers.helmfile_hint(user, file)
+            if not hint:
+                hint = installers.helmfile_hint(user, file)
+            elif (command := running_command.name()) in _EDITING_COMMANDS:
+                directory = shlex.quote(PurePath(name).parent.as_posix())
+                hint = run(f"chartgen {command} {directory}", "pass values files, or the directory that has them: ")
             return Finding("file-without-values", message, path=(key,), hint=hint)
     return None
 

@@ -237,7 +237,11 @@ def _kinds(data: Mapping[str, Any], path: Path) -> Iterator[tuple[Path, str]]:
         here = (*path, key)
         if not path and key.startswith("x-"):
             continue
-        if nodes.at(here) is None and removed.removed(here) is None:
+        first, dot, rest = key.partition(".")
+        if dot and nodes.at((*path, first)) is not None:
+            # a dotted key, as in --set, tells as much as the nested keys
+            yield from _kinds({first: {rest: value}}, path)
+        elif nodes.at(here) is None and removed.removed(here) is None:
             # one letter is like many names
             near = suggest.closest(key, [*nodes.keywords(path).get("properties", ())]) if len(key) > 2 else ""
             # a setting of another section or release tells little

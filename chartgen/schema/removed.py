@@ -8,9 +8,11 @@ from typing import Any, Literal, NamedTuple, TypeAlias
 
 from chartgen import bundle, schema, values
 from chartgen.findings import Finding, Fix, Hint, Path, dotted, single
-from chartgen.findings.hints import REMOVED, Edit, on_files, remove, set_to
+from chartgen.findings.hints import REMOVED, Edit, on_files, remove
 from chartgen.findings.kinds import Weight
+from chartgen.schema import chart_versions, releases
 from chartgen.values import tree
+from chartgen.values.reads import touches
 from chartgen.values.source import Source
 
 _NOTHING: tuple[Any, ...] = (None, "", [], {})
@@ -258,26 +260,71 @@ def _is_default(path: Path, value: Any, effective: Mapping[str, Any]) -> bool:
     return tree.same(schema.leaves()[target], value) and tree.same(tree.at(effective, target), value)
 
 
-def changed(user: Mapping[str, Any], effective: Mapping[str, Any], sections: Collection[str]) -> Iterator[Finding]:
-    """A warning for each default that has changed since 1.0 and on which these values rely.
-
-    `sections` are those that had removed settings before the values were migrated.
-    """
-    for name, change in bundle.table("changed_defaults").items():
-        path, was = _path(name), change["was"]
-        today = tree.at(effective, path)
-        is_used = all(_on(effective, _path(switch)) for switch in change["switches"])
-        is_chosen = tree.has(user, path) or {*change.get("needed_by", ())} & {*sections}
-        if is_used and not is_chosen and not tree.same(today, was):
-            before, now = json.dumps(was), json.dumps(today)
-            message = f"{name} is not set, and its default has changed from {before} to {now}"
-            hint = set_to(path, was).in_words(f"write {name}: {before} to keep the old value")
-            yield Finding("default-changed", message, path=path, hint=hint)
+def is_needed_by_removed(switch: Path, user: Mapping[str, Any]) -> bool:
+    """Return whether the values enable a removed component whose successor only runs with this switch on."""
+    return any(gone.unless.get(switch) is False and tree.at(user, gone.entry) is True for gone in entries().values())
 
 
 def _on(effective: Mapping[str, Any], switch: Path) -> bool:
     value = tree.at(effective, switch)
     return bool(tree.at(effective, ("global", "enabled")) if value == "-" else value)
+
+
+# ---------------------------------------------------------------- chart versions that still have the key
+
+
+def find_conversions(user: Mapping[str, Any], effective: Mapping[str, Any]) -> Iterator[Finding]:
+    """Yield the finding for each removed key in the values, with the fix that converts it for the current chart."""
+    for path in entries():
+        if len(_above(path)) == 1 and tree.has(user, path):
+            yield finding(path, effective, user)
+
+
+def is_read_by(path: Path, version: str) -> bool:
+    """Return whether a chart version still has a removed key."""
+    return chart_versions.has_key(_entry(path).entry, version)
+
+
+def is_overriding(path: Path, set_elsewhere: Collection[Path]) -> bool:
+    """Return whether another values file sets the same removed key, or a switch that gives the key an effect."""
+    switches = {gone.needs for gone in entries().values() if touches(gone.entry, path)}
+    switches |= {(*gone.entry, gone.switch) for gone in _above(path)}
+    return any(touches(other, path) or other in switches for other in set_elsewhere)
+
+
+def restrict_fix(finding: Finding, effective: Mapping[str, Any], since: str | None = None) -> Finding:
+    """Withhold a fix that changes what any official chart from version `since` on installs.
+
+    `finding()` converts a removed value for the current chart, but the values may still be deployed with an older one. If
+    that chart needs the value, the hint says so.
+    """
+    if finding.parts:
+        return finding._replace(parts=tuple(restrict_fix(part, effective, since) for part in finding.parts))
+    if needed := [*_find_needed_entries(finding.path, effective, since)]:
+        last = max((gone.last for gone in needed), key=releases.number)
+        text = f"keep it for chart {last} or earlier; for later charts, {finding.hint}"
+        return finding._replace(fix=None, hint=Hint(text, _get_ways(finding)))
+    return finding._replace(fix=None) if _changes_replacement(finding.fix, effective, since) else finding
+
+
+def _get_ways(finding: Finding) -> tuple[tuple[Edit, ...], ...]:
+    return finding.hint.ways if isinstance(finding.hint, Hint) else ()
+
+
+def _find_needed_entries(path: Path, effective: Mapping[str, Any], since: str | None) -> Iterator[Removed]:
+    """Yield the entry of each value at or below a path that some chart version reads and that is not its default there."""
+    for leaf, value in tree.leaves(tree.at(effective, path), path).items():
+        is_unused = any(_is_off(above, effective) for above in _above(leaf))
+        if not is_unused and chart_versions.list_affected_versions(leaf, value, _entry(leaf).entry, since):
+            yield _entry(leaf)
+
+
+def _changes_replacement(fix: Fix | None, effective: Mapping[str, Any], since: str | None) -> bool:
+    """Return whether a fix sets a replacement key to something other than its default in some chart version."""
+    if fix is None or fix.action == "remove":
+        return False
+    written = fix.to if fix.action == "become" else [(fix.to, tree.at(effective, fix.path))]
+    return any(chart_versions.list_affected_versions(path, value, path, since) for path, value in written)
 
 
 # ---------------------------------------------------------------- many removed settings
@@ -287,18 +334,18 @@ def _on(effective: Mapping[str, Any], switch: Path) -> bool:
 _MAX_SEPARATE = 2
 _MAX_NAMED = 8
 
-# whether the old settings had an effect, had none, or have one only if a different file turns their component on
-Effect: TypeAlias = Literal["none", "elsewhere", "some"]
+# whether the old settings had an effect, had none, or have one only with an older chart or a different values file
+Effect: TypeAlias = Literal["none", "conditional", "some"]
 _MESSAGES: dict[Effect, str] = {
     "none": "without effect in older releases",
-    "elsewhere": "of components that are off in these values",
+    "conditional": "that only an older chart may need",
     "some": "with an effect in older releases",
 }
 # a command, and the text after it
 _HINTS: dict[Effect, tuple[str, str]] = {
     "none": ("fix", "removes them"),
-    "elsewhere": ("migrate -f OTHER", "looks whether OTHER, a further file of the chart, turns these components on"),
-    "some": ("migrate", "moves those with a clear replacement"),
+    "conditional": ("migrate --from CHART_VERSION", "removes them; pass the release's other values files with -f"),
+    "some": ("migrate --from CHART_VERSION", "converts the values that have a clear replacement"),
 }
 
 
@@ -322,7 +369,7 @@ def summarized(findings: Sequence[Finding], sources: Sequence[Source]) -> list[F
 def _effect(finding: Finding) -> Effect:
     if finding.weight != "unwise":
         return "some"
-    return "none" if all(part.fix for part in single([finding])) else "elsewhere"
+    return "none" if all(part.fix for part in single([finding])) else "conditional"
 
 
 def _summary(effect: Effect, group: Sequence[Finding], sources: Sequence[Source]) -> Finding:
@@ -330,11 +377,13 @@ def _summary(effect: Effect, group: Sequence[Finding], sources: Sequence[Source]
     command, does = _HINTS[effect]
     files = [span.source for finding in group for span in finding.spans]
     found, hint = f"{len(lines)} lines", f"{on_files(command, files)} {does}"
+    if effect != "none":
+        hint = f"keep them for the older charts that have them; to upgrade, {hint}"
     if effect != "some":
         names = [_name(finding) for finding in group]
         more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
         found += f": {', '.join(names[:_MAX_NAMED])}{more}"
-    elif not any(finding.fix for finding in single(group)):
+    elif not any(map(_get_ways, single(group))):
         hint = ""
     weight: Weight = "harmful" if effect == "some" else "unwise"
     if any(finding.weight == "refused" for finding in group):

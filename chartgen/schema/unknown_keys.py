@@ -5,6 +5,9 @@
 | `server.replica` | server.replicas | one letter is missing |
 | `server.replicaCount` | server.replicas | other charts call it so (`schema/_words.yaml`) |
 | `server.httpsOnly` | global.tls.httpsOnly | only this section has the name |
+| `global.enableNamespaces` | global.enableConsulNamespaces | only this key beside it has all its words |
+| `global.tlsEnabled` | global.tls.enabled | the words are the same, but nested differently |
+| `global.ports.serflan` | server.ports.serflan | only this section of that name has the keys below it |
 | `server.log_json` | server.extraConfig.log_json | the Consul agent has an option of this name |
 """
 
@@ -17,6 +20,7 @@ from chartgen.findings import Finding, Fix, Hint, Path, dotted, shortened
 from chartgen.findings.hints import REMOVED, Edit, remove
 from chartgen.schema import nodes, removed, suggest
 from chartgen.schema.nodes import Fit, Node
+from chartgen.schema.words import format_nested
 from chartgen.values import tree
 from chartgen.values.reads import touches
 
@@ -119,8 +123,13 @@ def _hint(key: _Key, place: _Place) -> Hint:
     if nodes.fits_at(meant, place.value) and dotted(meant) not in schema.referring("imageReference"):
         value = place.value if nodes.accepts(meant, place.value) else nodes.bare(place.value)
         ways = [(Edit(key.path, REMOVED), *(Edit(path, leaf) for path, leaf in tree.leaves(value, meant).items()))]
+    inside = meant[len(key.base) :]
+    if key.base and len(inside) > 1 and ("." in key.name or meant[:-1] != key.parent):
+        return Hint(f"did you mean {format_nested(inside)}?", ways)
     if "." in key.name:
-        return Hint(f"a file has no dots between keys: write {meant[-1]} below {dotted(meant[:-1])}", ways)
+        return Hint(f"dotted keys only work with --set; nest {meant[-1]} under {dotted(meant[:-1])}", ways)
+    if meant == (key.name,):
+        return Hint(f"{key.name} belongs at the top level, not under {dotted(key.parent)}", ways)
     question = f"did you mean {dotted(_followed(place))}?"
     if _is_lasting(meant, place.value):
         return Hint(f"{question} Set it only before the first installation")
@@ -128,8 +137,9 @@ def _hint(key: _Key, place: _Place) -> Hint:
 
 
 def _is_lasting(path: Path, value: Any) -> bool:
-    """True if the value would change something that a running installation has to keep."""
-    return dotted(path) in _LASTING and not tree.same(value, schema.leaves().get(path))
+    """Return whether the value, or a part of it, would change something that a running installation has to keep."""
+    leaves = tree.leaves(value, path)
+    return any(dotted(at) in _LASTING and not tree.same(leaf, schema.leaves().get(at)) for at, leaf in leaves.items())
 
 
 def _instead(key: _Key) -> Hint | None:
@@ -227,7 +237,8 @@ def _meant(key: _Key) -> _Place | None:
     misspelt = _misspelt(key)
     if misspelt is not None and misspelt.certain:
         return misspelt
-    return _with_dots(key) or _usual_name(key) or _elsewhere(key) or misspelt or _further(key)
+    place = _with_dots(key) or _usual_name(key) or _match_nesting(key) or _elsewhere(key) or _match_content(key)
+    return place or misspelt or _further(key) or _match_words(key)
 
 
 def _with_dots(key: _Key) -> _Place | None:
@@ -266,6 +277,53 @@ def _misspelt(key: _Key) -> _Place | None:
     return _Place((*key.parent, name), key.siblings[name], key.value, certain=is_slip and is_only)
 
 
+def _match_nesting(key: _Key) -> _Place | None:
+    """Find the key with the same words but different nesting: `serviceType` for `service.type`, or the reverse."""
+    depth = len(key.parent)
+    below = {
+        _join_keys(path[depth:]): (path, node) for path, node in nodes.settings(key.base) if path[:depth] == key.parent
+    }
+    for path, value in reversed(_only_keys(key.path, key.value)):
+        match = below.get(_join_keys(path[depth:]))
+        if match and len(match[0]) != len(path) and nodes.takes(match[1], value):
+            return _Place(*match, value)
+    return None
+
+
+def _join_keys(path: Path) -> str:
+    return re.sub("[_-]", "", "".join(map(str, path))).lower()
+
+
+def _match_content(key: _Key) -> _Place | None:
+    """Find the only section of this name that has all the keys in the value."""
+    if not isinstance(key.value, Mapping) or not key.value:
+        return None
+    places = [
+        _Place(path, node, key.value)
+        for path, node in nodes.places(key.base).get(key.name, ())
+        if key.value.keys() <= nodes.resolved(node).get("properties", {}).keys()
+    ]
+    return places[0] if len(places) == 1 else None
+
+
+def _match_words(key: _Key) -> _Place | None:
+    """Find the only key in the section that has all the words of the unknown key, and more."""
+    words = _split_words(key.name)
+    names = [
+        name for name, node in key.siblings.items() if words <= _split_words(name) and nodes.takes(node, key.value)
+    ]
+    return (
+        _Place((*key.parent, names[0]), key.siblings[names[0]], key.value)
+        if len(words) > 1 and len(names) == 1
+        else None
+    )
+
+
+def _split_words(name: str) -> set[str]:
+    """Return the words of a camelCase or snake_case name, without the endings that tell `enable` from `enabled`."""
+    return {word.lower().rstrip("sd") for word in re.findall("[A-Z]?[a-z]+|[A-Z0-9]+(?![a-z])", name)}
+
+
 def _further(key: _Key) -> _Place | None:
     """The option or field of this name, in a section that has a setting for further options of agents or fields of a Service."""
     for holder in ("extraConfig", "additionalSpec"):
@@ -299,7 +357,9 @@ def _elsewhere(key: _Key) -> _Place | None:
             is_distinct = len(some[0].path) == 1 or (
                 some[0].path[:1] == key.path[:1] and re.search("[A-Z]", key.name) is not None
             )
-            return some[0]._replace(certain=len(named) == 1 and is_distinct)
+            # a whole component with keys that no other section of this name has
+            is_component = len(some[0].path) == 1 and some[0] == _match_content(key)
+            return some[0]._replace(certain=is_component or (len(named) == 1 and is_distinct))
     return None
 
 

@@ -106,7 +106,7 @@ def _explained(
 
     for finding in explained(errors, unknown_key, sources):
         if finding.code == "unknown-key" and removed.removed(finding.path):
-            yield removed.finding(finding.path, effective, user)
+            yield removed.restrict_fix(removed.finding(finding.path, effective, user), effective)
         elif finding.code == "unknown-key" and (release := _other_release(finding.path)):
             exists = "since" if releases.number(release) > releases.current().number else "up to"
             yield Finding(

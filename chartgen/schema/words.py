@@ -35,6 +35,14 @@ def shown(value: Any) -> str:
     return text if len(text) <= 80 else text[:77] + "..."
 
 
+def format_nested(path: Sequence[str | int], value: Any = None) -> str:
+    """Format an agent option as nested JSON. Only a boolean is shown, because other values may be secret."""
+    text = json.dumps(value) if isinstance(value, bool) else "…"
+    for key in reversed(path):
+        text = f"{{{json.dumps(key)}: {text}}}"
+    return text
+
+
 def with_type(value: Any) -> str:
     """The value and its type: `"3" (text)`."""
     return f"{shown(value)} ({_VALUES.get(type(value), 'a map')})"

@@ -5,7 +5,7 @@ text is read again: if it does not contain the expected values, the fix is not a
 """
 
 import difflib
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
 from yaml.error import YAMLError
@@ -13,9 +13,9 @@ from yaml.error import YAMLError
 from chartgen import rules, schema, values
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.editor.edit import yaml_edits
-from chartgen.findings import Finding, Fix, Path, Rejected, single
-from chartgen.schema import owner, removed, validator
+from chartgen.editor.edit import changed_defaults, yaml_edits
+from chartgen.findings import Finding, Fix, Path, Rejected, Span, single
+from chartgen.schema import chart_versions, owner, releases, removed, validator
 from chartgen.values import files, source, tree
 from chartgen.values.inputs import Read
 from chartgen.values.source import Source
@@ -35,20 +35,37 @@ def read(path: str) -> str:
 
 
 def fixed(
-    text: str, name: str, codes: Collection[str] = (), others: Sequence[Source] | None = None
+    text: str,
+    name: str,
+    codes: Collection[str] = (),
+    others: Sequence[Source] | None = None,
+    *,
+    since: str | None = None,
+    convert: bool = False,
+    set_elsewhere: Collection[Path] = (),
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
-    """Returns the fixed text, the findings that were fixed, and the findings in the new text.
+    """Return the fixed text, the findings that were fixed, and the findings in the new text.
 
-    `codes` limits the fixes to findings with these codes. `others` are all other values files of the chart, or None if they
-    are unknown. In that case, removed settings of components that this text does not mention stay, because another file may
-    switch the component on. Raises Rejected if the text cannot be read.
+    `codes` limits the fixes to findings with these codes. `others` are the release's other values files, or None if they are
+    unknown. In that case, the removed values of a component that the text does not mention stay, because another file may
+    enable the component.
+
+    A removed value also stays if an official chart from version `since` on needs it, or if it overrides a path in
+    `set_elsewhere`. With `convert`, the removed values that chart `since` reads are converted for the current chart anyway.
+
+    Raise `Rejected` if the text cannot be read.
     """
     below = () if others is None else (source.from_mapping(removed.switches(), "defaults"), *others)
     done: list[Finding] = []
     found = findings(text, name, below)
     for _ in range(_MAX_PASSES):
         is_cut = any(each.code == "too-many-findings" for each in found)
-        every = single(_all_findings(text, name, below) if is_cut else found)
+        every = [*single(_all_findings(text, name, below) if is_cut else found)]
+        if since is not None:
+            every = _reassess_removed(every, [*below, source.read_text(text, name)], since, convert=convert)
+        every = [
+            each for each in every if not (removed.is_about(each) and removed.is_overriding(each.path, set_elsewhere))
+        ]
         fixable = [each for each in every if each.fix and (not codes or each.code in codes)]
         after = apply(text, [each.fix for each in fixable if each.fix])
         if after == text:
@@ -59,26 +76,57 @@ def fixed(
     return text, done, tuple(finding for finding in found if not below or _is_about(finding, name))
 
 
-def migrate(
-    text: str, name: str = "values.yaml", others: Sequence[Source] | None = None
-) -> tuple[str, list[Finding], tuple[Finding, ...]]:
-    """Returns the new text, the settings that were moved or removed, and the findings that remain.
+def _reassess_removed(
+    found: Sequence[Finding], sources: Sequence[Source], since: str, *, convert: bool
+) -> list[Finding]:
+    """Give the findings about removed values the fixes that a known chart version allows. A check assumes any version."""
+    _, user, effective = values.merge(sources, schema.defaults())
+    allowed = {}
+    for conversion in single(removed.find_conversions(user, effective)):
+        is_converted = convert and removed.is_read_by(conversion.path, since)
+        allowed[conversion.path] = conversion if is_converted else removed.restrict_fix(conversion, effective, since)
+    return [
+        each._replace(fix=allowed[each.path].fix, hint=allowed[each.path].hint) if each.path in allowed else each
+        for each in found
+    ]
 
-    Works for values of any release since 2018. The findings include defaults that have changed since 1.0: as notes, unless old
-    settings show that the values are that old. `others` are all other values files of the chart, as for `fixed`. Raises
-    Rejected if the text cannot be read.
+
+def migrate(
+    text: str,
+    name: str = "values.yaml",
+    others: Sequence[Source] | None = None,
+    *,
+    since: str | None = None,
+    set_elsewhere: Collection[Path] = (),
+) -> tuple[str, list[Finding], tuple[Finding, ...]]:
+    """Convert values that chart version `since` installs for the current chart.
+
+    Return the new text, the values that were moved or removed, and the remaining findings, including changed defaults. Without
+    `since`, make only the changes that no chart version notices. The other arguments are those of `fixed`.
     """
     codes = {"removed-value", *(slug for slug in rules.by_slug() if slug.startswith("removed-"))}
-    after, done, left = fixed(text, name, codes, others)
-    old = [finding.path for finding in single((*done, *left)) if finding.code in codes]
-    is_old = any(entry.last.startswith("0.") for entry in map(removed.removed, old) if entry)
-    user = values.layer([*(others or ()), source.read_text(after, name)])
-    if user and (owner.no_values(user) or owner.of_data(user, chosen=True).verdict == "other"):
+    after, done, left = fixed(text, name, codes, others, since=since, set_elsewhere=set_elsewhere)
+    if since is not None:
+        after, converted, left = fixed(after, name, codes, others, since=since, convert=True)
+        done, left = [*done, *converted], (*left, *_report_oldest_chart(converted, name, since))
+    old_user = values.layer([*(others or ()), source.read_text(text, name)])
+    if old_user and (owner.no_values(old_user) or owner.of_data(old_user, chosen=True).verdict == "other"):
         # the defaults of this chart are nothing to a file of another program or chart
         return after, done, left
-    effective = values.effective(user, schema.defaults())
-    changed = removed.changed(user, effective, {str(path[0]) for path in old})
-    return after, done, (*left, *(finding if is_old else finding._replace(weight="note") for finding in changed))
+    sources = [*(others or ()), source.read_text(after, name)]
+    if since is None:
+        return after, done, (*left, *changed_defaults.summarize_unset(values.layer(sources)))
+    return after, done, (*left, *changed_defaults.find_changes(sources, old_user, since))
+
+
+def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) -> Iterator[Finding]:
+    """Say from which chart version on the converted values work, unless they still work with `since`."""
+    entries = [entry for finding in converted if (entry := removed.removed(finding.path))]
+    if entries:
+        oldest = chart_versions.get_next_version(max((entry.last for entry in entries), key=releases.number))
+        message = f"the converted values are for chart {oldest} or later"
+        hint = f"keep using the previous values with chart {since} and with any upgrade step before {oldest}"
+        yield Finding("needs-newer-chart", message, spans=(Span(name, 0, 0),), hint=hint)
 
 
 def _is_about(finding: Finding, name: str) -> bool:
@@ -119,7 +167,8 @@ def _applied(text: str, fixes: Sequence[Fix]) -> str:
     if not fixes:
         return text
     try:
-        expected = source.read_text(text, "").data
+        # an alias shares its data with the anchor, and must not change along with it
+        expected = tree.copied(source.read_text(text, "").data)
         if all(_change(expected, fix) for fix in fixes):
             after = yaml_edits.edited(text, fixes)
             if source.read_text(after, "").data == expected:

@@ -44,10 +44,11 @@ def edited(text: str, key: str, edit: Edit) -> tuple[str, Sequence[Finding]]:
 def _lines(text: str, key: str) -> tuple[int, int, int]:
     """Where the lines below a key begin and end, and by how much they are indented."""
     name, value, _ = yaml_edits.entry(yaml_edits.composed(text), (key,))
-    if value.id != "mapping" or value.flow_style or value.start_mark.line <= name.start_mark.line:
+    # an alias has the node of its anchor, which comes earlier
+    if value.id != "mapping" or value.flow_style or value.start_mark.index < name.end_mark.index:
         raise yaml_edits.NotEditable
     start = text.index("\n", name.end_mark.index) + 1
-    return start, yaml_edits.lines_of(text, name, value)[1], value.start_mark.column
+    return start, yaml_edits.lines_of(text, name, value)[1], value.value[0][0].start_mark.column
 
 
 def _dedented(text: str, column: int) -> str:

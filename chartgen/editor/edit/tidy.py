@@ -12,7 +12,9 @@ from typing import Any
 
 from chartgen import schema, values
 from chartgen.editor.edit import fix, yaml_edits
+from chartgen.editor.edit.changed_defaults import find_key, summarize_kept
 from chartgen.findings import Finding, Fix, Path, Rejected
+from chartgen.schema import chart_versions, removed
 from chartgen.values import source, tree
 from chartgen.values.source import Source
 
@@ -27,39 +29,63 @@ def tidied(
     *,
     ordered: bool = False,
     set_elsewhere: Collection[Path] = (),
+    since: str | None = None,
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
     """Returns the shorter text, findings that say what was removed, and the findings in the new text.
 
     `below` are the sources that the file overrides. Defaults at the paths `set_elsewhere` stay, because the file may override
     another one that sets something else there. With `ordered`, its sections get the order of the schema. Comments
     directly above a removed value, or beside it, are removed too. Raises Rejected if the text cannot be read.
+
+    A default also stays if an official chart from version `since` on, or any chart without `since`, has a different one.
     """
     data = source.read_text(text, name).data
-    base = values.effective(values.layer(below), schema.defaults())
+    lower = values.layer(below)
+    base = values.effective(lower, schema.defaults())
     for path in set_elsewhere:
         own = next((part for part in tree.upwards(path) if tree.has(data, part)), None)
         if own is not None and not (isinstance(tree.at(data, own), Mapping) and tree.at(data, own)):
             base = tree.replaced(base, own, _OTHER)
+    pinned = _find_pinned_defaults(data, base, lower, since)
+    for path in pinned:
+        base = tree.replaced(base, path, _OTHER)
     after = fix.apply(text, [Fix("remove", path) for path in _redundant(data, base, ())])
     left = tree.leaves(source.read_text(after, "").data)
-    removed = [path for path in tree.leaves(data) if path and path not in left]
+    dropped = [path for path in tree.leaves(data) if path and path not in left]
     done = []
-    for section, count in Counter(path[0] for path in removed).items():
+    for section, count in Counter(path[0] for path in dropped).items():
         what = "1 value" if count == 1 else f"{count} values"
         done.append(Finding("equals-default", f"{section}: {what} had no effect", hint="removed"))
     if ordered and (in_order := _in_order(after)) != after:
         after = in_order
         message = "the sections were not in the schema's order"
         done.append(Finding("equals-default", message, hint="moved"))
-    return after, done, fix.findings(after, name, below)
+    return after, done, (*fix.findings(after, name, below), *summarize_kept(pinned, since))
+
+
+def _find_pinned_defaults(
+    data: Mapping[str, Any], base: Mapping[str, Any], lower: Mapping[str, Any], since: str | None
+) -> dict[Path, str]:
+    """Return the values that repeat the current default but not that of every chart, each with the last such chart version."""
+    pinned = {}
+    for path, value in tree.leaves(data).items():
+        is_default = (
+            path and tree.has(base, path) and tree.same(value, tree.at(base, path)) and not tree.has(lower, path)
+        )
+        if is_default and (versions := chart_versions.list_affected_versions(path, value, find_key(path), since)):
+            pinned[path] = versions[-1]
+    return pinned
 
 
 def changed_defaults(user: Mapping[str, Any]) -> frozenset[Path]:
-    """The paths at which values differ from the defaults."""
-    known = schema.leaves()
-    return frozenset(
-        path for path, value in tree.leaves(user).items() if path and not tree.same(value, known.get(path))
-    )
+    """Return the paths at which values differ from the defaults. A removed key is compared with its old defaults."""
+    return frozenset(path for path, value in tree.leaves(user).items() if path and not _is_default(path, value))
+
+
+def _is_default(path: Path, value: Any) -> bool:
+    if gone := removed.removed(path):
+        return not chart_versions.list_affected_versions(path, value, gone.entry)
+    return tree.same(value, schema.leaves().get(path))
 
 
 def _redundant(data: Mapping[str, Any], base: Mapping[str, Any], path: Path) -> Iterator[Path]:

@@ -6,7 +6,8 @@ Only the lines of these entries change.
 import itertools
 import json
 import re
-from collections.abc import Iterable, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import lru_cache
 from typing import Any
@@ -18,6 +19,8 @@ from chartgen.values import helm_scalar
 from chartgen.values.yaml_text import parser, without_helm_title
 
 _COMMENT = re.compile(r"[ \t]*#")
+# a node's anchor or tag, with the space and comments after it
+_PROPERTY = re.compile(r"([&!][^\s,\[\]{}]*)((?:\s+#.*)*\s*)")
 
 
 class NotEditable(Exception):
@@ -42,9 +45,9 @@ def _rewritten(text: str, fixes: Iterable[Fix]) -> str:
     for fix in fixes:
         key, value, _ = entry(root, fix.path)
         if fix.action == "rename":
-            places.append((key.start_mark.index, key.end_mark.index, _scalar(fix.to)))
+            places.append((key.start_mark.index, key.end_mark.index, _respell(text, key, _scalar(fix.to))))
         elif value.id == "scalar" and value.style not in ("|", ">"):
-            places.append((value.start_mark.index, end_of(text, key, value), inline(fix.to)))
+            places.append((value.start_mark.index, end_of(text, key, value), _respell(text, value, inline(fix.to))))
         else:
             raise NotEditable
     parts, end = [], 0
@@ -54,14 +57,46 @@ def _rewritten(text: str, fixes: Iterable[Fix]) -> str:
     return "".join((*parts, text[end:]))
 
 
+def _respell(text: str, node: Any, new: str) -> str:
+    """Return the replacement for a scalar node, with the node's anchor. A tag such as `!!str` goes with the old type."""
+    kept, position = "", node.start_mark.index
+    while match := _PROPERTY.match(text, position, node.end_mark.index):
+        is_type = match[1] == "!" or match[1].startswith("!!")
+        kept += match[2].lstrip(" ") if is_type else match[0]
+        position = match.end()
+    return kept + new
+
+
 def _moved(text: str, fix: Fix) -> str:
     """The text without an entry, which is moved or replaced by other entries."""
+    if fix.action == "remove":
+        return _without(text, fix.path)
     if fix.action == "move":
-        text = _added(text, fix.to, _taken(text, fix.path, fix.to[-1]), fix.path)
-    elif fix.action == "become":
-        for target, item in fix.to:
-            text = _added(text, target, [f"{_scalar(target[-1])}: {inline(item)}\n"], fix.path)
-    return _without(text, fix.path)
+        entries = [(fix.to, _taken(text, fix.path, fix.to[-1]))]
+    else:
+        entries = [(target, [f"{_scalar(target[-1])}: {inline(item)}\n"]) for target, item in fix.to]
+    after = text
+    for target, lines in entries:
+        after = _added(after, target, lines, fix.path)
+    return _restore_comments(text, _without(after, fix.path), entries[0][0])
+
+
+def _restore_comments(before: str, after: str, path: Path) -> str:
+    """Write the comments that an edit dropped, such as those of an emptied section, above the entry at a path."""
+    lost = Counter(_find_comments(before)) - Counter(_find_comments(after)) if "#" in before else Counter()
+    if not lost:
+        return after
+    key, value, _ = entry(composed(after), path)
+    start, _ = lines_of(after, key, value)
+    return _with_lines(after, start, key.start_mark.column, 0, path[-1:], [*lost.elements()])
+
+
+def _find_comments(text: str) -> Iterator[str]:
+    """Yield the comments, which are between the tokens."""
+    end = 0
+    for token in yaml.scan(without_helm_title(text), parser):
+        yield from (comment.rstrip() for comment in re.findall("#.*", text[end : token.start_mark.index]))
+        end = max(end, token.end_mark.index)
 
 
 def _spliced(text: str, start: int, stop: int, new: str) -> str:
@@ -153,9 +188,9 @@ def _taken(text: str, path: Path, name: str) -> list[str]:
     """The lines of an entry with a new name and without indentation, to be inserted at a different place."""
     key, value, parent = entry(composed(text), path)
     if parent.flow_style:
-        return [f"{_scalar(name)}: {text[value.start_mark.index : end_of(text, key, value)]}\n"]
+        return [f"{_respell(text, key, _scalar(name))}: {text[value.start_mark.index : end_of(text, key, value)]}\n"]
     start, stop = lines_of(text, key, value)
-    named = text[start : key.start_mark.index] + _scalar(name) + text[key.end_mark.index : stop]
+    named = text[start : key.start_mark.index] + _respell(text, key, _scalar(name)) + text[key.end_mark.index : stop]
     column = key.start_mark.column
     return [line[min(column, _indent(line)) :] for line in named.splitlines(keepends=True)]
 
@@ -180,7 +215,8 @@ def _added(text: str, target: Path, new_lines: list[str], near: Path) -> str:
     elif node.id == "scalar" and not node.value.strip("~nulNUL") and key is not None:
         # an empty section
         column = key.start_mark.column + step
-        text = _spliced(text, text.index(":", key.end_mark.index) + 1, end_of(text, key, node), "")
+        anchor = f" {_respell(text, node, '')}".rstrip()
+        text = _spliced(text, text.index(":", key.end_mark.index) + 1, end_of(text, key, node), anchor)
         at = _after(text, key.end_mark.index)
     else:
         raise NotEditable
@@ -230,11 +266,7 @@ def _without(text: str, path: Path) -> str:
         path = path[:-1]
         key, value, parent = entry(root, path)
     if parent.flow_style:
-        place = [pair[0] for pair in parent.value].index(key)
-        if place + 1 < len(parent.value):
-            return _spliced(text, key.start_mark.index, parent.value[place + 1][0].start_mark.index, "")
-        start = end_of(text, *parent.value[place - 1]) if place else key.start_mark.index
-        return _spliced(text, start, end_of(text, key, value), "")
+        return _cut_inline(text, key, value, parent)
     start, stop = lines_of(text, key, value)
     before, after = text[:start], text[stop:]
     # there are blank lines above and below
@@ -243,11 +275,28 @@ def _without(text: str, path: Path) -> str:
     return before + after
 
 
+def _cut_inline(text: str, key: Any, value: Any, parent: Any) -> str:
+    """Remove an entry from a map in braces, but not the comments of its neighbors."""
+    place = [pair[0] for pair in parent.value].index(key)
+    start, stop = key.start_mark.index, end_of(text, key, value)
+    if place + 1 < len(parent.value):
+        gap = text[stop : parent.value[place + 1][0].start_mark.index]
+        # a comment on a later line belongs to the next entry
+        later_comment = re.search(r"\n\s*#", gap)
+        stop += later_comment.end() - 1 if later_comment else len(gap)
+    elif place and "#" not in text[(previous := end_of(text, *parent.value[place - 1])) : start]:
+        start = previous
+    elif comma := re.match(r"\s*,", text[stop:]):
+        stop += comma.end()
+    return _spliced(text, start, stop, "")
+
+
 def _step(root: Any) -> int:
     """By how many spaces the file indents its sections."""
     for key, value in root.value if root is not None and root.id == "mapping" else ():
         if value.id == "mapping" and not value.flow_style and value.start_mark.index > key.end_mark.index:
-            return int(value.start_mark.column - key.start_mark.column)
+            # the map itself starts at its anchor or tag
+            return int(value.value[0][0].start_mark.column - key.start_mark.column)
     return 2
 
 

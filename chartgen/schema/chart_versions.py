@@ -1,0 +1,101 @@
+"""The keys and defaults of every version of the official chart.
+
+`tools/chart_versions.py` writes the table, `schema/chart_versions.json`, and describes its format. The table is loaded by the
+first query.
+"""
+
+import re
+from collections.abc import Mapping
+from functools import cache
+from typing import Any
+
+from chartgen import bundle
+from chartgen.findings import Path
+from chartgen.schema import releases
+from chartgen.values import tree
+
+
+@cache
+def list_versions() -> tuple[str, ...]:
+    """Return all recorded chart versions, lowest first."""
+    return tuple(bundle.table("chart_versions")["consul"])
+
+
+def find_version(text: str) -> str | None:
+    """Return the recorded version that stands for a version such as `1.6.3`, or None if no chart has that minor version.
+
+    A patch version that is not recorded resolves to the one before it, or else to the first of its minor version.
+    """
+    match = re.fullmatch(r"v?([0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9})", text)
+    if match is None:
+        return None
+    wanted = releases.number(match[1])
+    patches = [version for version in list_versions() if releases.number(version)[:2] == wanted[:2]]
+    earlier = [version for version in patches if releases.number(version) <= wanted]
+    return earlier[-1] if earlier else next(iter(patches), None)
+
+
+def get_next_version(version: str) -> str:
+    """Return the version after a recorded one, which must not be the last."""
+    return list_versions()[list_versions().index(version) + 1]
+
+
+def get_consul_version(version: str) -> str:
+    """Return the Consul version that a chart version installs by default."""
+    return str(bundle.table("chart_versions")["consul"][version])
+
+
+def has_key(path: Path, version: str) -> bool:
+    """Return whether the values.yaml of a chart version has a key. Keys inside lists are not recorded."""
+    return version in _load_history(path)
+
+
+def list_versions_with(path: Path) -> list[str]:
+    """Return the chart versions that have a key, lowest first. There may be gaps, because keys get backported."""
+    return [*_load_history(path)]
+
+
+def get_default(path: Path, version: str) -> Any:
+    """Return the default of a key or a whole section in a chart version, or None if that version lacks the key."""
+    default = _load_history(path).get(version)
+    if path and default != {}:
+        return default
+    children = ((*path, key) for key in _index_children().get(path, ()))
+    return {child[-1]: get_default(child, version) for child in children if has_key(child, version)}
+
+
+def list_affected_versions(path: Path, value: Any, key: Path, since: str | None = None) -> list[str]:
+    """Return the chart versions in which writing `value` at `path` differs from omitting it.
+
+    `key` is the path, or the part of it, that a chart must have to read the value: `server.resources` for
+    `server.resources.limits.cpu`. Versions before `since` are skipped.
+    """
+    lowest = releases.number(since) if since else ()
+    versions = [version for version in list_versions_with(key) if releases.number(version) >= lowest]
+    leaves = tree.leaves(value, path)
+    return [
+        version
+        for version in versions
+        if not all(tree.same(leaf, _load_history(place).get(version)) for place, leaf in leaves.items())
+    ]
+
+
+@cache
+def _load_history(path: Path) -> Mapping[str, Any]:
+    """Return a key's default by chart version. A map's default is `{}`, because its keys have their own rows."""
+    versions = list_versions()
+    return {
+        version: default
+        for first, last, default in bundle.table("chart_versions")["defaults"].get(".".join(map(str, path)), ())
+        for version in versions[versions.index(first) : versions.index(last) + 1]
+    }
+
+
+@cache
+def _index_children() -> Mapping[Path, list[str]]:
+    """Return the keys that any version has in each map."""
+    children: dict[Path, list[str]] = {}
+    for name in bundle.table("chart_versions")["defaults"]:
+        *parent, key = name.split(".")
+        children.setdefault(tuple(parent), []).append(key)
+    return children
