@@ -37,11 +37,11 @@ def changed(folder: Path, *arguments: str) -> set[str]:
     [
         ("fix", CONSULS),
         ("tidy", {"apps/consul/values.yaml"}),
-        ("migrate", {"apps/consul/values.yaml"}),
+        ("migrate --from 0.36.0", {"apps/consul/values.yaml"}),
     ],
 )
 def test_only_values_for_consul_are_written(repository: Path, command: str, expected: set[str]) -> None:
-    assert changed(repository, command, ".") == expected
+    assert changed(repository, *command.split(), ".") == expected
 
 
 def test_findings_are_about_consul_only(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:

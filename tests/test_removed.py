@@ -288,7 +288,7 @@ def test_a_full_copy_of_an_old_release_is_told_in_three_findings_at_most(release
     refused = {"removed-server-license-key", "removed-api-gateway-stanza", "control-plane-without-commands"}
     assert {one.code for one in errors} <= refused
     # and a fix leaves what is about images alone
-    after, _, left = fix.fixed(text, "values.yaml")
+    after, _, left = fix.fixed(text, "values.yaml", since="2.0.0")
     assert [one.code for one in left if one.code.startswith("removed-")] == []
     assert told_of(after) == left
 

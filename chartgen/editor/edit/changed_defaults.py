@@ -105,7 +105,7 @@ def _suggest_old_default(
     key: Path, old: Mapping[str, Any], new: Mapping[str, Any], sources: Sequence[Source], errors: set[str]
 ) -> Hint:
     """Return the hint that keeps a key's old value, unless the current chart rejects that value."""
-    change = tree.different({key[-1]: tree.at(old, key)}, {key[-1]: tree.at(new, key)})[key[-1]]
+    change = tree.at(tree.different(old, new), key)
     if added := _list_errors([*sources, source.from_mapping(tree.replaced({}, key, change))]) - errors:
         return Hint(f"the current chart rejects the old default with these values ({', '.join(sorted(added))})")
     text = f"to keep the old default, set {dotted(key)}: {json.dumps(change)}"
