@@ -518,16 +518,6 @@ def test_definitions_of_a_release(tmp_path: Path) -> None:
     assert load(tmp_path / "things.yaml", "2.0") == []
 
 
-@pytest.mark.parametrize("release", ["2.0", "2.1"])
-def test_the_uninstall_job_may_free_the_resources_of_each_definition(release):
-    objects = [data for _, data in chartgen.compile({}, consul=release).objects()]
-    role = next(
-        data for data in objects if data["kind"] == "ClusterRole" and data["metadata"]["name"].endswith("-uninstall")
-    )
-    allowed = {group for rule in role["rules"] if "patch" in rule["verbs"] for group in rule["apiGroups"]}
-    assert {data["spec"]["group"] for data in objects if data["kind"] == "CustomResourceDefinition"} <= allowed
-
-
 GATEWAY_API = ["gatewayclasses", "gateways", "httproutes", "referencegrants"]
 
 

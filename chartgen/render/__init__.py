@@ -71,7 +71,16 @@ def render(
         return Rendered((), frozenset(), {})
     if findings:
         raise Rejected(findings)
-    variables, everywhere = values.reads.of(lambda: context.variables(values, facts, kube_version, templates))
+
+    def list_crds() -> list[str]:
+        """Return the names of the chart's CRDs. The calling template depends on every value that selects them."""
+        for each in crds.expanded(releases.current().name):
+            values.reads.paths |= conditions.reads[components.condition("crds", each.when)]
+        return sorted(each.name for each in _select_crds(conditions, facts))
+
+    variables, everywhere = values.reads.of(
+        lambda: context.variables(values, facts, kube_version, templates, list_crds)
+    )
 
     def cached(template: Hashable, make: Callable[[], T], read: frozenset[Path] = everywhere) -> T:
         """The result of `make`, cached for all values that it reads. `read` are values that were read for it before."""
@@ -99,11 +108,7 @@ def render(
                 # reported at the line of the template, not as a traceback
                 findings.append(failures.finding(template, error, values))
     if conditions.on["crds"]:
-        wanted = tuple(
-            each
-            for each in crds.expanded(releases.current().name)
-            if conditions.holds[each.when] and only in each.file and each.name not in facts.existing_definitions
-        )
+        wanted = tuple(each for each in _select_crds(conditions, facts) if only in each.file)
         read = everywhere | conditions.reads["crds"]
         reads = [read | conditions.reads[components.condition("crds", each.when)] for each in wanted]
         files = tuple(each.file for each in wanted)
@@ -131,6 +136,15 @@ def _conditions(templates: ValuesEnvironment, variables: Mapping[str, Any], read
     module: Any = template.make_module({**variables, "noted": noted})
     reads.paths.update(*read.values())
     return Conditions(module.when, read, module.secrets, module.conditions)
+
+
+def _select_crds(conditions: Conditions, facts: Facts) -> list[crds.CrdFile]:
+    """Return the CRDs that are enabled and that the cluster does not already have from another owner."""
+    return [
+        each
+        for each in crds.expanded(releases.current().name)
+        if conditions.holds[each.when] and each.name not in facts.existing_definitions
+    ]
 
 
 def _documents(

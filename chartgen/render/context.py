@@ -1,7 +1,7 @@
 """The variables and functions of the templates."""
 
 import hashlib
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from chartgen.findings import Path
@@ -26,10 +26,11 @@ def variables(
     facts: Facts,
     kube_version: tuple[int, int] | None = None,
     templates: ValuesEnvironment | None = None,
+    list_crds: Callable[[], Sequence[str]] = tuple,
 ) -> Mapping[str, Any]:
     """The variables and functions of the templates, by name.
 
-    Without `kube_version`, all maintained versions of Kubernetes count.
+    Without `kube_version`, all maintained versions of Kubernetes count. `list_crds` returns the names of the chart's CRDs.
     """
     jinja = templates or environment.shared()
     fullname = names.given(values) or placeholder('include "consul.fullname" .')
@@ -86,6 +87,7 @@ def variables(
         "as_map": lambda value: templated_text.structure(value, values),
         "as_list": lambda value: templated_text.structure(value, values, is_list=True),
         "as_config": lambda value: templated_text.config(value, values),
+        "list_crds": list_crds,
         "searched_namespaces": auto_join.searched_namespaces,
         "go_quote": lambda value: go_quote(helm_scalar.go_text(value)),
         "go_entry": lambda map_name, key: go_entry(map_name, helm_scalar.go_text(key)),

@@ -1,11 +1,11 @@
 """Runs the script of a Job on this machine, against the API server and with the rights of the Job's account: kwok runs no containers."""
 
-import os
 import subprocess
 from pathlib import Path
 from typing import Any
 
 from tests.cluster.conftest import Cluster
+from tests.support.image import link_programs
 
 _ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
 
@@ -23,7 +23,7 @@ def start(cluster: Cluster, job: dict[str, Any], namespace: str, folder: Path) -
     host, _, port = cluster.api.url.removeprefix("https://").partition(":")
     environment = {
         **{each["name"]: each.get("value", namespace) for each in container["env"]},
-        "KUBERNETES_SERVICE_HOST": host, "KUBERNETES_SERVICE_PORT": port, "PATH": os.environ["PATH"], "NO_PROXY": "*",
+        "KUBERNETES_SERVICE_HOST": host, "KUBERNETES_SERVICE_PORT": port, "PATH": str(link_programs(folder)), "NO_PROXY": "*",
     }  # fmt: skip
     *shell, script = container["command"]
     return subprocess.Popen(

@@ -10,7 +10,7 @@ import chartgen
 from tests.cluster import jobs
 from tests.cluster.api import MERGE
 from tests.cluster.conftest import Cluster
-from tests.cluster.test_lifecycle import everything, wipe
+from tests.cluster.inventory import everything, wipe
 
 NAMESPACE = "of-argocd"
 CONSUL = "/apis/consul.hashicorp.com/v1alpha1"
@@ -43,7 +43,8 @@ def test_custom_resources_are_saved_and_freed(cluster: Cluster, tmp_path: Path) 
         for data, moment in zip(objects, moments, strict=True):
             # the injector, which the webhooks ask, does not run here
             if moment is None and not data["kind"].endswith("WebhookConfiguration"):
-                api.apply(data, NAMESPACE)
+                annotations = {**data["metadata"].get("annotations", {}), "argocd.argoproj.io/tracking-id": "consul"}
+                api.apply({**data, "metadata": {**data["metadata"], "annotations": annotations}}, NAMESPACE)
         for plural, resource in RESOURCES.items():
             definition = f"/apis/apiextensions.k8s.io/v1/customresourcedefinitions/{plural}.consul.hashicorp.com"
             assert api.request(definition, "PATCH", {"metadata": OTHERS.get(plural, {})}, MERGE).fine

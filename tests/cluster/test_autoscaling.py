@@ -7,7 +7,8 @@ import pytest
 import yaml
 
 import chartgen
-from tests.cluster.test_lifecycle import everything, kept, wipe
+from tests.cluster.inventory import everything, wipe
+from tests.cluster.test_lifecycle import kept
 
 # with its flag, Helm 4 installs and upgrades as Helm 3 does
 AS_HELM_3 = "--server-side=false"

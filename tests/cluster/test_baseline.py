@@ -15,8 +15,9 @@ import pytest
 import chartgen
 from tests.cluster.api import GONE, NAMES, Api
 from tests.cluster.conftest import PAIRS, Cluster
+from tests.cluster.inventory import everything, wipe
 from tests.cluster.programs import WHOLE
-from tests.cluster.test_lifecycle import everything, make_priorities, wipe
+from tests.cluster.test_lifecycle import make_priorities
 from tests.cluster.test_takeover import OBSERVED, WORKLOADS, Observed, as_chart, of_cases
 
 # each template with pods that any of all these set-ups has is in one of the usual ones

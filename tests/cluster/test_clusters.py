@@ -11,8 +11,8 @@ import yaml
 import chartgen
 from tests.cluster import programs
 from tests.cluster.helm import Failed
+from tests.cluster.inventory import everything, wipe
 from tests.cluster.kept import as_stored, dropped
-from tests.cluster.test_lifecycle import everything, wipe
 
 EXAMPLE = Path(__file__).parent.parent.parent / "examples" / "clusters"
 

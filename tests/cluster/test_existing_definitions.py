@@ -6,7 +6,7 @@ import pytest
 
 import chartgen
 from tests.cluster.helm import Failed
-from tests.cluster.test_lifecycle import everything, wipe
+from tests.cluster.inventory import everything, wipe
 
 EXAMPLE = Path(__file__).parent.parent.parent / "examples" / "gateway-api-present.yaml"
 DEFINITION = "CustomResourceDefinition"

@@ -4,8 +4,6 @@ The names of ClusterRoles and definitions are one to a cluster, so the releases 
 """
 
 import re
-import time
-from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -14,14 +12,14 @@ import pytest
 import chartgen
 from chartgen.schema import names
 from tests import compiled
-from tests.cluster.api import GONE, NAMES, Api
+from tests.cluster.api import GONE, Api
 from tests.cluster.conftest import PAIRS, Cluster
 from tests.cluster.helm import Failed
+from tests.cluster.inventory import WORKLOADS, Name, everything, settled, wipe
 from tests.cluster.kept import as_stored, dropped
 from tests.cluster.programs import WHOLE
 
 RELEASE = "mesh"
-WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "Job")
 DOCUMENT = compiled.ROOT / "docs" / "using-a-chart.md"
 # set-ups that differ most; with WHOLE, each example on every pair of versions, and the compiled sets dealt out
 USUAL = ("client-in-cluster-join", "federation-primary", "gateways", "monitoring", "network-policies", "secure", "sync-catalog",
@@ -32,7 +30,6 @@ CASES = [
     for number, path in enumerate((*compiled.EXAMPLES, *compiled.SETS))
     if path.stem in USUAL or (WHOLE and (path in compiled.EXAMPLES or number % len(PAIRS) == turn))
 ]
-Name = tuple[str, str]
 
 
 @pytest.mark.parametrize(("cluster", "path"), CASES, indirect=["cluster"])
@@ -117,61 +114,6 @@ def kept(cluster: Cluster, chart: chartgen.Chart, namespace: str, moment: str, r
 
 def _ended_by_a_hook(data: dict[str, Any]) -> bool:
     return bool(data["kind"] == "Job")
-
-
-def everything(api: Api, namespace: str) -> set[Name]:
-    """(kind, name) of what is in the namespace, and of what is in none."""
-    return {(kind, name) for kind, name, _ in _all(api, namespace)}
-
-
-# made by Kubernetes itself, or kept up by controllers for what is counted anyway
-_PASSING = {"Event", "Node", "Namespace", "APIService", "Lease", "FlowSchema", "PriorityLevelConfiguration", "IPAddress",
-            "PersistentVolume", "ComponentStatus", "ServiceCIDR", "CSINode"}  # fmt: skip
-_OWN = {("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default")}
-
-
-def _all(api: Api, namespace: str) -> Iterator[tuple[str, str, str]]:
-    """(kind, name, path) of what is in the namespace, and of what is in none."""
-    for root in api.groups():
-        for kind, (pattern, namespaced) in api.kinds(root).items():
-            if kind in _PASSING:
-                continue
-            folder = pattern.format(f"namespaces/{namespace}/" if namespaced else "")
-            for one in api.listed(folder, NAMES):
-                name = one["metadata"]["name"]
-                if (kind, name) not in _OWN:
-                    yield kind, name, f"{folder}/{name}"
-
-
-def settled(look: Callable[[], set[Name]], expected: set[Name]) -> set[Name]:
-    """What is there once the garbage collector is done: as soon as it is what is expected, or after a while."""
-    for _ in range(60):
-        if (found := look()) == expected:
-            break
-        time.sleep(0.5)
-    return found
-
-
-def wipe(api: Api, namespace: str, before: set[Name]) -> None:
-    """Removes what a release left, so that the next one is the first.
-
-    What makes others goes first: a StatefulSet makes claims anew. What was made meanwhile goes the next time round.
-    """
-    for _ in range(60):
-        left = [each for each in _all(api, namespace) if each[:2] not in before]
-        if not left:
-            break
-        for _, _, path in sorted(left, key=lambda each: each[0] not in WORKLOADS):
-            api.request(f"{path}?propagationPolicy=Background", "DELETE")
-        time.sleep(0.5)
-    path = f"/api/v1/namespaces/{namespace}"
-    api.request(path, "DELETE")
-    # nothing can be created in a namespace that is still being deleted
-    for _ in range(240):
-        if not api.get(path):
-            break
-        time.sleep(0.5)
-    api.forget_namespaces()
 
 
 # ---------------------------------------------------------------- what the documentation says

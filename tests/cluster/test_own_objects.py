@@ -6,7 +6,8 @@ import pytest
 
 import chartgen
 from tests.cluster.helm import Failed
-from tests.cluster.test_lifecycle import everything, kept, wipe
+from tests.cluster.inventory import everything, wipe
+from tests.cluster.test_lifecycle import kept
 from tests.test_patches import built
 
 EXAMPLE = (Path(__file__).parent.parent.parent / "examples" / "patches" / "objects.yaml").read_text()

@@ -5,6 +5,7 @@ import re
 import subprocess
 import time
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -12,9 +13,11 @@ import chartgen
 from chartgen.schema import releases
 from tests import compiled
 from tests.cluster import jobs, programs
+from tests.cluster.api import MERGE
 from tests.cluster.conftest import Cluster
+from tests.cluster.inventory import everything, wipe
 from tests.cluster.programs import WHOLE
-from tests.cluster.test_lifecycle import RELEASE, USUAL, everything, kept, make_namespaces, wipe
+from tests.cluster.test_lifecycle import RELEASE, USUAL, kept, make_namespaces
 
 TCP_ROUTES = {
     "apiVersion": "apiextensions.k8s.io/v1",
@@ -80,6 +83,11 @@ def test_upgrade_to_the_newest_release_and_back(cluster: Cluster, path: Path, tm
         wipe(cluster.api, namespace, before)
 
 
+def annotate_release(release: str | None) -> dict[str, Any]:
+    """Return the patch that marks an object as part of a Helm release, or removes that mark."""
+    return {"metadata": {"annotations": {"meta.helm.sh/release-name": release}}}
+
+
 def test_only_an_old_job_for_acls_is_removed(cluster: Cluster, tmp_path: Path) -> None:
     namespace = "old-job"
     secure = {"name": "consul", "tls": {"enabled": True}, "acls": {"manageSystemACLs": True}}
@@ -98,14 +106,20 @@ def test_only_an_old_job_for_acls_is_removed(cluster: Cluster, tmp_path: Path) -
         for data in (*(data for data in mine if data["kind"] != "Job"), job):
             cluster.api.apply(data, namespace)
         assert jobs.run(cluster, job, namespace, tmp_path / "none") == ""
-        # `kubectl apply` creates the job of this upgrade after the one that removes the old one
+        # a Job that is newer than the hook belongs to the current rollout
         cluster.api.apply(old, namespace)
+        path = cluster.api.paths(old, namespace)[1]
+        assert cluster.api.request(path, "PATCH", annotate_release("consul"), MERGE).fine
         assert jobs.run(cluster, job, namespace, tmp_path / "newer") == ""
         assert cluster.api.live(old, namespace)
         cluster.api.request(cluster.api.paths(job, namespace)[1] + "?propagationPolicy=Background", "DELETE")
         # the API server notes full seconds
         time.sleep(1.1)
         cluster.api.apply(job, namespace)
+        # `helm template | kubectl apply` creates the hook just after the Job, which must keep running
+        assert cluster.api.request(path, "PATCH", annotate_release(None), MERGE).fine
+        assert jobs.run(cluster, job, namespace, tmp_path / "applied") == ""
+        assert cluster.api.request(path, "PATCH", annotate_release("consul"), MERGE).fine
         assert "deleted the job consul-server-acl-init" in jobs.run(cluster, job, namespace, tmp_path / "old")
         assert not cluster.api.live(old, namespace)
     finally:

@@ -14,7 +14,8 @@ import pytest
 import chartgen
 from tests import compiled
 from tests.cluster.conftest import PAIRS, Cluster
-from tests.cluster.test_lifecycle import everything, kept, make_priorities, wipe
+from tests.cluster.inventory import everything, wipe
+from tests.cluster.test_lifecycle import kept, make_priorities
 
 OBSERVED = compiled.ROOT.parent / "shared" / "conformance" / "data"
 OBSERVED_1_21 = OBSERVED.with_name("1.21")

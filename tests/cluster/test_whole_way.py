@@ -11,8 +11,8 @@ import yaml
 
 from chartgen.schema import releases
 from tests.cluster.conftest import Cluster
+from tests.cluster.inventory import everything, wipe
 from tests.cluster.programs import WHOLE
-from tests.cluster.test_lifecycle import everything, wipe
 from tests.cluster.test_takeover import OBSERVED_1_21, WORKLOADS, as_chart, of_cases
 
 CASES = ("scenario/default", *(("scenario/secure-all-clients-sync",) if WHOLE else ()))

@@ -7,8 +7,8 @@ import pytest
 
 from tests.cluster import programs
 from tests.cluster.conftest import Cluster, cluster, clusters
+from tests.cluster.inventory import everything, wipe
 from tests.cluster.test_baseline import at_rest
-from tests.cluster.test_lifecycle import everything, wipe
 from tests.cluster.test_takeover import OBSERVED, as_chart, of_cases
 from tests.journeys.pages import Reader, blocks
 

@@ -24,7 +24,7 @@ _ON_PURPOSE = re.compile(
     # the words of a definition
     r"|x-kubernetes-validations\[\d+\]\.message$"
 )
-_OWN_OBJECTS = re.compile(r"-(uninstall|test-servers|server-acl-init-removal)$")
+_OWN_OBJECTS = re.compile(r"-(uninstall|uninstall-disabled|test-servers|server-acl-init-removal)$")
 
 
 class Difference(NamedTuple):

@@ -13,51 +13,89 @@ rules:
   - apiextensions.k8s.io
   resources:
   - customresourcedefinitions
+  resourceNames:
+  - controlplanerequestlimits.consul.hashicorp.com
+  - exportedservices.consul.hashicorp.com
+  - gatewayclassconfigs.consul.hashicorp.com
+  - gatewayclasses.gateway.networking.k8s.io
+  - gatewaypolicies.consul.hashicorp.com
+  - gateways.gateway.networking.k8s.io
+  - httproutes.gateway.networking.k8s.io
+  - ingressgateways.consul.hashicorp.com
+  - jwtproviders.consul.hashicorp.com
+  - meshes.consul.hashicorp.com
+  - meshservices.consul.hashicorp.com
+  - proxydefaults.consul.hashicorp.com
+  - ratelimits.consul.hashicorp.com
+  - referencegrants.gateway.networking.k8s.io
+  - registrations.consul.hashicorp.com
+  - routeauthfilters.consul.hashicorp.com
+  - routeextprocs.consul.hashicorp.com
+  - routeheadermatchinvertfilters.consul.hashicorp.com
+  - routeretryfilters.consul.hashicorp.com
+  - routetimeoutfilters.consul.hashicorp.com
+  - routetlssdsfilters.consul.hashicorp.com
+  - routeupstreamlimitsfilters.consul.hashicorp.com
+  - samenessgroups.consul.hashicorp.com
+  - servicedefaults.consul.hashicorp.com
+  - serviceintentions.consul.hashicorp.com
+  - serviceresolvers.consul.hashicorp.com
+  - servicerouters.consul.hashicorp.com
+  - servicesplitters.consul.hashicorp.com
+  - tcproutes.gateway.networking.k8s.io
+  - terminatinggateways.consul.hashicorp.com
+  - trafficpermissions.auth.consul.hashicorp.com
   verbs:
   - get
-  - list
 - apiGroups:
-  - auth.consul.hashicorp.com
   - consul.hashicorp.com
-  - gateway.networking.k8s.io
   resources:
-  - "*"
+  - controlplanerequestlimits
+  - exportedservices
+  - gatewayclassconfigs
+  - gatewaypolicies
+  - ingressgateways
+  - jwtproviders
+  - meshes
+  - meshservices
+  - proxydefaults
+  - ratelimits
+  - registrations
+  - routeauthfilters
+  - routeextprocs
+  - routeheadermatchinvertfilters
+  - routeretryfilters
+  - routetimeoutfilters
+  - routetlssdsfilters
+  - routeupstreamlimitsfilters
+  - samenessgroups
+  - servicedefaults
+  - serviceintentions
+  - serviceresolvers
+  - servicerouters
+  - servicesplitters
+  - terminatinggateways
   verbs:
   - list
   - patch
 - apiGroups:
-  - ""
+  - gateway.networking.k8s.io
   resources:
-  - configmaps
+  - gatewayclasses
+  - gateways
+  - httproutes
+  - referencegrants
+  - tcproutes
   verbs:
-  - create
+  - list
+  - patch
 - apiGroups:
-  - apps
+  - auth.consul.hashicorp.com
   resources:
-  - deployments
-  resourceNames:
-  - consul-connect-injector
+  - trafficpermissions
   verbs:
-  - get
-  - delete
-- apiGroups:
-  - coordination.k8s.io
-  resources:
-  - leases
-  resourceNames:
-  - consul-controller-lock
-  verbs:
-  - get
-  - delete
-- apiGroups:
-  - batch
-  resources:
-  - jobs
-  resourceNames:
-  - consul-gateway-cleanup
-  - consul-gateway-cleanup-custom
-  verbs:
-  - get
+  - list
+  - patch
 - apiGroups:
   - admissionregistration.k8s.io
   resources:
@@ -66,4 +104,5 @@ rules:
   resourceNames:
   - consul-connect-injector
   verbs:
+  - get
   - delete

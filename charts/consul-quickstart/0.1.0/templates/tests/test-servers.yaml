@@ -57,7 +57,7 @@ spec:
       for SERVER in $ADDRESSES; do
         LEADER=$(ask "$SERVER" leader)
         PEERS=$(ask "$SERVER" peers)
-        COUNT=$(echo "$PEERS" | jq length)
+        COUNT=$(echo "$PEERS" | grep -o '"[^"]*"' | wc -l)
         echo "$SERVER: the leader is $LEADER, and there are $COUNT servers"
         if [ "$LEADER" = '""' ] || [ "$COUNT" -lt "$EXPECTED" ]; then
           echo "Failed: there must be a leader and at least $EXPECTED servers" >&2
