@@ -349,6 +349,12 @@ bad-object:
   weight: refused
   about: chart
   text: The list `objects` in a file of patches has whole Kubernetes objects, each with `apiVersion`, `kind` and `metadata.name`.
+incompatible-image:
+  weight: harmful
+  about: object
+  text: >-
+    A container is given a command, a flag or an agent option that its image's version does not have, so it exits at startup.
+    Images with a custom tag or only a digest are not checked. If the tag does not settle the question, this is a warning.
 pod-not-restricted:
   weight: unwise
   about: object

@@ -3,9 +3,6 @@
 #   setting  the value that names the chart's own image
 #   what     what the image holds
 #   source   where that is from
-#
-# `commands`: programs and commands that this chart's pods run in a control plane, the first release that has each, and
-# the settings whose image runs it (all, where none is named).
 
 images:
   consul:
@@ -34,15 +31,17 @@ dataplanes_since: "1.14"
 # releases of Consul that get no more fixes, though some people still choose them ("Consul on Kubernetes version compatibility")
 end_of_life: ["1.22", "2.0"]
 
-commands:
-  consul-k8s-control-plane:
-    since: "0.33"
-    why: the program was called consul-k8s, in an image of that name
-    source: >-
-      "Consul on Kubernetes version compatibility": from 0.33.0 on all parts have one number; the images called
-      consul-k8s are those before it
-  gateway-resources:
-    since: "1.2"
-    of: [global.imageK8S]
-    why: its hooks for API gateways do not exist in it
-    source: the values below connectInject.apiGateway, which these hooks read, are there since 1.2.0
+# the Consul version that each version of the control plane and the dataplane was released with; "0" is the last of 0.x.
+# From 2.0 on, their numbers are those of Consul (appVersion in Chart.yaml of the official chart)
+consul_of_control_plane:
+  "0": "1.13"
+  "1.0": "1.14"
+  "1.1": "1.15"
+  "1.2": "1.16"
+  "1.3": "1.17"
+  "1.4": "1.18"
+  "1.5": "1.19"
+  "1.6": "1.20"
+  "1.7": "1.21"
+  "1.8": "1.21"
+  "1.9": "1.22"

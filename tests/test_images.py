@@ -47,7 +47,7 @@ def test_the_charts_own_images_fit(kind: str) -> None:
 
 
 def test_every_fact_has_its_source() -> None:
-    assert all(one["source"] for part in ("images", "commands") for one in FACTS[part].values())
+    assert all(one["source"] for one in (*FACTS["images"].values(), *bundle.table("image_features").values()))
     assert all(hole["source"] and hole["image"] in FACTS["images"] for hole in HOLES.values())
 
 
@@ -104,6 +104,7 @@ def test_known_holes(image: str, cves: bool) -> None:
         ("consul:1.9.4", "hashicorp/consul:2.1.1"),
         ("docker.io/library/consul:1.9.4", "hashicorp/consul:2.1.1"),
         ("example.com/hashicorp/consul-k8s:0.26.0", "example.com/hashicorp/consul-k8s-control-plane:2.1.1"),
+        ("consul-k8s:0.25.0", "hashicorp/consul-k8s-control-plane:2.1.1"),
         ("hashicorp/consul-k8s", "hashicorp/consul-k8s-control-plane:2.1.1"),
         # whoever makes these has versions of their own
         ("bitnami/consul:1.20.1-debian-12-r0", "an image with Consul 2.1.1"),
@@ -111,27 +112,8 @@ def test_known_holes(image: str, cves: bool) -> None:
     ],
 )
 def test_advised_images(image: str, advised: str) -> None:
-    """Also for a chart of 2.0, as its own images have holes."""
-    for release in releases.all_releases():
-        with releases.use(release):
-            assert image_versions.advised(image) == advised
+    assert image_versions.advised(image, "2.1") == advised
     assert not image_versions.holes(advised)
-
-
-@pytest.mark.parametrize("release", releases.all_releases())
-def test_findings_about_one_image_advise_the_same(release: str) -> None:
-    name = "registry.example.com/mirror/consul"
-    values = {"global": {"image": f"{name}:1.21.5", "acls": {"manageSystemACLs": True}, "tls": {"enabled": True}}}
-    chart = chartgen.compile(values, consul=release)
-    hints = [
-        one.hint
-        for one in chart.diagnostics
-        if one.code in ("images-of-other-releases", "known-hole") and "1.21.5" in one.message
-    ]
-    # in a chart for 1.21, it is of the right release
-    assert len(hints) == (1 if release == "1.21" else 2) and all(
-        f"set global.image: {name}:2.1.1" in hint for hint in hints
-    )
 
 
 @pytest.mark.parametrize("release", releases.all_releases())
@@ -143,7 +125,8 @@ def test_a_hole_is_no_reason_to_refuse_values(release: str) -> None:
     assert [one.message.count("end of life") for one in found if "end of life" in one.message] == [1] * (
         release == "2.0"
     )
-    assert all("--consul 2.1" in one.hint and "--ignore known-hole" in one.hint for one in found)
+    step = {"1.21": "--consul 2.0"}.get(release, "--consul 2.1")
+    assert all(step in one.hint and "--ignore known-hole" in one.hint for one in found)
 
 
 @pytest.mark.parametrize(

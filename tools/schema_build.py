@@ -529,7 +529,7 @@ def _json(value: Any) -> str:
 
 # source files whose data the program reads as it is
 _TABLES = (
-    "consul_changes", "effects", "fields", "findings", "helm_functions",
+    "consul_changes", "effects", "fields", "findings", "helm_functions", "image_features",
     "kubernetes_types", "other_charts", "picture", "releases", "stored", "upgrades", "versions",
     "words", "yaml_mistakes",
 )  # fmt: skip

@@ -11,7 +11,7 @@ from chartgen.findings import Finding, Path, Rejected, single
 from chartgen.values import tree
 from chartgen.values.reads import SetAside, touches
 from chartgen.values.source import Source
-from chartgen.verify import refused
+from chartgen.verify import images, refused
 
 # what the stages after the rules raise if a value or a patched object has a type that they do not expect
 FAILURES = (SetAside, AttributeError, KeyError, TypeError, ValueError)
@@ -30,11 +30,9 @@ def refused_in_the_rest(found: Checked, options: Options) -> list[Finding]:
     wrong = {*found.wrong, *(each.path for each in single(found.findings) if each.severity == "error")}
     right = checks.with_values(found, schema.without(found.merged.effective, found.wrong))
     rendered = render.render(right.view, right.facts, options.only, options.cluster, partly=True)
-    return [
-        finding
-        for finding in refused.check(rendered.documents, found.opened, options.cluster, comparing=False)
-        if finding.path and not any(touches(finding.path, path) for path in wrong)
-    ]
+    findings = refused.check(rendered.documents, found.opened, options.cluster, comparing=False)
+    findings += images.check(rendered.documents, found.opened)
+    return [finding for finding in findings if finding.path and not any(touches(finding.path, path) for path in wrong)]
 
 
 def causes(failed: Exception, found: Checked, options: Options) -> tuple[Finding, ...]:

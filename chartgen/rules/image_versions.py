@@ -2,23 +2,45 @@
 
 import math
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
-from typing import Any
+from typing import Any, TypeAlias
 
 from chartgen import bundle, schema
 from chartgen.kubernetes import image_name
 from chartgen.rules.settings import at
 from chartgen.schema import releases
 
+# a (major, minor) version, and a complete one
+Line: TypeAlias = tuple[int, int]
+Version: TypeAlias = tuple[int, int, float]
+UNKNOWN: Line = (0, 0)
+# the values that name an image; those of components come after the global ones that they override
+IMAGE_SETTINGS = (
+    "global.image",
+    "global.imageK8S",
+    "global.imageConsulDataplane",
+    "server.image",
+    "client.image",
+    "syncCatalog.image",
+    "connectInject.image",
+    "connectInject.imageConsul",
+    "telemetryCollector.image",
+)
 # what HashiCorp's tags have after the version, behind the name of a release candidate
 _VARIANT = re.compile(r"v?\d+\.\d+(?:\.\d+)?(?:-(?:alpha|beta|rc)\d*)?((?:[-.+_](?:ent|fips\d*|ubi\d*))*)")
 
 
+def find_kind_name(image: str) -> str | None:
+    """Return the key of an image in `schema/_versions.yaml`; None if it is not one of Consul's."""
+    name = image_name.short(image)
+    return next((key for key, kind in bundle.table("versions")["images"].items() if name in kind["names"]), None)
+
+
 def kind_of(image: str) -> Mapping[str, Any] | None:
     """The facts in `schema/_versions.yaml` about an image; None if it is not one of Consul's."""
-    name = image_name.short(image)
-    return next((kind for kind in bundle.table("versions")["images"].values() if name in kind["names"]), None)
+    kind: Mapping[str, Any] | None = bundle.table("versions")["images"].get(find_kind_name(image))
+    return kind
 
 
 def line(version: str) -> tuple[int, int]:
@@ -31,6 +53,36 @@ def number(version: str) -> tuple[int, int, float]:
     """The version in a tag or table. `2.0` means the last release of its line."""
     patch = re.match(r"v?\d+\.\d+\.(\d+)", version)
     return *line(version), int(patch[1]) if patch else math.inf
+
+
+def format_line(version: Line) -> str:
+    """Format a (major, minor) version, such as `2.0`."""
+    return f"{version[0]}.{version[1]}"
+
+
+def is_release_tag(tag: str) -> bool:
+    """Return whether a tag has the form that HashiCorp gives to releases, unlike a prerelease or a custom build."""
+    return _VARIANT.fullmatch(tag) is not None and not re.search("alpha|beta|rc", tag)
+
+
+def find_consul_line(image: str) -> Line:
+    """Return the Consul version that an image belongs to, or `UNKNOWN`.
+
+    Before 2.0, the control plane and the dataplane had version numbers of their own.
+    """
+    kind, version = find_kind_name(image), line(image_name.tag(image))
+    if kind is None or version == UNKNOWN:
+        return UNKNOWN
+    if kind == "consul" or version >= (2, 0):
+        return version
+    table = bundle.table("versions")["consul_of_control_plane"]
+    return line(table.get(format_line(version), "")) if version >= (1, 0) else line(table["0"])
+
+
+def find_first_version(firsts: Sequence[str], version: Version) -> Version:
+    """Return the first release with a change for users of `version`: the backport to their minor version, or the last."""
+    numbers = [number(first) for first in firsts]
+    return next((first for first in numbers if first[:2] == version[:2]), numbers[-1])
 
 
 def is_enterprise(image: str) -> bool:
@@ -55,8 +107,7 @@ def holes(image: str) -> Mapping[str, Mapping[str, Any]]:
 
 def _closed(fixed: Iterable[str], version: tuple[int, int, float], enterprise: bool) -> tuple[int, int, float]:
     """The release that closes a hole for users of a version: one of the same line, or else the last one."""
-    numbers = [number(release) for release in fixed if enterprise or not release.endswith("-ent")]
-    return next((number for number in numbers if number[:2] == version[:2]), numbers[-1])
+    return find_first_version([release for release in fixed if enterprise or not release.endswith("-ent")], version)
 
 
 def own(kind: Mapping[str, Any]) -> str:
@@ -64,21 +115,46 @@ def own(kind: Mapping[str, Any]) -> str:
     return str(at(schema.defaults(), kind["setting"]))
 
 
-def advised_release() -> releases.Release:
-    """The chart's release of Consul; the newest one if images of the chart's release have known holes."""
-    kinds = bundle.table("versions")["images"].values()
-    return releases.newest() if any(holes(own(kind)) for kind in kinds) else releases.current()
+def find_newest_patch(image: str) -> str:
+    """Return HashiCorp's image with the newest known patch release of an image's minor version and edition."""
+    kind, tag = find_kind_name(image), image_name.tag(image)
+    facts, release = bundle.table("versions")["images"][kind], format_line(find_consul_line(image))
+    known = [fix for hole in bundle.table("holes").values() if hole["image"] == kind for fix in hole["fixed"]]
+    known = [fix for fix in known if is_enterprise(image) or not fix.endswith("-ent")]
+    if release in releases.all_releases():
+        with releases.use(release):
+            known.append(image_name.tag(own(facts)))
+    newest = max((tag, *(version for version in known if line(version) == line(tag))), key=number)
+    name = "consul-enterprise" if is_enterprise(image) else facts["names"][0]
+    return f"hashicorp/{name}:{re.split('[-+_]', newest.removeprefix('v'))[0]}"
 
 
-def advised(image: str) -> str:
-    """The image to take in place of one of Consul's: the same registry, path and variant in the version that fits the chart.
+def find_enterprise_fix(image: str, cves: Iterable[str]) -> str:
+    """Return the Enterprise patch release of a community image's minor version that fixes all `cves`; "" if none does."""
+    if find_kind_name(image) != "consul" or is_enterprise(image):
+        return ""
+    patch = find_newest_patch(f"hashicorp/consul-enterprise:{image_name.tag(image)}")
+    return "" if holes(patch).keys() & set(cves) else image_name.tag(patch)
 
-    If nobody knows whether there is such an image, as with tags of other makers, the version in words.
+
+def advised(image: str, release: str) -> str:
+    """Return the image to use instead of one of Consul's in a chart for `release`."""
+    kind = kind_of(image)
+    assert kind is not None
+    with releases.use(release):
+        version = image_name.tag(own(kind))
+    if is_enterprise(image):
+        version = image_name.tag(find_newest_patch(f"hashicorp/consul-enterprise:{version}"))
+    return replace_version(image, version)
+
+
+def replace_version(image: str, version: str) -> str:
+    """Return an image with the same registry, path and variant in another version.
+
+    If no such image is known to exist, as with the tags of other publishers, describe the version in words.
     """
     kind = kind_of(image)
     assert kind is not None
-    with releases.use(advised_release().name):
-        version = image_name.tag(own(kind))
     tag = image_name.tag(image)
     variant = _VARIANT.fullmatch(version if tag in ("", "latest") else tag)
     if variant is None:
@@ -91,8 +167,16 @@ def advised(image: str) -> str:
     return f"{name}:{version}{enterprise}{variant[1]}"
 
 
+def rename_image(image: str) -> str:
+    """Return an image under the name that its repository has today, with the same tag and digest."""
+    above = image.partition("@")[0].removesuffix(f":{image_name.tag(image)}")
+    return _today(above) + image.removeprefix(above)
+
+
 def _today(name: str) -> str:
     """The name under which new versions of an image appear. Two of them have moved."""
     if re.fullmatch(r"((index\.)?docker\.io/)?(library/)?consul", name):
         return "hashicorp/consul"
+    if re.fullmatch(r"((index\.)?docker\.io/)?(library/)?consul-k8s", name):
+        return "hashicorp/consul-k8s-control-plane"
     return re.sub(r"(?<=/)consul-k8s$", "consul-k8s-control-plane", name)

@@ -1,33 +1,30 @@
 """Rules about container images, and about the versions of Consul in them."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from chartgen import bundle, schema
-from chartgen.findings import Hint, Path, dotted
-from chartgen.findings.hints import Edit, choose
+from chartgen.findings import Path, dotted
+from chartgen.findings.hints import choose, set_to
 from chartgen.kubernetes import image_name
 from chartgen.kubernetes.parts import mapped
 from chartgen.rules import image_versions
-from chartgen.rules.image_versions import line
+from chartgen.rules.image_hints import suggest_fix, suggest_images
+from chartgen.rules.image_versions import IMAGE_SETTINGS, find_consul_line, line
 from chartgen.rules.rule import Harmful, RuleFinding, Unwise
 from chartgen.rules.settings import Values, at
 from chartgen.schema import releases
 from chartgen.schema.facts import Facts
 
 _ENTERPRISE = "hashicorp/consul-enterprise"
-_IMAGES = (
-    "global.image", "global.imageK8S", "global.imageConsulDataplane", "server.image", "client.image",
-    "syncCatalog.image", "connectInject.image", "connectInject.imageConsul", "telemetryCollector.image",
-)  # fmt: skip
 
 
 def image_without_version(v: Values, s: Facts) -> Unwise:
     """The image behind such a name changes, so that pods of one release run different versions, and a rollback does
     not help.
     """
-    named: list[tuple[str | Path, Any]] = [(path, at(v, path)) for path in _IMAGES]
+    named: list[tuple[str | Path, Any]] = [(path, at(v, path)) for path in IMAGE_SETTINGS]
     for path, image in (*named, *_containers(v)):
         known = isinstance(path, str) and image == at(schema.defaults(), path)
         parts = image_name.reference(image) if isinstance(image, str) and not known else None
@@ -54,75 +51,75 @@ def _containers(v: Values) -> Iterator[tuple[Path, Any]]:
             yield (section, "extraContainers", number, "image"), mapped(container).get("image")
 
 
-def _pinned(v: Values) -> Iterator[tuple[str, str, Mapping[str, Any], tuple[int, int]]]:
-    """(path, image, facts about its kind, release line) of each image with a version that is not the chart's default."""
-    for path in _IMAGES:
-        image = at(v, path)
-        if isinstance(image, str) and image != at(schema.defaults(), path):
-            kind, version = image_versions.kind_of(image), line(image_name.tag(image))
-            if kind is not None and version != (0, 0):
-                yield path, image, kind, version
+def _find_mismatched_images(v: Values) -> dict[str, str]:
+    """Return each pinned image of another Consul version than the chart's, by the value that sets it.
 
-
-def _missing(path: str, kind: Mapping[str, Any], version: tuple[int, int]) -> str:
-    """Why the control plane at `path` cannot run the chart's commands; "" if it probably can."""
-    versions = bundle.table("versions")
-    for command in versions["commands"].values() if kind is versions["images"]["control_plane"] else ():
-        if path in command.get("of", (path,)) and version < line(command["since"]):
-            return str(command["why"])
-    return ""
-
-
-def _others(v: Values) -> dict[str, str]:
-    """The program and version of each image of a different release line than the chart's, by path.
-
-    A newer image is fine if the chart's own has a known vulnerability.
+    A newer image is accepted if the chart's default has a known vulnerability.
     """
-    current = line(releases.current().name)
-    return {
-        path: f"{kind['what']} {image_name.tag(image)}"
-        for path, image, kind, version in _pinned(v)
-        if version < current or (version > current and not image_versions.holes(image_versions.own(kind)))
-    }
+    chart, mismatched = line(releases.current().name), {}
+    for path in IMAGE_SETTINGS:
+        image = str(at(v, path))
+        kind, version = image_versions.kind_of(image), find_consul_line(image)
+        if kind is None or version in (image_versions.UNKNOWN, chart):
+            continue
+        if version < chart or not image_versions.holes(image_versions.own(kind)):
+            mismatched[path] = image
+    return mismatched
 
 
-# all images in this repository are older than 0.33, whatever their tag
-_FORMER = r"(docker\.io/)?hashicorp/consul-k8s([:@]|$)"
+def _predates_rename(image: str) -> bool:
+    """Return whether a control plane image is older than 0.33, which renamed the image and its program."""
+    if re.match(r"((index\.)?docker\.io/)?hashicorp/consul-k8s([:@]|$)", image):
+        # this repository has no newer image, whatever the tag says
+        return True
+    is_control_plane = image_versions.find_kind_name(image) == "control_plane"
+    return is_control_plane and image_versions.UNKNOWN < line(image_name.tag(image)) < (0, 33)
 
 
 def control_plane_without_commands(v: Values, s: Facts) -> Harmful:
-    """The chart's pods run commands that an old control plane does not have, and fail."""
-    lacking = [
-        (path, image, why) for path, image, kind, version in _pinned(v) if (why := _missing(path, kind, version))
-    ]
-    renamed = "since 0.33 its name is hashicorp/consul-k8s-control-plane"
-    lacking = lacking or [(path, at(v, path), renamed) for path in _IMAGES if re.match(_FORMER, str(at(v, path)))]
-    if not lacking:
-        return
-    path, image, why = lacking[0]
-    others = {place: what for place, what in _others(v).items() if place != path}
-    also = f" (images of other releases: {', '.join(others.values())})" if others else ""
-    yield RuleFinding(f"{image} is too old for this chart: {why}{also}", (path, *others), _hint(v, [path, *others]))
+    """The chart's pods run the program consul-k8s-control-plane. Images before 0.33, which were named consul-k8s, do not
+    contain it.
+
+    A newer tag with the old name in your own registry is only a warning, because a mirror can have any name.
+    """
+    for path in IMAGE_SETTINGS:
+        image = str(at(v, path))
+        if _predates_rename(image):
+            message = (
+                f"{image} does not contain the program consul-k8s-control-plane, which replaced consul-k8s in 0.33"
+            )
+            yield RuleFinding(message, (path,), suggest_images(v, [path]))
+        elif image_name.short(image) == "consul-k8s":
+            renamed = image_versions.rename_image(image)
+            message = f"{image} may not exist: the image was renamed to consul-k8s-control-plane in 0.33"
+            hint = set_to(path, renamed).but(", unless your registry has it under the old name")
+            yield RuleFinding(message, (path,), hint, doubtful=True)
 
 
 def images_of_other_releases(v: Values, s: Facts) -> Unwise:
     """A chart is made for and tested with one release line of Consul, its control plane and the dataplane."""
-    others, pinned, versions = _others(v), [*_pinned(v)], bundle.table("versions")
-    if not others or any(_missing(path, kind, version) for path, _, kind, version in pinned):
+    # control-plane-without-commands reports the oldest images
+    images = {path: image for path, image in _find_mismatched_images(v).items() if not _predates_rename(image)}
+    if not images:
         return
-    first, consul = versions["dataplanes_since"], versions["images"]["consul"]
-    early = s.connect_inject and any(kind is consul and version < line(first) for _, _, kind, version in pinned)
+    versions = bundle.table("versions")
+    described = (
+        f"{versions['images'][image_versions.find_kind_name(image)]['what']} {image_name.tag(image)}"
+        for image in images.values()
+    )
     message = f"the chart is made for Consul {releases.current().name}, but these images are of other releases: "
-    message += ", ".join(others.values())
-    if early:
+    message += ", ".join(dict.fromkeys(described))
+    first = versions["dataplanes_since"]
+    agents = (image for image in images.values() if image_versions.find_kind_name(image) == "consul")
+    if s.connect_inject and any(find_consul_line(image) < line(first) for image in agents):
         message += f"; servers before {first} do not work with its sidecars"
-    yield RuleFinding(message, tuple(others), _hint(v, [*others]))
+    yield RuleFinding(message, tuple(images), suggest_images(v, [*images]))
 
 
 def known_hole(v: Values, s: Facts) -> Unwise:
     """The image has security holes that these values leave open. A newer release closes them.
 
-    The message names the worst one. The images in the hint have none.
+    The message names the worst one. The hint names the patch release that fixes them, or the next upgrade step.
     """
     sections = [*filter(s.on, ("server", "client"))]
     agents = [f"{section}.image" if v[section]["image"] else "global.image" for section in sections]
@@ -130,10 +127,6 @@ def known_hole(v: Values, s: Facts) -> Unwise:
     control_plane = ["global.imageK8S"] if s.acl_init else []
     dataplane = ["global.imageConsulDataplane"] if s.connect_inject else []
     ended = _at_end_of_life(v, agents)
-    release = releases.current()
-    stay = f". To stay on {release.name} without this warning: --ignore known-hole"
-    if image_versions.advised_release() == release:
-        stay = ""
     for path in dict.fromkeys([*agents, *control_plane, *dataplane]):
         image = str(at(v, path))
         found = [
@@ -149,19 +142,9 @@ def known_hole(v: Values, s: Facts) -> Unwise:
             + (f", and has {more} more known hole{'s' if more > 1 else ''}" if more else "")
             + (f"; Consul {ended} is at its end of life" if ended else ""),
             (path, *worst.get("when", ())),
-            _hint(v, [path], f", which closes {'all of them' if more else 'it'}").but(_enterprise_fix(found) + stay),
+            suggest_fix(v, path, [cve for cve, _ in found]),
         )
         ended = ""
-
-
-def _enterprise_fix(found: Iterable[tuple[str, Mapping[str, Any]]]) -> str:
-    """The release of Consul Enterprise that closes these holes, if the chart's own release of Consul gets no more fixes."""
-    line_of_chart = line(releases.current().name)
-    fixes = [[each for each in hole["fixed"] if line(each) == line_of_chart] for _, hole in found]
-    if not all(fixes) or not any(each.endswith("-ent") for several in fixes for each in several):
-        return ""
-    newest = max((each for several in fixes for each in several), key=image_versions.number)
-    return f", or take Consul Enterprise, which closes them from {newest.removesuffix('-ent')} on"
 
 
 def _is_on(v: Values, s: Facts, setting: str) -> bool:
@@ -181,32 +164,12 @@ def _at_end_of_life(v: Values, agents: Sequence[str]) -> str:
 def injector_of_newer_release(v: Values, s: Facts) -> Unwise:
     """A newer injector needs custom resources and permissions that this chart does not install, and stops."""
     path = "connectInject.image" if v["connectInject"]["image"] else "global.imageK8S"
-    image, kind = str(at(v, path)), bundle.table("versions")["images"]["control_plane"]
-    tag = image_name.tag(image)
-    is_newer = image_name.short(image) in kind["names"] and line(tag) > line(releases.current().name)
-    if s.connect_inject and is_newer:
+    image = str(at(v, path))
+    is_control_plane = image_versions.find_kind_name(image) == "control_plane"
+    if s.connect_inject and is_control_plane and find_consul_line(image) > line(releases.current().name):
         needed = "custom resources and permissions that this chart does not install"
-        yield RuleFinding(f"the injector of {tag} needs {needed}", (path,), _hint(v, [path]))
-
-
-def _hint(v: Values, paths: Sequence[str], why: str = "") -> Hint:
-    """What to set in place of the images at `paths`. None of it has a known hole, so it may be a chart for a newer release."""
-    release = image_versions.advised_release()
-    advised = {
-        path: image_versions.advised(str(at(v, path)))
-        for path in paths
-        if release == releases.current() or at(v, path) != at(schema.defaults(), path)
-    }
-    images = ", ".join(f"{path}: {image}" for path, image in advised.items())
-    if release == releases.current():
-        edits = tuple(Edit(tuple(path.split(".")), image) for path, image in advised.items())
-        # for images of other makers only the version is known
-        return Hint(f"set {images}{why}", [edits] if all(map(image_name.reference, advised.values())) else ())
-    known = [*releases.all_releases()]
-    between = known[known.index(releases.current().name) + 1 : known.index(release.name)]
-    first = f" (upgrade to {' and '.join(between)} first)" if between else ""
-    also = f", and set {images}" if images else ""
-    return Hint(f"make the chart for Consul {release.name} (--consul {release.name}){why}{first}{also}")
+        message = f"the injector of {image_name.tag(image)} needs {needed}"
+        yield RuleFinding(message, (path,), suggest_images(v, [path]))
 
 
 def _enterprise(v: Values) -> bool | None:
@@ -223,7 +186,10 @@ def enterprise_setting_with_community_image(v: Values, s: Facts) -> Unwise:
     if not s.server or _enterprise(v) is not False:
         return
     image = "server.image" if v["server"]["image"] else "global.image"
-    enterprise = f"{_ENTERPRISE}:{image_versions.advised_release().version}-ent"
+    # the same minor version: changing the edition must not be an upgrade, too
+    tag = image_name.tag(at(v, image))
+    version = tag if line(tag) != image_versions.UNKNOWN else releases.current().version
+    enterprise = f"{image_versions.find_newest_patch(f'{_ENTERPRISE}:{version}')}-ent"
     for on, path, what in (
         (s.namespaces, "global.enableConsulNamespaces", "namespaces need"),
         (s.partitions, "global.adminPartitions.enabled", "admin partitions need"),

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from chartgen.findings import Finding, Span
 from chartgen.render import Rendered
 from chartgen.values import Merged
-from chartgen.verify import admission, clusters, network, references, refused
+from chartgen.verify import admission, clusters, images, network, references, refused
 
 
 def check(
@@ -26,6 +26,7 @@ def check(
     found = references.check(rendered.documents, merged, rendered.secrets, broken, removed)
     found += network.check([document for document in rendered.documents if document not in broken])
     found += refused.check(rendered.documents, merged, version)
+    found += images.check(rendered.documents, merged)
     found += clusters.in_restricted_namespace(rendered.documents, merged)
     found += clusters.on_openshift(rendered.documents, merged, version)
     if schemas:

@@ -4,7 +4,7 @@ server: {replicas: 3}
 connectInject:
   enabled: true
   replicas: 3
-  image: hashicorp/consul-k8s-control-plane:2.0.3
+  image: hashicorp/consul-k8s-control-plane:2.1.0
   default: true
   logLevel: debug
   envoyExtraArgs: --log-level debug --disable-hot-restart

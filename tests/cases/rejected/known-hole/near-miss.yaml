@@ -6,3 +6,5 @@ global:
     enabled: true
   acls:
     manageSystemACLs: true
+connectInject:
+  enabled: false

@@ -1,0 +1,118 @@
+"""Suggest images that stay within the user's Consul version, or that take the next supported upgrade step."""
+
+from collections.abc import Collection, Mapping, Sequence
+
+from chartgen import schema
+from chartgen.findings import Hint
+from chartgen.findings.hints import Edit
+from chartgen.kubernetes import image_name
+from chartgen.rules import image_versions
+from chartgen.rules.image_versions import Line, format_line, line
+from chartgen.rules.settings import Values, at
+from chartgen.schema import releases
+
+
+def suggest_images(values: Values, settings: Sequence[str]) -> Hint:
+    """Suggest what to do about the images at `settings`, which do not fit the chart.
+
+    The servers' image decides. If it fits the chart, the other images follow it; if not, the chart has to change.
+    """
+    chart, servers = releases.current().name, _find_server_line(values)
+    running = format_line(servers)
+    if running == chart:
+        hint = _set_images(values, settings, chart)
+        lines = {image_versions.find_consul_line(str(at(values, setting))) for setting in settings}
+        other = format_line(lines.pop()) if len(lines) == 1 else chart
+        if other != chart and other in releases.all_releases() and not _is_pinned(values, _find_server_setting(values)):
+            return hint.but(f", or pass --consul {other} if the cluster runs Consul {other}")
+        return hint
+    stay = f"pass --consul {running} to stay on Consul {running}"
+    if running in releases.all_releases():
+        return Hint(stay if servers > line(chart) else f"{stay}. {_describe_upgrade(values, servers, chart)}")
+    if servers > line(releases.newest().name):
+        fresh = _describe_new_installation(values)
+        return Hint(f"chartgen has no chart for Consul {running} yet, and a downgrade is not safe. {fresh}")
+    return Hint(f"chartgen has no chart for Consul {running}. {_describe_upgrade(values, servers, chart)}")
+
+
+def suggest_fix(values: Values, setting: str, cves: Collection[str]) -> Hint:
+    """Suggest how to fix the vulnerabilities of an image: with a patch release if there is one, else with an upgrade."""
+    image, servers = str(at(values, setting)), _find_server_line(values)
+    newest = releases.newest().name
+    if image_versions.find_consul_line(image) != servers:
+        return suggest_images(values, [setting])
+    patch = image_versions.find_newest_patch(image)
+    remaining = [cve for cve in cves if cve in image_versions.holes(patch)]
+    use_patch = _set_to_versions({setting: image_versions.replace_version(image, image_name.tag(patch))})
+    if not remaining:
+        return use_patch.but(f", which fixes {'it' if len(cves) == 1 else 'all of them'}")
+    if len(remaining) < len(cves):
+        fixes = f"{use_patch}, which fixes {len(cves) - len(remaining)} of them. Consul {newest} fixes the rest"
+    else:
+        fixes = f"Consul {newest} fixes {'it' if len(cves) == 1 else 'all of them'}"
+    enterprise = image_versions.find_enterprise_fix(image, remaining)
+    fixes += f", and so does Consul Enterprise {enterprise}" if enterprise else ""
+    stay = f"To stay on {format_line(servers)} without this warning: --ignore known-hole"
+    return Hint(f"{fixes}. {_describe_upgrade(values, servers, newest)}. {stay}")
+
+
+def _find_server_setting(values: Values) -> str:
+    return "server.image" if at(values, "server.image") else "global.image"
+
+
+def _find_server_line(values: Values) -> Line:
+    """Return the Consul version of the servers' image; the chart's version if the image's name does not state one."""
+    pinned = image_versions.find_consul_line(str(at(values, _find_server_setting(values))))
+    return pinned if pinned != image_versions.UNKNOWN else line(releases.current().name)
+
+
+def _is_pinned(values: Values, setting: str) -> bool:
+    """Return whether a value replaces the chart's default image with a known version of one of Consul's images."""
+    image = at(values, setting)
+    is_known = isinstance(image, str) and image_versions.find_consul_line(image) != image_versions.UNKNOWN
+    return is_known and image != at(schema.defaults(), setting)
+
+
+def _list_mismatched_settings(values: Values, release: str) -> list[str]:
+    return [
+        setting
+        for setting in image_versions.IMAGE_SETTINGS
+        if _is_pinned(values, setting) and image_versions.find_consul_line(at(values, setting)) != line(release)
+    ]
+
+
+def _describe_upgrade(values: Values, servers: Line, goal: str) -> str:
+    """Describe the first step from the servers' Consul version toward `goal`."""
+    oldest = next(iter(releases.all_releases()))
+    # an upgrade may skip one minor version; the even ones include every stop that HashiCorp requires
+    if servers < (1, line(oldest)[1] - 2):
+        following = format_line((servers[0], servers[1] + 2 - servers[1] % 2))
+        steps = f"Upgrade a running cluster to {oldest} with the official chart, in steps (next: {following})"
+        return f"{steps}. {_describe_new_installation(values)}"
+    step = next(name for name in releases.all_releases() if line(name) > servers)
+    settings = _list_mismatched_settings(values, step)
+    if step == releases.current().name and settings:
+        action: str = _set_images(values, settings, step)
+    else:
+        # rules cannot see a pin that equals the chart's default, and it has to change as well
+        action = f"pass --consul {step}, and remove any pinned images or update them to {step}"
+    intro = f"The upgrade to {goal} must go through {step}:" if line(step) < line(goal) else f"To upgrade to {step},"
+    return f"{intro} {action}"
+
+
+def _describe_new_installation(values: Values) -> str:
+    chart = releases.current().name
+    return f"For a new installation, {_set_images(values, _list_mismatched_settings(values, chart), chart)}"
+
+
+def _set_images(values: Values, settings: Sequence[str], release: str) -> Hint:
+    return _set_to_versions(
+        {setting: image_versions.advised(str(at(values, setting)), release) for setting in settings}
+    )
+
+
+def _set_to_versions(images: Mapping[str, str]) -> Hint:
+    edits = tuple(Edit(tuple(setting.split(".")), image) for setting, image in images.items())
+    # for images of other publishers only the version is known, which is no value to set
+    ways = [edits] if all(map(image_name.reference, images.values())) else []
+    return Hint(f"set {', '.join(map(str, edits))}", ways)
