@@ -147,8 +147,8 @@ def test_migrate_keeps_line_ends_and_permissions(tmp_path: Path) -> None:
     assert "+    manageSystemACLs: true" in done.stdout
     # besides globalMode the defaults that such an old file relies on, and that are others today
     holes = done.stderr.count("warning[known-hole]")
-    assert f"1 fixed, {7 + holes} left" in done.stderr and "ProxyDefaults" in done.stdout + done.stderr
-    assert done.stderr.count("warning[default-changed]") == 5
+    assert f"1 fixed, {12 + holes} left" in done.stderr and "ProxyDefaults" in done.stdout + done.stderr
+    assert done.stderr.count("warning[default-changed]") == 9
     assert file.read_bytes() == (
         b"# old\r\nglobal:\r\n  acls:\r\n    manageSystemACLs: true\r\nmeshGateway:\r\n  enabled: true\r\n  globalMode: local\r\n"
     )

@@ -360,8 +360,12 @@ def summarized(findings: Sequence[Finding], sources: Sequence[Source]) -> list[F
     about_removed = [_with_lines(finding, sources) for finding in findings if is_about(finding)]
     if len(about_removed) <= _MAX_SEPARATE:
         return [*others, *about_removed]
+    effects = [*map(_effect, about_removed)]
+    if "conditional" in effects:
+        # one command removes both kinds
+        effects = ["conditional" if effect == "none" else effect for effect in effects]
     for effect in _MESSAGES:
-        group = [finding for finding in about_removed if _effect(finding) == effect]
+        group = [finding for finding, own in zip(about_removed, effects, strict=True) if own == effect]
         others += [_summary(effect, group, sources)] if len(group) > 1 else group
     return others
 

@@ -83,7 +83,9 @@ def _reassess_removed(
     _, user, effective = values.merge(sources, schema.defaults())
     allowed = {}
     for conversion in single(removed.find_conversions(user, effective)):
-        is_converted = convert and removed.is_read_by(conversion.path, since)
+        # moving a value that the chart ignores would switch something on; removing it does not
+        is_removal = conversion.fix is not None and conversion.fix.action == "remove"
+        is_converted = convert and (is_removal or removed.is_read_by(conversion.path, since))
         allowed[conversion.path] = conversion if is_converted else removed.restrict_fix(conversion, effective, since)
     return [
         each._replace(fix=allowed[each.path].fix, hint=allowed[each.path].hint) if each.path in allowed else each

@@ -29,6 +29,6 @@ connectInject:
 meshGateway:
   enabled: true
   wanAddress:
-    source: NodeIP
+    useNodeIP: true
   service:
     enabled: false

@@ -36,6 +36,8 @@ connectInject:
   enabled: false
   apiGateway:
     managedGatewayClass:
+      # through the load balancer of the cloud
+      serviceType: LoadBalancer
       copyAnnotations:
         service:
           annotations: |
@@ -44,8 +46,6 @@ connectInject:
         defaultInstances: 2
         maxInstances: 4
         minInstances: 1
-      # through the load balancer of the cloud
-      serviceType: LoadBalancer
 
 controller:
   enabled: true   # only the configuration entries, no sidecars here
