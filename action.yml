@@ -2,13 +2,13 @@ name: chartgen
 description: Checks Consul Helm values, marks findings on the lines of a pull request, and comments what a change does
 inputs:
   files:
-    description: Values files, or folders to look for them in, one a line
-    default: .
+    description: Values files, or directories to search, one per line. By default, the whole repository, including the charts of chartgen.yaml
+    default: ""
   arguments:
-    description: More arguments of `chartgen check`, such as `-f base.yaml --kube-version 1.33`
+    description: More arguments of `chartgen check`, such as `-f base.yaml --kube-version 1.33`. The comment uses the same values and flags
     default: ""
   fail-on:
-    description: What fails the job, `error`, `warning` or `never`
+    description: What fails the job, `error`, `warning` or `never`. Empty means `findings.failOn` of chartgen.yaml
     default: error
   sarif:
     description: A file to write the findings to as SARIF, for github/codeql-action/upload-sarif
@@ -17,6 +17,9 @@ inputs:
     description: >-
       A values file; in a pull request, what its change does to the cluster becomes a comment. Without one, the comment is about all
       charts of chartgen.yaml
+    default: ""
+  diff-arguments:
+    description: More arguments for `chartgen diff`, such as `--namespace consul --fail-on loses-data`
     default: ""
   token:
     description: What the comment is written with; it needs `pull-requests` to be `write`
@@ -39,49 +42,22 @@ runs:
         FAIL_ON: ${{ inputs.fail-on }}
         SARIF: ${{ inputs.sarif }}
       run: |
-        files=()
-        while IFS= read -r file; do
-          if [ -n "$file" ]; then files+=("$file"); fi
-        done <<< "$FILES"
-        read -r -a arguments <<< "$ARGUMENTS"
-        check=("$RUNNER_TEMP/chartgen/bin/chartgen" check "${arguments[@]}")
-        if [ -n "$SARIF" ]; then
-          "${check[@]}" --quiet --format sarif --fail-on never --output-file "$SARIF" -- "${files[@]}"
-        fi
-        "${check[@]}" --format github --fail-on "$FAIL_ON" -- "${files[@]}"
+        "$RUNNER_TEMP/chartgen/bin/chartgen" ci github-check \
+          --files="$FILES" --arguments="$ARGUMENTS" --fail-on="$FAIL_ON" --sarif="$SARIF"
     - name: Say what the change does
-      if: github.event_name == 'pull_request'
+      # also after a failed check, so that no outdated comment stays
+      if: ${{ !cancelled() && github.event_name == 'pull_request' }}
       shell: bash
       env:
         VALUES: ${{ inputs.diff }}
-        BASE: ${{ github.event.pull_request.base.sha }}
+        ARGUMENTS: ${{ inputs.arguments }}
+        DIFF_ARGUMENTS: ${{ inputs.diff-arguments }}
         NUMBER: ${{ github.event.pull_request.number }}
+        BASE: ${{ github.event.pull_request.base.sha }}
+        HEAD: ${{ github.event.pull_request.head.sha }}
+        HEAD_REPOSITORY: ${{ github.event.pull_request.head.repo.full_name }}
         GH_TOKEN: ${{ inputs.token }}
       run: |
-        if [ -z "$VALUES" ] && [ ! -f chartgen.yaml ]; then exit 0; fi
-        git fetch --quiet --depth=1 origin "$BASE"
-        chartgen="$RUNNER_TEMP/chartgen/bin/chartgen"
-        comment="$RUNNER_TEMP/comment.md"
-        echo '<!-- chartgen diff -->' > "$comment"
-        if [ -n "$VALUES" ]; then
-          before="$RUNNER_TEMP/before.yaml"
-          # a file that is new is compared with the defaults
-          git show "$BASE:$VALUES" > "$before" 2> /dev/null || echo '{}' > "$before"
-          "$chartgen" diff "$before" "$VALUES" --format markdown | sed "s|$before|$VALUES before|g" >> "$comment"
-        else
-          "$chartgen" diff --changed-since "$BASE" --format markdown >> "$comment"
-        fi
-        cat "$comment" >> "$GITHUB_STEP_SUMMARY"
-        comments="repos/$GITHUB_REPOSITORY/issues"
-        own=$(gh api --paginate "$comments/$NUMBER/comments" \
-          --jq '.[] | select(.body | startswith("<!-- chartgen diff -->")) | .id' | head -n 1) || own=""
-        if [ -n "$own" ]; then
-          write=(--method PATCH "$comments/comments/$own")
-        else
-          write=(--method POST "$comments/$NUMBER/comments")
-        fi
-        if ! gh api --silent "${write[@]}" --field "body=@$comment"; then
-          echo "::notice title=chartgen::the comment needs the permission pull-requests: write; the summary of this job has its text"
-          # who asked for a comment by name wants to know
-          if [ -n "$VALUES" ]; then exit 1; fi
-        fi
+        "$RUNNER_TEMP/chartgen/bin/chartgen" ci github-comment \
+          --diff="$VALUES" --arguments="$ARGUMENTS" --diff-arguments="$DIFF_ARGUMENTS" \
+          --number="$NUMBER" --base="$BASE" --head="$HEAD" --head-repository="$HEAD_REPOSITORY"

@@ -27,6 +27,7 @@ ENVIRONMENT = {**os.environ, "PYTHONPATH": str(ROOT)}
 COMPILED = 1 if OFFICIAL else 0.9
 RUNS, FLEET_RUNS = 31, 7
 CHARTS, RENDERED = 200, 40
+DIFF_CHARTS, DIFF_BUDGET_MB = 400, 200
 
 
 class Cost(NamedTuple):
@@ -120,8 +121,25 @@ def growth(folder: Path) -> None:
     print(f"memory: {few.ru_maxrss / unit:.0f} MB for 200 gateways, {many.ru_maxrss / unit:.0f} MB for 800")
 
 
+def measure_fleet_diff(folder: Path) -> None:
+    """Measure the memory of `diff --changed-since` after a change that affects every cluster. Exit if it is over budget."""
+    fleets.written(folder, DIFF_CHARTS)
+    identity = ("-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com", "-c", "commit.gpgsign=false")
+    for arguments in (("init", "--quiet"), ("add", "."), ("commit", "--quiet", "--message=fleet")):
+        subprocess.run(["git", *identity, *arguments], cwd=folder, check=True)
+    with (folder / "chartgen.yaml").open("a", encoding="utf-8") as build_file:
+        build_file.write("    set: {global.logLevel: trace}\n")
+    diff = command("diff", "--changed-since", "HEAD", "--format", "markdown", "--quiet")
+    process = subprocess.Popen(diff, cwd=folder, env=ENVIRONMENT, stdout=subprocess.DEVNULL)
+    _, status, usage = os.wait4(process.pid, 0)
+    megabytes = usage.ru_maxrss / (1024**2 if sys.platform == "darwin" else 1024)
+    print(f"diff of {DIFF_CHARTS} charts: {megabytes:.0f} MB, {usage.ru_utime + usage.ru_stime:.0f} s of CPU time")
+    if status or megabytes > DIFF_BUDGET_MB:
+        sys.exit(f"diff --changed-since failed, or exceeded its budget of {DIFF_BUDGET_MB} MB")
+
+
 def main() -> None:
-    for part in (one_chart, fleet, growth):
+    for part in (one_chart, fleet, growth, measure_fleet_diff):
         with tempfile.TemporaryDirectory() as folder:
             part(Path(folder))
 

@@ -3,8 +3,8 @@
 spec:
   inputs:
     files:
-      description: Values files, or folders to look for them in
-      default: .
+      description: Values files, or directories to search. By default, the whole repository, including the charts of chartgen.yaml
+      default: ""
     arguments:
       description: More arguments of `chartgen check`, such as `-f base.yaml --kube-version 1.33`
       default: ""
@@ -12,6 +12,12 @@ spec:
       description: What fails the job
       options: [error, warning, never]
       default: error
+    diff:
+      description: The values file that chartgen-diff.md is about. By default, the charts of chartgen.yaml
+      default: ""
+    diff-arguments:
+      description: More arguments for `chartgen diff`, such as `--namespace consul --fail-on loses-data`
+      default: ""
     requirement:
       description: What pip installs, such as https://HOST/OWNER/chartgen/archive/main.tar.gz
     image:
@@ -27,15 +33,9 @@ spec:
   image: $[[ inputs.image ]]
   script:
     - pip install --quiet --disable-pip-version-check --root-user-action ignore "$[[ inputs.requirement ]]"
-    # the merge request shows this one, the job's log the other
-    - chartgen check --quiet --format gitlab --fail-on never --output-file gl-code-quality-report.json $[[ inputs.arguments ]] $[[ inputs.files ]]
-    - chartgen check --fail-on $[[ inputs.fail-on ]] $[[ inputs.arguments ]] $[[ inputs.files ]]
-    # what the change does to the charts of chartgen.yaml
-    - |
-      if [ -n "$CI_MERGE_REQUEST_DIFF_BASE_SHA" ] && [ -f chartgen.yaml ]; then
-        git fetch --quiet --depth=1 origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
-        chartgen diff --changed-since "$CI_MERGE_REQUEST_DIFF_BASE_SHA" --format markdown --output-file chartgen-diff.md
-      fi
+    - >-
+      chartgen ci gitlab --fail-on="$[[ inputs.fail-on ]]" --diff="$[[ inputs.diff ]]" --diff-arguments="$[[ inputs.diff-arguments ]]"
+      -- $[[ inputs.arguments ]] $[[ inputs.files ]]
   artifacts:
     when: always
     expose_as: What the change does

@@ -40,20 +40,22 @@ def test_charts_that_change_in_the_same_way_are_one_row(repository: Path) -> Non
     assert done.returncode == 1, done.stderr
     head, *rows = [line.split("  ") for line in done.stdout.splitlines() if line]
     assert head[0] == "charts"
-    assert [row[0] for row in rows] == [
+    assert [row[0] for row in rows if row[0]] == [
         "consul-c",
         "consul-b",
+        "consul-d",
         "consul-a, consul-e, consul-f",
         "consul-new",
-        "consul-d",
     ]
     assert "refused" in done.stdout and "server.replicas: 3 → 5" in done.stdout
 
 
 def test_one_comment_for_all(repository: Path) -> None:
     done = run("diff", "--changed-since", "HEAD", "--format", "markdown", cwd=repository)
-    assert done.returncode == 0, done.stderr
+    # one chart has errors
+    assert done.returncode == 1, done.stderr
     assert done.stdout.startswith("### 7 charts change\n")
+    assert "`clusters/c.yaml:1:10`: " in done.stdout
     assert done.stdout.count("<details><summary>consul-") == 2
     assert "consul-b at HEAD → consul-b" in done.stdout and str(repository) not in done.stdout
 

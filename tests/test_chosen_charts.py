@@ -8,8 +8,10 @@ from pathlib import Path
 import pytest
 
 from chartgen import project
+from chartgen.project.changed import find_changes
 from chartgen.project.entries import charts_in
-from chartgen.project.revision import NoRevision, Revision, changed
+from chartgen.project.git import GitError
+from chartgen.project.revision import Revision
 from chartgen.project.trees import Disk
 from tests.test_cli import run
 
@@ -67,8 +69,8 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def since(revision: str = "HEAD") -> tuple[list[str], list[str]]:
     """The names of the charts that are other ones than at a revision, and of those that are gone."""
-    found = changed(charts_in(project.read()), Revision(revision))
-    return [build.name for build in found.builds], [build.name for build in found.gone]
+    found = find_changes(charts_in(project.read()), Revision(revision))
+    return [pair.new.name for pair in found.changed], [build.name for build in found.removed]
 
 
 ALL = ["c-a", "c-b", "c-c", "alone"]
@@ -143,12 +145,12 @@ def test_a_revision_finds_what_the_disk_does(repository: Path) -> None:
 
 
 def test_what_is_no_revision(repository: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:  # fmt: skip
-    with pytest.raises(NoRevision, match="no revision never"):
+    with pytest.raises(GitError, match="no revision never"):
         Revision("never")
     done = run("check", "--changed-since", "--output=x", cwd=Path())
     assert (done.returncode, "no revision" in done.stderr) == (2, True)
     monkeypatch.chdir(tmp_path_factory.mktemp("none"))
-    with pytest.raises(NoRevision):
+    with pytest.raises(GitError):
         Revision("HEAD")
 
 

@@ -25,11 +25,10 @@ PAGE = (ROOT / "docs" / "ci.md").read_text(encoding="utf-8")
 # a check of a pull request, a push of the chart, GitLab's include, and the hooks of pre-commit
 WORKFLOW, PUSH, INCLUDE, _ = re.findall(r"```yaml\n(.*?)```", PAGE, re.S)
 WRONG = 'server:\n  replicas: "3"\n  replica: 3\n'
-# GitHub's stand-in: says which comments there are, and keeps what it was asked
+# GitHub's stand-in: there are no comments yet, and it keeps the one that is written
 GH = """#!/usr/bin/env bash
 all="$*"
-printf '%s\\n' "$all" >> "$GH_CALLS"
-case "$all" in *--jq*) cat "$GH_COMMENTS" ;; *) cp "${all##*body=@}" "$GH_BODY" ;; esac
+case "$all" in *body=@*) cp "${all##*body=@}" "$GH_BODY" ;; esac
 """
 
 
@@ -93,45 +92,30 @@ def test_the_action_looks_through_the_folder_unless_told_otherwise(runner: Path,
     assert step("Check values", runner, tmp_path, ignored).returncode == 0
 
 
-def test_what_a_change_does_becomes_one_comment(runner: Path, tmp_path: Path) -> None:
-    """Written at the first push, renewed at the next; only GitHub itself is a stand-in."""
-    origin, checkout, bin_folder = (tmp_path / name for name in ("origin", "checkout", "bin"))
-    for folder in (origin, bin_folder):
-        folder.mkdir()
-    (origin / "values.yaml").write_text("server:\n  replicas: 3\n")
-    committed(origin)
-    base = subprocess.run(["git", "rev-parse", "HEAD"], cwd=origin, capture_output=True, text=True).stdout.strip()
-    (origin / "values.yaml").write_text("server:\n  replicas: 5\n")
-    git(origin, "commit", "--all", "--message", "more of them")
-    git(tmp_path, "clone", "--quiet", "--depth=1", origin.as_uri(), str(checkout))
-    (bin_folder / "gh").write_text(GH)
-    (bin_folder / "gh").chmod(0o755)
-    (tmp_path / "comments").write_text("")
+def test_comment_step_passes_its_inputs_to_the_command(runner: Path, tmp_path: Path) -> None:
+    """tests/cli/test_ci.py tests what the command does with them."""
+    (tmp_path / "base.yaml").write_text("server: {storage: 50Gi}\n")
+    (tmp_path / "values.yaml").write_text("server: {storage: 10Gi}\n")
+    committed(tmp_path)
+    base = subprocess.run(["git", "rev-parse", "HEAD"], cwd=tmp_path, capture_output=True, text=True).stdout.strip()
+    (tmp_path / "values.yaml").write_text("server: {replicas: 1}\n")
+    git(tmp_path, "commit", "--all", "--message", "use the volume size of the base")
+    (tmp_path / "gh").write_text(GH)
+    (tmp_path / "gh").chmod(0o755)
     environment = {
-        "PATH": f"{bin_folder}{os.pathsep}{os.environ['PATH']}", "BASE": base, "NUMBER": "7",
-        "GITHUB_REPOSITORY": "team/cluster", "GITHUB_STEP_SUMMARY": str(tmp_path / "summary"),
-        "GH_CALLS": str(tmp_path / "calls"), "GH_COMMENTS": str(tmp_path / "comments"), "GH_BODY": str(tmp_path / "body"),
-    }  # fmt: skip
-    for comments, asked in (
-        ("", "--method POST repos/team/cluster/issues/7/comments"),
-        ("42\n43\n", "--method PATCH repos/team/cluster/issues/comments/42"),
-    ):
-        (tmp_path / "comments").write_text(comments)
-        done = step("Say what the change does", runner, checkout, {"diff": "values.yaml"}, **environment)
-        assert done.returncode == 0, done.stderr
-        assert asked in (tmp_path / "calls").read_text().splitlines()[-1]
-        body = (tmp_path / "body").read_text()
-        assert body.startswith("<!-- chartgen diff -->\n")
-        assert "replicas" in body and "consul-server" in body
-        assert "### values.yaml before → values.yaml" in body
-    assert (tmp_path / "summary").read_text().count("<!-- chartgen diff -->") == 2
-    # without a file of values, the comment is about the charts of the build file, if there is one
-    (tmp_path / "calls").unlink()
-    assert step("Say what the change does", runner, checkout, {}, **environment).returncode == 0
-    assert not (tmp_path / "calls").exists()
-    (checkout / "chartgen.yaml").write_text("charts: [{name: consul, values: [values.yaml]}]\n")
-    assert step("Say what the change does", runner, checkout, {}, **environment).returncode == 0
-    assert "### 1 chart changes" in (tmp_path / "body").read_text()
+        "PATH": f"{tmp_path}{os.pathsep}{os.environ['PATH']}",
+        "BASE": base,
+        "NUMBER": "7",
+        "GITHUB_STEP_SUMMARY": str(tmp_path / "summary"),
+        "GH_BODY": str(tmp_path / "body"),
+    }
+    given = {"diff": "values.yaml", "arguments": "-f base.yaml", "diff-arguments": "--fail-on refused"}
+    done = step("Say what the change does", runner, tmp_path, given, **environment)
+    assert done.returncode == 1, done.stderr
+    body = (tmp_path / "body").read_text()
+    assert body.startswith("<!-- chartgen diff -->\n")
+    assert "### values.yaml before → values.yaml" in body and "StatefulSet" in body
+    assert body.endswith((tmp_path / "summary").read_text())
 
 
 def test_the_job_for_gitlab_runs(runner: Path, tmp_path: Path) -> None:

@@ -1,7 +1,7 @@
 """The charts of `chartgen.yaml` that a command line chooses, with the options that it gives them."""
 
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import click
 from click.core import ParameterSource
@@ -23,6 +23,9 @@ from chartgen.schema import releases, suggest
 from chartgen.target import Candidate, Origin
 from chartgen.values.inputs import Inputs, Read
 
+if TYPE_CHECKING:
+    from chartgen.project.revision import Revision
+
 # options that replace the field of the same name in all charts
 _REPLACED = (
     "version", "validate", "kube_version", "strict", "late", "sign_key", "mirror", "digests", "maintainers", "home",
@@ -35,18 +38,29 @@ def chosen(found: BuildFile, choice: Choice, output: Output) -> Charts:
 
     Raises BadParameter for a chart or a revision that does not exist.
     """
-    all_charts = charts_in(found)
-    if not all_charts.builds and not any_error(all_charts.findings):
-        message, hint = f"{project.FILE} defines no charts: no file matches its patterns", "check the paths in `values`"
-        empty = Finding("nothing-checked", message, "unwise", spans=(Span(project.FILE, 0, 0),), hint=hint)
-        all_charts = all_charts._replace(findings=(*all_charts.findings, empty))
-    some = _named(all_charts, choice.charts)
+    all_charts = list_charts(found)
+    some = select_charts(all_charts, choice.charts)
     if choice.changed_since is not None:
-        some = _changed(some, all_charts, choice.changed_since, output)
+        some = _select_changed(some, all_charts, choice.changed_since, output)
     if choice.shard is not None:
         part, parts = choice.shard
         # neighbours are similar and take similar time, so each part gets every N-th chart
         some = some._replace(builds=some.builds[part - 1 :: parts])
+    return some._replace(builds=tuple(map(apply_flags, some.builds)))
+
+
+def list_charts(build_file: BuildFile) -> Charts:
+    """Return all charts of chartgen.yaml, with a warning if its entries define none."""
+    charts = charts_in(build_file)
+    if charts.builds or any_error(charts.findings) or not build_file.has_charts:
+        return charts
+    message, hint = f"{project.FILE} defines no charts: no file matches its patterns", "check the paths in `values`"
+    empty = Finding("nothing-checked", message, "unwise", spans=(Span(project.FILE, 0, 0),), hint=hint)
+    return charts._replace(findings=(*charts.findings, empty))
+
+
+def apply_flags(build: Build) -> Build:
+    """Return a chart with the options of the command line in place of its keys in chartgen.yaml."""
     context = click.get_current_context()
     replaced = {option: context.params[option] for option in _REPLACED if is_given(option)}
     if is_given("output_dir"):
@@ -55,12 +69,8 @@ def chosen(found: BuildFile, choice: Choice, output: Output) -> Charts:
         replaced["consul"] = releases.current().name
     release, namespace = context.params.get("release"), context.params.get("namespace")
     flags = Candidate(Origin.FLAG, consul=replaced.get("consul"), release=release, namespace=namespace)
-    patches = context.params.get("patches", ())
-    builds = [
-        build._replace(**replaced, patches=(*build.patches, *(file for file in patches if file not in build.patches)))
-        for build in some.builds
-    ]
-    return some._replace(builds=tuple(build.with_candidates(flags) for build in builds))
+    patches = [file for file in context.params.get("patches", ()) if file not in build.patches]
+    return build._replace(**replaced, patches=(*build.patches, *patches)).with_candidates(flags)
 
 
 def is_given(option: str) -> bool:
@@ -68,7 +78,8 @@ def is_given(option: str) -> bool:
     return click.get_current_context().get_parameter_source(option) is ParameterSource.COMMANDLINE
 
 
-def _named(all_charts: Charts, names: tuple[str, ...]) -> Charts:
+def select_charts(all_charts: Charts, names: tuple[str, ...]) -> Charts:
+    """Return the charts that match the globs of --chart. Raise BadParameter for a glob that matches none."""
     if not names:
         return all_charts
     for name in names:
@@ -80,20 +91,38 @@ def _named(all_charts: Charts, names: tuple[str, ...]) -> Charts:
     return all_charts._replace(builds=all_charts.named(names))
 
 
-def _changed(some: Charts, all_charts: Charts, since: str, output: Output) -> Charts:
-    # it starts git
-    from chartgen.project import revision
+def open_revision(since: str) -> tuple["Revision", list[Finding]]:
+    """Return the commit that --changed-since compares with, and a warning if it may not be the merge base.
+
+    Raise BadParameter if there is no such revision.
+    """
+    # most commands do not need git
+    from chartgen.project import git
+    from chartgen.project.revision import Revision
 
     try:
-        found = revision.changed(some, revision.Revision(since))
-    except revision.NoRevision as error:
+        base = git.find_base(since)
+        revision = Revision(base.commit)
+    except git.GitError as error:
         raise click.BadParameter(str(error), param_hint="--changed-since") from None
-    output.info(f"since {since}: {len(found.builds)} of {len(some.builds)} charts changed")
-    existing = {(build.output, build.name) for build in all_charts.builds}
-    removed = [build.name for build in found.gone if (build.output, build.name) not in existing]
-    if removed:
-        output.info(f"since {since}: removed from {project.FILE}: {', '.join(removed)}")
-    return some._replace(builds=found.builds)
+    message = f"the clone has no merge base of {since} and HEAD; comparing with {since} itself"
+    return revision, [Finding("no-merge-base", message)] if base.is_fallback else []
+
+
+def _select_changed(some: Charts, all_charts: Charts, since: str, output: Output) -> Charts:
+    from chartgen.project.changed import find_changes
+
+    revision, warnings = open_revision(since)
+    changes = find_changes(all_charts, revision)
+    changed = {(pair.new.output, pair.new.name) for pair in changes.changed}
+    builds = tuple(build for build in some.builds if (build.output, build.name) in changed)
+    # not findings about the charts, so they do not count for --fail-on
+    for warning in warnings:
+        output.info(f"warning: {warning.message}; {warning.hint}")
+    output.info(f"since {since}: {len(builds)} of {len(some.builds)} charts changed")
+    if changes.removed:
+        output.info(f"since {since}: removed from {project.FILE}: {', '.join(old.name for old in changes.removed)}")
+    return some._replace(builds=builds)
 
 
 def single(found: BuildFile, name: str, inputs: Inputs, adjustments: common.Adjustments, output: Output) -> Build:

@@ -15,6 +15,7 @@ from chartgen.version import __version__
 COMMANDS = {
     "build": "build:build",
     "check": "check:check",
+    "ci": "ci:ci",
     "completion": "shells:completion",
     "diff": "diff:diff",
     "explain": "explain:explain",

@@ -1,14 +1,17 @@
 """The command `diff`."""
 
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from functools import partial
+from typing import Any
 
 import click
 
 from chartgen import diff as comparison
-from chartgen.cli import branch
+from chartgen.cli import branch, changed_file
 from chartgen.cli import options as common
 from chartgen.cli.build_file import single
-from chartgen.cli.chart_options import COMPARED_CHARTS, Choice
+from chartgen.cli.chart_options import COMPARED_CHARTS
 from chartgen.cli.command import command, typed
 from chartgen.cli.exit_codes import FINDINGS, FINE
 from chartgen.cli.missing_values import values_here
@@ -16,10 +19,11 @@ from chartgen.cli.output import Output
 from chartgen.cli.target import print_next_step
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
-from chartgen.diff import charts, comment, difference, upgrade
+from chartgen.diff import charts, comment, difference, gate, upgrade
 from chartgen.diff.difference import Difference
 from chartgen.diff.state import State
 from chartgen.diff.text import text
+from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
 from chartgen.project.build import Build
 from chartgen.project.states import compile_state
@@ -30,10 +34,8 @@ from chartgen.publishing.next_step import Action, NextStep
 from chartgen.schema import releases
 from chartgen.target import Candidate, Target, resolve_target
 from chartgen.target.text import describe_target, serialize_target
+from chartgen.values.files import is_pipe, pipes_read_once
 from chartgen.values.inputs import Inputs
-
-# from the worst consequence of an upgrade to none
-_FAIL_ON = ("refused", "loses-data", "restarts", "any", "never")
 
 
 @command()
@@ -41,7 +43,7 @@ _FAIL_ON = ("refused", "loses-data", "restarts", "any", "never")
 @COMPARED_CHARTS
 @click.option(
     "--changed-since", metavar="REV",
-    help="Compare all charts of chartgen.yaml that have changed since this git revision.",
+    help="Compare FILE, or all charts of chartgen.yaml, with the commit where the branch left this git revision.",
 )  # fmt: skip
 @common.adjust_options
 @common.compile_options
@@ -53,8 +55,8 @@ _FAIL_ON = ("refused", "loses-data", "restarts", "any", "never")
 )  # fmt: skip
 @click.option("--spelling", is_flag=True, help="Include differences in formatting, which change nothing.")
 @click.option(
-    "--fail-on", type=click.Choice(_FAIL_ON), default="never", show_default=True,
-    help="Exit with 1 if an upgrade has this consequence or a worse one; `any` is any difference.",
+    "--fail-on", type=click.Choice(gate.LEVELS), default="never", show_default=True,
+    help="Exit with 1 if an upgrade has this consequence or a worse one, or if a side is empty or invalid; `any` is any difference.",
 )  # fmt: skip
 @common.output_options(("text", "json", "markdown"), to_file=True)
 @click.argument("old", metavar="[OLD", required=False)
@@ -91,36 +93,76 @@ def diff(
       chartgen diff main.yaml values.yaml --format markdown --output-file comment.md
       chartgen diff --chart consul-production
       chartgen diff --changed-since origin/main
+      chartgen diff --changed-since origin/main -f base.yaml production.yaml
     """
-    build_file = common.read_build_file(ignore=ignore)
-    if changed_since is not None:
-        if old is not None or inputs != Inputs():
-            raise click.UsageError("--changed-since compares the charts of chartgen.yaml: leave out files and values.")
-        charts_of_file = branch.compared(build_file, Choice(tuple(chart_names)), changed_since, output)
-        branch.write(charts_of_file, changed_since, output)
-        return FINDINGS if any(_fails(each.difference, fail_on) for each in charts_of_file if each.difference) else FINE
-    if chart_names:
-        if old is not None:
-            raise click.UsageError("Name either charts of chartgen.yaml with --chart, or OLD and NEW.")
-        if len(chart_names) > 2:
-            raise click.UsageError("--chart can be given once or twice.")
-        builds = [single(build_file, name, inputs, adjustments, output) for name in chart_names]
-        first, second = _charts(builds, build_file.selection)
-    elif old is None or new is None:
-        raise click.UsageError("Name two states: `chartgen diff OLD NEW`, or `chartgen diff --chart NAME`")
-    else:
-        _stop_if_forgotten(old, new, inputs)
-        options = Options(**compiling._asdict(), selection=build_file.selection, alterations=adjustments.read())
-        options = options.with_candidates(target_flags, *_inspect_states(old, new, inputs, build_file))
-        first, second = comparison.read(old, new, inputs, options, resolve_target(options.candidates))
+    with _comment_on_errors(output):
+        build_file = common.read_build_file(ignore=ignore)
+        if changed_since is not None and old is None:
+            if inputs != Inputs():
+                raise click.UsageError(
+                    "With --changed-since, -f and --set need a FILE to compare; charts have their own values."
+                )
+            format_details = partial(_format_chart_details, output, objects, spelling=spelling)
+            return branch.compare_charts(build_file, chart_names, changed_since, fail_on, format_details, output)
+        if chart_names:
+            if old is not None:
+                raise click.UsageError("Name either charts of chartgen.yaml with --chart, or OLD and NEW.")
+            if len(chart_names) > 2:
+                raise click.UsageError("--chart can be given once or twice.")
+            builds = [single(build_file, name, inputs, adjustments, output) for name in chart_names]
+            first, second = _charts(builds, build_file.selection)
+            gaps: list[Finding] = []
+        else:
+            old, new = _validate_states(old, new, inputs, has_revision=changed_since is not None)
+            options = Options(**compiling._asdict(), selection=build_file.selection, alterations=adjustments.read())
+            options = options.with_candidates(target_flags, *_inspect_states(old, new, inputs, build_file))
+            if changed_since is not None:
+                first, second, gaps = changed_file.read_states(new, changed_since, inputs, adjustments, options)
+            else:
+                first, second, gaps = _read_states(old, new, inputs, options)
+    # without --fail-on, the comparison is shown with a note
+    gaps = gaps if fail_on != "never" else []
     target = second.target
     found = upgrade.decided(comparison.compared(first, second, target), first, second)
-    _print(found, first, second, output, objects, spelling=spelling)
+    _print(found, first, second, gaps, output, objects, spelling=spelling)
+    if gaps:
+        return FINDINGS
     if output.format == "text" and (stops := found.stops):
         _print_first_stop(stops, second, output)
     elif output.format == "text" and first.kind == "manifests" and second.kind == "chart" and second.flags is not None:
         _print_next(found, first, second, target, output)
-    return FINDINGS if _fails(found, fail_on) else FINE
+    return FINDINGS if gate.reaches_level(fail_on, found.consequence, is_changed=gate.has_changes(found)) else FINE
+
+
+@contextmanager
+def _comment_on_errors(output: Output) -> Iterator[None]:
+    """Write the errors as the comment, so that a pull request never keeps the verdict of an earlier push."""
+    try:
+        yield
+    except Rejected as rejected:
+        if output.format == "markdown":
+            output.write(comment.format_failure(rejected.diagnostics))
+        raise
+
+
+def _validate_states(old: str | None, new: str | None, inputs: Inputs, *, has_revision: bool) -> tuple[str, str]:
+    """Return the old and the new state of the command line; with a revision, they are the same. Raise UsageError otherwise."""
+    if has_revision and old is not None:
+        if new is not None or comparison.names_no_file(old) or any(map(is_pipe, comparison.list_files(old))):
+            raise click.UsageError("--changed-since takes one FILE in the repository, or none for all charts.")
+        return old, old
+    if old is None or new is None:
+        raise click.UsageError("Name two states: `chartgen diff OLD NEW`, or `chartgen diff --chart NAME`")
+    _stop_if_forgotten(old, new, inputs)
+    return old, new
+
+
+def _read_states(old: str, new: str, inputs: Inputs, options: Options) -> tuple[State, State, list[Finding]]:
+    """Return both states, and the reasons why a gate cannot trust them."""
+    with pipes_read_once():
+        first, second = comparison.read(old, new, inputs, options, resolve_target(options.candidates))
+        gaps = [*gate.find_gaps(first, comparison.list_files(old)), *gate.find_gaps(second, comparison.list_files(new))]
+    return first, second, gaps
 
 
 def _stop_if_forgotten(old: str, new: str, inputs: Inputs) -> None:
@@ -172,9 +214,16 @@ def _print_next(found: Difference, running: State, chart: State, target: Target,
 
 
 def _print(
-    found: Difference, first: State, second: State, output: Output, objects: Sequence[str], *, spelling: bool
+    found: Difference,
+    first: State,
+    second: State,
+    gaps: Sequence[Finding],
+    output: Output,
+    objects: Sequence[str],
+    *,
+    spelling: bool,
 ) -> None:
-    findings = tuple(dict.fromkeys((*first.findings, *second.findings)))
+    findings = tuple(dict.fromkeys((*gaps, *first.findings, *second.findings)))
     if output.format == "json":
         output.data(findings, difference=difference.data(found), target=serialize_target(second.target))
         return
@@ -182,14 +231,20 @@ def _print(
     if used := describe_target(second.target):
         output.info(f"target: {used}")
     if output.format == "markdown":
-        output.write(comment.markdown(found, spelling=spelling))
+        output.write(comment.markdown(found, spelling=spelling, findings=findings))
     else:
-        colour, width = output.wants_colour(), output.columns()
-        details = output.verbose
-        output.write(text(found, details=details, objects=objects, spelling=spelling, colour=colour, width=width))
+        output.write(_format_text(output, objects, found, spelling=spelling))
 
 
-def _fails(found: Difference, fail_on: str) -> bool:
-    if fail_on == "any":
-        return any(impact.change.weight != "stored" for impact in found.impacts)
-    return fail_on != "never" and found.consequence in _FAIL_ON[: _FAIL_ON.index(fail_on) + 1]
+def _format_text(output: Output, objects: Sequence[str], found: Difference, *, spelling: bool) -> str:
+    colour, width = output.wants_colour(), output.columns()
+    return text(found, details=output.verbose, objects=objects, spelling=spelling, colour=colour, width=width)
+
+
+def _format_chart_details(output: Output, objects: Sequence[str], found: Difference, *, spelling: bool) -> Any:
+    """Format the difference of one of many charts. Plain text has only the table, unless an option asks for more."""
+    if output.format == "json":
+        return difference.data(found)
+    if output.format == "markdown":
+        return comment.markdown(found, spelling=spelling)
+    return _format_text(output, objects, found, spelling=spelling) if output.verbose or objects or spelling else None

@@ -53,11 +53,11 @@ def read(old: str, new: str, common: Inputs, options: Options, target: Target) -
     if wrong:
         raise Rejected(wrong)
     first, second = found
-    return _with_one_note(first, is_strict=options.strict), second
+    return summarize_mistakes(first, is_strict=options.strict), second
 
 
-def _with_one_note(old: State, *, is_strict: bool) -> State:
-    """The old state as if it were compiled in the same mode as the new one, with a note in place of its findings."""
+def summarize_mistakes(old: State, *, is_strict: bool) -> State:
+    """Return the old state as if it were compiled in the same mode as the new one, with one note in place of its findings."""
     if not is_strict or old.kind != "values":
         return old
     mistakes = [finding for finding in old.findings if finding.weight == "harmful"]

@@ -1,48 +1,69 @@
 """Groups the charts that a branch changes: those that change in the same way are one row of a table, the worst first."""
 
 import json
+import re
+import shlex
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any, Literal, NamedTuple
 
-from chartgen.changes.consequences import CONSEQUENCES
-from chartgen.diff import comment, difference
+from chartgen.changes.consequences import CONSEQUENCES, Consequence
+from chartgen.diff import comment, gate
 from chartgen.diff.difference import WORDS, Difference
 from chartgen.diff.state import State
-from chartgen.findings import dotted
+from chartgen.findings import Finding, any_error, dotted
 from chartgen.values import tree
-from chartgen.values.user_text import code_in_cell, plain
+from chartgen.values.user_text import code, code_in_cell, plain
 
-What = Literal["changed", "new", "removed", "wrong"]
-_HAPPENS = {
+What = Literal["changed", "new", "removed", "wrong", "unknown"]
+_OUTCOMES = {
     "new": "a new chart",
-    "removed": "no longer in chartgen.yaml",
-    "wrong": "has errors: see `chartgen check`",
+    "removed": "no longer in chartgen.yaml; uninstalling it loses data",
+    "wrong": "has errors",
+    "unknown": "cannot be compared",
 }
 # how many charts and settings a row names
 _NAMES, _SETTINGS = 3, 3
+_MAX_SETTING_LENGTH = 160
 
 
-class Compared(NamedTuple):
-    """A chart of the build file, how it changes, and the settings that differ, such as `server.replicas: 3 → 5`."""
+class ChartChange(NamedTuple):
+    """How a chart of chartgen.yaml changes.
+
+    `settings` are the values that differ, such as `server.replicas: 3 → 5`. `details` is the difference in the output format.
+    `old_name` is set if the chart replaces a removed one with the same values files.
+    """
 
     name: str
     what: What
-    difference: Difference | None = None
+    consequence: Consequence = "nothing"
+    is_changed: bool = True
+    verdict: str = ""
+    version: str = ""
     settings: tuple[str, ...] = ()
+    details: Any = None
+    old_name: str = ""
 
     @property
-    def happens(self) -> str:
-        """What happens to a release of the chart, in a few words."""
-        if self.difference is None:
-            return _HAPPENS[self.what]
-        words, harm = WORDS[self.difference.consequence], self.difference.harm
-        return f"{words}: {harm}" if harm else words
+    def outcome(self) -> str:
+        """What happens to a Helm release of the chart, in a few words."""
+        if self.old_name:
+            return f"renamed from {self.old_name}; as an upgrade, {self.verdict}"
+        return self.verdict or _OUTCOMES[self.what]
 
-    @property
-    def version(self) -> str:
-        """The part of the chart's version that increases."""
-        return (self.difference.bump or "the same") if self.difference is not None else ""
+
+def summarize(name: str, difference: Difference, changed_settings: tuple[str, ...]) -> ChartChange:
+    """Reduce the difference of a chart to what its row needs."""
+    words, harm = WORDS[difference.consequence], difference.harm
+    verdict, version = f"{words}: {harm}" if harm else words, difference.bump or "the same"
+    is_changed = gate.has_changes(difference)
+    return ChartChange(name, "changed", difference.consequence, is_changed, verdict, version, changed_settings)
+
+
+def abbreviate(since: str) -> str:
+    """Return the argument of --changed-since as a short name for the old state."""
+    name = since.removesuffix("..HEAD").rstrip(".")
+    return name[:12] if re.fullmatch("[0-9a-f]{40,}", name) else name
 
 
 def settings(new: State, old: State) -> tuple[str, ...]:
@@ -55,60 +76,65 @@ def settings(new: State, old: State) -> tuple[str, ...]:
     )
 
 
-def grouped(charts: Sequence[Compared]) -> list[list[Compared]]:
+def grouped(charts: Sequence[ChartChange]) -> list[list[ChartChange]]:
     """The charts that change in the same way, the worst first."""
-    groups: dict[Any, list[Compared]] = {}
+    groups: dict[Any, list[ChartChange]] = {}
     for chart in charts:
-        consequence = chart.difference.consequence if chart.difference is not None else ""
-        groups.setdefault((chart.what, consequence, chart.happens, chart.version, chart.settings), []).append(chart)
+        groups.setdefault((chart.what, chart.outcome, chart.version, chart.settings), []).append(chart)
     return sorted(groups.values(), key=lambda group: (_rank(group[0]), -len(group)))
 
 
-def _rank(chart: Compared) -> int:
-    if chart.what == "wrong":
-        return -1
-    return CONSEQUENCES.index(chart.difference.consequence) if chart.difference is not None else len(CONSEQUENCES)
+def _rank(chart: ChartChange) -> int:
+    return {"wrong": -2, "unknown": -1}.get(chart.what, CONSEQUENCES.index(chart.consequence))
 
 
-def rows(charts: Sequence[Compared]) -> Iterator[tuple[str, str, str, str]]:
+def rows(charts: Sequence[ChartChange]) -> Iterator[tuple[str, str, str, str]]:
     """(charts, what happens, settings, version) of each group."""
     for group in grouped(charts):
         names = ", ".join(chart.name for chart in group[:_NAMES])
         more = f" and {len(group) - _NAMES} more" if len(group) > _NAMES else ""
         first = group[0]
         others = len(first.settings) - _SETTINGS
-        why = ", ".join(first.settings[:_SETTINGS]) + (f" and {others} more" if others > 0 else "")
-        yield names + more, first.happens, why, first.version
+        listed = ", ".join(comment.truncate(setting, _MAX_SETTING_LENGTH) for setting in first.settings[:_SETTINGS])
+        yield names + more, first.outcome, listed + (f" and {others} more" if others > 0 else ""), first.version
 
 
-def markdown(charts: Sequence[Compared], since: str) -> str:
-    """The table as a comment for a pull request, with the details of one chart of each group to unfold."""
+def markdown(charts: Sequence[ChartChange], findings: Sequence[Finding], since: str) -> str:
+    """Format the table as a pull request comment, with the details of one chart of each group, as far as they fit."""
+    if not charts and any_error(findings):
+        return comment.format_failure(findings)
+    problems = "".join(f"{line}\n" for line in comment.list_problems(findings))
     if not charts:
-        return f"### No chart changes\n\nAll charts are as at `{since}`.\n"
+        return f"### No chart changes\n\n{problems}All charts are as at {code(abbreviate(since))}.\n"
     count = "1 chart changes" if len(charts) == 1 else f"{len(charts)} charts change"
-    table = "".join(
-        f"| {plain(names)} | **{plain(happens)}** | {code_in_cell(why) if why else ''} | {version} |\n"
-        for names, happens, why, version in rows(charts)
-    )
-    text = f"### {count}\n\n| charts | what happens | because of | new version |\n|---|---|---|---|\n{table}"
-    for group in grouped(charts):
-        if group[0].difference is not None:
-            details = comment.markdown(group[0].difference)
-            folded = f"\n<details><summary>{plain(group[0].name)}</summary>\n\n{details}\n</details>\n"
+    text = f"### {count}\n\n{problems}| charts | what happens | because of | new version |\n|---|---|---|---|\n"
+    command = f"chartgen diff --changed-since {shlex.quote(since)}"
+    table = [*rows(charts)]
+    for number, (names, outcome, why, version) in enumerate(table):
+        cells = (plain(names), f"**{comment.format_cell(outcome)}**", code_in_cell(why) if why else "", version)
+        row = f"| {' | '.join(cells)} |\n"
+        if len(text) + len(row) > comment.MAX_COMMENT:
+            return (
+                f"{text}\n{len(table) - number} more rows do not fit into a comment. {code(command)} prints them all.\n"
+            )
+        text += row
+    for first, *_ in grouped(charts):
+        if first.details is not None:
+            folded = f"\n<details><summary>{plain(first.name)}</summary>\n\n{first.details}\n</details>\n"
             if len(text) + len(folded) > comment.MAX_COMMENT:
-                text += f"\n`chartgen diff --changed-since {since} --chart {group[0].name}` has the details.\n"
-                break
+                return f"{text}\n{code(f'{command} --chart {first.name} -v')} has the details.\n"
             text += folded
     return text
 
 
-def data(charts: Sequence[Compared]) -> list[dict[str, Any]]:
+def data(charts: Sequence[ChartChange]) -> list[dict[str, Any]]:
     return [
         {
             "name": chart.name,
             "what": chart.what,
             "settings": [*chart.settings],
-            **({"difference": difference.data(chart.difference)} if chart.difference is not None else {}),
+            **({"difference": chart.details} if chart.details is not None else {}),
+            **({"renamedFrom": chart.old_name} if chart.old_name else {}),
         }
         for chart in charts
     ]

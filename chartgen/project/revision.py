@@ -1,146 +1,191 @@
-"""Reads a build file and its files from a git revision, and finds the charts that have changed since then."""
+"""Reads the files of a git commit as a checkout would have them, through symbolic links and submodules."""
 
+import os
 import posixpath
-import subprocess
-from collections.abc import Iterable
+import tempfile
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import chdir, contextmanager
+from functools import lru_cache
+from itertools import filterfalse, takewhile
+from pathlib import Path
 from typing import NamedTuple
 
-from chartgen import project
-from chartgen.findings import Rejected
-from chartgen.project import patterns
-from chartgen.project.build import FILE_FIELDS, KEYS, Build, Charts
-from chartgen.project.entries import charts_in
-from chartgen.project.trees import Disk, Tree, ValuesFiles, normal
-from chartgen.values import comments, layer
+from chartgen.project import git, patterns
+from chartgen.project.trees import normal
+from chartgen.values import files
 from chartgen.values.findings import reject
-from chartgen.values.source import Source
-from chartgen.values.tree import same
 
-# git's file mode for symbolic links
-_LINK = "120000"
-_LONGEST_CHAIN_OF_LINKS = 20
+# git's file modes
+_FILE, _LINK, _SUBMODULE = "100644", "120000", "160000"
+_MAX_LINKS = 20
 
 
-class NoRevision(Exception):
-    """The revision does not exist, or git is not installed. The message says which."""
+class _Entry(NamedTuple):
+    """A file, link or submodule in the repository at the path `repository`. Without `object_id`, its content is unavailable."""
+
+    mode: str
+    object_id: str
+    repository: str
 
 
 class Revision:
-    """The files of a commit, relative to the current folder. Raises NoRevision if there is no such commit."""
+    """The files of a commit. Paths are relative to `directory`, which starts as the current one.
+
+    Raises GitError if there is no such commit.
+    """
 
     def __init__(self, name: str) -> None:
-        folder = _git("rev-parse", "--show-prefix").decode().rstrip("\n")
-        try:
-            commit = _git("rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}").decode().strip()
-        except NoRevision:
-            raise NoRevision(f"git has no revision {name} here; a clone may be too shallow for it") from None
-        # the mode and the hash of each file; a row is `100644 blob 8baef1b4…<tab>values.yaml`
-        self._files: dict[str, tuple[str, str]] = {}
-        rows = _git("ls-tree", "-r", "-z", "--full-tree", commit).decode(errors="surrogateescape").split("\0")
-        for row in filter(None, rows):
-            about, _, path = row.partition("\t")
-            mode, kind, blob = about.split(" ")
-            if kind == "blob":
-                self._files[posixpath.relpath(path, folder or ".")] = mode, blob
+        self.commit = git.resolve_commit(name)
+        self._root = git.read_line("rev-parse", "--show-toplevel")
+        # relative to the root of the repository, as are the keys of both maps below
+        self.directory = normal(git.read_line("rev-parse", "--show-prefix"))
+        self._entries: dict[str, _Entry] = {}
+        self._children: dict[str, set[str]] = {}
+        self._add_commit(self.commit, ".")
 
     def matching(self, pattern: str) -> Iterable[str]:
         wanted = normal(pattern)
-        return sorted(path for path in self._files if patterns.matches(wanted, path) and self.has(path))
+        *directories, _ = wanted.split("/")
+        start = [*takewhile(lambda name: not patterns.is_glob(name), directories)]
+        depth = None if "**" in wanted else len(directories) - len(start)
+        return sorted(path for path in self._walk("/".join(start), depth) if patterns.matches(wanted, path))
 
     def has(self, path: str) -> bool:
-        return self._blob(path) is not None
+        return self._resolve(path) in self._entries
 
     def read(self, path: str) -> bytes:
-        blob = self._blob(path)
-        if blob is None:
+        entry = self._entries.get(self._resolve(path))
+        if entry is None:
             reject("file-not-found", f"there was no file {path} in this revision", path)
-        return _git("cat-file", "blob", blob)
+        if not entry.object_id:
+            reject("unreadable-file", f"{path} is in a submodule whose commit at this revision was not fetched", path)
+        return _read_blob(entry)
 
-    def _blob(self, path: str) -> str | None:
-        """The hash of a file's content in git, or None if there is no such file. Links are followed."""
-        path = normal(path)
-        for _ in range(_LONGEST_CHAIN_OF_LINKS):
-            mode, blob = self._files.get(path, ("", None))
-            if mode != _LINK or blob is None:
-                return blob
-            target = _git("cat-file", "blob", blob).decode(errors="surrogateescape")
-            path = normal(posixpath.join(posixpath.dirname(path), target))
-        return None
+    def find_old_path(self, path: str) -> str | None:
+        """Return the path that a file or directory of the working tree had in this commit, or None if it did not exist."""
+        if self.has(path) or self._resolve(path) in self._children:
+            return path
+        in_repository = self._locate(path)
+        old = None if in_repository.startswith("../") else git.find_old_path(self.commit, in_repository)
+        return posixpath.relpath(old, self.directory) if old is not None and old in self._entries else None
+
+    def list_deleted(self, name: str) -> list[str]:
+        """Return the paths of the files with this name that the working tree no longer has."""
+        paths = (path for path in self._entries if posixpath.basename(path) == name)
+        deleted = (path for path in paths if not os.path.lexists(os.path.join(self._root, path)))
+        return [posixpath.relpath(path, self.directory) for path in deleted]
+
+    def is_unversioned(self, path: str) -> bool:
+        """Return whether git cannot know a file of the working tree, because it is ignored or outside the repository."""
+        is_outside = not Path(path).resolve().is_relative_to(Path(self._root).resolve())
+        return is_outside or git.succeeds("check-ignore", "--quiet", "--", path)
+
+    @contextmanager
+    def check_out(self, old_paths: Mapping[str, str | None], empty: Sequence[str] = ()) -> Iterator[None]:
+        """Run the block in a temporary directory where each relative path has the content of its old path in this commit.
+
+        A path whose old path is None keeps its current content, and those in `empty` become empty values files. Raise
+        `Rejected` if a file cannot be read.
+        """
+        with tempfile.TemporaryDirectory() as temporary:
+            # nested so that no path with `..` leaves the temporary one
+            depth = max((normal(path).split("/").count("..") for path in (*old_paths, *empty)), default=0)
+            here = Path(temporary, *["_"] * depth)
+            here.mkdir(parents=True, exist_ok=True)
+            for path, old_path in old_paths.items():
+                if not os.path.isabs(path):
+                    self._export(path, old_path, here)
+            for path in filterfalse(os.path.isabs, empty):
+                _create_file(here / path, b"{}")
+            with chdir(here):
+                yield
+
+    def _export(self, path: str, old_path: str | None, here: Path) -> None:
+        if old_path is None:
+            _create_file(here / path, files.read(path))
+        elif self._resolve(old_path) not in self._children:
+            _create_file(here / path, self.read(old_path))
+        else:
+            for file in self._walk(normal(old_path), None):
+                _create_file(here / path / posixpath.relpath(file, old_path), self.read(file))
+
+    def _add_commit(self, commit: str, prefix: str) -> None:
+        """Add the files of the repository, or of the submodule at `prefix`."""
+        repository = os.path.join(self._root, prefix)
+        for row in git.read_fields("-C", repository, "ls-tree", "-r", "-z", "--full-tree", commit):
+            # `100644 blob 8baef1b4…<tab>values.yaml`
+            about, _, name = row.partition("\t")
+            mode, _, object_id = about.split(" ")
+            if ".." in name.split("/"):
+                # git stores such a name, but never checks it out
+                continue
+            path = normal(posixpath.join(prefix, name))
+            if mode == _SUBMODULE:
+                self._add_submodule(object_id, path)
+            else:
+                self._add_entry(path, _Entry(mode, object_id, repository))
+
+    def _add_submodule(self, commit: str, path: str) -> None:
+        repository = os.path.join(self._root, path)
+        if not os.path.exists(os.path.join(repository, ".git")):
+            return
+        if git.succeeds("-C", repository, "cat-file", "-e", commit):
+            self._add_commit(commit, path)
+            return
+        # assume today's files, so that an optional layer is reported as unreadable instead of being omitted
+        for name in git.read_fields("-C", repository, "ls-files", "-z"):
+            self._add_entry(f"{path}/{name}", _Entry(_FILE, "", repository))
+
+    def _add_entry(self, path: str, entry: _Entry) -> None:
+        self._entries[path] = entry
+        while path != ".":
+            parent, name = posixpath.split(path)
+            path = parent or "."
+            self._children.setdefault(path, set()).add(name)
+
+    def _locate(self, path: str) -> str:
+        """Return a path relative to the root of the repository."""
+        if os.path.isabs(path):
+            return normal(os.path.relpath(path, self._root))
+        return normal(posixpath.join(self.directory, normal(path)))
+
+    def _resolve(self, path: str) -> str:
+        """Return a path relative to the root of the repository, with every link in it followed; "" for a cycle of links."""
+        resolved, remaining, links = ".", self._locate(path).split("/"), 0
+        while remaining:
+            candidate = normal(posixpath.join(resolved, remaining.pop(0)))
+            entry = self._entries.get(candidate)
+            if entry is None or entry.mode != _LINK:
+                resolved = candidate
+                continue
+            links += 1
+            target = os.fsdecode(_read_blob(entry))
+            if links > _MAX_LINKS:
+                return ""
+            if os.path.isabs(target):
+                resolved, target = ".", self._locate(target)
+            remaining = [*target.split("/"), *remaining]
+        return resolved
+
+    def _walk(self, directory: str, depth: int | None, parents: tuple[str, ...] = ()) -> Iterator[str]:
+        """Yield the files in a directory, and in at most `depth` levels below it."""
+        resolved = self._resolve(directory)
+        if resolved in parents:
+            return
+        for name in self._children.get(resolved, ()):
+            path = posixpath.join(directory, name)
+            if self.has(path):
+                yield path
+            elif depth != 0:
+                yield from self._walk(path, depth and depth - 1, (*parents, resolved))
 
 
-def _git(*arguments: str) -> bytes:
-    try:
-        done = subprocess.run(["git", *arguments], capture_output=True, check=False)
-    except FileNotFoundError:
-        raise NoRevision("git is not installed") from None
-    if done.returncode:
-        raise NoRevision(done.stderr.decode(errors="replace").strip().removeprefix("fatal: "))
-    return done.stdout
+def _create_file(path: Path, content: bytes) -> None:
+    path = Path(os.path.normpath(path))
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(content)
 
 
-class Changed(NamedTuple):
-    """The builds that have changed, and those that no longer exist. `before` has the old build of each changed one; None if it is new."""
-
-    builds: tuple[Build, ...]
-    gone: tuple[Build, ...]
-    before: tuple[Build | None, ...] = ()
-
-
-def changed(now: Charts, revision: Tree) -> Changed:
-    """The charts that are new or have different inputs than at a revision.
-
-    The inputs are the merged values, the chart's settings in `chartgen.yaml` and the selection of findings. A value that only moved
-    to a different file is no change, and neither is a comment that ignores no finding.
-    """
-    try:
-        old = project.of(revision.read(project.FILE)) if revision.has(project.FILE) else project.BuildFile()
-    except Rejected:
-        return Changed(now.builds, (), (None,) * len(now.builds))
-    before = charts_in(old, revision)
-    old_builds = {_place(build): build for build in before.builds}
-    places = {_place(build) for build in now.builds}
-    gone = tuple(build for place, build in old_builds.items() if place not in places)
-    all_differ = (now.selection, now.fail_on) != (before.selection, before.fail_on)
-    files, old_files = ValuesFiles(Disk()), ValuesFiles(revision)
-    pairs = [
-        (build, old)
-        for build, old in ((build, old_builds.get(_place(build))) for build in now.builds)
-        if all_differ or not _is_same(build, files, old, old_files)
-    ]
-    return Changed(tuple(build for build, _ in pairs), gone, tuple(old for _, old in pairs))
-
-
-def _place(build: Build) -> tuple[str, str]:
-    return normal(build.output), build.name
-
-
-def _is_same(build: Build, files: ValuesFiles, old: Build | None, old_files: ValuesFiles) -> bool:
-    """Whether a build has the same inputs as an old one. With errors, it counts as changed."""
-    if old is None or build.findings or old.findings:
-        return False
-    if any(getattr(build, field) != getattr(old, field) for field in KEYS.values()):
-        return False
-    if not all(_same_files(getattr(build, field), files.tree, old_files.tree) for field in FILE_FIELDS):
-        return False
-    if build.files == old.files and _same_files(build.files, files.tree, old_files.tree):
-        return same([each.data for each in build.sets], [each.data for each in old.sets])
-    read, old_read = build.read(files), old.read(old_files)
-    if read.findings or old_read.findings:
-        return False
-    same_ignores = _ignored(read.sources) == _ignored(old_read.sources)
-    return same_ignores and same(layer(read.sources), layer(old_read.sources))
-
-
-def _ignored(sources: Iterable[Source]) -> list[tuple[tuple[str, ...], str]]:
-    """The codes in `ignore` comments, each with the text of its line; "" if the comment is for the whole file."""
-    return sorted(
-        (ignore.codes, each.lines[ignore.line - 1].strip() if ignore.line else "")
-        for each in sources
-        for ignore in comments.ignores(each)[0]
-    )
-
-
-def _same_files(files: str | Iterable[str] | None, new: Tree, old: Tree) -> bool:
-    """Whether one or several files have the same content in both trees."""
-    paths = [files] if isinstance(files, str) else files or ()
-    return all(new.has(path) and old.has(path) and new.read(path) == old.read(path) for path in paths)
+@lru_cache(maxsize=64)
+def _read_blob(entry: _Entry) -> bytes:
+    return git.run("-C", entry.repository, "cat-file", "blob", entry.object_id)

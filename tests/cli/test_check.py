@@ -12,10 +12,7 @@ VALID = "connectInject: {enabled: true}\n"
 PEERING = "global: {peering: {enabled: true}}\nmeshGateway: {enabled: true}\n"
 TLS = "global: {tls: {enabled: true}}\n"
 
-
-@pytest.fixture(autouse=True)
-def in_empty_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.chdir(tmp_path)
+pytestmark = pytest.mark.usefixtures("in_tmp_path")
 
 
 @pytest.mark.parametrize("arguments", [(".",), ("--skip-others", "deploy/values.yaml")])

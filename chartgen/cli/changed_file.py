@@ -1,0 +1,110 @@
+"""What `diff --changed-since REV FILE` does: it reads one state from a git revision and from the working tree."""
+
+import os
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+from pathlib import Path
+
+from chartgen import diff as comparison
+from chartgen.cli.build_file import open_revision
+from chartgen.cli.options import Adjustments
+from chartgen.compiler.baseline import baseline_file
+from chartgen.compiler.options import Options
+from chartgen.diff import gate, groups
+from chartgen.diff.state import State
+from chartgen.findings import Finding, Rejected
+from chartgen.project.revision import Revision
+from chartgen.target import resolve_target
+from chartgen.values import files
+from chartgen.values.inputs import Inputs
+
+
+def read_states(
+    state: str, since: str, inputs: Inputs, adjustments: Adjustments, options: Options
+) -> tuple[State, State, list[Finding]]:
+    """Return the old state, the new state, and the reasons why a gate cannot trust them. Raise `Rejected` on errors.
+
+    Every file that the command line names is read from the revision for the old state, under the name that it had there.
+    """
+    revision, warnings = open_revision(since)
+    target, label = resolve_target(options.candidates), groups.abbreviate(since)
+    new = comparison.single(state, inputs, options, target, with_causes=True)
+    gaps = [*gate.find_gaps(new, comparison.list_files(state))]
+
+    state, inputs, adjustments = _make_relative(state, inputs, adjustments)
+    named = comparison.list_files(state)
+    old_paths = _find_old_paths(revision, _list_paths(named, inputs, adjustments))
+    if all(old_paths.get(path, "") is None for path in named):
+        hint = "pass the old and the new state as two arguments"
+        raise Rejected([Finding("cannot-compare", f"cannot compare: git does not track {new.name}", hint=hint)])
+    is_new = not any(path in old_paths for path in named)
+    adjustments = adjustments._replace(
+        digests=adjustments.digests if adjustments.digests in old_paths else None,
+        patches=tuple(path for path in adjustments.patches if path in old_paths),
+    )
+    stand_ins = [path for path in (*inputs.files, *named) if path not in old_paths and not files.is_pipe(path)]
+    try:
+        with revision.check_out(old_paths, empty=stand_ins):
+            lenient = options._replace(strict=False, alterations=adjustments.read())
+            old = comparison.single(state, inputs, lenient, target, with_causes=True)
+            old = replace(old, name=_name_old_state(new.name, named, old_paths, has_base=bool(inputs.files)))
+            old = comparison.summarize_mistakes(old, is_strict=options.strict)
+            gaps += gate.find_gaps(old, named)
+    except Rejected as rejected:
+        raise Rejected(
+            [gate.report_old_error(error, label) for error in gate.select_errors(rejected.diagnostics)]
+        ) from None
+    if is_new:
+        hint = "if it was renamed, commit the rename by itself; for a first installation, omit --fail-on"
+        gaps.append(Finding("cannot-compare", f"cannot compare: {new.name} did not exist at {label}", hint=hint))
+        warnings.append(Finding("no-release", f"comparing with {old.name}", hint=""))
+    return replace(old, findings=(*warnings, *old.findings)), new, gaps
+
+
+def _list_paths(named: list[str], inputs: Inputs, adjustments: Adjustments) -> Iterator[str]:
+    """Yield every path that compiling a state reads."""
+    yield from (*inputs.files, *named, *adjustments.patches)
+    yield from filter(None, (adjustments.digests, baseline_file.path_for([*inputs.files, *named])))
+    for kind, text in inputs.flags:
+        if kind == "set-file":
+            yield from (assignment.partition("=")[2] for assignment in text.split(","))
+
+
+def _make_relative(state: str, inputs: Inputs, adjustments: Adjustments) -> tuple[str, Inputs, Adjustments]:
+    """Rewrite absolute paths, which would lead to today's files from the directory with the old ones."""
+    paths = _list_paths(comparison.list_files(state), inputs, adjustments)
+    absolute = [path for path in paths if Path(path).is_absolute() and not files.is_pipe(path)]
+
+    def rewrite(text: str) -> str:
+        for path in sorted(absolute, key=len, reverse=True):
+            text = text.replace(path, os.path.relpath(path))
+        return text
+
+    flags = tuple((kind, rewrite(text) if kind == "set-file" else text) for kind, text in inputs.flags)
+    digests, patches = adjustments.digests and rewrite(adjustments.digests), tuple(map(rewrite, adjustments.patches))
+    return (
+        rewrite(state),
+        Inputs(tuple(map(rewrite, inputs.files)), flags),
+        Adjustments(adjustments.mirror, digests, patches),
+    )
+
+
+def _find_old_paths(revision: Revision, paths: Iterable[str]) -> dict[str, str | None]:
+    """Map each path to its path at the revision, and to None if git does not track it. New files and pipes are omitted."""
+    old_paths: dict[str, str | None] = {}
+    for path in paths:
+        if files.is_pipe(path):
+            continue
+        if (old_path := revision.find_old_path(path)) is not None:
+            old_paths[path] = old_path
+        elif Path(path).is_file() and revision.is_unversioned(path):
+            old_paths[path] = None
+    return old_paths
+
+
+def _name_old_state(name: str, named: list[str], old_paths: Mapping[str, str | None], *, has_base: bool) -> str:
+    if not any(path in old_paths for path in named):
+        return f"{'the other values' if has_base else 'the defaults'} ({name} is new)"
+    for path in named:
+        name = name.replace(path, old_paths.get(path) or path)
+    return f"{name} before"

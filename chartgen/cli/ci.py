@@ -1,0 +1,211 @@
+"""The command `ci`, which the GitHub action and the GitLab job call.
+
+It only translates their inputs into command lines of `check` and `diff`, and fetches the commit to compare with. `github` publishes
+the comment.
+"""
+
+import os
+import re
+import sys
+import tempfile
+from collections.abc import Callable, Sequence
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import click
+
+from chartgen import project
+from chartgen.cli import commands, github
+from chartgen.cli.check import check
+from chartgen.cli.diff import diff
+from chartgen.cli.exit_codes import FINDINGS, FINE, UNUSABLE
+from chartgen.cli.output import Output
+from chartgen.diff import comment
+from chartgen.findings import Finding, Rejected
+from chartgen.project import git
+from chartgen.values.inputs import FLAGS
+
+# options that both commands have, but with another meaning
+_CHECK_ONLY = ("--fail-on", "--format", "--output-file", "--changed-since", "--verbose")
+_VALUES_OPTIONS = ("files", *(flag.replace("-", "_") for flag in FLAGS))
+_CHART_OPTIONS = ("charts", "changed_since", "shard")
+_WORD = re.compile(r"""'([^']*)'(?!\S)|"([^"]*)"(?!\S)|(\S+)""")
+
+
+def _split_words(_: click.Context, __: click.Parameter, text: str) -> list[str]:
+    """Split an input at whitespace. Quotes count only around a whole word, so that JSON and backslashes stay as they are."""
+    return ["".join(groups) for groups in _WORD.findall(text)]
+
+
+_words_option = partial(click.option, default="", metavar="TEXT", callback=_split_words)
+_ARGUMENTS = _words_option("--arguments", help="More arguments for `chartgen check`; `diff` gets those that it shares.")
+_DIFF_ARGUMENTS = _words_option("--diff-arguments", help="More arguments for `chartgen diff`.")
+_DIFF = click.option(
+    "--diff",
+    "values",
+    default="",
+    metavar="FILE",
+    help="The values file to compare.  [default: the charts of chartgen.yaml]",
+)
+_FAIL_ON = click.option("--fail-on", default="", metavar="LEVEL", help="As for `chartgen check`.")
+
+
+@click.group()
+def ci() -> None:
+    """Run a step of the GitHub action or the GitLab job.
+
+    The steps run `check` and `diff --changed-since`. On other CI systems, run these commands directly.
+
+    \b
+      chartgen ci github-check --files values.yaml
+    """
+
+
+@ci.command("github-check")
+@click.option("--files", default="", metavar="TEXT", help="Values files or directories, one per line.")
+@_ARGUMENTS
+@_FAIL_ON
+@click.option("--sarif", default="", metavar="FILE", help="Also write the findings to this file, as SARIF.")
+def check_on_github(files: str, arguments: list[str], fail_on: str, sarif: str) -> int:
+    """Check values, and annotate the lines of the findings."""
+    paths = [line.strip() for line in files.splitlines() if line.strip()]
+    arguments = [*arguments, "--", *paths] if paths else arguments
+    if sarif:
+        _run_check(arguments, "--quiet", "--format=sarif", f"--output-file={sarif}", fail_on="never")
+    return _run_check(arguments, "--format=github", fail_on=fail_on)
+
+
+@ci.command("github-comment")
+@_DIFF
+@_ARGUMENTS
+@_DIFF_ARGUMENTS
+@click.option("--number", required=True, metavar="NUMBER", help="The number of the pull request.")
+@click.option("--base", required=True, metavar="COMMIT", help="The base commit of the pull request.")
+@click.option("--head", default="", metavar="COMMIT", help="The head commit of the pull request.")
+@click.option("--head-repository", default="", metavar="OWNER/NAME", help="The repository that has the head commit.")
+def comment_on_github(
+    values: str,
+    arguments: list[str],
+    diff_arguments: list[str],
+    number: str,
+    base: str,
+    head: str,
+    head_repository: str,
+) -> int:
+    """Write what a pull request changes into the job summary and a comment."""
+    code, text = _run_diff(values, arguments, diff_arguments, partial(github.fetch_base, base, head))
+    if not text:
+        return code
+    github.append_to_summary(text)
+    try:
+        github.publish_comment(number, text, key=[values, *arguments, *diff_arguments])
+    except github.ApiError as error:
+        is_failure = bool(values) and github.can_have_write_access(head_repository)
+        github.annotate(
+            "error" if is_failure else "notice", f"no comment was written; the job summary has its text. {error}"
+        )
+        return code or (FINDINGS if is_failure else FINE)
+    return code
+
+
+@ci.command("gitlab")
+@_FAIL_ON
+@_DIFF
+@_DIFF_ARGUMENTS
+@click.argument("arguments", nargs=-1, metavar="[-- CHECK_ARGUMENT...]")
+def run_on_gitlab(fail_on: str, values: str, diff_arguments: list[str], arguments: Sequence[str]) -> int:
+    """Write gl-code-quality-report.json, and chartgen-diff.md for a merge request or branch."""
+    _run_check(arguments, "--quiet", "--format=gitlab", "--output-file=gl-code-quality-report.json", fail_on="never")
+    check_code = _run_check(arguments, fail_on=fail_on)
+    branch, default_branch = os.environ.get("CI_COMMIT_BRANCH"), os.environ.get("CI_DEFAULT_BRANCH", "")
+    # a merged results pipeline runs on a merge into the target branch, any other on the source branch
+    base = os.environ.get("CI_MERGE_REQUEST_TARGET_BRANCH_SHA") or os.environ.get("CI_MERGE_REQUEST_DIFF_BASE_SHA")
+    if base:
+        fetch_base = partial(_fetch_exact_base, base)
+    elif branch and default_branch and branch != default_branch:
+        fetch_base = partial(_fetch_branch_base, default_branch)
+    else:
+        return check_code
+    diff_code, text = _run_diff(values, arguments, diff_arguments, fetch_base)
+    if text:
+        Output(file="chartgen-diff.md").write(text)
+    return max(check_code, diff_code)
+
+
+def _fetch_exact_base(commit: str) -> str:
+    git.fetch_commit(commit)
+    return f"{commit}.."
+
+
+def _fetch_branch_base(branch: str) -> str:
+    commit = git.fetch_branch(branch)
+    git.fetch_merge_base(commit)
+    return commit
+
+
+def _run_check(arguments: Sequence[str], *options: str, fail_on: str) -> int:
+    """Run `check`. Unless the arguments say what to check, search the current directory."""
+    given = _parse(check, arguments)
+    paths = [] if any(given.get(name) for name in ("paths", *_CHART_OPTIONS)) else ["."]
+    end = arguments.index("--") if "--" in arguments else len(arguments)
+    options = (*options, f"--fail-on={fail_on}") if fail_on else options
+    return commands.run(["check", *arguments[:end], *options, *arguments[end:], *paths])
+
+
+def _run_diff(
+    values: str, check_arguments: Sequence[str], diff_arguments: Sequence[str], fetch_base: Callable[[], str]
+) -> tuple[int, str]:
+    """Run `diff --changed-since`. Return the exit code of the step, and the comment; "" if there is nothing to compare.
+
+    A comparison that the user did not ask for, with a file or with --fail-on, never fails the step.
+    """
+    is_requested = bool(values) or _parse(diff, diff_arguments).get("fail_on", "never") != "never"
+    if not is_requested and not _has_charts():
+        return FINE, ""
+    arguments = [*_select_shared_options(check_arguments, for_file=bool(values)), *diff_arguments]
+    with tempfile.TemporaryDirectory() as directory:
+        file = Path(directory, "comment.md")
+        try:
+            options = (f"--changed-since={fetch_base()}", "--format=markdown", f"--output-file={file}")
+            code = commands.run(["diff", *arguments, *options, *(["--", values] if values else [])])
+        except git.GitError as error:
+            print(f"error: cannot fetch the commit to compare with: {error}", file=sys.stderr)
+            code = UNUSABLE
+        # a comment about an earlier push must not stay
+        failure = comment.format_failure([Finding("cannot-compare", "`chartgen diff` failed; the job log says why")])
+        text = file.read_text(encoding="utf-8", errors="replace") if file.is_file() else failure
+    return code if is_requested else FINE, text
+
+
+def _has_charts() -> bool:
+    try:
+        return project.there() and project.read().has_charts
+    except Rejected:
+        # `diff` reports the errors in the comment
+        return True
+
+
+def _select_shared_options(check_arguments: Sequence[str], *, for_file: bool) -> list[str]:
+    """Return the options of `check` that apply to `diff`, so that both see the same values and target."""
+    given = _parse(check, check_arguments)
+    shared = {flag for parameter in diff.params for flag in parameter.opts}.difference(_CHECK_ONLY)
+    # a file is merged with other values, and charts are selected by name
+    excluded = _CHART_OPTIONS if for_file else _VALUES_OPTIONS
+    words = []
+    for option in check.params:
+        flag, value = option.opts[-1], given.get(option.name or "")
+        if not isinstance(option, click.Option) or flag not in shared or option.name in excluded or value is None:
+            continue
+        if option.is_flag:
+            words.append(flag if value else option.secondary_opts[-1])
+        else:
+            words += [f"{flag}={item}" for item in (value if option.multiple else [value])]
+    return words
+
+
+def _parse(command: click.Command, arguments: Sequence[str]) -> dict[str, Any]:
+    """Return the raw values in a command line by parameter name. The command itself reports invalid ones when it runs."""
+    context = click.Context(command, resilient_parsing=True)
+    values, _, _ = command.make_parser(context).parse_args([*arguments])
+    return {name: value for name, value in values.items() if isinstance(value, (str, bool, list, tuple))}

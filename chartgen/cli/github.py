@@ -1,0 +1,83 @@
+"""Talks to GitHub from a workflow: finds the base of a pull request, and writes the job summary and a comment with `gh`."""
+
+import hashlib
+import json
+import os
+import subprocess
+import tempfile
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from chartgen.project import git
+from chartgen.values.user_text import visible
+
+_MARKER = "<!-- chartgen diff -->\n"
+
+
+class ApiError(Exception):
+    """A request to GitHub failed. The message says why."""
+
+
+def fetch_base(base: str, head: str) -> str:
+    """Fetch the commit that a pull request changes, and return it as an argument for `--changed-since`."""
+    parents = git.list_parents("HEAD")
+    # GitHub checks out a merge into the base branch, which may be ahead of the event's base commit
+    if len(parents) == 2 and git.resolve_commit("HEAD") != head:
+        git.fetch_commit(parents[0])
+        return parents[0]
+    git.fetch_merge_base(base)
+    return base
+
+
+def can_have_write_access(head_repository: str) -> bool:
+    """Return whether a workflow can give its token write access. It cannot for pull requests from forks or Dependabot."""
+    is_fork = head_repository not in ("", os.environ.get("GITHUB_REPOSITORY"))
+    return not is_fork and os.environ.get("GITHUB_ACTOR") != "dependabot[bot]"
+
+
+def annotate(level: str, message: str) -> None:
+    """Show a message on the page of the workflow run."""
+    print(f"::{level} title=chartgen::{visible(' '.join(message.split())).replace('%', '%25')}")
+
+
+def append_to_summary(text: str) -> None:
+    """Add Markdown to the job summary."""
+    if path := os.environ.get("GITHUB_STEP_SUMMARY"):
+        with Path(path).open("a", encoding="utf-8") as summary:
+            summary.write(text)
+
+
+def publish_comment(number: str, text: str, key: Sequence[str]) -> None:
+    """Write a comment on a pull request, or update the one with the same key that an earlier run wrote. Raise ApiError on failure."""
+    # short enough to say nothing about a secret among the arguments
+    digest = hashlib.sha256(json.dumps(key).encode()).hexdigest()[:6]
+    marker = f"{_MARKER}<!-- {digest} -->\n"
+    issues = f"repos/{os.environ.get('GITHUB_REPOSITORY', '{owner}/{repo}')}/issues"
+    listed = _call_api("--paginate", f"{issues}/{number}/comments", "--jq", ".[] | {id, body, user} | @json")
+    comments = [json.loads(line) for line in listed.split("\n") if line]
+    own = next((comment for comment in comments if comment["body"].startswith(marker) and _is_own(comment)), None)
+    method, path = ("PATCH", f"{issues}/comments/{own['id']}") if own else ("POST", f"{issues}/{number}/comments")
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8") as body:
+        body.write(marker + text)
+        body.flush()
+        _call_api("--silent", "--method", method, path, "--field", f"body=@{body.name}")
+
+
+def _is_own(comment: dict[str, Any]) -> bool:
+    """Return whether the token wrote a comment. The token of a job or an app has no user, and writes as a bot."""
+    with suppress(ApiError):
+        return bool(comment["user"]["login"] == _call_api("user", "--jq", ".login").strip())
+    return bool(comment["user"]["type"] == "Bot")
+
+
+def _call_api(*arguments: str) -> str:
+    try:
+        result = subprocess.run(["gh", "api", *arguments], capture_output=True, encoding="utf-8", check=False)
+    except FileNotFoundError:
+        raise ApiError("The GitHub CLI (gh) is not installed.") from None
+    if result.returncode:
+        hint = " The token needs the permission `pull-requests: write`." if "HTTP 403" in result.stderr else ""
+        raise ApiError(f"{result.stderr.strip()}{hint}")
+    return result.stdout

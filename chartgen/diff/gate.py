@@ -1,0 +1,65 @@
+"""Decides whether a comparison fails `--fail-on`. What could not be compared fails at every level."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from chartgen.changes.consequences import CONSEQUENCES, Consequence
+from chartgen.diff import charts
+from chartgen.diff.difference import Difference
+from chartgen.diff.state import State
+from chartgen.findings import Finding
+from chartgen.values import files
+
+# from the most lenient level to the strictest, and none
+LEVELS = ("refused", "loses-data", "restarts", "any", "never")
+# no chart was built from invalid values, so the cluster may run something else
+LENIENT_HINT = "if the official chart was installed with the old values, pass --lenient"
+# what Helm, yq and jq print when they have nothing
+_NO_CONTENT = re.compile(r"(#.*|---|\.\.\.|null|~)?")
+
+
+def has_changes(difference: Difference) -> bool:
+    """Return whether the cluster would store anything differently."""
+    return any(impact.change.weight != "stored" for impact in difference.impacts)
+
+
+def reaches_level(level: str, consequence: Consequence, *, is_changed: bool) -> bool:
+    """Return whether an upgrade with this consequence fails a level of `--fail-on`."""
+    if level == "any":
+        return is_changed or reaches_level("restarts", consequence, is_changed=False)
+    return level != "never" and consequence in CONSEQUENCES[: LEVELS.index(level) + 1]
+
+
+def find_gaps(state: State, paths: Sequence[str]) -> Iterator[Finding]:
+    """Yield an error for each reason why a state, read from these paths, cannot be trusted to show what runs or will run."""
+    blank = [path for path in paths if _is_blank(path)]
+    # an empty layer is common; an empty pipe, or nothing but empty files, means that a command failed
+    empty = blank if blank == list(paths) else [path for path in blank if files.is_pipe(path)]
+    if empty or not state.objects:
+        name = files.display_name(empty[0]) if empty else state.name
+        hint = (
+            "check the command that produced it; for the defaults, pass `{}`; for a first installation, omit --fail-on"
+        )
+        yield Finding("cannot-compare", f"cannot compare: {name} is empty", hint=hint)
+    if any(finding.code == "old-values-wrong" for finding in state.findings):
+        message = f"cannot compare: {state.name} has errors, so it may not be what runs"
+        yield Finding("cannot-compare", message, hint=LENIENT_HINT)
+
+
+def select_errors(findings: Sequence[Finding]) -> tuple[Finding, ...]:
+    """Return the findings that prevent a comparison."""
+    return tuple(finding for finding in findings if finding.severity == "error")
+
+
+def report_old_error(error: Finding, since: str) -> Finding:
+    """Report an error at a git revision. Its location becomes part of the message, because today's file has other lines."""
+    location = f"{error.spans[0]}: " if error.spans else ""
+    return Finding("cannot-compare", f"cannot compare with {since}: {location}{error.message}")
+
+
+def _is_blank(path: str) -> bool:
+    if charts.is_named(path):
+        return False
+    data = files.read(path)
+    text = data.decode(files.encoding_of(data), errors="replace").removeprefix("\ufeff")
+    return all(_NO_CONTENT.fullmatch(line.strip()) for line in text.splitlines())

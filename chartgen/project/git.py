@@ -1,0 +1,128 @@
+"""Asks git about the history of the current directory: commits, merge bases and renames."""
+
+import os
+import subprocess
+from typing import NamedTuple
+
+
+class GitError(Exception):
+    """A git command failed, or git is not installed. The message says why."""
+
+
+class Base(NamedTuple):
+    """The commit that `--changed-since` compares with. `is_fallback` means that the merge base was wanted but is unknown."""
+
+    commit: str
+    is_fallback: bool = False
+
+
+def run(*arguments: str) -> bytes:
+    """Run git and return its output. Raise GitError if it fails."""
+    try:
+        result = subprocess.run(["git", *arguments], capture_output=True, check=False)
+    except FileNotFoundError:
+        raise GitError("git is not installed") from None
+    if result.returncode:
+        raise GitError(result.stderr.decode(errors="replace").strip().removeprefix("fatal: "))
+    return result.stdout
+
+
+def read_line(*arguments: str) -> str:
+    """Run a git command that prints one line, and return that line."""
+    return os.fsdecode(run(*arguments)).rstrip("\n")
+
+
+def read_fields(*arguments: str) -> list[str]:
+    """Run a git command with `-z` among its arguments, and return the fields of its output."""
+    return [field for field in os.fsdecode(run(*arguments)).split("\0") if field]
+
+
+def succeeds(*arguments: str) -> bool:
+    """Return whether a git command exits with 0."""
+    try:
+        run(*arguments)
+    except GitError:
+        return False
+    return True
+
+
+def resolve_commit(revision: str) -> str:
+    """Return the ID of a commit. Raise GitError if the clone does not have it."""
+    # outside a repository, git's own message is the better one
+    run("rev-parse", "--git-dir")
+    try:
+        return read_line("rev-parse", "--verify", "--end-of-options", f"{revision}^{{commit}}")
+    except GitError:
+        raise GitError(f"git has no revision {revision} here; in a shallow clone, fetch it first") from None
+
+
+def list_parents(commit: str) -> list[str]:
+    """Return the parents of a commit, including those that a shallow clone hides."""
+    header = read_line("cat-file", "commit", commit).partition("\n\n")[0]
+    return [line.removeprefix("parent ") for line in header.splitlines() if line.startswith("parent ")]
+
+
+def find_merge_base(commit: str) -> str | None:
+    """Return the commit where HEAD branched off from a commit, or None if the clone does not show it."""
+    try:
+        return commit if commit in list_parents("HEAD") else read_line("merge-base", commit, "HEAD")
+    except GitError:
+        return None
+
+
+def find_base(revision: str) -> Base:
+    """Return the merge base of a revision and HEAD. As in `git diff`, `REV...` means the same, and `REV..` the revision itself."""
+    name, dots, end = revision.rpartition("..")
+    if not dots or end not in ("", "HEAD"):
+        name = revision
+    elif name.endswith("."):
+        name = name.removesuffix(".")
+    else:
+        return Base(resolve_commit(name))
+    commit = resolve_commit(name)
+    merge_base = find_merge_base(commit)
+    return Base(merge_base or commit, is_fallback=merge_base is None)
+
+
+def find_old_path(commit: str, path: str) -> str | None:
+    """Return the path that a file of the working tree had at a commit, or None if git sees no rename.
+
+    Both paths are relative to the root of the repository.
+    """
+    renames = ("-z", "--name-status", "--find-renames", "--diff-filter=R", "--no-relative")
+    # a rename and a rewrite in separate commits look like a new file when only the ends are compared
+    history = read_fields("log", "--format=", "--follow", *renames, f"{commit}..HEAD", "--", f":(top,literal){path}")
+    if history:
+        return history[-2]
+    fields = read_fields("diff", *renames, commit, "--")
+    return dict(zip(fields[2::3], fields[1::3], strict=True)).get(path)
+
+
+def fetch_commit(commit: str) -> None:
+    """Fetch a commit from origin unless the clone has it."""
+    if not succeeds("cat-file", "-e", f"{commit}^{{commit}}"):
+        _fetch(commit)
+
+
+def fetch_branch(branch: str) -> str:
+    """Fetch a branch from origin, and return the ID of its newest commit."""
+    _fetch(f"refs/heads/{branch}")
+    return resolve_commit("FETCH_HEAD")
+
+
+def fetch_merge_base(commit: str) -> None:
+    """Fetch a commit, and deepen a shallow clone until it shows where HEAD branched off."""
+    fetch_commit(commit)
+    for depth in ("--deepen=100", "--unshallow"):
+        if _is_shallow() and find_merge_base(commit) is None:
+            _fetch(commit, resolve_commit("HEAD"), depth=depth)
+
+
+def _fetch(*revisions: str, depth: str = "--depth=1") -> None:
+    # a depth would make a full clone shallow
+    limit = [depth] if _is_shallow() else []
+    run("fetch", "--quiet", "--no-tags", "--no-recurse-submodules", *limit, "--end-of-options", "origin", *revisions)
+
+
+def _is_shallow() -> bool:
+    return read_line("rev-parse", "--is-shallow-repository") == "true"

@@ -1,0 +1,44 @@
+"""Users' values have no effect on the Markdown of a comment, nor on its length."""
+
+import pytest
+
+from chartgen.changes.consul import Advice
+from chartgen.diff import comment, groups
+from chartgen.diff.difference import Difference
+from chartgen.diff.groups import ChartChange
+
+IMAGE = "![x](https://example.com/p.png)"
+
+
+@pytest.mark.parametrize(
+    ("value", "escaped"),
+    [
+        (IMAGE, "![x\\](https://example.com/p.png)"),
+        (f"`{IMAGE}", "\\`![x\\](https://example.com/p.png)"),
+        (f"`a``{IMAGE}`", f"`a` `{IMAGE}`"),
+        ("![x\\](p.png)", "![x\\\\\\](p.png)"),
+        ("<img src=p.png>", "&lt;img src=p.png>"),
+        ("a\n# b", "a # b"),
+        ("@octocat", "@&#8203;octocat"),
+    ],
+)
+def test_value_in_advice_is_not_markup(value: str, escaped: str) -> None:
+    advice = Advice("restarts", "datacenter", f"it becomes {value}", (f"rename {value}",), "the manual")
+    text = comment.markdown(Difference("old", "new", (), (advice,), "major"))
+    assert f"it becomes {escaped}\n" in text and f"1. rename {escaped}\n" in text
+
+
+def test_commands_stay_code() -> None:
+    assert (
+        comment.format_sentence("run `kubectl get pods | grep *` <now>") == "run `kubectl get pods | grep *` &lt;now>"
+    )
+
+
+def test_table_of_many_charts_fits_into_a_comment() -> None:
+    charts = [
+        ChartChange(f"consul-{number}", "changed", verdict="restarts pods", settings=(f"{number}" * 5000,) * 3)
+        for number in range(400)
+    ]
+    text = groups.markdown(charts, (), "origin/main")
+    assert len(text) < 65_000
+    assert "more rows do not fit" in text and "| consul-50 |" in text
