@@ -3,7 +3,8 @@
 #
 #   consequence  of the upgrade: refused, loses-data, restarts, reloads or nothing
 #   reason       what happens
-#   way          the safe way to make the change
+#   way          the workaround, and in `run` its commands
+#   needs_operator  true if the upgrade or its rollback must not run unattended, which makes the chart version a major one
 #   source       the page that says so, or the update validation in Kubernetes' code if there is no such page
 
 # fields that an API server refuses to change in an existing object
@@ -11,7 +12,8 @@ fixed:
 - kinds: [DaemonSet, Deployment, StatefulSet]
   fields: [spec.selector]
   reason: the selector of a $kind cannot be changed
-  way: $delete, then upgrade. With --cascade=orphan the old pods keep running until you delete them
+  way: delete it, then upgrade. With --cascade=orphan, the old pods keep running until you delete them
+  run: &delete [$delete]
   source: "Kubernetes: Deployments, “Label selector updates”; validation of apps/v1 updates"
 - kinds: [Job]
   fields:
@@ -24,12 +26,14 @@ fixed:
   - spec.managedBy
   - spec.successPolicy
   reason: &field $field of a $kind cannot be changed
-  way: "$delete, then upgrade: the job runs again"
+  way: delete the Job, then upgrade, which runs it again
+  run: *delete
   source: "Kubernetes: validation of batch/v1 Job updates"
 - kinds: [ClusterRoleBinding, RoleBinding]
   fields: [roleRef]
   reason: the role of a binding cannot be changed
-  way: $delete, then upgrade
+  way: &again delete it, then upgrade, which creates it again
+  run: *delete
   source: "Kubernetes: Using RBAC Authorization, “RoleBinding and ClusterRoleBinding”"
 - kinds: [CustomResourceDefinition]
   fields: [spec.group, spec.scope, spec.names.kind, spec.names.plural]
@@ -41,7 +45,7 @@ fixed:
 - kinds: [Secret]
   fields: [type]
   reason: the type of a Secret cannot be changed
-  way: &again "delete the object, then upgrade: Helm creates it again"
+  way: *again
   source: "Kubernetes: Secrets, “Immutable Secrets”"
 - kinds: [IngressClass]
   fields: [spec.controller]
@@ -90,40 +94,54 @@ effects:
   pod:
     consequence: refused
     reason: almost nothing except the images of an existing Pod can be changed
-    way: $delete, then upgrade
+    way: *again
+    run: *delete
     source: "Kubernetes: Pods, “Pod update and replacement”"
   service:
     consequence: refused
     reason: $what cannot be changed
-    way: "$delete, then upgrade: it gets a new address"
+    way: delete the Service, then upgrade, which gives it a new address
+    run: *delete
     source: "Kubernetes: Service, and the validation of core/v1 Service updates"
   service-keeps:
     consequence: nothing
     reason: the Service keeps its $field ($old), because the new one sets none
-    way: "to get a different one: $delete, then upgrade"
+    way: to get a different one, delete the Service, then upgrade
+    run: *delete
     source: "Kubernetes: Service, “Choosing your own IP address”; validation of core/v1 Service updates"
   stateful-set:
     consequence: refused
     reason: $field of a StatefulSet cannot be changed
-    way: "$orphan, then upgrade: the pods keep running"
+    way: delete the StatefulSet without its pods, then upgrade
+    run: &orphan [$orphan]
     source: &stateful-set "Kubernetes: StatefulSets, “Limitations”; validation of apps/v1 StatefulSet updates"
   claim-templates:
     consequence: refused
     reason: &claim-templates the volume claim templates of a StatefulSet cannot be changed
-    way: >-
-      $orphan, then upgrade: the pods keep running. Existing volume claims stay as they are; only new pods get claims with the changes
+    way: delete the StatefulSet without its pods, then upgrade. Existing PVCs stay as they are; only new PVCs get the changes
+    run: *orphan
     source: *stateful-set
-  claim-template-size:
+  claim-template-grows:
     consequence: refused
     reason: *claim-templates
-    way: >-
-      increase the size in each PersistentVolumeClaim of the set, if its StorageClass allows that; then $orphan, then upgrade: the
-      pods keep running
+    way: expand each PVC, if its StorageClass allows that. Then delete the StatefulSet without its pods, and upgrade
+    run: *orphan
+    source: *stateful-set
+  claim-template-shrinks:
+    consequence: refused
+    reason: *claim-templates
+    way: none in place, because a PVC cannot shrink. Keep the size, or copy the data to a new StatefulSet
+    source: *stateful-set
+  server-storage:
+    consequence: refused
+    reason: *claim-templates
+    way: see the advice about storage
     source: *stateful-set
   strategy:
     consequence: refused
     reason: the API server has filled in settings for RollingUpdate, and refuses them together with $strategy
-    way: $patch, then upgrade
+    way: change the strategy in the cluster, then upgrade
+    run: [$patch]
     source: "Kubernetes: Server-Side Apply, “Field management”; validation of apps/v1 updates"
   version-of-stored-objects:
     consequence: refused
@@ -135,13 +153,19 @@ effects:
   version-not-served:
     consequence: reloads
     reason: "the API server no longer serves version $version: clients that use this version fail"
+    needs_operator: true
     source: "Kubernetes: Versions in CustomResourceDefinitions"
+  rollback-rejected:
+    consequence: nothing
+    reason: "Kubernetes will reject a rollback: $reason"
+    needs_operator: true
   job-runs-again: &job-runs-again
     consequence: reloads
     reason: $title-cleanup deleted this Job after the last upgrade, so it runs again with the changes
   job-may-run-again:
     <<: *job-runs-again
-    way: "if the Job still exists: $delete"
+    way: if the Job still exists, delete it before the upgrade
+    run: *delete
 
   # objects that the new chart does not have
   removed-kept:
@@ -175,7 +199,7 @@ effects:
   volumes-unused:
     consequence: loses-data
     reason: its pods stop; their volumes stay, but no pod uses them$instead
-    way: take a snapshot before the upgrade (`consul snapshot save`) and restore it afterwards (`consul snapshot restore`)
+    way: back up the data before the upgrade, and restore it afterwards
     source: *retention
 
   # objects that were or become hooks
@@ -204,13 +228,15 @@ effects:
   was-job:
     consequence: refused
     reason: &was-hook the object was created by a hook, and Helm refuses to take it over into the release
-    way: $delete, then upgrade
+    way: *again
+    run: *delete
     source: &not-its-own "Helm: upgrade refuses objects without the release's annotations (meta.helm.sh/release-name)"
   was-hook:
     consequence: refused
     reason: *was-hook
     # it may hold data, so it is not deleted
-    way: $annotate, $label, then upgrade
+    way: mark it as part of the release, then upgrade
+    run: [$annotate, $label]
     source: *not-its-own
 
   # the number of pods
@@ -222,6 +248,7 @@ effects:
     # nobody sets the field any more, so Kubernetes resets it to 1
     reason: Kubernetes first reduces the $count pods to 1, and $autoscaler adds pods again after some seconds
     way: give `replicas` a second owner before the upgrade, as docs/autoscaling.md says
+    needs_operator: true
     source: "Kubernetes: Server-Side Apply, “Transferring ownership”"
   claims-deleted:
     consequence: loses-data

@@ -1,184 +1,270 @@
-# What an upgrade to a release of Consul does to a running installation, by that release. `chartgen diff` shows the rows whose
-# condition the new values meet, in this order: the most serious ones first.
+# What an upgrade to a Consul version does to a running installation. `chartgen diff` shows the rows whose condition the values meet,
+# in this order: the most serious first. For a downgrade, it shows only their `rollback` steps.
 #
-#   what     what changes for these values
-#   when     a Jinja expression over `values`, `global` and `settings`, as in a component.yaml, with which the row applies
-#   before   what to do before the upgrade; it is also shown without `what`
-#   after    what to do or to look at after it; likewise
-#   back     what a rollback to the release before needs; left out where it needs nothing
-#   source   D: HashiCorp's documentation of the release. C: the official chart. I: follows from these, not tried on a cluster
+#   what         what changes for these values
+#   when         a Jinja expression over `values`, `global`, `facts` and `enterprise`; omitted if the row always applies
+#   before       the steps before the upgrade, written as in `_consul_changes.yaml`. They are also shown without `what`
+#   after        the steps after the upgrade
+#   rollback     the steps before a rollback to the previous version
+#   consequence  `nothing` for checks that only the cluster can answer
+#   source       D: HashiCorp's documentation of the version. C: the official chart. I: follows from these, not tried on a cluster
 #
-# `look` has what only the cluster can answer: what to look for, and the command that shows it.
+# `rolls_back_to` is the version to which HashiCorp documents a rollback without restoring a snapshot.
 
 "2.0":
   rows:
-  - what: Agents of Consul Enterprise stop at their start without a licence of the new kind.
-    when: >-
-      "-ent" in (values.server.image or global.image) or "enterprise" in (values.server.image or global.image)
-    before: >-
-      Upgrade to 1.21.7 or later first. Put the new licence from IBM into the Secret, and restart the servers one by one, then the
-      client agents. `consul license get` shows it.
+  - what: Consul Enterprise agents do not start without an IBM license.
+    when: enterprise
+    before:
+    - text: >-
+        Upgrade to 1.21.7 or later first. Put the IBM license into the Secret, restart the servers one at a time and then the client
+        agents, and confirm the license on a server:
+      run: [consul license get]
     source: D
 
-  - what: Pods of the mesh keep their old proxies, which Consul 2.0 supports from 1.9 on only.
+  - what: Consul 2.0 cannot be downgraded in place.
+    when: facts.server
+    before:
+    - text: "Save a snapshot on a server, and copy it to a safe place:"
+      run: [consul snapshot save /tmp/backup.snap]
+    rollback: ["Install new servers with the previous version, and restore the snapshot from before the upgrade."]
+    source: D
+
+  - what: OpenShift 4.19 and later do not support the alpha Gateway API resources that earlier Consul versions use.
+    when: facts.connect_inject and facts.openshift
+    before:
+    - >-
+      On OpenShift 4.19 or later, or before moving to it, plan to migrate API gateways in the same maintenance window. Set
+      global.openshift.crds.consulapi.enabled: true, which installs the CRDs of the consul.hashicorp.com group.
+    after:
+    - >-
+      On OpenShift 4.19 or later, migrate Gateways, HTTPRoutes, TCPRoutes and ReferenceGrants to the consul.hashicorp.com group, and
+      point DNS records to the new gateways. The standard gateway does not watch TCPRoutes there.
+    source: D
+
+  - what: Mesh workloads keep their old proxies; Consul 2.0 supports only dataplanes 1.9 and later.
     when: facts.connect_inject
-    before: Plan a restart of all workloads in the mesh.
-    after: Restart the workloads of the mesh soon after the servers, one of each kind first.
-    back: Restart them again.
+    before: [Plan a restart of all mesh workloads.]
+    after: ["Restart the mesh workloads soon after the servers, one of each kind first."]
+    rollback: [Plan another restart of all mesh workloads.]
     source: D
 
   - what: Consul Enterprise registers a service with all ports of its pod instead of the first one.
-    when: facts.connect_inject and "ent" in (values.server.image or global.image)
-    before: >-
-      To keep one port, and to be ready for 2.1, set the annotation consul.hashicorp.com/connect-service-port on pods with several.
-    after: Look at the registration of one such service.
+    when: facts.connect_inject and enterprise
+    before:
+    - To keep one port, and to be ready for 2.1, set the annotation consul.hashicorp.com/connect-service-port on pods with several ports.
+    after: [Check the registration of a service whose pods have several ports.]
     source: D, C
 
-  - what: The pods of API gateways restart with the new proxy.
+  - what: API gateway pods restart with the new proxy.
     when: facts.connect_inject
-    before: Save the Gateways and routes with `kubectl get … -o yaml`.
-    after: See that the routes are Accepted.
+    before:
+    - text: "Back up the Gateways and routes (omit the kinds that the cluster does not have):"
+      run: ["kubectl get gateways,httproutes,tcproutes,referencegrants --all-namespaces --output yaml > gateways.yaml"]
+    after: [Check that the routes are Accepted.]
+    source: D
+
+  - what: Terminating gateways get the certificates for TLS to external services through SDS, and reload them without a restart.
+    when: facts.terminating_gateways
+    after: ["Send a request to each TLS service behind a terminating gateway, which now gets its certificates through SDS."]
     source: D
 
   - what: Agents wait up to 15 minutes for a request to their HTTP API, instead of 30 seconds.
-    when: facts.server or facts.client
-    before: >-
-      To keep the old limit of 30 seconds for requests to agents, set http_config in server.extraConfig and client.extraConfig.
+    when: facts.server
+    before: ["To keep the 30-second limit for HTTP requests to servers, set http_config in server.extraConfig."]
     source: D
 
-  - what: A job for ACLs that a failed upgrade has left stops this one, as Kubernetes does not let it change.
+  - what: Client agents wait up to 15 minutes for a request to their HTTP API, too.
+    when: facts.client
+    before: ["To keep the 30-second limit for HTTP requests to client agents, set http_config in client.extraConfig."]
+    source: D
+
+  - what: An ACL Job that a failed upgrade has left behind blocks this upgrade, because Jobs are immutable.
     when: facts.acl_init
-    before: Delete the job that ends with -server-acl-init, if it is still there.
+    before: ["Delete the Job whose name ends with -server-acl-init, if it still exists."]
     source: I
 
-  look:
-  - what: "Kubernetes 1.30 to 1.35; 1.32 or later if 2.1 is next"
-    command: kubectl version
-  - what: >-
-      GRPCRoutes, TLSRoutes and UDPRoutes: a chart before 1.8.14 has their definitions, and Helm deletes these with all routes. To
-      keep them, set the annotation helm.sh/resource-policy=keep on each definition
-    command: kubectl get crd grpcroutes.gateway.networking.k8s.io tlsroutes.gateway.networking.k8s.io udproutes.gateway.networking.k8s.io
-  - what: >-
-      terminating gateways of Consul Enterprise, which leave the Consul namespace default for that of the release when they come from
-      a chart before 1.8.14: to stay, set consulNamespace for each of terminatingGateways.gateways
-    command: consul catalog services -namespace default
+  - what: Some requirements can only be checked in the cluster.
+    consequence: nothing
+    before:
+    - text: "Check that the cluster runs Kubernetes 1.30 to 1.35, and 1.32 or later if 2.1 is next:"
+      run: [kubectl version]
+    - text: >-
+        Charts before 1.8.14 and all 1.9 charts include the CRDs of GRPCRoute, TLSRoute and UDPRoute, which Helm will delete with all
+        such routes. If you upgrade from one of these charts, keep the CRDs:
+      run:
+      - >-
+        kubectl annotate crd grpcroutes.gateway.networking.k8s.io tlsroutes.gateway.networking.k8s.io
+        udproutes.gateway.networking.k8s.io helm.sh/resource-policy=keep
+    source: C
+
+  - what: Terminating gateways move from the Consul namespace `default` to that of the release.
+    when: facts.terminating_gateways and facts.namespaces
+    consequence: nothing
+    before:
+    - text: >-
+        If you upgrade from a chart before 1.8.14 or a 1.9 chart, set consulNamespace for each entry of terminatingGateways.gateways
+        that must stay in the Consul namespace default. List the services in that namespace on a server:
+      run: [consul catalog services -namespace default]
+    source: C
 
 "2.1":
+  rolls_back_to: "2.0"
   rows:
-  - what: Consul's components can log in from the release's namespace only. The ACL job rewrites the rules of all that are on.
+  - what: Consul's components can log in only from the release's namespace. The ACL job rewrites the rules of all enabled components.
     when: facts.acls
-    before: Move components of Consul that run in other namespaces into the release's.
-    after: >-
-      The upgrade succeeds only after the job server-acl-init; with server.updatePartition above 0, this job waits for the last step.
-      A component that was switched off before keeps its weak rule: delete that from the auth method that ends with
-      -k8s-component-auth-method, or switch the component on for one upgrade.
-    back: An older control plane writes the weak rules again.
+    before: [Move Consul components that run in other namespaces into the release's namespace.]
+    after:
+    - Check that the server-acl-init job has succeeded. While server.updatePartition is above 0, it waits for the last step.
+    - >-
+      Components that were once enabled and are now disabled keep a binding rule that accepts logins from any namespace. Delete these
+      rules from the auth method whose name ends with -k8s-component-auth-method.
+    rollback: [Expect the older control plane to restore the binding rules that accept logins from any namespace.]
     source: D
 
-  - what: New pods with several named ports are refused at their next restart, unless an annotation names one port.
+  - what: New pods with several named ports are rejected, unless an annotation selects one port.
     when: facts.connect_inject and not values.connectInject.multiportServiceRegistration.enabled
-    before: >-
-      Set the annotation consul.hashicorp.com/connect-service-port on pods of the mesh with several named ports, which are
-      refused otherwise; with Consul Enterprise, connectInject.multiportServiceRegistration.enabled is another way.
-    after: Restart one workload of the mesh of each kind as a trial.
+    before:
+    - >-
+      Set the annotation consul.hashicorp.com/connect-service-port on injected pods with several named ports, which are rejected
+      otherwise. With Consul Enterprise, you can enable connectInject.multiportServiceRegistration instead.
+    after: [Restart one mesh workload of each kind as a trial.]
     source: D, C
 
-  - what: A job rewrites workloads with several ports, and restarts them.
-    when: values.connectInject.multiportServiceRegistration.conversionStrategy not in (none, "NONE")
-    before: >-
-      Try it in one namespace (connectInject.k8sAllowNamespaces). DECOMMISSION takes every injected workload out of the mesh. Bare
-      pods, Argo Rollouts and kinds of other operators have to be changed by hand.
-    after: Read the job's log, and set conversionStrategy back to NONE.
-    back: The annotations that the job wrote stay.
-    source: D, C
+  - what: Argo CD does not run the job that converts workloads with several ports.
+    when: global.argocd.enabled and values.connectInject.multiportServiceRegistration.conversionStrategy not in (none, "NONE")
+    before:
+    - >-
+      Annotate workloads with several ports yourself. conversionStrategy has no effect with Argo CD, which renders every sync as an
+      installation.
+    source: C
 
   - what: Traffic of new pods is redirected by nftables instead of iptables.
     when: facts.connect_inject and values.connectInject.transparentProxy.defaultEnabled
-    before: See that all nodes have Linux 5.2 or later, for nftables.
-    after: Start one new pod of the mesh on each kind of node.
-    back: New pods use iptables again.
-    source: D, back I
+    before: ["Check that all nodes run Linux 5.2 or later, for nftables."]
+    after: [Start one new injected pod on each kind of node.]
+    source: D
 
   - what: The CNI plugin needs the programs nft and nsenter on each node.
     when: facts.cni
-    before: Install nft and nsenter on all worker nodes; the chart does not.
-    after: Start one new pod of the mesh on each kind of node.
+    before: [Install nft and nsenter on all worker nodes; the chart does not install them.]
     source: D
 
-  - what: Each proxy closes its connections once, 30 seconds after its first contact with a server of 2.1.
+  - what: Each proxy closes its connections once, 30 seconds after its first contact with a 2.1 server.
     when: facts.connect_inject
-    before: >-
-      Choose a time in which clients with long connections (databases, queues, streams) can reconnect: each proxy closes its
-      connections once.
-    after: See that clients with long connections are back.
-    back: Expect the same on the way back.
-    source: D, back I
+    before:
+    - >-
+      Choose a maintenance window in which clients with long-lived connections (databases, queues, streams) can reconnect: each proxy
+      closes its connections once.
+    after: [Check that clients with long-lived connections have reconnected.]
+    rollback: [Expect each proxy to close its connections again.]
+    source: D, rollback I
 
   - what: >-
-      The definitions of the Gateway API go from v0.6.2 to v1.6.1, for other controllers in the cluster, too. TCPRoute and
-      ReferenceGrant are no longer served as v1alpha2.
+      The Gateway API CRDs go from v0.6.2 to v1.6.1, also for other controllers in the cluster. TCPRoute and ReferenceGrant are no
+      longer served as v1alpha2.
     when: >-
       facts.connect_inject and facts.gateway_api_managed and global.installK8sNetworkingCRDs
       and not (facts.openshift and global.openshift.isOcpGreaterthan4_18)
-    before: >-
-      Save all Gateways and routes. Write TCPRoutes as v1 and ReferenceGrants as v1beta1 in your sources. Where the platform
-      brings these definitions (GKE Autopilot), set global.installK8sNetworkingCRDs: false.
-    after: See that the routes are Accepted, with `kubectl get tcproutes.v1.gateway.networking.k8s.io -A`.
-    back: >-
-      Store the TCPRoutes as v1alpha2 again, with the commands in docs/releases.md. Otherwise Kubernetes refuses the old
-      definition, and the rollback stops half-way.
-    source: D, C, back seen on a cluster
+    before:
+    - text: "Back up the Gateways and routes, including those of other controllers:"
+      run: ["kubectl get gateways,httproutes,tcproutes,referencegrants --all-namespaces --output yaml > gateways.yaml"]
+    - >-
+      In your sources, change TCPRoutes to v1 and ReferenceGrants to v1beta1. If the platform provides these CRDs (GKE Autopilot),
+      set global.installK8sNetworkingCRDs: false.
+    after:
+    - text: "Check that the routes are Accepted:"
+      run: [kubectl get tcproutes.v1.gateway.networking.k8s.io --all-namespaces --output yaml]
+    rollback:
+    - >-
+      Store the TCPRoutes as v1alpha2 again, with the commands in docs/releases.md. Otherwise Kubernetes rejects the old CRD, and the
+      rollback stops halfway.
+    source: D, C, rollback seen on a cluster
 
-  - what: API gateways no longer follow ServiceRouters and subsets of ServiceResolvers; such routes can answer 503.
-    when: facts.connect_inject
-    before: >-
-      Plan the next command for the same hour, if API gateways follow ServiceRouters or subsets: until then, such routes can
-      answer 503.
-    after: >-
-      Run `consul operator feature set api-gateway-upstream-routing enabled` on a server, and ask with `get` until it is effective.
+  - what: The injector watches TCPRoute as v1, which the platform's CRDs serve only from Gateway API v1.6 on.
+    when: >-
+      facts.connect_inject and facts.watches_tcp_routes and not (facts.gateway_api_managed and global.installK8sNetworkingCRDs
+      and "tcproutes.gateway.networking.k8s.io" not in facts.existing_definitions)
+    before:
+    - text: >-
+        Check that the cluster's TCPRoute CRD serves v1 (Gateway API v1.6 or later). If it does not, set global.crds.enableTcpRoute:
+        false; to keep using TCPRoutes, also set global.crds.consulapi.enabled: true, and migrate them to the consul.hashicorp.com
+        group (on OpenShift, both keys are under global.openshift.crds):
+      run: ["kubectl get crd tcproutes.gateway.networking.k8s.io --output jsonpath='{.spec.versions[?(@.served==true)].name}'"]
     source: D
 
-  - what: An API gateway with TLS.Enabled speaks HTTPS, also on listeners without a certificate.
+  - what: API gateways no longer follow ServiceRouters and ServiceResolver subsets; such routes can answer 503.
     when: facts.connect_inject
-    before: >-
-      Remove the annotation consul.hashicorp.com/tls-enabled from Gateways, or prepare clients for HTTPS with Consul's CA.
-    after: Send one request to each listener of an API gateway.
-    back: The listeners speak HTTP again.
+    before:
+    - >-
+      If API gateways rely on ServiceRouters or ServiceResolver subsets, be ready to enable api-gateway-upstream-routing right after
+      the upgrade. Until then, such routes can answer 503.
+    after:
+    - text: "Restore routing through ServiceRouters and subsets. Run on a server, and repeat the second command until it is effective:"
+      run:
+      - consul operator feature set api-gateway-upstream-routing enabled
+      - consul operator feature get api-gateway-upstream-routing
     source: D
 
-  - what: The Service of each terminating gateway leads to its own pods only, no longer to those of all.
+  - what: An API gateway with TLS.Enabled serves HTTPS, also on listeners without a certificate.
+    when: facts.connect_inject
+    before: ["Remove the annotation consul.hashicorp.com/tls-enabled from Gateways, or prepare clients for HTTPS with Consul's CA."]
+    after: [Send a request to each API gateway listener.]
+    rollback: [Expect listeners without a certificate to serve HTTP again.]
+    source: D
+
+  - what: Consul 2.0 does not support the API gateway and proxy features of 2.1.
+    when: facts.connect_inject
+    rollback:
+    - >-
+      Remove RouteHeaderMatchInvertFilters from all routes. Consul 2.0 applies these header matches without the negation, which sends
+      traffic to the wrong service.
+    - Remove the annotations that set a Gateway listener's protocol to http2 or grpc. Consul 2.0 rejects such listeners.
+    - Remove RouteUpstreamLimitsFilters, and ecdhCurves from the Mesh resource. Consul 2.0 does not know them.
+    - If the localized-dns feature is enabled, roll back the proxies before the servers.
+    source: D
+
+  - what: Logging out of an OIDC session also ends the session at the identity provider.
+    when: enterprise and facts.acls
+    before:
+    - text: "Check for auth methods of type oidc, whose logout will also end the session at the identity provider. On a server:"
+      run: [consul acl auth-method list]
+    rollback: [Remove OIDCLogoutURL and OIDCPostLogoutRedirectURIs from OIDC auth methods. Otherwise logins fail with Consul 2.0.]
+    source: D
+
+  - what: The Service of each terminating gateway selects only its own pods, instead of those of all terminating gateways.
     when: facts.terminating_gateways and (values.terminatingGateways.gateways or []) | length > 1
-    before: >-
-      See that each terminating gateway serves what its callers expect: its Service leads to its own pods only.
-    back: The Services mix the pods again.
+    before: ["Check that each terminating gateway serves what its callers expect: its Service will select only its own pods."]
     source: C
 
   - what: Agents offer a post-quantum key exchange on all interfaces with TLS 1.3.
     when: >-
       "TLSv1_3" in (values.server.extraConfig | string) or "TLSv1_3" in (values.client.extraConfig | string)
-    before: To wait with the post-quantum key exchange, set tls_ecdh_curves to X25519 once all agents run 2.1.
-    after: Test each interface of the agents with TLS.
-    back: Remove tls_ecdh_curves before.
-    source: D, back I
+    after: ["Test each TLS interface of the agents. To postpone the post-quantum key exchange, set tls_ecdh_curves to X25519."]
+    rollback: [Remove tls_ecdh_curves from the agents' configuration.]
+    source: D, rollback I
 
-  - what: The injector may change more, such as Deployments, StatefulSets and Services.
+  - what: The injector may modify more kinds, such as Deployments, StatefulSets and Services.
     when: facts.connect_inject
-    before: Have the injector's ClusterRole, which allows more, approved where your cluster's policies ask for that.
+    before: ["If your cluster's policies require it, have the injector's broader ClusterRole approved."]
     source: C
 
-  - what: The image of Consul has nft, and no iptables any more.
+  - what: The Consul image has nft instead of iptables.
     when: values.server.extraContainers or values.client.extraContainers
-    before: Change own scripts that use iptables in the image of Consul; it has nft instead.
+    before: ["Update your scripts that use iptables in the Consul image, which has nft instead."]
     source: D
 
-  look:
-  - what: "Kubernetes 1.32 or later (2.0 also ran on 1.30 and 1.31)"
-    command: kubectl version
-  - what: Gateways and routes of other controllers, which get the new definitions, too
-    command: kubectl get gateways,httproutes -A
-  - what: "a Mesh resource with tlsMinVersion: TLSv1_3, which turns on a post-quantum key exchange: update dataplane images first"
-    command: kubectl get mesh -A -o yaml
-  - what: pods of the mesh with several named ports
-    command: kubectl get pods -A -l consul.hashicorp.com/connect-inject-status=injected -o yaml
-  - what: on Enterprise, auth methods of type oidc, whose logout also ends the session at the identity provider
-    command: consul acl auth-method list
+  - what: Some requirements can only be checked in the cluster.
+    consequence: nothing
+    before:
+    - text: "Check that the cluster runs Kubernetes 1.32 or later:"
+      run: [kubectl version]
+    source: D
+
+  - what: A Mesh resource that requires TLS 1.3 enables a post-quantum key exchange, which older proxies reject.
+    when: facts.connect_inject
+    consequence: nothing
+    before:
+    - text: "If a Mesh resource has tlsMinVersion: TLSv1_3, update the dataplane images first:"
+      run: [kubectl get mesh --all-namespaces --output yaml]
+    source: D

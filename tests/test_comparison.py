@@ -16,7 +16,7 @@ from chartgen.changes import consul, effects
 from chartgen.changes.changes import Change, changes
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.diff import comment, difference
+from chartgen.diff import comment, difference, upgrade
 from chartgen.diff.state import State
 from chartgen.diff.text import text
 from chartgen.findings import Rejected, dotted
@@ -322,24 +322,24 @@ def test_a_chart_of_which_none_can_be_made_again_is_compared_all_the_same(tmp_pa
         ("default", "global.datacenter=dc2", {"datacenter": "loses-data"}),
         ("default", "global.domain=mesh", {"domain": "restarts"}),
         ("secure", "server.replicas=1", {"number of servers": "loses-data"}),
-        ("secure", "server.replicas=2", {}),
+        ("secure", "server.replicas=2", {"number of servers": "restarts"}),
         ("secure", "server.replicas=5", {}),
         ("default", "global.gossipEncryption.autoGenerate=true", {"gossip encryption": "loses-data"}),
         ("default", "global.tls.enabled=true", {"TLS": "loses-data"}),
         ("default", "global.acls.manageSystemACLs=true", {"ACLs": "loses-data"}),
         ("secure", "global.tls.verify=false", {"TLS": "loses-data"}),
-        ("secure", "server.storageClass=fast", {"storage class": "refused"}),
+        ("secure", "server.storageClass=fast", {"storage": "refused"}),
         (
             "secure",
             "global.image=hashicorp/consul-enterprise:1.20.0-ent",
-            {"version of Consul": "loses-data"},
+            {"Consul version": "loses-data"},
         ),
-        ("secure", "global.image=hashicorp/consul:2.1.1", {"edition of Consul": "loses-data"}),
+        ("secure", "global.image=hashicorp/consul:2.1.1", {"Consul edition": "loses-data"}),
         ("secure", "global.name=mesh", {"name of the servers": "loses-data"}),
         (
             "secure",
             "connectInject.consulNamespaces.consulDestinationNamespace=x",
-            {"namespaces of the mesh": "restarts"},
+            {"mesh namespaces": "restarts"},
         ),
         ("secure", "global.logLevel=debug", {}),
     ],
@@ -392,7 +392,7 @@ LEVELS: dict[str, list[dict[str, Any]]] = {
 
 
 @pytest.mark.parametrize("about", LEVELS)
-def test_single_steps_are_minor_and_several_at_once_are_major(about: str, tmp_path: Path) -> None:
+def test_single_steps_are_safe_and_several_at_once_are_not(about: str, tmp_path: Path) -> None:
     """Up and down; the steps that are printed are as many as there are levels to go."""
     levels = [tmp_path / f"{number}.json" for number, _ in enumerate(LEVELS[about])]
     for path, level in zip(levels, LEVELS[about], strict=True):
@@ -406,10 +406,12 @@ def test_single_steps_are_minor_and_several_at_once_are_major(about: str, tmp_pa
             (said,) = consul.advice(found)
             assert said.about == about
             if abs(first - last) == 1:
-                assert (said.consequence, effects.bump(found)) == ("restarts", "minor")
+                assert (said.consequence, effects.bump(found)) == ("restarts", "major")
             else:
                 assert (said.consequence, effects.bump(found)) == ("loses-data", "major")
-                assert len(said.steps) == abs(first - last)
+                upgrades = [step for step in said.steps if step.edits]
+                has_runbook = about != "gossip encryption" and (first, last) == (0, len(levels) - 1)
+                assert len(upgrades) == (1 if has_runbook else abs(first - last))
 
 
 def test_a_pull_request_reads_the_steps_before_the_objects() -> None:
@@ -419,7 +421,7 @@ def test_a_pull_request_reads_the_steps_before_the_objects() -> None:
         difference.Difference("a", "b", effects.impacts(found), consul.advice(found), effects.bump(found))
     )
     assert "The upgrade splits the cluster" in shown.splitlines()[2]
-    assert shown.index("1. switch gossipEncryption on") < shown.index("| object |")
+    assert shown.index("1. Give the agents the key") < shown.index("| object |")
 
 
 def test_client_agents_have_to_take_each_step_too(tmp_path: Path) -> None:
@@ -428,22 +430,23 @@ def test_client_agents_have_to_take_each_step_too(tmp_path: Path) -> None:
     (tmp_path / "new.json").write_text(json.dumps(servers_only))
     example = compiled.ROOT / "examples" / "default.yaml"
     (said,) = consul.advice(between(example, f"{example},{tmp_path / 'new.json'}"))
-    assert (said.about, said.consequence) == ("gossip encryption", "loses-data")
+    assert (said.about, said.consequence) == ("agent configuration", "loses-data")
 
 
 @pytest.mark.parametrize(
     ("old", "new", "way"),
     [
-        ("1.14.0", "2.0.3", "1.16, 1.18, 1.20, 1.22, then 2.0"),
-        ("1.14.0", "1.22.0", "1.16, 1.18, 1.20, then 1.22"),
+        ("1.14.0", "2.0.3", "1.16 1.18 1.20 1.21 2.0"),
+        ("1.20.0", "2.1.0", "1.21 2.0 2.1"),
+        ("1.14.0", "1.22.0", "1.16 1.18 1.20 1.22"),
         ("1.20.0", "1.22.0", ""),
         ("1.21.0", "2.0.3", ""),
         ("1.22.4", "2.0.3", ""),
-        ("1.22.4", "2.1.0", "2.0, then 2.1"),
+        ("1.22.4", "2.1.0", "2.0 2.1"),
         ("2.0.3", "2.1.0", ""),
         ("1.18.4-ent", "1.21.0-ent", ""),
-        ("1.18.4-ent", "2.0.3-ent", "1.21.7, then 2.0"),
-        ("1.21.3-ent", "2.0.3-ent", "1.21.7, then 2.0"),
+        ("1.18.4-ent", "2.0.3-ent", "1.21.7 2.0"),
+        ("1.21.3-ent", "2.0.3-ent", "1.21.7 2.0"),
         ("1.21.7-ent", "2.0.3-ent", ""),
     ],
 )
@@ -452,12 +455,11 @@ def test_the_way_between_releases_of_consul(old: str, new: str, way: str) -> Non
     sides = [f"{example},global.image=hashicorp/consul:{version}" for version in (old, new)]
     changes = between(*sides)
     told = {one.about: one.steps for one in consul.advice(changes)}
-    assert effects.bump(changes) == ("major" if way else "minor" if told else "patch")
-    assert told.keys() - {"version of Consul"} == (
-        {"licence of Consul Enterprise"} if (old[0], new[0], new[-4:]) == ("1", "2", "-ent") else set()
+    assert effects.bump(changes) == ("major" if told else "patch")
+    assert told.keys() - {"Consul version"} == (
+        {"Consul Enterprise license"} if (old[0], new[0], new[-4:]) == ("1", "2", "-ent") else set()
     )
-    (step,) = told.get("version of Consul", ("",))
-    assert (f"upgrade to Consul {way}." in step) if way else not step
+    assert [step.consul for step in told.get("Consul version", ())] == way.split()
 
 
 def test_the_primary_is_told_by_the_servers_configuration(tmp_path: Path) -> None:
@@ -478,11 +480,8 @@ def test_what_is_said_of_the_second_version(folder: Path, monkeypatch: pytest.Mo
     """`change.yaml` over the example, and in `difference.txt` what is said of it (CHARTGEN_UPDATE_CASES=1 rewrites it)."""
     monkeypatch.chdir(compiled.ROOT)
     example, change = f"examples/{folder.name}.yaml", f"tests/cases/upgraded/{folder.name}/change.yaml"
-    found = between(example, f"{example},{change}")
-    said = text(
-        difference.Difference("old", "new", effects.impacts(found), consul.advice(found), effects.bump(found)),
-        details=True,
-    )
+    old, new = read(example, f"{example},{change}")
+    said = text(upgrade.decided(comparison.compared(old, new, TARGET), old, new), details=True)
     expected = folder / "difference.txt"
     if os.environ.get("CHARTGEN_UPDATE_CASES"):
         expected.write_text(said, encoding="utf-8")

@@ -38,7 +38,8 @@ def told(found: tuple[changes.Change, ...]) -> str:
         lines.append(f"\n{one.change.what} {one.change.title}")
         lines += [f"  {each.weight}: {dotted(each.path)}" for each in one.change.fields]
         lines += [
-            f"  → {each.consequence}: {each.reason}" + (f"\n    {each.way}" if each.way else "") for each in one.effects
+            f"  → {each.consequence}: {each.reason}" + (f"\n    {each.workaround}" if each.way else "")
+            for each in one.effects
         ]
     return "\n".join(lines) + "\n"
 

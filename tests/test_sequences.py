@@ -65,7 +65,7 @@ def running(folder, *options):
     ("replaced", "command", "warning"),
     [
         ((), UPGRADE, ""),
-        ((":2.1", ":1.21"), DIFF, "1.21 cannot be upgraded directly to 2.1"),
+        ((":2.1", ":1.21"), DIFF, "1.21 → 2.1 must go through 2.0"),
         (("10Gi", "5Gi"), DIFF, "StatefulSet/consul-server: "),
     ],
     ids=["the same", "an older Consul", "smaller volumes"],
@@ -140,7 +140,7 @@ def test_the_named_folder_exists(folder, tmp_path):
 def test_the_name_of_a_file_changes_no_version(tmp_path):
     for number, name in enumerate(("values.yaml", "values.yml", "other/values-2026-12-22.yaml")):
         (tmp_path / name).parent.mkdir(exist_ok=True)
-        (tmp_path / name).write_text(f"server: {{replicas: {2 * number + 1}}}\n")
+        (tmp_path / name).write_text(f"server: {{replicas: {2 * number + 3}}}\n")
         built = build(tmp_path, "-f", name)
         assert (built["version"], built["codes"]) == (f"0.1.{number}", [])
 
@@ -222,10 +222,10 @@ def test_what_a_branch_left_decides_nothing_on_main(tmp_path):
     assert run("build", *options, "--check", cwd=tmp_path).returncode == 0
     assert build(tmp_path, *options)["version"] == "0.1.0"
     # a different change gets the same version as in a fresh clone, with the changes since main
-    values.write_text(STAGING.replace("3", "7"))
+    values.write_text(STAGING.replace("3", "4"))
     built = build(tmp_path, *options)
     assert (built["version"], built["previous"]) == ("0.1.1", "0.1.0")
-    assert any("spec.replicas from 3 to 7" in change["description"] for change in built["changes"])
+    assert any("spec.replicas from 3 to 4" in change["description"] for change in built["changes"])
     assert run("build", *options, "--check", cwd=tmp_path).returncode == 0
 
 

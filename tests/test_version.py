@@ -182,7 +182,7 @@ def test_archives_of_other_tools_are_never_overwritten(
 
 def test_a_build_says_what_it_decided(tmp_path: Path) -> None:
     told = []
-    for stdin in ("{}", "{}", "server: {replicas: 3}"):
+    for stdin in ("{}", "{}", "server: {logLevel: debug}"):
         done = run("build", "-f", "-", "--format", "json", stdin=stdin, cwd=tmp_path)
         told.append(json.loads(done.stdout)["chart"])
     assert [(one["version"], one["previous"], one["step"], one["written"]) for one in told] == [

@@ -97,7 +97,7 @@ class Change:
     def kubectl(self, verb: str, more: str = "") -> str:
         """The command line for the object, with what follows its name, such as `kubectl delete service dns --namespace consul`."""
         namespace = f" --namespace {self.namespace}" if self.namespace else ""
-        return f"`kubectl {verb} {self.kind.lower()} {self.name}{namespace}{more and f' {more}'}`"
+        return f"kubectl {verb} {self.kind.lower()} {self.name}{namespace}{more and f' {more}'}"
 
 
 Identity = tuple[str, str, str, str]

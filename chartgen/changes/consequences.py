@@ -16,13 +16,23 @@ CONSEQUENCES: tuple[Consequence, ...] = ("refused", "loses-data", "restarts", "r
 
 @dataclass(frozen=True, slots=True)
 class Effect:
-    """One effect of a change: the reason, the safe way to make the change if there is one, and the page that says so."""
+    """One effect of a change: the reason, the safe way to make the change if there is one, and the page that says so.
+
+    `commands` belong to the workaround in `way`. An effect that `needs_operator` is harmless only if somebody attends the upgrade.
+    """
 
     consequence: Consequence
     reason: str
     way: str = ""
     source: str = ""
     path: Path = ()
+    commands: tuple[str, ...] = ()
+    needs_operator: bool = False
+
+    @property
+    def workaround(self) -> str:
+        """The workaround with its commands, as one line."""
+        return f"{self.way}: {'; '.join(f'`{command}`' for command in self.commands)}" if self.commands else self.way
 
 
 def effect(name: str, change: Change, path: Path = (), **words: object) -> Effect:
@@ -34,7 +44,10 @@ def of_row(row: Mapping[str, Any], change: Change, path: Path = (), **words: obj
     """The effect in a row of that file."""
     words = {"kind": change.kind, "title": change.title, "delete": change.kubectl("delete"), **words}
     reason, way, source = (Template(row.get(text, "")).substitute(words) for text in ("reason", "way", "source"))
-    return Effect(row.get("consequence", "refused"), reason, way, source, path)
+    commands = tuple(Template(command).substitute(words) for command in row.get("run", ()))
+    return Effect(
+        row.get("consequence", "refused"), reason, way, source, path, commands, row.get("needs_operator", False)
+    )
 
 
 class _Rated(Protocol):

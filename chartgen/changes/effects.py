@@ -3,19 +3,21 @@
 What to say about each effect is in `schema/_effects.yaml`. Fields that cannot be changed at all are in `immutable`.
 """
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from difflib import get_close_matches
 from typing import Any, Literal
 
 from chartgen.changes import consul, immutable
 from chartgen.changes.changes import Change
-from chartgen.changes.consequences import Consequence, Effect, effect, gravest, worst_first
+from chartgen.changes.consequences import CONSEQUENCES, Consequence, Effect, effect, gravest, worst_first
 from chartgen.changes.stored import parts
 from chartgen.changes.workloads import CONFIGURATION, WORKLOADS, WorkloadIndex, effect_of_configuration, effects_on_pods
 from chartgen.kubernetes.parts import part
 
 Bump = Literal["major", "minor", "patch"]
-# consequences that need a new major version
+# consequences that no upgrade should have
 HARMFUL = ("refused", "loses-data")
 # kinds whose objects contain data, which is deleted with them
 _WITH_DATA = ("CustomResourceDefinition", "PersistentVolumeClaim", "Namespace")
@@ -52,36 +54,41 @@ def consequence(changes: Sequence[Change]) -> Consequence:
 
 
 def bump(changes: Sequence[Change]) -> Bump | None:
-    """Which part of a chart's version has to increase.
+    """Return which part of a chart's version has to increase.
 
-    - major: the API server refuses a change, or the upgrade loses data or breaks the cluster
-    - minor: objects are added or removed, or Consul needs several steps
+    - major: the upgrade is rejected or harmful, needs an operator, or cannot be rolled back
+    - minor: objects are added or removed
     - patch: the API server stores something different
     - None: the API server stores the same
     """
-    if consequence(changes) in HARMFUL:
+    if _explain_major(changes):
         return "major"
-    needs_steps = any(advice.consequence == "restarts" for advice in consul.advice(changes))
-    if needs_steps or any(change.what != "changed" for change in changes):
+    if any(change.what != "changed" for change in changes):
         return "minor"
     return "patch" if any(change.weight != "stored" for change in changes) else None
 
 
 def reason(changes: Sequence[Change]) -> str:
-    """Why `bump` chooses major or minor, in a few words; empty for a patch."""
-    part, advice = bump(changes), consul.advice(changes)
-    if part == "major":
-        worst = worst_first(impacts(changes))[0]
-        if worst.consequence in HARMFUL:
-            return f"{worst.change.title}: {worst.effects[0].reason}"
-        of_consul = next(each for each in advice if each.consequence in HARMFUL)
-        return f"{of_consul.about}: {of_consul.words or 'loses data'}"
-    if part == "minor":
-        if steps := [each.about for each in advice if each.consequence == "restarts"]:
-            return f"one step of a change of {' and '.join(steps)}"
-        counts = [(sum(change.what == what for change in changes), what) for what in ("added", "removed")]
-        return f"objects {' and '.join(f'{what} ({count})' for count, what in counts if count)}"
-    return ""
+    """Return why `bump` chooses major or minor, in a few words; empty for a patch."""
+    counts = Counter(change.what for change in changes)
+    objects = " and ".join(f"{what} ({counts[what]})" for what in ("added", "removed") if counts[what])
+    return _explain_major(changes) or (objects and f"objects {objects}")
+
+
+def _explain_major(changes: Sequence[Change]) -> str:
+    """Return the most severe reason why an upgrade is not safe to apply and roll back unattended; empty if there is none."""
+    reasons = [
+        (effect.consequence, f"{impact.change.title}: {effect.reason}")
+        for impact in impacts(changes)
+        for effect in impact.effects
+        if effect.consequence in HARMFUL or effect.needs_operator
+    ]
+    reasons += [
+        (advice.consequence, f"{advice.about}: {advice.words or advice.reason}")
+        for advice in consul.advice(changes)
+        if advice.consequence != "nothing"
+    ]
+    return next((text for severity in CONSEQUENCES for consequence, text in reasons if consequence == severity), "")
 
 
 def _effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
@@ -98,7 +105,14 @@ def _effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) ->
         yield effect("job-runs-again" if _has_hook(change, "removal") else "job-may-run-again", change)
     elif refused := immutable.refused(change):
         yield from refused
-    elif change.kind in WORKLOADS:
+    else:
+        yield from _find_accepted_effects(change, index)
+        yield from immutable.find_rejected_rollbacks(change)
+
+
+def _find_accepted_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
+    """Yield the effects of a change that the API server accepts."""
+    if change.kind in WORKLOADS:
         yield from effects_on_pods(change, index)
     elif change.kind in CONFIGURATION:
         yield effect_of_configuration(change, index)
@@ -134,15 +148,32 @@ def _removed(change: Change, changes: Sequence[Change]) -> Effect:
     spec = part(change.old, "spec")
     if change.kind in _WITH_DATA:
         return effect(f"removed-{change.kind}", change, objects=part(spec, "names").get("plural", "objects"))
+    successor = _find_successor(change, changes) if change.kind in WORKLOADS else ""
     if change.kind == "StatefulSet" and spec.get("volumeClaimTemplates"):
         if part(spec, "persistentVolumeClaimRetentionPolicy").get("whenDeleted") == "Delete":
             return effect("volumes-deleted", change)
-        successors = [other for other in changes if other.what == "added" and other.kind == "StatefulSet"]
-        instead = f", and {successors[0].title} starts with empty volumes" if successors else ""
+        instead = f", and {successor} starts with empty volumes" if successor else ""
         return effect("volumes-unused", change, instead=instead)
     if change.kind in WORKLOADS:
-        return Effect("restarts", "its pods stop, and nothing replaces them")
+        return Effect("restarts", f"its pods stop, and {successor or 'nothing'} replaces them")
     return Effect("reloads", "deleted")
+
+
+def _find_successor(removed: Change, changes: Sequence[Change]) -> str:
+    """Return the title of the added workload that is a removed one under a new name; empty if there is none."""
+
+    def get_component(data: Mapping[str, Any] | None) -> Any:
+        return part(part(data, "metadata"), "labels").get("component")
+
+    candidates = [
+        change
+        for change in changes
+        if change.what == "added"
+        and change.kind == removed.kind
+        and get_component(change.new) == get_component(removed.old)
+    ]
+    # gateways share a component, so the most similar name decides
+    return next(iter(get_close_matches(removed.title, [change.title for change in candidates], n=1, cutoff=0)), "")
 
 
 def is_hook(data: Mapping[str, Any] | None) -> bool:

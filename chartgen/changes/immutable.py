@@ -4,6 +4,7 @@ What to say about each is in `schema/_effects.yaml`.
 """
 
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from chartgen import bundle
@@ -24,6 +25,18 @@ def refused(change: Change) -> list[Effect]:
         # report a list once, and not for each of its items
         found.setdefault((each.reason, each.path[:2]), each)
     return [*found.values()]
+
+
+def find_rejected_rollbacks(change: Change) -> list[Effect]:
+    """Return the parts of a change that the API server accepts now, but rejects in the opposite direction."""
+    fields = tuple(replace(field, old=field.new, new=field.old) for field in change.fields if not keeps(change, field))
+    rejected = refused(replace(change, old=change.new, new=change.old, fields=fields))
+    paths = [field.path for field in fields]
+    return [
+        effect("rollback-rejected", change, reverse.path, reason=reverse.reason)
+        for reverse in rejected
+        if any(touches(path, reverse.path) for path in paths)
+    ]
 
 
 def _refused(change: Change) -> Iterator[Effect]:
@@ -50,10 +63,21 @@ def _stateful_set(change: Change) -> Iterator[Effect]:
     for changed in _changed(change, "spec"):
         field = str(changed.path[1]) if len(changed.path) > 1 else ""
         if field == "volumeClaimTemplates":
-            is_size = changed.path[-1] == "storage"
-            yield effect("claim-template-size" if is_size else "claim-templates", change, changed.path, orphan=orphan)
+            yield effect(_classify_template_change(change, changed), change, changed.path, orphan=orphan)
         elif field not in FIELDS["changeable_in_stateful_set"]:
             yield effect("stateful-set", change, changed.path, field=field, orphan=orphan)
+
+
+def _classify_template_change(change: Change, changed: FieldChange) -> str:
+    """Return the name of the effect of a changed field in a volume claim template."""
+    is_server = part(part(change.old, "metadata"), "labels").get("component") == "server"
+    if is_server and changed.path[-1] in ("storage", "storageClassName"):
+        return "server-storage"
+    if changed.path[-1] != "storage":
+        return "claim-templates"
+    return (
+        "claim-template-grows" if (amount(changed.old) or 0) < (amount(changed.new) or 0) else "claim-template-shrinks"
+    )
 
 
 def _old_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
@@ -94,13 +118,7 @@ def _service(change: Change) -> Iterator[Effect]:
         ("healthCheckNodePort", "the health check port of a Service", _is_replaced(*ports)),
     ):  # fmt: skip
         if is_refused:
-            yield Effect(
-                "refused",
-                f"{what} cannot be changed",
-                f"{change.kubectl('delete')}, then upgrade: it gets a new address",
-                "Kubernetes: Service, and the validation of core/v1 Service updates",
-                ("spec", field),
-            )
+            yield effect("service", change, ("spec", field), what=what)
 
 
 def _is_replaced(old: Any, new: Any) -> bool:

@@ -9,12 +9,15 @@ from chartgen import values
 from chartgen.changes.stored import parts
 from chartgen.kubernetes.parts import mapped, part
 from chartgen.kubernetes.pod_template import pod_spec
+from chartgen.schema import releases
+from chartgen.target.inputs import parse_consul_version
+from chartgen.values import tree
 
 Objects = Sequence[Mapping[str, Any]]
 # a flag on the command line of the injector
 _FLAG = re.compile(r"-([a-z0-9-]+)=([^\s\\]*)")
-# a setting on the command line of a client agent
-_HCL = re.compile(r"""-hcl='(\w+) = (true|false|"[^"']*")'""")
+# an option on the command line of a client agent, after the blocks that contain it: `tls { defaults { verify_outgoing = true }}`
+_HCL = re.compile(r"""-hcl='((?:\w+ \{ )*\w+) = (true|false|"[^"'\\]*")[ }]*'""")
 # the injector's flags that decide in which Consul namespace or partition services are
 NAMESPACE_FLAGS = (
     "consul-destination-namespace", "enable-k8s-namespace-mirroring", "k8s-namespace-mirroring-prefix",
@@ -23,34 +26,55 @@ NAMESPACE_FLAGS = (
 
 
 class Agents(NamedTuple):
-    """The configuration of the servers or the client agents."""
+    """The configuration of the servers or the client agents. `extra_config` is the part that comes from `ROLE.extraConfig`."""
 
+    role: str
     configuration: Mapping[str, Any]
+    extra_config: Mapping[str, Any]
     gossip_key: str
+
+    @property
+    def rpc_tls(self) -> Mapping[str, Any]:
+        """The TLS options for RPC between agents. Before Consul 1.12, they were outside `tls`."""
+        tls = part(self.configuration, "tls")
+        return {**self.configuration, **part(tls, "defaults"), **part(tls, "internal_rpc")}
 
 
 class Servers(NamedTuple):
     """The Consul servers of a release. `agents` are the servers and, if there are any, the client agents.
 
-    `claims` is what the names of their volume claims have before the number.
+    `claims` is what the names of their volume claims have before the number. `features` are the facts about the installation that
+    decide which steps and runbooks apply.
     """
 
     name: str
+    namespace: str
     replicas: int
     image: str
     authority: str
+    storage: str
     storage_class: str
     claims: str
     agents: tuple[Agents, ...]
+    features: frozenset[str]
 
     @property
     def configuration(self) -> Mapping[str, Any]:
         return self.agents[0].configuration
 
+    @property
+    def is_only_agent(self) -> bool:
+        """Whether a single server is the whole cluster, so that an upgrade has no old and new agents side by side."""
+        return self.replicas <= 1 and self.features.isdisjoint({"clients", "federation"})
+
 
 def servers(objects: Objects) -> Servers | None:
     """The Consul servers among the objects; None if there are none."""
-    data, clients = _workload(objects, "StatefulSet", "server"), _workload(objects, "DaemonSet", "client")
+    workloads = {
+        "server": _workload(objects, "StatefulSet", "server"),
+        "client": _workload(objects, "DaemonSet", "client"),
+    }
+    data = workloads["server"]
     if data is None:
         return None
     spec, pod = part(data, "spec"), pod_spec(data)
@@ -59,15 +83,39 @@ def servers(objects: Objects) -> Servers | None:
     volumes = [volume for volume in parts(pod, "volumes") if volume.get("name") == "consul-ca-cert"]
     authority = (volumes[0].get("secret") or volumes[0].get("emptyDir")) if volumes else ""
     replicas = spec.get("replicas")
+    agents = tuple(_agents(role, workload, objects) for role, workload in workloads.items() if workload is not None)
     return Servers(
         name=name,
+        namespace=str(part(data, "metadata").get("namespace") or ""),
         replicas=replicas if isinstance(replicas, int) else 1,
         image=str(_agent(pod).get("image", "")),
         authority=json.dumps(authority, sort_keys=True) if authority else "",
+        storage=str(tree.at(claim, ("spec", "resources", "requests", "storage")) or ""),
         storage_class=str(part(claim, "spec").get("storageClassName") or ""),
         claims=f"{part(claim, 'metadata').get('name')}-{name}",
-        agents=tuple(_agents(workload, objects) for workload in (data, clients) if workload is not None),
+        agents=agents,
+        features=_find_features(data, agents, objects),
     )
+
+
+def _find_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], objects: Objects) -> frozenset[str]:
+    pod, configuration = pod_spec(statefulset), agents[0].configuration
+    annotations = mapped(tree.at(statefulset, ("spec", "template", "metadata", "annotations")))
+    secrets = {str(volume.get("name")): part(volume, "secret").get("secretName") for volume in parts(pod, "volumes")}
+    version = parse_consul_version(str(_agent(pod).get("image", "")))
+    features = {
+        "acls": part(configuration, "acl").get("enabled"),
+        "clients": len(agents) > 1,
+        "federation": part(configuration, "connect").get("enable_mesh_gateway_wan_federation"),
+        "inline-gossip-key": configuration.get("encrypt"),
+        "mesh": _workload(objects, "Deployment", "connect-injector"),
+        # chartgen builds no charts for it
+        "other-version": version and releases.of_version(version) is None,
+        "own-server-certificate": secrets.get("consul-server-cert")
+        not in (None, f"{part(statefulset, 'metadata').get('name')}-cert"),
+        "vault": "vault.hashicorp.com/agent-inject" in annotations,
+    }
+    return frozenset(name for name, is_present in features.items() if is_present)
 
 
 def namespace_flags(objects: Objects) -> dict[str, str] | None:
@@ -93,24 +141,30 @@ def _agent(pod: Mapping[str, Any]) -> Mapping[str, Any]:
     return next((agent for agent in parts(pod, "containers") if "consul" in str(agent.get("name"))), {})
 
 
-def _agents(workload: Mapping[str, Any], objects: Objects) -> Agents:
+def _agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Agents:
     """The configuration of a workload's agents: files in ConfigMaps, then settings on the command line."""
     pod = pod_spec(workload)
     agent = _agent(pod)
     config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
     maps = {str(part(data, "metadata").get("name")): part(data, "data") for data in config_maps}
     configuration: dict[str, Any] = {}
+    extra_config: Mapping[str, Any] = {}
     volumes = [part(volume, "configMap") for volume in parts(pod, "volumes") if "configMap" in volume]
     named = [str(volume.get("name")) for volume in volumes]
     # Consul reads the users' extra configuration last
     for name in sorted(named, key=lambda name: "extra" in name):
         for file in sorted(maps.get(name, {})):
-            configuration = values.effective(_json(maps[name][file]), configuration)
+            options = _json(maps[name][file])
+            configuration = values.effective(options, configuration)
+            if file == "extra-from-values.json":
+                extra_config = options
     for key, value in _HCL.findall(" ".join(map(str, agent.get("command") or ()))):
-        configuration[key] = json.loads(value)
+        configuration = tree.replaced(
+            configuration, tuple(key.split(" { ")), value.strip('"') if value[0] == '"' else value == "true"
+        )
     variable = next((entry for entry in parts(agent, "env") if entry.get("name") == "GOSSIP_KEY"), None)
     key = configuration.get("encrypt") or (json.dumps(variable, sort_keys=True) if variable else "")
-    return Agents(configuration, str(key))
+    return Agents(role, configuration, extra_config, str(key))
 
 
 def _json(text: Any) -> Mapping[str, Any]:

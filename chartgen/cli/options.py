@@ -50,11 +50,17 @@ def with_options(command: Command, *options: Callable[[Command], Command]) -> Co
 
 
 def _use_release(context: click.Context, _: click.Parameter, release: str | None) -> None:
+    if release is not None and release not in releases.all_releases():
+        choices = ", ".join(map(repr, releases.all_releases()))
+        raise click.BadParameter(
+            f"{release!r} is not one of {choices}. {releases.describe_upgrade_path(release)}".rstrip()
+        )
     context.with_resource(releases.use(release))
 
 
 CONSUL = click.option(
-    "--consul", type=click.Choice(tuple(releases.all_releases())), expose_value=False, callback=_use_release,
+    "--consul", metavar=f"[{'|'.join(releases.all_releases())}]", expose_value=False, callback=_use_release,
+    shell_complete=lambda _, __, typed: [name for name in releases.all_releases() if name.startswith(typed)],
     help="The Consul version that the chart is for.  "
     f"[default: from chartgen.yaml, the input or the chart's previous version, otherwise {releases.newest().name}]",
 )  # fmt: skip

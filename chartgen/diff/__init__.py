@@ -190,6 +190,9 @@ def single(text: str, common: Inputs, options: Options, target: Target, *, with_
         return State(text, "manifests", objects, target=target.with_consul_of(running))
     alterations = baseline_file.with_baseline(inputs.files, options.alterations)
     state = of_values(text, inputs.read(), options._replace(alterations=alterations), target)
+    if all(map(os.path.isfile, inputs.files)):
+        pairs = (*(("-f", file) for file in inputs.files), *((f"--{kind}", text) for kind, text in inputs.flags))
+        state = replace(state, input_options=tuple(word for pair in pairs for word in pair))
     if inputs.files:
         return state
     hint = f"name the file before it: values.yaml,{text}"

@@ -1,11 +1,12 @@
 """Writes the differences between two states of a release as a comment in Markdown for pull requests."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from html import escape
 
 from chartgen.changes.consequences import worst_first
 from chartgen.changes.effects import Impact
+from chartgen.changes.steps import Step
 from chartgen.diff.difference import WORDS, Difference, causes_text, counted, lines_between, summary
 from chartgen.findings import Finding
 from chartgen.values.user_text import block, code, plain, visible
@@ -29,7 +30,7 @@ def markdown(difference: Difference, *, spelling: bool = False, findings: Sequen
     for advice in worst_first(difference.advice):
         words = advice.words or WORDS[advice.consequence]
         head += [f"**Consul, {format_sentence(advice.about)}: {words}.** {format_sentence(advice.reason)}", ""]
-        head += [f"{number}. {format_sentence(step)}" for number, step in enumerate(advice.steps, 1)]
+        head += [line for number, step in enumerate(advice.steps, 1) for line in _format_step(number, step)]
         head += ["", f"<sub>{advice.source}</sub>", ""]
     impacts = worst_first(difference.shown(spelling=spelling))
     details = [_folded(impact, spelling) for impact in impacts if impact.change.what == "changed"]
@@ -95,6 +96,16 @@ def _escape(text: str) -> str:
     return re.sub(r"(?<![A-Za-z0-9])@(?=\w)", "@&#8203;", escaped)
 
 
+def _format_step(number: int, step: Step) -> Iterator[str]:
+    """Yield a step as a list item, with its commands in a code block and its edits in a nested list."""
+    yield f"{number}. {format_sentence(step.text)}"
+    details = [
+        *(block(step.commands, "sh") if step.commands else ()),
+        *(f"- {format_sentence(str(edit))}" for edit in step.edits),
+    ]
+    yield from (" " * len(f"{number}. ") + line for line in details)
+
+
 def _row(impact: Impact) -> str:
     change = impact.change
     of_fields = dict.fromkeys(cause for field in change.fields if field.meaning for cause in field.causes)
@@ -117,11 +128,11 @@ def _fitting(texts: Iterable[str], room: int) -> list[str]:
 def _folded(impact: Impact, spelling: bool) -> str:
     change = impact.change
     title = f"<details><summary>{escape(visible(change.title))}: {WORDS[impact.consequence]}</summary>"
-    ways = [
-        f"{format_sentence(effect.reason)}. Safe way: {format_sentence(effect.way)}.\n"
-        for effect in impact.effects
-        if effect.way
-    ]
+    ways: list[str] = []
+    for effect in impact.effects:
+        if effect.way:
+            ways.append(f"{format_sentence(effect.reason)}. Workaround: {format_sentence(effect.way)}.\n")
+            ways += [*block(effect.commands, "sh"), ""] if effect.commands else []
     body: list[str] = []
     for each in change.fields:
         if spelling or each.meaning:

@@ -6,16 +6,16 @@
 import difflib
 import json
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass
 from itertools import chain
 from typing import Any
 
 from chartgen.adjust.images import shortened
 from chartgen.changes.changes import Cause, FieldChange
 from chartgen.changes.consequences import Consequence, gravest, worst_first
-from chartgen.changes.consul import Advice
 from chartgen.changes.effects import HARMFUL, Bump, Impact
+from chartgen.changes.steps import Advice, Step
 from chartgen.diff.state import Flag
 from chartgen.findings import dotted
 from chartgen.render.yaml_writer import block_yaml
@@ -67,12 +67,12 @@ class Difference:
     @property
     def stops(self) -> tuple[str, ...]:
         """The releases of Consul to upgrade to one by one; none if one upgrade is enough."""
-        return next((each.stops for each in self.advice if each.stops), ())
+        return tuple(step.consul for advice in self.advice for step in advice.steps if step.consul)
 
     @property
     def is_simple(self) -> bool:
         """Whether `helm upgrade` is all that an upgrade needs."""
-        return not self.advice and not self.harm
+        return not self.advice and self.bump != "major"
 
     def shown(self, *, spelling: bool) -> tuple[Impact, ...]:
         """The changes to show: all of them, or without `spelling` those that do more than change the formatting."""
@@ -96,6 +96,18 @@ def summary(difference: Difference, *, spelling: bool = False) -> list[str]:
     return lines
 
 
+def group_version_steps(advice: Sequence[Advice]) -> Iterator[tuple[str, list[Step]]]:
+    """Yield a title and the steps for each phase of the change to each Consul version."""
+    for version in dict.fromkeys(item.release for item in advice if item.release):
+        rows = [item for item in advice if item.release == version]
+        phases = {
+            "before the upgrade to": [step for row in rows for step in row.before],
+            "after the upgrade to": [step for row in rows for step in row.after],
+            "before a rollback from": [step for row in rows for step in row.rollback],
+        }
+        yield from ((f"{phase} Consul {version}", steps) for phase, steps in phases.items() if steps)
+
+
 def counted(count: int) -> str:
     return "1 object" if count == 1 else f"{count} objects"
 
@@ -110,7 +122,8 @@ def _result(difference: Difference, shown: Sequence[Impact]) -> str:
     worst = difference.consequence
     of_consul = [each.words or _UPGRADE[worst] for each in difference.advice if each.consequence == worst]
     of_kubernetes = [_UPGRADE[worst] for impact in difference.impacts if impact.consequence == worst]
-    sentences = [", ".join(parts), f"The upgrade {' and '.join(dict.fromkeys((*of_consul, *of_kubernetes)))}"]
+    *others, last = dict.fromkeys((*of_consul, *of_kubernetes))
+    sentences = [", ".join(parts), f"The upgrade {', '.join(others)}{' and ' if others else ''}{last}"]
     if difference.bump:
         sentences.append(f"The chart needs a new {difference.bump} version")
     return " ".join(f"{sentence}." for sentence in sentences if sentence)
@@ -163,11 +176,17 @@ def data(difference: Difference) -> dict[str, Any]:
         "consequence": difference.consequence,
         "bump": difference.bump,
         "changes": [_change(impact) for impact in difference.impacts],
-        "consul": [
-            {key: getattr(advice, key) for key in ("consequence", "about", "reason", "steps", "source")}
-            for advice in worst_first(difference.advice)
-        ],
+        "consul": [_serialize_advice(advice) for advice in worst_first(difference.advice)],
         "flags": [{"flag": flag.name, "old": flag.old, "new": flag.new} for flag in difference.flags],
+    }
+
+
+def _serialize_advice(advice: Advice) -> dict[str, Any]:
+    return {
+        **{key: getattr(advice, key) for key in ("consequence", "about", "reason")},
+        "steps": [str(step) for step in advice.steps],
+        "actions": [asdict(step) for step in advice.steps],
+        "source": advice.source,
     }
 
 
@@ -181,7 +200,7 @@ def _change(impact: Impact) -> dict[str, Any]:
                 "consequence": each.consequence,
                 "path": FieldChange(each.path, None, None).place,
                 "reason": each.reason,
-                "way": each.way,
+                "way": each.workaround,
                 "source": each.source,
             }
             for each in impact.effects

@@ -13,7 +13,7 @@ from chartgen.changes.consequences import worst_first
 from chartgen.changes.effects import HARMFUL
 from chartgen.changes.stored import parts
 from chartgen.chart import images, metadata
-from chartgen.diff.difference import WORDS, Difference, causes_text, summary
+from chartgen.diff.difference import WORDS, Difference, causes_text, group_version_steps, summary
 from chartgen.diff.state import State
 from chartgen.findings import Finding, dotted, single
 from chartgen.kubernetes.parts import part
@@ -66,13 +66,9 @@ def _change(found: Difference) -> dict[str, Any]:
         for each in worst_first(found.advice)
         if not each.release
     ]
-    for release in dict.fromkeys(each.release for each in found.advice if each.release):
-        rows = [each for each in found.advice if each.release == release]
-        # what only the cluster can tell is one line in a terminal, and has its commands here
-        before = [step for each in rows for step in (each.steps if each.consequence == "nothing" else [each.before])]
-        after = [each.after for each in rows]
-        for when, lines in (("Before", before), ("After", after)):
-            steps.append({"title": f"{when} the upgrade to Consul {release}", "steps": [*filter(None, lines)]})
+    steps += [
+        {"title": title[0].upper() + title[1:], "steps": rows} for title, rows in group_version_steps(found.advice)
+    ]
     objects = []
     for impact in impacts:
         causes = impact.change.causes or dict.fromkeys(c for field in impact.change.fields for c in field.causes)
@@ -81,9 +77,7 @@ def _change(found: Difference) -> dict[str, Any]:
     return {
         "result": summary(found)[0],
         "is_harmful": bool(found.harm),
-        "harms": [
-            f"{title}: {worst.reason}" + (f". Safe way: {worst.way}" if worst.way else "") for title, worst in harms
-        ],
+        "harms": harms,
         "restarts": [f"{each.change.title}: {each.sentence}" for each in impacts if each.consequence == "restarts"],
         "steps": steps,
         "rows": objects,

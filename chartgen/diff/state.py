@@ -33,6 +33,7 @@ class State:
     - `renamed` are the values that these flags changed (`--mirror`, `--digests`).
     - `marks` are the fields that patches and flags changed, by object. The mark of a removed object has no path.
     - `target` is the Helm release that the objects belong to, with the Consul version of this state.
+    - `input_options` are the options with which another command reads the same values; None if they are not in files.
     """
 
     name: str
@@ -47,6 +48,7 @@ class State:
     flags: tuple[str, ...] | None = None
     renamed: tuple[Source, ...] = ()
     marks: Mapping[Identity, tuple[Mark, ...]] = field(default_factory=dict)
+    input_options: tuple[str, ...] | None = None
     target: Target = field(default_factory=resolve_target)
 
     @property

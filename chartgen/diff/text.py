@@ -10,10 +10,10 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from chartgen.changes.changes import Cause, Change, FieldChange
-from chartgen.changes.consequences import worst_first
-from chartgen.changes.consul import Advice
+from chartgen.changes.consequences import Effect, worst_first
 from chartgen.changes.effects import HARMFUL, Impact
-from chartgen.diff.difference import WORDS, Difference, causes_text, lines_between, summary
+from chartgen.changes.steps import Advice, Step
+from chartgen.diff.difference import WORDS, Difference, causes_text, group_version_steps, lines_between, summary
 from chartgen.report.terminal import Paint, painter
 from chartgen.values.user_text import visible
 
@@ -56,7 +56,7 @@ def text(
             for each in worst_first(difference.advice)
             if details or not each.release
         ),
-        *([] if details else _steps_of_releases(difference.advice, paint)),
+        *([] if details else _format_version_steps(difference.advice, paint)),
         [*_rows(short, paint)],
         *([*_object_lines(impact, spelling, paint, width)] for impact in full),
         notes,
@@ -71,14 +71,18 @@ def _is_named(change: Change, names: Collection[str]) -> bool:
 
 
 def _answer(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
-    """What is refused or lost, with the safe way, and the pods that restart: at most nine lines."""
+    """What is refused or lost, with its workaround, what needs an operator, and the pods that restart."""
     harmful = [impact for impact in impacts if impact.consequence in HARMFUL]
     for impact in harmful[:_MAX_HARMS]:
         yield f"  {paint('!', _COLOURS[impact.consequence])} {impact.change.title}: {impact.effects[0].reason}"
-        if impact.effects[0].way:
-            yield f"    {paint('safe way:', '36')} {impact.effects[0].way}"
+        yield from _format_workaround(impact.effects[0], "    ", paint)
     if len(harmful) > _MAX_HARMS:
         yield f"  {paint('!', '31;1')} {len(harmful) - _MAX_HARMS} more, marked below"
+    for impact in impacts:
+        # the sentence about a restart includes these effects
+        for effect in impact.effects if impact.consequence in ("reloads", "nothing") else ():
+            if effect.needs_operator:
+                yield f"  {paint('!', _COLOURS['restarts'])} {impact.change.title}: {effect.reason}"
     # the servers come first
     restarted = sorted(
         (impact for impact in impacts if impact.consequence == "restarts"),
@@ -92,21 +96,30 @@ def _answer(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
 
 def _advice_lines(advice: Advice, paint: Paint, details: bool) -> Iterator[str]:
     yield f"{paint(advice.about, '1')}: {paint(advice.words or WORDS[advice.consequence], _COLOURS[advice.consequence])}"
-    yield f"  {advice.reason}"
+    yield f"  {visible(advice.reason)}"
     for number, step in enumerate(advice.steps, 1):
-        yield f"    {paint(f'{number}.', '36')} {step}"
+        yield from _format_step(step, "    ", f"{number}.", paint)
     if details:
         yield paint(f"  ({advice.source})", "2")
 
 
-def _steps_of_releases(found: Sequence[Advice], paint: Paint) -> Iterator[list[str]]:
-    """What to do before and after the upgrade to each release of Consul, a line for each thing."""
-    for release in dict.fromkeys(each.release for each in found if each.release):
-        rows = [each for each in found if each.release == release]
-        for when in ("before", "after"):
-            lines = [f"  - {line}" for each in rows if (line := getattr(each, when))]
-            if lines:
-                yield [paint(f"{when} the upgrade to Consul {release}", "1"), *lines]
+def _format_version_steps(advice: Sequence[Advice], paint: Paint) -> Iterator[list[str]]:
+    for title, steps in group_version_steps(advice):
+        yield [paint(title, "1"), *(line for step in steps for line in _format_step(step, "  ", "-", paint))]
+
+
+def _format_step(step: Step, indent: str, marker: str, paint: Paint) -> Iterator[str]:
+    """Yield a step's text, then each command and each edit on its own line."""
+    yield f"{indent}{paint(marker, '36')} {visible(step.text)}"
+    inner = " " * (len(indent) + len(marker) + 3)
+    yield from (f"{inner}{visible(command)}" for command in step.commands)
+    yield from (f"{inner}- {visible(str(edit))}" for edit in step.edits)
+
+
+def _format_workaround(effect: Effect, indent: str, paint: Paint) -> Iterator[str]:
+    if effect.way:
+        yield f"{indent}{paint('workaround:', '36')} {effect.way}{':' if effect.commands else ''}"
+        yield from (f"{indent}  {visible(command)}" for command in effect.commands)
 
 
 def _rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
@@ -139,8 +152,7 @@ def _object_lines(impact: Impact, spelling: bool, paint: Paint, width: int) -> I
         if effect.reason:
             mark = "!" if effect.consequence in HARMFUL else "→"
             yield f"    {paint(mark, _COLOURS[effect.consequence])} {effect.reason}"
-            if effect.way:
-                yield f"      {paint('safe way:', '36')} {effect.way}"
+            yield from _format_workaround(effect, "      ", paint)
     shown = [each for each in change.fields if spelling or each.meaning]
     if change.what == "changed" and not shown:
         fields = [str(each.path[-1]) for each in change.fields if each.weight == "spelling"]

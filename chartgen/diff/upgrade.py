@@ -3,33 +3,36 @@
 What an upgrade to a newer release of Consul needs is in `schema/_upgrades.yaml`: the rows that apply to the values.
 """
 
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from chartgen import bundle, schema
 from chartgen.adjust import Baseline
 from chartgen.changes.changes import Change
-from chartgen.changes.consul import Advice, advice
+from chartgen.changes.consul import advice
 from chartgen.changes.effects import bump, impacts
+from chartgen.changes.steps import Advice, Step, parse_step
 from chartgen.chart import Chart
 from chartgen.diff import compared_objects, flags_apart
 from chartgen.diff.difference import Difference
+from chartgen.diff.runbook_links import complete_advice
 from chartgen.diff.state import State
-from chartgen.kubernetes import images
 from chartgen.render import context, environment
+from chartgen.rules.image_versions import is_enterprise
 from chartgen.schema import releases
 from chartgen.schema.facts import Facts
 from chartgen.target import Target
+from chartgen.target.inputs import find_consul_version
+from chartgen.values import tree
 
-_OF_CONSUL = re.compile(r"(?:^|/)consul(?:-enterprise|-k8s-control-plane)?(?:-fips)?:v?(\d+\.\d+)")
 # what a row of the table is based on
 _BASIS = {"D": "documentation of Consul", "C": "the official chart", "I": "follows from these; not tried on a cluster"}
 
 
 def decided(changes: Sequence[Change], old: State, new: State) -> Difference:
     """What an upgrade from one state to another does, which differ in these changes."""
-    found = (*advice(changes), *_steps(old, new))
+    found = (*complete_advice(advice(changes), old, new), *_advise_on_versions(old, new))
     return Difference(old.name, new.name, impacts(changes), found, bump(changes), flags_apart(old, new))
 
 
@@ -42,48 +45,41 @@ def from_baseline(baseline: Baseline, chart: Chart) -> Difference:
     return decided(compared_objects(old, new, target), old, new)
 
 
-def _steps(old: State, new: State) -> tuple[Advice, ...]:
-    """What to do before and after an upgrade from one state to the other; nothing if both have the same release."""
-    first, last = _release(old.objects), _release(new.objects)
-    if first is None or last is None or new.values is None:
-        return ()
-    return tuple(
-        advice
-        for release, rows in bundle.table("upgrades").items()
-        if first < releases.number(release) <= last
-        for advice in _of_release(release, rows, new.values)
+def _advise_on_versions(old: State, new: State) -> Iterator[Advice]:
+    """Yield what to do for each Consul version that an upgrade reaches, or that a rollback leaves."""
+    versions = [find_consul_version(state.objects) for state in (old, new)]
+    if versions[0] is None or versions[1] is None:
+        return
+    first, last = releases.number(versions[0]), releases.number(versions[1])
+    # if a state is manifests or another tool's chart, the other state's values are the best description of the installation
+    older, newer = (old, new) if first < last else (new, old)
+    values = older.values if newer.values is None else newer.values
+    for version, table in bundle.table("upgrades").items():
+        if values is not None and min(first, last) < releases.number(version) <= max(first, last):
+            for row in _select_rows(version, table["rows"], values):
+                if first < last or "rollback" in row:
+                    yield _create_advice(version, row, is_upgrade=first < last)
+
+
+def _select_rows(version: str, rows: Iterable[Mapping[str, Any]], values: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    with releases.use(version):
+        view = schema.view(schema.complete(values))
+        image = tree.at(values, ("server", "image")) or tree.at(values, ("global", "image"))
+        variables = {**context.variables(view, Facts(view)), "enterprise": is_enterprise(str(image))}
+        return [row for row in rows if environment.shared().compile_expression(row.get("when", "true"))(**variables)]
+
+
+def _create_advice(version: str, row: Mapping[str, Any], *, is_upgrade: bool) -> Advice:
+    def parse_phase(name: str) -> tuple[Step, ...]:
+        return tuple(parse_step(step, {}) for step in row.get(name, ()))
+
+    before, after = (parse_phase(name) if is_upgrade else () for name in ("before", "after"))
+    rollback = parse_phase("rollback")
+    steps = (
+        *before,
+        *(replace(step, text=f"After the upgrade: {step.text}") for step in after),
+        *(replace(step, text=f"Before a rollback: {step.text}") for step in rollback),
     )
-
-
-def _release(objects: Iterable[Mapping[str, Any]]) -> tuple[int, ...] | None:
-    """The newest release of Consul among the images of the objects; None if there is none."""
-    named = (_OF_CONSUL.search(use.image) for data in objects for use in images.uses(data))
-    return max((releases.number(found[1]) for found in named if found), default=None)
-
-
-def _of_release(release: str, rows: Mapping[str, Any], values: Mapping[str, Any]) -> Iterator[Advice]:
-    view = schema.view(schema.complete(values))
-    variables = context.variables(view, Facts(view))
-    compiled = environment.shared().compile_expression
-    for row in rows["rows"]:
-        if compiled(row["when"])(**variables):
-            back = f"to go back to the release before: {row['back']}" if "back" in row else ""
-            yield Advice(
-                "restarts",
-                f"Consul {release}",
-                row["what"],
-                tuple(filter(None, (row["before"], f"upgrade. {row.get('after', '')}".strip(), back))),
-                f"upgrade to Consul {release}, {_BASIS[row['source'][0]]}",
-                release=release,
-                before=row["before"],
-                after=row.get("after", ""),
-            )
-    yield Advice(
-        "nothing",
-        f"Consul {release}, what only the cluster can tell",
-        "look for these before the upgrade",
-        tuple(f"{each['what']}: `{each['command']}`" for each in rows["look"]),
-        f"upgrade to Consul {release}",
-        release=release,
-        before=f"Look for {len(rows['look'])} things that only the cluster can tell: -v has the commands",
-    )
+    source = f"upgrade to Consul {version}, {_BASIS[row['source'][0]]}"
+    consequence = row.get("consequence", "restarts")
+    return Advice(consequence, f"Consul {version}", row["what"], steps, source, "", version, before, after, rollback)

@@ -48,8 +48,21 @@ def named(name: str) -> Release:
     """The release with this name. Raises Rejected if charts cannot be made for it."""
     if name not in all_releases():
         message, known = "there are no charts for this release of Consul", " or ".join(all_releases())
-        raise Rejected([Finding("bad-consul-version", message, found=name, expected=known)])
+        raise Rejected(
+            [Finding("bad-consul-version", message, found=name, expected=known, hint=describe_upgrade_path(name))]
+        )
     return all_releases()[name]
+
+
+def describe_upgrade_path(version: str) -> str:
+    """Return how to reach a compiled chart from a Consul 1.x version that charts are not built for; empty for other versions."""
+    major, _, minor = version.partition(".")
+    minor = minor.partition(".")[0]
+    if major != "1" or not minor.isdecimal() or minor == "21":
+        return ""
+    if int(minor) > 21:
+        return 'From Consul 1.22 (chart 1.9), upgrade with --consul 2.0; see "From Consul 1.22" in docs/upgrading.md.'
+    return "Upgrade to Consul 1.21 with the official chart first; see docs/upgrading.md."
 
 
 def newest() -> Release:
