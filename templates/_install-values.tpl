@@ -1,9 +1,17 @@
 {{/* Named templates for values that are set when this chart is installed. They write a value exactly as it is written when it is
 compiled into a chart. */}}
 
-{{/* A value as JSON, which is also YAML. Go does not escape characters that YAML refuses or folds. */}}
+{{/* A value as JSON, which is also YAML, without the keys whose value is null. Go does not escape characters that YAML refuses or folds. */}}
 {{- define "consul.yaml" -}}
-{{- (dict "v" . | toJson | fromJson).v | toRawJson | replace "\u007f" "\\u007f" | replace "\u0085" "\\u0085" | replace "\u2028" "\\u2028" | replace "\u2029" "\\u2029" | replace "\ufeff" "\\ufeff" -}}
+{{- $copy := dict "v" . | toJson | fromJson -}}
+{{- include "consul.dropNulls" $copy -}}
+{{- $copy.v | toRawJson | replace "\u007f" "\\u007f" | replace "\u0085" "\\u0085" | replace "\u2028" "\\u2028" | replace "\u2029" "\\u2029" | replace "\ufeff" "\\ufeff" -}}
+{{- end }}
+
+{{/* An entry of a map, or nothing if the value is null: (list KEY VALUE). */}}
+{{- define "consul.entry" -}}
+{{- $value := include "consul.yaml" (index . 1) -}}
+{{- if ne $value "null" }}{{ include "consul.yaml" (index . 0) }}: {{ $value }}{{ end -}}
 {{- end }}
 
 {{/* A value as text. A number is the same text whether it is from --set, --set-json or a file. */}}

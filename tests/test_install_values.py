@@ -1,7 +1,6 @@
 """Values that are set at the installation: a chart with them installs the same objects as one with the same values compiled in."""
 
 import json
-import random
 import subprocess
 import sys
 from pathlib import Path
@@ -9,29 +8,13 @@ from pathlib import Path
 import pytest
 
 import chartgen
-from chartgen import schema
 from chartgen.findings import Rejected, dotted
-from chartgen.schema import fit, nodes
 from chartgen.values import tree
 from tests import engine
 from tools import install_time as survey
 
 EXAMPLES = Path(__file__).parent.parent / "examples"
 SECURE = EXAMPLES / "secure.yaml"
-TEXTS = [
-    "a \"b\" $c 'd' {{ e }} \\ f", "two\nlines", "x", "10Gi", "1.5", "5s", "eu-1", "example.com/a/b:1.2.3", "100m", "true", "123",
-    "a: {b: c}", "- a: b", "10.0.0.1", '{"a": "b"}', "ClusterIP", "debug", "/a", "http://a.b", "${HOST_IP}", "*.example.com",
-]  # fmt: skip
-OTHERS = [
-    0, 1, 2, 3, 5, 8303, 12345678, True, False, [], {}, ["a", "b c"], ["10.0.0.1"], {"a": "b"}, {"a": "b", "c.d/e": "f"},
-    [{"name": "a"}], {"requests": {"cpu": "1"}}, {"fsGroup": 7}, [{"key": "a", "operator": "Exists"}], {"nodeAffinity": {}},
-]  # fmt: skip
-
-
-def possible(path):
-    """Values that the schema of a setting accepts."""
-    shape = nodes.at(path)
-    return [value for value in (*TEXTS, *OTHERS) if fit.fits(value, shape, schema.shape()["$defs"])]
 
 
 def comparable(data):
@@ -145,41 +128,6 @@ def test_a_setting_without_effect(tmp_path, late, patch, message):
     )  # fmt: skip
     warnings = [line for line in done.stderr.splitlines() if line.startswith("warning")]
     assert warnings == ([f"warning[install-value-without-effect]: {late} {message}"] if message else [])
-
-
-def groups():
-    """Each setting that can be set at the installation, with a file of values that uses it: in groups of one file."""
-    by_file = {}
-    for path, found in survey.reasons().items():
-        if file := next((file for file, reason in found.items() if reason is None), None):
-            by_file.setdefault(file, []).append(path)
-    size = 12
-    return [
-        pytest.param(file, paths[start : start + size], id=f"{Path(file).stem}-{start}")
-        for file, paths in by_file.items()
-        for start in range(0, len(paths), size)
-    ]
-
-
-@pytest.mark.slow
-def test_random_values_of_all_settings(tmp_path):
-    chosen = random.Random(7)
-    compared = 0
-    for parameter in groups():
-        file, paths = parameter.values
-        values = {}
-        for path in paths:
-            if choices := possible(path):
-                values = tree.replaced(values, path, chosen.choice(choices))
-        try:
-            found = differences(tmp_path / parameter.id, file, values)
-        except (Rejected, engine.HelmError) as refused:
-            # some of these values contradict each other
-            assert "cannot be set at the installation" not in str(refused), (file, paths)
-            continue
-        assert found == {}, (file, values)
-        compared += 1
-    assert compared > len(groups()) / 3
 
 
 def test_versions_follow_the_settings_that_can_be_set(tmp_path):

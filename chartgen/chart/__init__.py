@@ -21,6 +21,7 @@ T = TypeVar("T")
 
 # the named templates for values that are set at the installation
 _INSTALL_VALUES = "_install-values.tpl"
+_HELPERS = "_helpers.tpl"
 
 
 @cache
@@ -30,6 +31,10 @@ def _common_files() -> Mapping[str, str]:
         ".helmignore": (paths.TEMPLATES / ".helmignore").read_text(encoding="utf-8"),
         "LICENSE": bundle.read("LICENSE").decode(),
     }
+
+
+def _read_install_helpers() -> str:
+    return (paths.TEMPLATES / _INSTALL_VALUES).read_text(encoding="utf-8")
 
 
 def _with_its_schema(method: Callable[..., T]) -> Callable[..., T]:
@@ -57,10 +62,11 @@ class Chart(Fields):
     @_with_its_schema
     def files(self) -> dict[str, str]:
         """The text of each file, by its path in the chart, sorted."""
+        renamed_images = self.done.renamed if self.done is not None else {}
         files = {
             "Chart.yaml": block_yaml(self.chart_yaml),
             **_common_files(),
-            components.NAMES["frozen_file"]: frozen.frozen_text(self.values, self.late),
+            components.NAMES["frozen_file"]: frozen.frozen_text(self.values, self.late, renamed_images),
             "README.md": readme.text(
                 self.chart_yaml, self._build_command, self.values, self.listed(), self.late, self._diagram
             ),
@@ -71,7 +77,7 @@ class Chart(Fields):
         for number, text in enumerate(self.done.patches if self.done is not None else (), 1):
             files[f"{PATCHES}/{number}.yaml"] = text
         if self.late:
-            files[f"templates/{_INSTALL_VALUES}"] = (paths.TEMPLATES / _INSTALL_VALUES).read_text(encoding="utf-8")
+            files[f"templates/{_INSTALL_VALUES}"] = _read_install_helpers()
         if self.release_name is not None:
             files[f"templates/{release_name.FILE}"] = self.release_name.guard()
         manifests: dict[str, list[str]] = {}
@@ -140,8 +146,9 @@ class Chart(Fields):
         return iter([(each.template, document.resolved(each.data, evaluate)) for each in installed])
 
     def _evaluator(self, release: str, namespace: str, upgrade: bool) -> Answer:
+        helpers = (self.texts.get(_HELPERS, ""), _read_install_helpers()) if self.late else ()
         return install_time.at_install(
-            self.values, release, namespace, upgrade=upgrade, chart=self.name, version=self.version
+            self.values, release, namespace, upgrade=upgrade, chart=self.name, version=self.version, helpers=helpers
         )
 
     def _installed(self, release: str, namespace: str, upgrade: bool) -> Iterator[Document]:

@@ -9,13 +9,16 @@ checks these with `values.schema.json`.
 
 import json
 from collections.abc import Mapping, Sequence
+from functools import reduce
 from typing import Any, TypeAlias
 
 from chartgen import schema
 from chartgen.findings import Path, dotted
+from chartgen.kubernetes import images
 from chartgen.render.document import without_nulls
 from chartgen.render.yaml_writer import block_yaml
-from chartgen.schema import install_time
+from chartgen.schema import fit, install_time
+from chartgen.values import tree
 from chartgen.values.reads import touches
 
 _FIXED = "The values are fixed: to change one, compile the chart again. README.md has the command."
@@ -41,9 +44,32 @@ def schema_text(values: Mapping[str, Any], install_values: InstallValues) -> str
     return _by_line({**head, **about, "description": description, **_described(values, install_values, ())})
 
 
-def frozen_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
-    """The values as JSON. Each is in a list of one item, which distinguishes it from a section."""
-    return _by_line(_listed(values, schema.sections(), install_values, ()))
+def frozen_text(values: Mapping[str, Any], install_values: InstallValues, renamed_images: Mapping[str, str]) -> str:
+    """Return the JSON that the guard compares an installation's values with: a list of accepted forms for each value.
+
+    The values file of the build has the original image names, so these are accepted as well as the new ones.
+    """
+    original_names = {new: old for old, new in renamed_images.items()}
+    original = (
+        images.replaced(values, lambda use: original_names.get(use.image, use.image)) if renamed_images else values
+    )
+    return _by_line(_list_accepted(values, original, schema.sections(), install_values, ()))
+
+
+def are_accepted(
+    values: Mapping[str, Any], built: Mapping[str, Any], install_paths: Sequence[Path], chart_schema: Mapping[str, Any]
+) -> bool:
+    """Return whether effective values differ from the built ones only in install-time values that fit the chart's schema."""
+    for path in install_paths:
+        section = tree.at(chart_schema, [step for key in path[:-1] for step in ("properties", key)])
+        limits = {"allOf": tree.at(section, ("properties", path[-1], "allOf")) or []}
+        if tree.has(values, path):
+            if not fit.fits(tree.at(values, path), limits, chart_schema.get("$defs", {})):
+                return False
+        elif path[-1] in (tree.at(section, ("required",)) or ()):
+            return False
+    fixed_values, fixed_built = (without_nulls(reduce(tree.removed, install_paths, data)) for data in (values, built))
+    return tree.same(fixed_values, fixed_built)
 
 
 def _by_line(data: Any) -> str:
@@ -75,12 +101,14 @@ def _is_needed(path: Path, install_values: InstallValues) -> bool:
     return is_section or any("not" in each for each in install_values.get(path, ())[1:])
 
 
-def _listed(value: Any, sections: Mapping[str, Any] | None, install_values: InstallValues, path: Path) -> Any:
+def _list_accepted(
+    value: Any, original: Any, sections: Mapping[str, Any] | None, install_values: InstallValues, path: Path
+) -> Any:
     if path in install_values:
         return _ANY
     if not isinstance(value, dict) or (sections is None and not any(touches(path, each) for each in install_values)):
-        return [without_nulls(value)]
+        return [*map(without_nulls, [value] if value == original else [value, original])]
     return {
-        key: _listed(item, (sections or {}).get(key), install_values, (*path, key))
+        key: _list_accepted(item, original[key], (sections or {}).get(key), install_values, (*path, key))
         for key, item in sorted(value.items())
     }

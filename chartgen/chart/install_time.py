@@ -1,13 +1,17 @@
 """Evaluates the placeholders of a chart for a release, as Helm does at install time."""
 
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Callable, Mapping, Sequence
+from functools import cache, partial
+from typing import Any, TypeAlias
 
 from chartgen.findings import Finding, Rejected, dotted, shortened
 from chartgen.render.document import Answer
 from chartgen.schema import names, templated
 from chartgen.values import helm_scalar, source
 from chartgen.values.placeholders import Expression
+
+# returns the result of a template; None if only Helm can evaluate it, or if Helm fails
+Renderer: TypeAlias = Callable[[str], str | None]
 
 
 def named(values: Mapping[str, Any], release: str, namespace: str) -> Answer:
@@ -17,11 +21,25 @@ def named(values: Mapping[str, Any], release: str, namespace: str) -> Answer:
 
 
 def at_install(
-    values: Mapping[str, Any], release: str, namespace: str, *, upgrade: bool, chart: str, version: str
+    values: Mapping[str, Any],
+    release: str,
+    namespace: str,
+    *,
+    upgrade: bool,
+    chart: str,
+    version: str,
+    helpers: Sequence[str] = (),
 ) -> Answer:
-    """Evaluates all placeholders. Raises Rejected for a template that only Helm can evaluate."""
+    """Return a function that evaluates placeholders, and raises `Rejected` for a template that only Helm can evaluate.
+
+    `helpers` are the texts of the chart's `.tpl` files, which the placeholders of install-time values call.
+    """
     texts = _texts(values, release, namespace) | {".Chart.Name": chart, ".Chart.Version": version}
     results: dict[Expression, Any] = {}
+
+    @cache
+    def load_renderer() -> Renderer:
+        return make_renderer(values, helpers, release, namespace, upgrade=upgrade, chart=chart, version=version)
 
     def answer(expression: Expression) -> Any:
         if expression not in results:
@@ -29,8 +47,17 @@ def at_install(
         return results[expression]
 
     def plain(expression: Expression) -> Any:
+        if expression.text not in texts:
+            return evaluate_install_value(expression)
         text = texts[expression.text]
         return helm_scalar.plain(text) if expression.plain else text
+
+    def evaluate_install_value(expression: Expression) -> Any:
+        text = load_renderer()(f"{{{{ {expression.text} }}}}")
+        if text is None:
+            culprits = (template for _, template in templated.texts(values) if load_renderer()(template) is None)
+            raise Rejected([_only_helm(values, next(culprits, expression.text))])
+        return source.read_text(text, "text", any_shape=True).data if expression.plain else text
 
     def expanded(expression: Expression) -> Any:
         # few values contain templates
@@ -51,6 +78,25 @@ def at_install(
             raise Rejected([_only_helm(values, text)]) from None
 
     return answer
+
+
+def make_renderer(
+    values: Mapping[str, Any],
+    helpers: Sequence[str],
+    release: str,
+    namespace: str,
+    *,
+    upgrade: bool,
+    chart: str,
+    version: str,
+) -> Renderer:
+    """Return a function that renders a template of a compiled chart as Helm does."""
+    # most builds evaluate no template
+    from chartgen.gotemplate import interpreter
+    from chartgen.schema import template_results
+
+    data = template_results.install_data(values, release, namespace, upgrade=upgrade, chart=chart, version=version)
+    return partial(interpreter.render, data=data, helpers=tuple(helpers))
 
 
 def _texts(values: Mapping[str, Any], release: str, namespace: str) -> dict[str, str]:

@@ -6,24 +6,25 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from chartgen import schema
 from chartgen.adjust import Baseline, images
-from chartgen.chart import existing, metadata
+from chartgen.chart import existing, frozen, install_time, metadata
 from chartgen.diff import causes, recompile
 from chartgen.diff.state import State
 from chartgen.findings import Rejected, extras
 from chartgen.kubernetes import images as named_in
 from chartgen.kubernetes import manifests
 from chartgen.kubernetes.parts import mapped
-from chartgen.schema import releases, template_results
+from chartgen.schema import releases
 from chartgen.target import Candidate, Target, resolve_target
-from chartgen.values import layer, source, tree
+from chartgen.values import effective, layer, source, tree
 from chartgen.values.findings import reject
 from chartgen.values.inputs import Inputs
 from chartgen.values.reads import SetAside
 from chartgen.values.source import Source
 from chartgen.version import check_format
 
-_CHART, _VALUES = "Chart.yaml", "values.yaml"
+_CHART, _VALUES, _SCHEMA = "Chart.yaml", "values.yaml", "values.schema.json"
 _NONE = Inputs()
 # the annotation of charts that chartgen compiled
 _OWN = "chartgen/name"
@@ -54,13 +55,17 @@ def state(
         read = (given if own else all_given).read()
         if read.findings:
             raise Rejected(read.findings)
-        if own and not read.sources:
-            objects = _own(path, files, meta, values.data, target)
-            if objects is not None:
-                found = replace(found, objects=tuple(objects), values=values.data, sources=(values,))
-                return _with_causes(found, path, files, meta, target) if with_causes else found
-        found = replace(found, objects=tuple(_by_helm(path, layer(read.sources), target)))
-    return replace(found, values=values.data, sources=(values,)) if own else found
+        if not own:
+            return replace(found, objects=tuple(_by_helm(path, layer(read.sources), target)))
+        sources = (*_select_install_values(target, meta), *read.sources)
+        effective_values = effective(layer(sources), values.data) if sources else values.data
+        objects = None
+        if not sources or _are_accepted(effective_values, values.data, files, meta):
+            objects = _render_compiled_chart(path, files, meta, effective_values, target)
+        if objects is None:
+            objects = _by_helm(path, layer(sources), target)
+        found = replace(found, objects=tuple(objects), values=effective_values, sources=(values, *sources))
+        return _with_causes(found, path, files, meta, target) if with_causes else found
 
 
 def inspect(path: str) -> Candidate:
@@ -90,24 +95,45 @@ def as_it_runs(path: str, release: str | None, namespace: str | None) -> Baselin
     return Baseline(release, namespace, state(path, Target(release, namespace)).objects)
 
 
-def _own(
+def _select_install_values(target: Target, meta: Mapping[str, Any]) -> tuple[Source, ...]:
+    """Return those of the release's values that are install-time values of a chart."""
+    selected: dict[str, Any] = {}
+    for key_path in _list_install_paths(meta):
+        if tree.has(target.install_values, key_path):
+            selected = tree.replaced(selected, key_path, tree.at(target.install_values, key_path))
+    return (Source("the release's values", selected),) if selected else ()
+
+
+def _list_install_paths(meta: Mapping[str, Any]) -> list[tuple[str, ...]]:
+    return [tuple(name.split(".")) for name in recompile.install_values(meta)]
+
+
+def _are_accepted(
+    values: Mapping[str, Any], built: Mapping[str, Any], files: Mapping[str, bytes], meta: Mapping[str, Any]
+) -> bool:
+    """Return whether Helm certainly accepts the values for a compiled chart. If not, Helm decides and says why."""
+    chart_schema = source.read_text(files.get(_SCHEMA) or b"{}", _SCHEMA).data
+    return frozen.are_accepted(values, built, _list_install_paths(meta), chart_schema)
+
+
+def _render_compiled_chart(
     path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], values: Mapping[str, Any], target: Target
 ) -> list[Mapping[str, Any]] | None:
-    """The objects of a chart of chartgen; None if only Helm can evaluate a template in it."""
-    if recompile.install_values(meta):
-        # its templates read values; compiled again, they have the values at the build
-        chart = recompile.compiled(path, files, meta)
-        return [data for _, data in chart.objects(target.release, target.namespace, upgrade=True)]
-    world = template_results.install_data(
-        values, target.release, target.namespace, upgrade=True, chart=str(meta.get("name")),
-        version=str(meta.get("version")),
-    )  # fmt: skip
+    """Render the templates of a compiled chart; return None if one of them needs Helm.
+
+    Compiling its values again would not do: another version of chartgen may have built it.
+    """
+    helpers = [data.decode(errors="replace") for file, data in files.items() if file.endswith(".tpl")]
+    name, version = str(meta.get("name")), str(meta.get("version"))
+    render = install_time.make_renderer(
+        values, helpers, target.release, target.namespace, upgrade=True, chart=name, version=version
+    )
     objects: list[Mapping[str, Any]] = []
     for file, data in files.items():
         if not file.startswith("templates/") or not file.endswith(".yaml") or file.endswith(_GUARDS):
             continue
         text = data.decode("utf-8", errors="replace")
-        made = template_results.result(text, world) if "{{" in text else text
+        made = render(text) if "{{" in text else text
         if made is None:
             return None
         objects += manifests.objects(f"{path}/{file}", made)
@@ -130,14 +156,14 @@ def _with_causes(state: State, path: str, files: Mapping[str, bytes], meta: Mapp
         if use.image in old_names:
             by = images.flags_between(old_names[use.image], use.image, recompile.flags_of_images(chart.flags))
             renamed.setdefault(by, []).append((use.path, use.image))
-    (values,) = state.sources
+    values, *install_sources = state.sources
     # values.yaml also contains the defaults
     own = metadata.own(chart.values)
     spans = {place: span for place, span in values.spans.items() if tree.at(own, place) is not None}
     return replace(
         state,
-        values=chart.values,
-        sources=(values._replace(data=own, spans=spans),),
+        values=schema.settled(effective(layer(install_sources), chart.values)),
+        sources=(values._replace(data=own, spans=spans), *install_sources),
         flags=recompile.flags(meta),
         renamed=tuple(Source(by, {}, edits=tuple(edits)) for by, edits in renamed.items()),
         marks=marks,
@@ -152,7 +178,7 @@ def _by_helm(path: str, values: Mapping[str, Any], target: Target) -> list[Mappi
     except ImportError:
         reject(
             "needs-helm-engine",
-            f"chartgen did not compile {path}, and the Helm engine that can render it is not installed",
+            f"rendering {path}{' with these values' if values else ''} needs Helm's engine, which is not installed",
             path,
             hint=extras.install("helm").but(", or use the output of `helm template` instead"),
         )

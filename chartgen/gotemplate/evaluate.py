@@ -75,14 +75,19 @@ def expand(template: go.Template, data: HelmData) -> Expansion:
     """The result of the template. Raises HelmFails where Helm stops with an error, or CannotEvaluate."""
     if template.defined:
         raise CannotEvaluate("templates of its own")
-    root = PartialMap(Values=data.values, Release=PartialMap(data.release), Chart=PartialMap(data.chart))
-    evaluator = _Evaluator(data.named, root)
+    root = make_root(data)
+    evaluator = Evaluator(data.named, root)
     evaluator.nodes(template.nodes, root)
     return Expansion(tuple(piece for piece in evaluator.pieces if piece.text), tuple(evaluator.missing))
 
 
+def make_root(data: HelmData) -> PartialMap:
+    """Return the map that Helm passes to a template as `.` and `$`."""
+    return PartialMap(Values=data.values, Release=PartialMap(data.release), Chart=PartialMap(data.chart))
+
+
 @dataclass(slots=True)
-class _Evaluator:
+class Evaluator:
     """One evaluation and its result so far."""
 
     named: Mapping[str, str]
@@ -102,6 +107,8 @@ class _Evaluator:
                     self._action(node, dot)
                 case go.Branch():
                     self._branch(node, dot)
+                case go.Jump():
+                    raise CannotEvaluate("break or continue")
                 case go.Include():
                     self.pieces.append(Piece(self._named(node.name), node.at, is_literal=False))
 
@@ -156,7 +163,9 @@ class _Evaluator:
     def _call(self, call: go.Call, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]) -> Any:
         if call.name in ("and", "or"):
             return self._and_or(call, operands, dot, piped)
-        arguments = [*(self._operand(operand, dot) for operand in operands), *piped]
+        return self._apply(call, [*(self._operand(operand, dot) for operand in operands), *piped])
+
+    def _apply(self, call: go.Call, arguments: Sequence[Any]) -> Any:
         if call.name == "include" and len(arguments) == 2:
             if not isinstance(arguments[0], str):
                 raise HelmFails("include takes the name of a template first, as a text", call.at)

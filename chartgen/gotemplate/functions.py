@@ -42,7 +42,7 @@ def _required(message: str, value: Any) -> Any:
     return value
 
 
-def _replace(old: str, new: str, text: str) -> str:
+def replace(old: str, new: str, text: str) -> str:
     if len(text) * (1 + len(new)) > _MAX_TEXT:
         raise CannotEvaluate("too much text")
     return text.replace(old, new)
@@ -127,9 +127,11 @@ def _dict(*parts: Any) -> dict[str, Any]:
     return dict(zip(parts[::2], parts[1::2], strict=True))
 
 
-def _json(value: Any) -> str:
+def format_json(value: Any, *, escape_html: bool = True) -> str:
+    """Format a value as Go's package encoding/json does."""
     text = json.dumps(_with_integers(value), ensure_ascii=False, sort_keys=True, separators=(",", ":"))
-    return re.sub("[<>&\u2028\u2029]", lambda found: f"\\u{ord(found[0]):04x}", text)
+    escaped = "[<>&\u2028\u2029]" if escape_html else "[\u2028\u2029]"
+    return re.sub(escaped, lambda found: f"\\u{ord(found[0]):04x}", text)
 
 
 def _with_integers(value: Any) -> Any:
@@ -151,7 +153,7 @@ _OF_TEXT: Mapping[str, Callable[..., Any]] = {
     "hasPrefix": lambda start, text: text.startswith(start),
     "hasSuffix": lambda end, text: text.endswith(end),
     "lower": lambda text: text.lower(),
-    "replace": _replace,
+    "replace": replace,
     "trim": lambda text: text.strip(" \t\n\v\f\r"),
     "trimPrefix": lambda start, text: text.removeprefix(start),
     "trimSuffix": lambda end, text: text.removesuffix(end),
@@ -176,6 +178,6 @@ _OTHERS: Mapping[str, Callable[..., Any]] = {
     "quote": lambda *values: " ".join(quoted(shown(value)) for value in values if value is not None),
     "required": _required,
     "ternary": _ternary,
-    "toJson": _json,
+    "toJson": format_json,
     "trunc": _trunc,
 }

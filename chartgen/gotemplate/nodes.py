@@ -48,11 +48,12 @@ class Fields(NamedTuple):
 
 
 class Pipeline(NamedTuple):
-    """Commands separated by `|`, and the variables that get the result."""
+    """Commands separated by `|`, and the variables that get the result: with `=` if `is_assignment`, else with `:=`."""
 
     at: int
     commands: tuple[tuple["Operand", ...], ...]
     variables: tuple[str, ...] = ()
+    is_assignment: bool = False
 
 
 Operand = Literal | Dot | Variable | Call | Fields | Pipeline
@@ -83,7 +84,13 @@ class Include(NamedTuple):
     pipeline: Pipeline | None
 
 
-Node = Text | Action | Branch | Include
+class Jump(NamedTuple):
+    """`break` or `continue`."""
+
+    at: int
+
+
+Node = Text | Action | Branch | Include | Jump
 
 
 class Template(NamedTuple):

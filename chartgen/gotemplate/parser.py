@@ -106,7 +106,7 @@ class _Parser:
                 self.expect_end(keyword)
                 if not self.ranges:
                     raise Malformed(f"{keyword} is only allowed in a range", at)
-                return go.Text(at, "")
+                return go.Jump(at)
             case "define" if self.depth:
                 raise Malformed("define is not allowed in another block", at)
         token = self.take()
@@ -150,6 +150,7 @@ class _Parser:
         """Reads a pipeline, and the end of the action or parenthesis that it is in."""
         start = self.next.at
         variables = self.declared(keyword)
+        is_assignment = bool(variables) and self.tokens[self.position - 1].kind == "assign"
         commands: list[tuple[go.Operand, ...]] = []
         while self.next.kind not in ("close", "end"):
             commands.append(self.command())
@@ -159,7 +160,7 @@ class _Parser:
         for command in commands[1:]:
             if isinstance(command[0], (go.Literal, go.Dot)):
                 raise Malformed("only a function can follow |", command[0].at)
-        return go.Pipeline(start, tuple(commands), variables)
+        return go.Pipeline(start, tuple(commands), variables, is_assignment)
 
     def declared(self, keyword: str) -> tuple[str, ...]:
         """Reads `$x :=`, `$x =` or `$i, $x :=`, and returns the names."""

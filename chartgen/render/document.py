@@ -74,7 +74,9 @@ class Document:
         return _parsed(self.text) if self.text else self.head
 
     def for_release(self, release: str, namespace: str) -> "Document":
-        """The document as it is written in a release."""
+        """Return the document as the chart's template renders it for a release."""
+        if self.template_data is not None:
+            return replace(self, head=self.template_data, template_data=None)
         if self.baseline is None or (self.baseline.release, self.baseline.namespace) != (release, namespace):
             return self
         return replace(self, head=dict(self.baseline.data), text="", baseline=None)

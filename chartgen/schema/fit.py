@@ -96,6 +96,9 @@ KEYWORDS: Mapping[str, Callable[[Any, Any, Mapping[str, Any], Definitions], bool
     "type": has_type,
     # they are text, booleans and null: true is not 1
     "enum": lambda value, wanted, *_: any(type(value) is type(option) and value == option for option in wanted),
+    "const": lambda value, wanted, *_: type(value) is type(wanted) and value == wanted,
+    "minItems": lambda value, wanted, *_: not isinstance(value, list) or len(value) >= wanted,
+    "minProperties": lambda value, wanted, *_: not isinstance(value, dict) or len(value) >= wanted,
     "allOf": lambda value, wanted, _, definitions: all(fits(value, shape, definitions) for shape in wanted),
     "anyOf": lambda value, wanted, _, definitions: any(fits(value, shape, definitions) for shape in wanted),
     "not": lambda value, wanted, _, definitions: not fits(value, wanted, definitions),

@@ -57,6 +57,11 @@ def entries(template: str, *, is_list: bool, as_is: bool) -> str:
     return _ENTRIES + placeholder(f"tpl {go_quote(template)} .{again}", template=template)
 
 
+def make_entries_key(text: str) -> str:
+    """Return the key that stands for the map entries that an expression prints as YAML."""
+    return _ENTRIES + placeholder(text, plain=True)
+
+
 # a chart has a few expressions, many times each
 @lru_cache(2000)
 def expression(text: str) -> Expression:

@@ -7,13 +7,13 @@ A chart is compiled as usual, and all checks look at that result. Then its templ
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import reduce
 from typing import Any
 
 from chartgen import render, schema
 from chartgen.compiler import adjustments
 from chartgen.compiler.checks import Checked
 from chartgen.compiler.install_values import templates
+from chartgen.compiler.install_values.expressions import omit_null_entries
 from chartgen.compiler.install_values.value import InstallValue, Limits, Reason
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Path, Rejected, Span, dotted
@@ -100,8 +100,12 @@ def _expressions(documents: Iterable[Document]) -> str:
 
 
 def go_name(path: Path) -> str:
-    """A setting in a Go template."""
-    return reduce(go_entry, map(str, path), "$.Values")
+    """Return the Go template operand for a value."""
+    operand = "$.Values"
+    for key in path:
+        entry = go_entry(operand, str(key))
+        operand = f"({entry})" if entry.startswith("index ") else entry
+    return operand
 
 
 def with_values(
@@ -126,4 +130,6 @@ def with_values(
 def combined(documents: Sequence[Document], installed: Sequence[Document]) -> Iterator[Document]:
     """The documents, each with its data for the chart if Helm fills in a part."""
     for document, other in zip(documents, installed, strict=True):
-        yield replace(document, template_data=other.head) if other.head != document.head else document
+        yield (
+            replace(document, template_data=omit_null_entries(other.head)) if other.head != document.head else document
+        )

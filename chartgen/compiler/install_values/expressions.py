@@ -14,6 +14,7 @@ from chartgen.values.placeholders import placeholder
 _NOT_NULL: Mapping[str, Any] = {"not": {"type": "null"}}
 # the value of a key that is a map which is set at the installation
 _ENTRIES = object()
+_AS_YAML = 'include "consul.yaml" '
 _STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 
@@ -73,9 +74,10 @@ def update(into: dict[Any, Any], more: Any) -> None:
     if isinstance(more, InstallValue):
         into[more] = _ENTRIES
         return
-    for key in more:
-        # later entries override earlier ones
-        into.pop(key, None)
+    if any(item is _ENTRIES for item in into.values()):
+        # move the keys behind the install-time maps, which they override
+        for key in more:
+            into.pop(key, None)
     into.update(more)
 
 
@@ -99,8 +101,36 @@ def with_placeholders(data: Any) -> Any:
     """Data in which a placeholder stands for each install-time value; Helm writes it as JSON, which is also YAML."""
     data = merged(data)
     if isinstance(data, InstallValue):
-        return placeholder(f'include "consul.yaml" {data.go}', plain=True, yields="line")
+        return placeholder(f"{_AS_YAML}{data.go}", plain=True, yields="line")
     return _with_each(data, with_placeholders)
+
+
+def omit_null_entries(data: Any) -> Any:
+    """Rewrite a rendered object so that Helm omits each key whose install-time value is null, as the compiler does."""
+    if not isinstance(data, dict):
+        return _with_each(data, omit_null_entries)
+    late = {key: go for key, item in data.items() if (go := _get_expression(item))}
+    if late and len(late) == len(data):
+        # without any entry, a block map would be null instead of empty
+        entries = " ".join(f"{expression(key)} {go}" for key, go in late.items())
+        return placeholder(f"{_AS_YAML}(dict {entries})", plain=True, yields="line")
+    rewritten = {}
+    for key, item in data.items():
+        if key in late:
+            rewritten[placeholders.make_entries_key(f'include "consul.entry" (list {expression(key)} {late[key]})')] = (
+                ""
+            )
+        else:
+            rewritten[key] = omit_null_entries(item)
+    return rewritten
+
+
+def _get_expression(data: Any) -> str:
+    """Return the Go expression behind a placeholder of `with_placeholders`; "" for any other data."""
+    if not isinstance(data, str) or not placeholders.PLACEHOLDER.fullmatch(data):
+        return ""
+    whole = placeholders.expression(data)
+    return whole.text.removeprefix(_AS_YAML) if whole.plain and whole.text.startswith(_AS_YAML) else ""
 
 
 def finalize(value: Any) -> Any:

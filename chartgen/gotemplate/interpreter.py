@@ -1,0 +1,147 @@
+"""Renders the templates of a compiled chart for a known installation, without Helm.
+
+`evaluate` decides what the compiler bakes into a chart, so extending it would change charts and restart their pods. This module
+only reads charts. It adds what install-time values need: variables, loops, named templates, `tpl` and `chart_functions`.
+"""
+
+from collections import ChainMap
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from functools import lru_cache
+from typing import Any
+
+from chartgen.gotemplate import chart_functions
+from chartgen.gotemplate import nodes as go
+from chartgen.gotemplate.errors import CannotEvaluate, HelmFails, Malformed
+from chartgen.gotemplate.evaluate import Evaluator, HelmData, Piece, make_root
+from chartgen.gotemplate.parser import parse
+from chartgen.gotemplate.values import has_incomplete_keys
+
+# A template that exceeds these limits is left to Helm.
+_MAX_DEPTH = 30
+_MAX_STEPS = 200_000
+_MAX_LENGTH = 10_000_000
+
+
+def render(text: str, data: HelmData, helpers: tuple[str, ...]) -> str | None:
+    """Render a template; return None if only Helm can evaluate it, or if Helm fails.
+
+    `helpers` are the texts of the chart's `.tpl` files.
+    """
+    root = make_root(data)
+    try:
+        return _Execution(data.named, root, defined=_parse_helpers(helpers)).render_text(text, root)
+    except (CannotEvaluate, HelmFails, Malformed):
+        return None
+
+
+@lru_cache(8)
+def _parse_helpers(helpers: tuple[str, ...]) -> Mapping[str, Sequence[go.Node]]:
+    return {name: body for text in helpers for name, body in parse(text).defined.items()}
+
+
+@dataclass(slots=True)
+class _Execution(Evaluator):
+    """The state of rendering one template."""
+
+    defined: Mapping[str, Sequence[go.Node]] = field(default_factory=dict)
+    variables: ChainMap[str, Any] = field(default_factory=ChainMap)
+    depth: int = 0
+    steps: int = 0
+    length: int = 0
+
+    def render_text(self, text: str, dot: Any) -> str:
+        template = parse(text)
+        if template.defined:
+            raise CannotEvaluate("a template that defines templates")
+        return self._render_nodes(template.nodes, dot)
+
+    def _render_nodes(self, nodes: Sequence[go.Node], dot: Any) -> str:
+        """Render a template with its own output and variables."""
+        if self.depth >= _MAX_DEPTH:
+            raise CannotEvaluate("deeply nested templates")
+        outer = self.pieces, self.variables
+        self.pieces, self.variables = [], ChainMap({"$": dot})
+        self.depth += 1
+        self.nodes(nodes, dot)
+        self.depth -= 1
+        text = "".join(piece.text for piece in self.pieces)
+        self.pieces, self.variables = outer
+        return text
+
+    def _include(self, name: str, dot: Any) -> str:
+        if name in self.defined and name not in self.named:
+            return self._render_nodes(self.defined[name], dot)
+        return self._named(name)
+
+    def nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
+        self._charge(steps=1 + len(nodes))
+        for node in nodes:
+            if isinstance(node, go.Include):
+                argument = self._pipeline(node.pipeline, dot) if node.pipeline else None
+                self.pieces.append(Piece(self._include(node.name, argument), node.at, is_literal=False))
+            elif isinstance(node, go.Action) and node.pipeline.variables:
+                self._assign(node.pipeline, self._pipeline(node.pipeline, dot))
+            else:
+                Evaluator.nodes(self, (node,), dot)
+            self._charge(length=len(self.pieces[-1].text) if self.pieces else 0)
+
+    def _charge(self, *, steps: int = 0, length: int = 0) -> None:
+        self.steps += steps
+        self.length += length
+        if self.steps > _MAX_STEPS or self.length > _MAX_LENGTH:
+            raise CannotEvaluate("too much work")
+
+    def _branch(self, node: go.Branch, dot: Any) -> None:
+        value = self._pipeline(node.pipeline, dot)
+        if node.keyword == "range" and (items := _list_items(value)):
+            for key, item in items:
+                with self._scope():
+                    self._assign(node.pipeline, key, item)
+                    self.nodes(node.body, item)
+            return
+        with self._scope():
+            self._assign(node.pipeline, value, value)
+            self.nodes(node.body if value else node.otherwise, value if value and node.keyword == "with" else dot)
+
+    @contextmanager
+    def _scope(self) -> Iterator[None]:
+        self.variables = self.variables.new_child()
+        yield
+        self.variables = self.variables.parents
+
+    def _assign(self, pipeline: go.Pipeline, *values: Any) -> None:
+        """Give the last of the values to the pipeline's variables: `range $item` ignores the key."""
+        for name, value in zip(reversed(pipeline.variables), reversed(values), strict=False):
+            scopes = (scope for scope in self.variables.maps if not pipeline.is_assignment or name in scope)
+            next(scopes, self.variables)[name] = value
+
+    def _pipeline(self, pipeline: go.Pipeline, dot: Any) -> Any:
+        return Evaluator._pipeline(self, pipeline._replace(variables=()), dot)
+
+    def _operand(self, operand: go.Operand, dot: Any) -> Any:
+        if isinstance(operand, go.Variable) and operand.name in self.variables:
+            return self.variables[operand.name]
+        if isinstance(operand, go.Variable) or (isinstance(operand, go.Pipeline) and operand.variables):
+            raise CannotEvaluate("a variable in parentheses")
+        return Evaluator._operand(self, operand, dot)
+
+    def _apply(self, call: go.Call, arguments: Sequence[Any]) -> Any:
+        match call.name, arguments:
+            case "include", [str(name), dot]:
+                return self._include(name, dot)
+            case "tpl", [str(text), dot]:
+                return self.render_text(text, dot)
+        result = chart_functions.call(call.name, arguments, call.at)
+        self._charge(length=len(result) if isinstance(result, (str, list)) else 0)
+        return result
+
+
+def _list_items(value: Any) -> list[tuple[Any, Any]]:
+    """Return the keys and items that `range` visits, in Go's order."""
+    if isinstance(value, dict) and not has_incomplete_keys(value):
+        return sorted(value.items())
+    if isinstance(value, list) or value is None:
+        return [*enumerate(value or ())]
+    raise CannotEvaluate("a loop over something other than a list or a map")
