@@ -66,7 +66,7 @@ def running(folder, *options):
     [
         ((), UPGRADE, ""),
         ((":2.1", ":1.21"), DIFF, "1.21 → 2.1 must go through 2.0"),
-        (("10Gi", "5Gi"), DIFF, "StatefulSet/consul-server: "),
+        (("10Gi", "5Gi"), DIFF, "the PVCs must grow from 5Gi to 10Gi"),
     ],
     ids=["the same", "an older Consul", "smaller volumes"],
 )
