@@ -90,7 +90,7 @@ def fix(
       chartgen fix values.yaml
       chartgen fix .
     """
-    paths = _paths(files, output, skip_others=skip_others)
+    paths = _paths(files, output, skip_others=skip_others, only_diff=only_diff)
     edit = partial(_beside, partial(fixing.fixed, since=since), others, _index_overrides(paths))
     return _edit(paths, edit, output, only_diff=only_diff, alone=not others)
 
@@ -112,7 +112,7 @@ def migrate(
       chartgen migrate --from 0.49.8 values.yaml
       chartgen migrate --from 1.4.10 -f base.yaml production.yaml
     """
-    paths = _paths(files, output, skip_others=skip_others)
+    paths = _paths(files, output, skip_others=skip_others, only_diff=only_diff)
     if since is None:
         output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
     edit = partial(_beside, partial(fixing.migrate, since=since), others, _index_overrides(paths))
@@ -147,7 +147,7 @@ def tidy(
       chartgen tidy --from 2.0.3 --sort values.yaml
       chartgen tidy -f base.yaml production.yaml
     """
-    sources, paths = _read(below), _paths(files, output, skip_others=skip_others)
+    sources, paths = _read(below), _paths(files, output, skip_others=skip_others, only_diff=only_diff)
     list_overrides = _index_overrides(() if below else paths)
 
     def tidied(text: str, name: str) -> Edited:
@@ -217,11 +217,16 @@ def _read(files: Sequence[str]) -> Sequence[Source]:
     return read.sources
 
 
-def _paths(files: Sequence[str], output: Output, *, skip_others: bool) -> Sequence[str]:
+def _paths(files: Sequence[str], output: Output, *, skip_others: bool, only_diff: bool) -> Sequence[str]:
     """The files to edit, with those in a folder in its place."""
     if "-" in files and len(files) > 1:
         raise click.UsageError("- is standard input, and must be the only file.")
-    return folders.values_files(files, output, to_write=True, skip_others=skip_others).files
+    paths = folders.values_files(files, output, to_write=True, skip_others=skip_others).files
+    # the exit code of --diff is a gate, except in a hook, which also gets the files of other charts
+    if not paths and only_diff and not skip_others:
+        message = f"found no file in {', '.join(files)} that certainly has values for Consul"
+        raise Rejected([Finding("nothing-checked", message, hint="pass the values file itself")])
+    return paths
 
 
 def _edit(paths: Sequence[str], edit: Edit, output: Output, *, only_diff: bool, alone: bool) -> int:

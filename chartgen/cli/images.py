@@ -13,8 +13,9 @@ from chartgen.cli.command import command
 from chartgen.cli.options import KUBE_VERSION, STRICT, output_options
 from chartgen.cli.output import Output
 from chartgen.diff.state import State
-from chartgen.findings import Finding, Span, dotted, extras
+from chartgen.findings import Finding, Rejected, Span, dotted, extras
 from chartgen.target import Target
+from chartgen.values.files import display_name, is_empty_pipe
 
 
 @command()
@@ -44,6 +45,10 @@ def images(given: OneChart, output: Output, kube_version: str | None, strict: bo
     if chart is None:
         state = comparison.of_values(options.name, read, options, target)
     else:
+        if is_empty_pipe(chart):
+            # a scanner must not get the default images in place of those that run
+            hint = "check the command before the pipe; for the defaults, pass `{}`"
+            raise Rejected([Finding("nothing-checked", f"{display_name(chart)} is empty", hint=hint)])
         state = comparison.single(chart, given.inputs, options, target)
     _print(state, chart_images.images(state.objects), output)
     return 0

@@ -49,9 +49,18 @@ def test_hook_passes_on_files_of_other_charts_and_writes_its_report() -> None:
     assert "apps/redis/values.yaml was not checked" in Path("report").read_text()
 
 
-def test_empty_pipe_fails() -> None:
-    result = run_chartgen("check", "-", stdin="")
-    assert (result.code, "error[nothing-checked]: <stdin> is empty" in result.stdout) == (2, True)
+@pytest.mark.parametrize("command", ["check", "images"])
+def test_empty_pipe_fails(command: str) -> None:
+    result = run_chartgen(command, "-", stdin="")
+    assert (result.code, "error[nothing-checked]: <stdin> is empty" in result.stdout + result.stderr) == (2, True)
+
+
+@pytest.mark.parametrize("command", ["fix", "tidy", "migrate"])
+def test_dry_run_without_a_file_fails(command: str) -> None:
+    write_files({"deploy/values.yaml": TYPO})
+    result = run_chartgen(command, "--diff", ".")
+    assert (result.code, "nothing-checked" in result.stderr) == (2, True)
+    assert run_chartgen(command, "--diff", "--skip-others", "deploy/values.yaml").code == 0
 
 
 def test_usage_error_replaces_an_outdated_report() -> None:
