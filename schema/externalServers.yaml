@@ -17,8 +17,8 @@ properties:
         Expected an address, a name or exec= with a command that prints addresses: provider= is known to client.join only
     default: []
     description: >-
-      Where the servers are: host names, IP addresses, or `exec=` with a command that prints them
-      (`CONSUL_ADDRESSES`, as go-netaddrs reads it).
+      Where the servers are: a host name, an IP address, or `exec=` with a command that prints addresses
+      (`CONSUL_ADDRESSES`, as go-netaddrs reads it). Only the first entry is used.
     examples:
       - [consul.example.com]
       - ["exec=discover -q addrs provider=aws region=us-west-2 tag_key=consul-server tag_value=true"]

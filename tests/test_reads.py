@@ -137,7 +137,8 @@ def test_resources_are_looked_for_where_the_schema_lets_them_stand() -> None:
             if key in below:
                 walk(inner, below[key])
             elif key == "resources" or any(
-                fit.fits(value, inner, whole["$defs"]) for value in (part, [part], {"resources": {}})
+                fit.fits(value, inner, whole["$defs"])
+                for value in (part, [part], {"resources": {}}, {"server": {"resources": {}}})
             ):
                 held.add(key)
 

@@ -38,7 +38,7 @@ class Checked(NamedTuple):
     paths that each rule read, by its slug. `wrong` are the paths of the values that are set aside, and `waited_for` those that
     rules wait for. `is_readable` is false if nobody can tell which values the user meant, so that nothing follows from them.
     `old_names` are the images that `alterations` give other names to, by their new names. `chart` is there if the values have no
-    errors.
+    errors. `parsed` has the content of each valid YAML string, by its path.
     """
 
     merged: Merged
@@ -48,6 +48,7 @@ class Checked(NamedTuple):
     findings: tuple[Finding, ...]
     selection: Selector
     strict: bool
+    parsed: Mapping[Path, Any] = {}
     reads: Mapping[str, frozenset[Path]] = {}
     wrong: frozenset[Path] = frozenset()
     waited_for: frozenset[Path] = frozenset()
@@ -104,6 +105,7 @@ def against_schema(merged: Merged, given: Read, options: Options) -> Checked:
         findings=tuple(_refused_as_text(finding, facts) for finding in findings),
         selection=selection,
         strict=options.strict,
+        parsed=text_values.select_valid_yaml(texts, in_texts),
         wrong=frozenset(aside),
         is_readable=is_ours and (not given.findings or given.unread is not None),
     )
@@ -118,12 +120,23 @@ def against_rules(found: Checked) -> Checked:
     sources, user, effective = found.merged
     findings = [*found.findings]
     if found.is_readable:
-        trusted = schema.view(schema.complete(effective), found.wrong) if found.wrong else found.view
-        judged = rules.check(trusted, Facts(trusted) if found.wrong else found.facts, found.opened.sources)
+        facts = _prepare_rule_facts(found)
+        judged = rules.check(facts.values, facts, found.opened.sources)
         found = found._replace(reads=judged.reads, waited_for=judged.waiting)
         findings = [*_once(findings, judged.findings), *_waiting(judged.waiting), *numbers_as_text.check(user, sources)]
         findings += switched_off.check(user, effective, sources, [each.path for each in single(findings)])
     return found._replace(findings=found.reported(unfilled.summarized(removed.summarized(findings, sources), user)))
+
+
+def _prepare_rule_facts(checked: Checked) -> Facts:
+    """Return the values as rules read them: with YAML strings as data, and with invalid values set aside."""
+    if not checked.wrong and not checked.parsed:
+        return checked.facts
+    complete = schema.complete(checked.merged.effective)
+    written = schema.view(complete, checked.wrong)
+    for path, content in checked.parsed.items():
+        complete = tree.replaced(complete, path, content)
+    return Facts(schema.view(complete, checked.wrong, written.reads), written)
 
 
 def with_values(found: Checked, effective: dict[str, Any]) -> Checked:

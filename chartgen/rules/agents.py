@@ -12,7 +12,7 @@ from chartgen.findings.hints import REMOVED, Edit, choose, remove, set_to, toget
 from chartgen.kubernetes import auto_join, formats
 from chartgen.rules.rule import Harmful, Refused, Rule, RuleFinding, Unwise, needed_by_tls
 from chartgen.rules.settings import Values, at, loads_files, names_option, whole_number
-from chartgen.schema import templated
+from chartgen.schema import releases, templated
 from chartgen.schema.facts import Facts
 from chartgen.schema.words import format_nested
 
@@ -23,7 +23,7 @@ def _config(v: Values, s: Facts, component: str) -> Mapping[str, Any]:
     """The component's extraConfig as data; empty if the component is off, or if only Helm can expand its templates."""
     config = v[component]["extraConfig"] if s.on(component) else None
     if isinstance(config, str):
-        used = templated.config(v, config)
+        used = templated.config(s.written, config)
         try:
             config = json.loads(used.text) if used is not None else None
         except (ValueError, RecursionError):
@@ -107,7 +107,7 @@ def extra_config_not_json(v: Values, s: Facts) -> Harmful:
         config = at(v, path)
         # the setting for Vault belongs to the servers, not to its section
         on = s.server and s.vault if path.startswith("global.") else s.on(path.partition(".")[0])
-        used = templated.config(v, config) if on and isinstance(config, str) else None
+        used = templated.config(s.written, config) if on and isinstance(config, str) else None
         if used is None or not used.text:
             continue
         try:
@@ -392,6 +392,38 @@ def auto_join_finds_nothing(v: Values, s: Facts) -> Unwise:
         if namespace and not formats.unknown(namespace) and (expected := formats.dns_label(namespace)):
             message = f"agents find no server with this text, as no namespace can have the name {namespace}"
             yield RuleFinding(message, (path,), expected=expected)
+
+
+def wan_auto_join_with_moved_lan_port(v: Values, s: Facts) -> Unwise:
+    """Servers with another LAN gossip port publish it in an annotation. `provider=k8s` appends that port to every address
+    that it finds, also for `retry_join_wan`, which needs the WAN port 8302."""
+    port = whole_number(v["server"]["ports"]["serflan"]["port"])
+    if port == _PORTS["serf_lan"] or not releases.at_least("2.0"):
+        return
+    for place, text in auto_join.texts(_config(v, s, "server")):
+        if place[0] == "retry_join_wan" and "provider=k8s" in text:
+            yield RuleFinding(
+                f"if the other datacenter's servers also use LAN port {port}, the WAN join will dial that port instead of 8302",
+                (("server", "extraConfig", *place), "server.ports.serflan.port"),
+                "list the other servers' addresses with port 8302 instead of provider=k8s",
+            )
+
+
+def secondary_without_federation(v: Values, s: Facts) -> Unwise:
+    """With another `primary_datacenter`, the ACL job treats this datacenter as a secondary. The injector and mesh gateways
+    then need an auth method in the primary, which they only use with `global.federation`."""
+    if not s.acls or s.federation_secondary or not (s.connect_inject or s.mesh_gateway):
+        return
+    config = _config(v, s, "server")
+    option = "primary_datacenter" if config.get("primary_datacenter") else "acl_datacenter"
+    primary = config.get(option)
+    if primary and primary != (config.get("datacenter") or v["global"]["datacenter"]) and "{{" not in str(primary):
+        yield RuleFinding(
+            f"the injector will not be able to log in: {primary} is the primary datacenter, but not in global.federation",
+            (("server", "extraConfig", option), "global.acls.manageSystemACLs"),
+            f"set global.federation.enabled: true, primaryDatacenter: {primary} and k8sAuthMethodHost. Federation needs "
+            "TLS and mesh gateways in both datacenters, and primaryGateways instead of retry_join_wan",
+        )
 
 
 def auto_join_without_namespace(v: Values, s: Facts) -> Unwise:

@@ -53,22 +53,22 @@ def removed_lifecycle_sidecar(v: Values, s: Facts) -> Refused:
 
 def value_template_malformed(v: Values, s: Facts) -> Refused:
     """Helm expands templates in this setting, and the installation fails if it cannot."""
-    return _template_errors(v, s, "malformed", "Helm cannot expand the template in {path}: {message}")
+    return _template_errors(s, "malformed", "Helm cannot expand the template in {path}: {message}")
 
 
 def value_template_of_another_language(v: Values, s: Facts) -> Refused:
     """Helm expands templates in this setting. One for Vault, Consul or another program has to be escaped."""
-    return _template_errors(v, s, "other-language", "the template in {path} is not for Helm: {message}")
+    return _template_errors(s, "other-language", "the template in {path} is not for Helm: {message}")
 
 
 def value_template_yields_no_yaml(v: Values, s: Facts) -> Refused:
     """The result becomes part of a manifest, which Helm then cannot read."""
-    return _template_errors(v, s, "no-yaml", "Helm cannot read the result of the template in {path}: {message}")
+    return _template_errors(s, "no-yaml", "Helm cannot read the result of the template in {path}: {message}")
 
 
 def value_template_leaves_gap(v: Values, s: Facts) -> Harmful:
     """Helm writes nothing for a value that is not set, and does not warn."""
-    return _template_errors(v, s, "gap", "the template in {path} writes an empty value: {message}")
+    return _template_errors(s, "gap", "the template in {path} writes an empty value: {message}")
 
 
 # the placeholders of Consul's UI, which cannot contain spaces
@@ -93,17 +93,17 @@ def dashboard_url_unknown_placeholder(v: Values, s: Facts) -> Unwise:
 
 
 def _templates(s: Facts) -> list[tuple[Path, str]]:
-    return [*templated.texts(s.values)]
+    return [*templated.texts(s.written)]
 
 
-def _template_errors(v: Values, s: Facts, kind: str, pattern: str) -> Iterator[RuleFinding]:
+def _template_errors(s: Facts, kind: str, pattern: str) -> Iterator[RuleFinding]:
     for path, text in s.once(_templates):
         if only_names(text) is not None or not templated.is_used(path, s):
             continue
         # few values contain templates, and what evaluates them is a fifth of what a check would load
         from chartgen.schema.template_errors import errors
 
-        for error in errors(v, path, text):
+        for error in errors(s.written, path, text):
             if error.kind == kind:
                 message = pattern.format(path=dotted(path), message=error.message)
                 yield RuleFinding(message, (path,), error.hint, inside=error.at)

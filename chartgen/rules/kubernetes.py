@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Any, TypeAlias
 
 from chartgen import schema
-from chartgen.findings import Path, dotted
+from chartgen.findings import Hint, Path, dotted
 from chartgen.findings.hints import choose, remove, set_to
 from chartgen.kubernetes.formats import amount
 from chartgen.kubernetes.parts import mapped
 from chartgen.rules.rule import Harmful, RuleFinding, Unwise
-from chartgen.rules.settings import Values, at, gateways, whole_number
+from chartgen.rules.settings import Values, at, list_ingress_services, whole_number
 from chartgen.schema import names
 from chartgen.schema.facts import Facts
 from chartgen.values import helm_scalar, tree
@@ -142,13 +142,10 @@ def _node_ports(v: Values, s: Facts) -> Iterator[NodePort]:
             kind = at(v, f"{path.partition('.nodePort')[0]}.type")
             yield tuple(path.split(".")), number, kind or "ClusterIP"
     if s.ingress_gateways:
-        standard = v["ingressGateways"]["defaults"]["service"]
-        for where, gateway in gateways(v, "ingressGateways"):
-            own = gateway.get("service") or {}
-            for number, port in enumerate(own.get("ports") or []):
+        for service in list_ingress_services(v):
+            for position, port in enumerate(service.ports):
                 if isinstance(port, Mapping) and port.get("nodePort"):
-                    place = (*where, "service", "ports", number, "nodePort")
-                    yield place, port["nodePort"], own.get("type") or standard["type"]
+                    yield (*service.ports_path, position, "nodePort"), port["nodePort"], service.type
 
 
 def node_port_repeated(v: Values, s: Facts) -> Harmful:
@@ -159,13 +156,16 @@ def node_port_repeated(v: Values, s: Facts) -> Harmful:
         if kind != "ClusterIP" and number in taken:
             free = next(port for port in _NODE_PORTS if port not in [other for _, other, _ in given])
             hint = choose(path, free).in_words("choose a different number")
+            if path == taken[number]:
+                hint = Hint("several gateways inherit it: give each gateway its own service.ports")
             yield RuleFinding(f"node port {number} is used twice", (path, taken[number]), hint)
-        taken.setdefault(number, path)
+        if kind != "ClusterIP":
+            taken.setdefault(number, path)
 
 
 def node_port_out_of_range(v: Values, s: Facts) -> Unwise:
     """Node ports are between 30000 and 32767, unless the API server has a different range."""
-    for path, number, _ in _node_ports(v, s):
+    for path, number in {path: number for path, number, _ in _node_ports(v, s)}.items():
         if isinstance(number, int) and number not in _NODE_PORTS:
             # gateways advertise theirs
             is_needed = path[0] in ("meshGateway", "ingressGateways")
@@ -177,9 +177,12 @@ def node_port_out_of_range(v: Values, s: Facts) -> Unwise:
 
 def node_port_of_cluster_ip(v: Values, s: Facts) -> Unwise:
     """Only Services of type NodePort and LoadBalancer have node ports. The chart ignores them for other types."""
-    for path, number, kind in _node_ports(v, s):
+    node_ports = [*_node_ports(v, s)]
+    # gateways of several types can inherit the same port
+    used = {path for path, _, kind in node_ports if kind != "ClusterIP"}
+    for path, number in {path: number for path, number, _ in node_ports}.items():
         # the chart does not ignore that of the mesh gateway, and Kubernetes refuses it
-        if kind == "ClusterIP" and path[0] != "meshGateway":
+        if path not in used and path[0] != "meshGateway":
             section = path[: path.index("service") + 1] if "service" in path else path[:2]
             # an ingress gateway of type NodePort advertises the node port of its first port
             first = tree.at(v, (*path[:-2], 0)) if path[0] == "ingressGateways" else {"port": 443, "nodePort": number}
@@ -300,7 +303,7 @@ def name_read_as_number(v: Values, s: Facts) -> Harmful:
     name = v.get("nameOverride")
     if not s.server or not isinstance(name, str) or not name:
         return
-    affinity = v["server"]["affinity"]
+    affinity = s.written["server"]["affinity"]
     is_text = isinstance(helm_scalar.plain(names.short(name)), str)
     if not is_text and isinstance(affinity, str) and re.search(_BARE_NAME, affinity):
         message = f"server.affinity contains nameOverride without quotes, and YAML does not read {name} as text"

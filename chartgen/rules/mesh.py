@@ -8,7 +8,7 @@ from chartgen import bundle, schema
 from chartgen.findings import Hint, Path
 from chartgen.findings.hints import choose, remove, set_to, together, turn_on
 from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise, needs
-from chartgen.rules.settings import Values, at, gateways, off, whole_number
+from chartgen.rules.settings import Values, at, gateways, list_ingress_services, off, whole_number
 from chartgen.schema import releases
 from chartgen.schema.facts import Facts
 
@@ -75,6 +75,17 @@ def gateways_with_dash_injector(v: Values, s: Facts) -> Harmful:
             set_to("connectInject.enabled", True),
             doubtful=s.external_servers,
         )
+
+
+def component_with_dash_injector(v: Values, s: Facts) -> Unwise:
+    """The CNI plugin and the telemetry collector need the injector. Its "-" means the value of global.enabled, which is
+    false."""
+    for path in ("connectInject.cni.enabled", "telemetryCollector.enabled"):
+        if at(v, path) and v["connectInject"]["enabled"] == "-" and not s.connect_inject:
+            message = f'{path} needs the injector, which is disabled: its "-" means the value of global.enabled'
+            yield RuleFinding(
+                message, (path, "connectInject.enabled"), set_to(path, False).but(", or enable the injector")
+            )
 
 
 def mesh_gateway_renamed_with_acls(v: Values, s: Facts) -> Refused:
@@ -171,17 +182,6 @@ def gateway_name_collides_with_component(v: Values, s: Facts) -> Harmful:
                 yield RuleFinding(f"{name} is the name of a component", (place,), hint)
 
 
-def _services(v: Values, s: Facts) -> Iterator[tuple[Path, str, list[dict[str, Any] | None]]]:
-    """(path of the ports, type, ports) of each ingress gateway's Service."""
-    if not s.ingress_gateways:
-        return
-    standard = v["ingressGateways"]["defaults"]["service"]
-    for path, gateway in gateways(v, "ingressGateways"):
-        own = gateway.get("service") or {}
-        where = (*(path if own.get("ports") else ("ingressGateways", "defaults")), "service", "ports")
-        yield where, own.get("type") or standard["type"], own.get("ports") or standard["ports"] or []
-
-
 # examples of numbers
 _FREE = {"port": 8444, "nodePort": 30444}
 
@@ -193,23 +193,30 @@ def _numbered(ports: list[dict[str, Any] | None], position: int, key: str) -> li
 
 def ingress_ports(v: Values, s: Facts) -> Refused:
     """A gateway advertises its first port, which needs a number."""
-    for where, kind, ports in _services(v, s):
-        number = "nodePort" if kind == "NodePort" else "port"
+    for service in list_ingress_services(v) if s.ingress_gateways else ():
+        number, ports = "nodePort" if service.type == "NodePort" else "port", service.ports
+        own = (*service.gateway, "service", "ports")
         if not ports:
-            hint = choose(where, [{number: _FREE[number]}]).in_words("list at least one port")
-            yield RuleFinding("the ingress gateway has no ports", (where,), hint)
+            hint = choose(own, [{"port": _FREE["port"], number: _FREE[number]}]).but(" to at least one port")
+            yield RuleFinding(
+                f"the ingress gateway {service.name} has no ports", (service.ports_path, service.gateway), hint
+            )
         elif not (ports[0] or {}).get(number):
-            hint = choose(where, _numbered(ports, 0, number)).in_words(f"set {number}, which the gateway advertises")
-            yield RuleFinding(f"the ingress gateway's first port has no {number}", ((*where, 0),), hint)
+            hint = choose(own, _numbered(ports, 0, number)).but(
+                f" to a list whose first entry has a {number}, which the gateway advertises"
+            )
+            message = f"the first port of the ingress gateway {service.name} has no {number}"
+            yield RuleFinding(message, ((*service.ports_path, 0), service.gateway), hint)
 
 
 def ingress_later_port_unset(v: Values, s: Facts) -> Harmful:
     """Kubernetes refuses a Service with a port that has no number."""
-    for where, _, ports in _services(v, s):
-        for position, port in enumerate(ports):
+    for service in list_ingress_services(v) if s.ingress_gateways else ():
+        for position, port in enumerate(service.ports):
             if position and not (port or {}).get("port"):
-                hint = choose(where, _numbered(ports, position, "port")).in_words("set port")
-                yield RuleFinding("a port of the ingress gateway has no number", ((*where, position),), hint)
+                hint = choose(service.ports_path, _numbered(service.ports, position, "port")).in_words("set port")
+                message = f"a port of the ingress gateway {service.name} has no number"
+                yield RuleFinding(message, ((*service.ports_path, position),), hint)
 
 
 def collector_without_image(v: Values, s: Facts) -> Refused:
@@ -358,6 +365,35 @@ def mesh_gateway_address_of_node_unreachable(v: Values, s: Facts) -> Harmful:
             ("meshGateway.wanAddress.source", "meshGateway.hostPort", "meshGateway.service.type"),
             set_to("meshGateway.hostPort", wan["port"]).but(", the port that the gateway advertises"),
         )
+
+
+def mesh_gateway_advertises_closed_port(v: Values, s: Facts) -> Unwise:
+    """With the source NodeIP or NodeName, other clusters dial the node at `wanAddress.port`, which is 443 by default.
+
+    This is only a warning, because NAT or a load balancer on the nodes can forward that port.
+    """
+    gateway = v["meshGateway"]
+    wan, service = gateway["wanAddress"], gateway["service"]
+    if not s.mesh_gateway or wan["source"] not in ("NodeIP", "NodeName"):
+        return
+    has_node_port = service["type"] in ("NodePort", "LoadBalancer")
+    ports = (
+        gateway["hostNetwork"] and gateway["containerPort"],
+        gateway["hostPort"],
+        has_node_port and service["nodePort"],
+    )
+    open_ports, advertised = [whole_number(port) for port in ports if port], whole_number(wan["port"])
+    # mesh-gateway-address-of-node-unreachable reports a node without any open port
+    if advertised in open_ports or not (open_ports or has_node_port):
+        return
+    path, node_port = "meshGateway.wanAddress.port", "meshGateway.service.nodePort"
+    if open_ports:
+        actual, hint = f"port {open_ports[0]}", set_to(path, open_ports[0])
+    else:
+        actual = "a random node port"
+        hint = (choose(node_port, 30443) & choose(path, 30443)).but(" to the same port, such as 30443")
+    message = f"the mesh gateway advertises port {advertised} of its node, but is reachable there on {actual}"
+    yield RuleFinding(message, (path, "meshGateway.wanAddress.source"), hint)
 
 
 def mesh_gateway_inside_only(v: Values, s: Facts) -> Unwise:

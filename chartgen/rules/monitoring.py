@@ -1,8 +1,6 @@
 """Rules about PodMonitors."""
 
-from collections.abc import Mapping
-
-from chartgen.findings.hints import choose, set_to, turn_on
+from chartgen.findings.hints import choose, set_to, together, turn_on
 from chartgen.rules.rule import RuleFinding, Unwise
 from chartgen.rules.settings import Values
 from chartgen.schema.facts import Facts
@@ -57,10 +55,10 @@ def client_metrics_behind_tls(v: Values, s: Facts) -> Unwise:
     annotations = v["client"]["annotations"]
     if "prometheus.io/port" not in str(annotations):
         right = {"prometheus.io/port": "8501", "prometheus.io/scheme": "https"}
-        more = {**annotations, **right} if isinstance(annotations, Mapping) else right
+        edits = together(*(set_to(("client", "annotations", key), value) for key, value in right.items()))
         text = 'add prometheus.io/port: "8501" and prometheus.io/scheme: https to client.annotations'
         yield RuleFinding(
             "Prometheus finds no metrics of client agents: it asks at port 8500, which is closed with TLS",
             ("global.metrics.enableAgentMetrics", "client.enabled", "global.tls.httpsOnly"),
-            text if isinstance(annotations, str) else set_to("client.annotations", more).in_words(text),
+            text if isinstance(annotations, str) else edits.in_words(text),
         )

@@ -2,6 +2,7 @@
 
 import json
 import re
+from ipaddress import ip_address
 
 from chartgen import schema
 from chartgen.findings import Hint
@@ -12,6 +13,7 @@ from chartgen.schema.facts import Facts
 
 _ADDRESSES = choose("externalServers.hosts", ["consul.example.com"])
 _OWN_CA = choose("global.tls.caCert.secretName", "consul-ca")
+_SERVER_NAME = "externalServers.tlsServerName"
 _AUTOLOAD = "global.enterpriseLicense.enableLicenseAutoload"
 _NO_ADDRESS = RuleFinding(
     "external servers are on, but no address is set",
@@ -205,6 +207,46 @@ def external_servers_tls_without_ca(v: Values, s: Facts) -> Harmful:
             ("externalServers.enabled", "global.tls.caCert.secretName", "externalServers.useSystemRoots"),
             _OWN_CA | set_to("externalServers.useSystemRoots", True).but(" for a public CA"),
         )
+
+
+def external_hosts_only_first(v: Values, s: Facts) -> Unwise:
+    """As in the official chart, components only get the first entry of externalServers.hosts. New pods cannot start while
+    that server is down."""
+    hosts = v["externalServers"]["hosts"] if s.external_servers else None
+    if hosts and len(hosts) > 1:
+        hint = choose("externalServers.hosts", ["consul.example.com"]).but(" to one DNS name for all servers")
+        if all(map(_is_ip_address, hosts)):
+            also = " together with externalServers.tlsServerName" if s.tls and not at(v, _SERVER_NAME) else ""
+            hint = hint.but(f', or to ["exec=echo {" ".join(hosts)}"]{also}')
+        message = f"only the first of the {len(hosts)} entries of externalServers.hosts is used"
+        yield RuleFinding(message, (("externalServers", "hosts", 1),), hint)
+
+
+def external_tls_without_server_name(v: Values, s: Facts) -> Harmful:
+    """Components verify the servers' certificate against externalServers.tlsServerName, or else against the host. An `exec=`
+    command is no host name, so every TLS handshake fails.
+
+    With an IP address this is only a warning: it works if the certificate lists that address.
+    """
+    host = str(s.outside_host or "") if s.tls and not at(v, _SERVER_NAME) else ""
+    is_command = host.startswith("exec=")
+    if is_command or _is_ip_address(host):
+        problem = "will fail: an exec= command provides no server name"
+        problem = problem if is_command else f"only work if the certificate lists {host}"
+        yield RuleFinding(
+            f"TLS connections to the external servers {problem}",
+            (("externalServers", "hosts", 0), _SERVER_NAME),
+            set_to(_SERVER_NAME, f"server.{v['global']['datacenter']}.{v['global']['domain']}"),
+            doubtful=not is_command,
+        )
+
+
+def _is_ip_address(host: object) -> bool:
+    try:
+        ip_address(str(host).strip("[]"))
+    except ValueError:
+        return False
+    return True
 
 
 def outside_agents_without_ca(v: Values, s: Facts) -> Harmful:

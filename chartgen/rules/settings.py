@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterator, Mapping
-from typing import Any, TypeAlias
+from typing import Any, NamedTuple, TypeAlias
 
 from chartgen.findings import Path
 from chartgen.values import tree
@@ -20,6 +20,28 @@ def gateways(values: Values, section: str) -> Iterator[tuple[Path, Values]]:
     for position, gateway in enumerate(values[section]["gateways"] or ()):
         if isinstance(gateway, Mapping):
             yield (section, "gateways", position), gateway
+
+
+class IngressService(NamedTuple):
+    """The Service of an ingress gateway. Its type and ports are the gateway's own or inherited from the defaults."""
+
+    gateway: Path
+    name: Any
+    type: str
+    type_path: Path
+    ports: list[Any]
+    ports_path: Path
+
+
+def list_ingress_services(values: Values) -> Iterator[IngressService]:
+    """Yield the effective Service of each ingress gateway."""
+    for path, gateway in gateways(values, "ingressGateways"):
+        own = gateway.get("service") or {}
+        type_path, ports_path = (
+            (*(path if own.get(key) else ("ingressGateways", "defaults")), "service", key) for key in ("type", "ports")
+        )
+        kind, ports = tree.at(values, type_path), tree.at(values, ports_path) or []
+        yield IngressService(path, gateway.get("name"), kind, type_path, ports, ports_path)
 
 
 def off(values: Values, *paths: str) -> list[str]:

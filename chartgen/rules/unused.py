@@ -1,9 +1,10 @@
 """Rules about settings that have no effect."""
 
 from chartgen import schema
+from chartgen.findings import Path
 from chartgen.findings.hints import choose, remove, set_to, turn_on
 from chartgen.rules.rule import RuleFinding, Unwise, needs
-from chartgen.rules.settings import Values, at
+from chartgen.rules.settings import Values, at, gateways
 from chartgen.schema.facts import Facts
 
 
@@ -97,12 +98,14 @@ def federation_settings_unused(v: Values, s: Facts) -> Unwise:
 
 def namespace_settings_unused(v: Values, s: Facts) -> Unwise:
     """Without Consul namespaces, all services register in the default one."""
-    given: list[str] = []
+    given: list[str | Path] = []
     for section in filter(s.on, ("connectInject", "syncCatalog")):
         names = ("consulDestinationNamespace", "mirroringK8SPrefix")
         given += _set(v, *(f"{section}.consulNamespaces.{name}" for name in names))
     for section in filter(s.on, ("ingressGateways", "terminatingGateways")):
         given += _set(v, f"{section}.defaults.consulNamespace")
+        own = ((path, gateway.get("consulNamespace")) for path, gateway in gateways(v, section))
+        given += [(*path, "consulNamespace") for path, name in own if name and name != "default"]
     if given and not s.namespaces:
         switch = "global.enableConsulNamespaces"
         hint = set_to(switch, True).but(" (Consul Enterprise)") | remove(*given).in_words("remove it")

@@ -148,12 +148,12 @@ def unset(default: Any) -> bool:
     return isinstance(default, dict) and bool(default) and all(value is None for value in default.values())
 
 
-def view(complete: Mapping[str, Any], aside: Collection[Path] = ()) -> Section:
+def view(complete: Mapping[str, Any], aside: Collection[Path] = (), shared: reads.Reads | None = None) -> Section:
     """Complete values as rules and templates get them.
 
     Reading a value in `aside`, or a section with one, raises SetAside.
     """
-    return reads.view(complete, sections(), aside)
+    return reads.view(complete, sections(), aside, shared)
 
 
 @releases.cached

@@ -48,8 +48,10 @@ class Facts:
     Each fact is computed when it is first read, from effective values in which every setting exists.
     """
 
-    def __init__(self, values: Section) -> None:
+    def __init__(self, values: Section, written: Section | None = None) -> None:
         self.values = values
+        # rules get YAML strings in `values` as data; these are the same values with the strings as the user wrote them
+        self.written = values if written is None else written
         # by the function that computes it: the value of a fact, and the paths of the values from which it was computed
         self._facts: dict[Callable[[Facts], Any], tuple[Any, frozenset[Path]]] = {}
 
@@ -297,7 +299,7 @@ class Facts:
 
 _Resources: TypeAlias = tuple[tuple[Path, Mapping[str, Any]], ...]
 # besides sections, only these values are or contain `resources`
-_WITH_RESOURCES = frozenset(("extraContainers", "gateways", "initContainer", "resources"))
+_WITH_RESOURCES = frozenset(("extraContainers", "gateways", "initContainer", "pods", "resources"))
 
 
 def _resources(node: Any, path: Path) -> _Resources:

@@ -9,7 +9,9 @@ OLDEST = (1, 22)
 # after it
 MAINTAINED = (1, 35)
 # the newest release that is known here; a chart made for it is one for those after it, as far as can be told
-NEWEST = (1, 37)
+NEWEST = (1, 38)
+# the newest version with strict schemas and a tested API server
+NEWEST_TESTED = (1, 37)
 
 
 def parsed(text: str | None) -> tuple[int, int] | None:

@@ -126,6 +126,13 @@ def check(texts: Opened, sources: Sequence[Source]) -> list[Finding]:
     return findings
 
 
+def select_valid_yaml(texts: Opened, findings: Sequence[Finding]) -> dict[Path, Any]:
+    """Return the content of the YAML strings without `findings`, by path."""
+    invalid = {path for finding in findings for path in tree.upwards(finding.path)}
+    paths = (path for path in texts.paths - invalid if schema.texts()[templated.setting(path)] == "yaml")
+    return {path: tree.at(texts.values, path) for path in paths}
+
+
 def at_offset(path: Path, offset: int, sources: Sequence[Source]) -> tuple[Span, ...]:
     """The place of the character at an offset of the text at `path`; () if no source has it."""
     owner = _owner(path, sources)

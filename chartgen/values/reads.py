@@ -128,12 +128,15 @@ class Section(Mapping[str, "Any"]):
         return found
 
 
-def view(values: Mapping[str, Any], sections: Sections, aside: Collection[Path] = ()) -> Section:
+def view(
+    values: Mapping[str, Any], sections: Sections, aside: Collection[Path] = (), reads: Reads | None = None
+) -> Section:
     """The values as rules and templates read them. Values at the paths `aside`, or above one of them, are set aside.
 
     `values` must have every key of the schema (`schema.complete`). A section that is not a map is always set aside.
+    Pass `reads` to record reads together with another view.
     """
-    return _section(values, (), sections, Reads(), frozenset(aside))
+    return _section(values, (), sections, reads or Reads(), frozenset(aside))
 
 
 def _section(

@@ -15,7 +15,8 @@ global:
   gossipEncryption: {secretName: consul-gossip-secret, secretKey: key}
 externalServers:
   enabled: true
-  hosts: ["exec=discover -q addrs provider=aws region=eu-west-1 tag_key=consul tag_value=server", 10.0.0.10]
+  hosts: ["exec=discover -q addrs provider=aws region=eu-west-1 tag_key=consul tag_value=server"]
+  tlsServerName: server.dc1.consul
   httpsPort: 8501
   k8sAuthMethodHost: https://kubernetes.example.com:6443
 server: {enabled: false}

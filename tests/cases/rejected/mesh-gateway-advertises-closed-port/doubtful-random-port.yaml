@@ -1,0 +1,3 @@
+meshGateway:
+  enabled: true
+  wanAddress: {source: NodeIP}

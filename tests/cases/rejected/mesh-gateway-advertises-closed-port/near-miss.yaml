@@ -1,0 +1,4 @@
+meshGateway:
+  enabled: true
+  hostPort: 9443
+  wanAddress: {source: NodeIP, port: 9443}

@@ -1,0 +1,3 @@
+server:
+  extraConfig:
+    retry_join_wan: [provider=k8s namespace=west]
