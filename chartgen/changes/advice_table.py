@@ -45,13 +45,15 @@ def _select_rows(rows: Iterable[Any], features: frozenset[str]) -> Iterator[Any]
 
 def _describe_servers(running: Servers) -> dict[str, object]:
     """Return the words that the commands in the table use."""
-    name, in_namespace = shlex.quote(running.name), f"--namespace {shlex.quote(running.namespace)}"
+    placeholders = running.placeholders
+    name = shlex.quote(placeholders.format_name(running.name))
+    in_namespace = f"--namespace {shlex.quote(placeholders.format_namespace(running.namespace))}"
     on_server = f"kubectl exec {name}-0 {in_namespace} --container consul --"
     if "acls" in running.features:
         on_server += f" {_TOKEN}"
     return {
         "statefulset": name,
-        "pvc": shlex.quote(running.claims),
+        "pvc": shlex.quote(placeholders.format_name(running.claims)),
         "in_namespace": in_namespace,
         "ordinals": " ".join(map(str, reversed(range(running.replicas)))),
         "consul": f"{on_server} consul",

@@ -9,6 +9,7 @@ from typing import Any, Literal
 from chartgen.changes import meaning
 from chartgen.changes.stored import FIELDS, stored
 from chartgen.findings import Path, Span, dotted
+from chartgen.target.placeholders import Placeholders
 from chartgen.values.reads import touches
 
 What = Literal["added", "removed", "changed"]
@@ -82,6 +83,8 @@ class Change:
     fields: tuple[FieldChange, ...] = ()
     causes: tuple[Cause, ...] = ()
     new_objects: Sequence[Mapping[str, Any]] = field(default=(), repr=False, compare=False)
+    # for commands, which must not contain a default release name or namespace
+    placeholders: Placeholders = field(default=Placeholders(), repr=False, compare=False)
 
     @property
     def weight(self) -> Weight:
@@ -96,8 +99,9 @@ class Change:
 
     def kubectl(self, verb: str, more: str = "") -> str:
         """The command line for the object, with what follows its name, such as `kubectl delete service dns --namespace consul`."""
-        namespace = f" --namespace {self.namespace}" if self.namespace else ""
-        return f"kubectl {verb} {self.kind.lower()} {self.name}{namespace}{more and f' {more}'}"
+        name, namespace = self.placeholders.format_name(self.name), self.placeholders.format_namespace(self.namespace)
+        in_namespace = f" --namespace {namespace}" if namespace else ""
+        return f"kubectl {verb} {self.kind.lower()} {name}{in_namespace}{more and f' {more}'}"
 
 
 Identity = tuple[str, str, str, str]

@@ -27,9 +27,8 @@ def advice(changes: Sequence[Change]) -> tuple[Advice, ...]:
     old, new = _old_and_new_objects(changes)
     running = servers(old)
     if running is not None:
-        running = running._replace(
-            namespace=next((change.namespace for change in changes if change.namespace), "default")
-        )
+        namespace = running.namespace or next((change.namespace for change in changes if change.namespace), "NAMESPACE")
+        running = running._replace(namespace=namespace, placeholders=changes[0].placeholders)
     return (
         *(_check_servers(running, servers(new)) if running is not None else ()),
         *_check_namespaces(namespace_flags(old), namespace_flags(new)),

@@ -199,7 +199,10 @@ def _hook(change: Change) -> Effect:
     if change.kind == "Job":
         return effect("was-job", change)
     release = part(part(change.new, "metadata"), "labels").get("release", "RELEASE")
-    owner = f"meta.helm.sh/release-name={release} meta.helm.sh/release-namespace={change.namespace or 'NAMESPACE'}"
+    namespace = change.namespace or "NAMESPACE"
+    if (target := change.placeholders.target) is not None:
+        release, namespace = target.printed_release, target.printed_namespace
+    owner = f"meta.helm.sh/release-name={release} meta.helm.sh/release-namespace={namespace}"
     label = change.kubectl("label", "app.kubernetes.io/managed-by=Helm")
     return effect("was-hook", change, annotate=change.kubectl("annotate", owner), label=label)
 

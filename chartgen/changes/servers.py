@@ -11,6 +11,7 @@ from chartgen.kubernetes.parts import mapped, part
 from chartgen.kubernetes.pod_template import pod_spec
 from chartgen.schema import releases
 from chartgen.target.inputs import parse_consul_version
+from chartgen.target.placeholders import Placeholders
 from chartgen.values import tree
 
 Objects = Sequence[Mapping[str, Any]]
@@ -57,6 +58,7 @@ class Servers(NamedTuple):
     claims: str
     agents: tuple[Agents, ...]
     features: frozenset[str]
+    placeholders: Placeholders = Placeholders()
 
     @property
     def configuration(self) -> Mapping[str, Any]:

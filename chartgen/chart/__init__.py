@@ -16,6 +16,7 @@ from chartgen.render import components, document
 from chartgen.render.document import Answer, Document
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.schema import names, paths, releases
+from chartgen.target.inputs import inspect_values
 
 T = TypeVar("T")
 
@@ -93,6 +94,8 @@ class Chart(Fields):
         name = f" --name {self.name}" if self.name != names.CHART else ""
         # without flags for files that are not in the chart, such as `--digests sha256:…`
         flags = re.sub(r" --[a-z]+ sha256:[0-9a-f]+", "", "".join(f" {word}" for word in self.flags))
+        if "--consul" not in self.flags and inspect_values(self.values).consul not in (None, self.consul):
+            flags += f" --consul {self.consul}"
         count = len(self.done.patches) if self.done is not None else 0
         patches = "".join(f" --patches {self.name}/{PATCHES}/{number}.yaml" for number in range(1, count + 1))
         about = metadata.about_options(self.chart_yaml)

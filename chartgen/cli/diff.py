@@ -14,6 +14,7 @@ from chartgen.cli.build_file import single
 from chartgen.cli.chart_options import COMPARED_CHARTS
 from chartgen.cli.command import command, typed
 from chartgen.cli.exit_codes import FINDINGS, FINE
+from chartgen.cli.install_values import check_install_values, install_values_option
 from chartgen.cli.missing_values import values_here
 from chartgen.cli.output import Output
 from chartgen.cli.target import print_next_step
@@ -59,6 +60,7 @@ from chartgen.values.inputs import Inputs
     help="Exit with 1 if an upgrade has this consequence or a worse one, or if a side is empty or invalid; `any` is any difference.",
 )  # fmt: skip
 @common.output_options(("text", "json", "markdown"), to_file=True)
+@install_values_option
 @click.argument("old", metavar="[OLD", required=False)
 @click.argument("new", metavar="NEW]", required=False)
 def diff(
@@ -205,7 +207,8 @@ def _print_first_stop(stops: Sequence[str], new: State, output: Output) -> None:
 
 def _print_next(found: Difference, running: State, chart: State, target: Target, output: Output) -> None:
     """Prints the command that installs a chart or upgrades to it, unless the upgrade does harm."""
-    if running.objects and found.harm:
+    # a state such as `chart.tgz,values.yaml` is no argument for Helm
+    if (running.objects and found.harm) or not charts.is_named(chart.name):
         return
     action: Action = "upgrade" if running.objects else "install"
     step = NextStep(action, target, has_install_values="--late" in chart.arguments)
@@ -223,7 +226,7 @@ def _print(
     *,
     spelling: bool,
 ) -> None:
-    findings = tuple(dict.fromkeys((*gaps, *first.findings, *second.findings)))
+    findings = tuple(dict.fromkeys((*gaps, *first.findings, *second.findings, *check_install_values(first, second))))
     if output.format == "json":
         output.data(findings, difference=difference.data(found), target=serialize_target(second.target))
         return

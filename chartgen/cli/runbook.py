@@ -60,6 +60,9 @@ def runbook(given: OneChart, output: Output, target_flags: Candidate, task: str)
             raise Rejected(errors)
         output.warn(checked.findings)
     build_options = _build_options(given, options._replace(consul=target.consul), output)
+    if target.is_known("consul") and "--consul" not in build_options:
+        # the steps build into an empty directory, where no previous version keeps the Consul version
+        build_options += ["--consul", target.consul]
     if not task:
         rows = []
         for name in names:

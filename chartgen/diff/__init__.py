@@ -19,6 +19,7 @@ from chartgen.findings import Finding, Rejected
 from chartgen.kubernetes import manifests
 from chartgen.target import Candidate, Target, resolve_target
 from chartgen.target.inputs import inspect_manifests
+from chartgen.target.placeholders import Placeholders
 from chartgen.values import files
 from chartgen.values.findings import reject
 from chartgen.values.inputs import Inputs, Read
@@ -71,6 +72,7 @@ def summarize_mistakes(old: State, *, is_strict: bool) -> State:
 
 def of_values(name: str, given: Read, options: Options, target: Target) -> State:
     """The state that some values produce. Raises Rejected with the errors in them."""
+    given = given._replace(sources=(*given.sources, *charts.select_install_values(target, options.late)))
     checked = pipeline.check(given, options)
     if checked.chart is None:
         raise Rejected(checked.findings)
@@ -100,7 +102,9 @@ def compared(old: State, new: State, target: Target) -> tuple[Change, ...]:
 def compared_objects(old: State, new: State, target: Target) -> tuple[Change, ...]:
     """The differences between the objects of two states, without their causes."""
     first, second = _comparable(old, new, target), _comparable(new, old, target)
-    return changes(first, second, target.namespace, others=new.objects)
+    placeholders = Placeholders(target, old.values or new.values or {})
+    differences = changes(first, second, target.namespace, others=new.objects)
+    return tuple(replace(change, placeholders=placeholders) for change in differences)
 
 
 def flags_apart(old: State, new: State) -> tuple[Flag, ...]:

@@ -1,7 +1,7 @@
 """Reads the state of a chart. Charts of chartgen are rendered here, all others by Helm's engine."""
 
 import json
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -57,7 +57,7 @@ def state(
             raise Rejected(read.findings)
         if not own:
             return replace(found, objects=tuple(_by_helm(path, layer(read.sources), target)))
-        sources = (*_select_install_values(target, meta), *read.sources)
+        sources = (*select_install_values(target, recompile.install_values(meta)), *read.sources)
         effective_values = effective(layer(sources), values.data) if sources else values.data
         objects = None
         if not sources or _are_accepted(effective_values, values.data, files, meta):
@@ -95,10 +95,10 @@ def as_it_runs(path: str, release: str | None, namespace: str | None) -> Baselin
     return Baseline(release, namespace, state(path, Target(release, namespace)).objects)
 
 
-def _select_install_values(target: Target, meta: Mapping[str, Any]) -> tuple[Source, ...]:
-    """Return those of the release's values that are install-time values of a chart."""
+def select_install_values(target: Target, keys: Iterable[str]) -> tuple[Source, ...]:
+    """Return the release's values for these install-time keys."""
     selected: dict[str, Any] = {}
-    for key_path in _list_install_paths(meta):
+    for key_path in (tuple(key.split(".")) for key in keys):
         if tree.has(target.install_values, key_path):
             selected = tree.replaced(selected, key_path, tree.at(target.install_values, key_path))
     return (Source("the release's values", selected),) if selected else ()

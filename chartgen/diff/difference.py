@@ -19,6 +19,7 @@ from chartgen.changes.steps import Advice, Step
 from chartgen.diff.state import Flag
 from chartgen.findings import dotted
 from chartgen.render.yaml_writer import block_yaml
+from chartgen.target.text import describe_placeholders
 
 WORDS: Mapping[Consequence, str] = {
     "refused": "refused",
@@ -84,7 +85,7 @@ class Difference:
 
 
 def summary(difference: Difference, *, spelling: bool = False) -> list[str]:
-    """The result in one to three lines."""
+    """The result in a few lines."""
     shown = difference.shown(spelling=spelling)
     has_result = shown or difference.advice
     lines = [_result(difference, shown) if has_result else "No differences that affect the cluster."]
@@ -93,7 +94,17 @@ def summary(difference: Difference, *, spelling: bool = False) -> list[str]:
         lines.append(f"{counted(hidden)} {verb} only in formatting; --spelling shows {them}.")
     if difference.flags:
         lines.append(f"Built with different flags: {', '.join(map(_flag, difference.flags))}.")
+    if explanation := _explain_placeholders(difference):
+        lines.append(explanation)
     return lines
+
+
+def _explain_placeholders(difference: Difference) -> str:
+    target = difference.impacts[0].change.placeholders.target if difference.impacts else None
+    steps = (step for advice in difference.advice for step in advice.steps)
+    effects = (effect for impact in difference.impacts for effect in impact.effects)
+    commands = [*(step.commands for step in steps), *(effect.commands for effect in effects)]
+    return describe_placeholders(target, " ".join(chain(*commands))) if target is not None else ""
 
 
 def group_version_steps(advice: Sequence[Advice]) -> Iterator[tuple[str, list[Step]]]:

@@ -82,8 +82,8 @@ def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: State) -> Step:
         )
         text = f"{text.removesuffix(':')}. {reminder}"
     flags = [word for edit in edits for word in ("--set-json", f"{edit.key}={json.dumps(edit.value)}")]
-    location = ["--consul", old.target.consul]
-    # the runbook prints its own placeholders for what is unknown
+    # the runbook says itself what is unknown
+    location = ["--consul", old.target.consul] if old.target.is_known("consul") else []
     location += ["--release", release] if old.target.is_known("release") else []
     location += ["--namespace", namespace] if old.target.is_known("namespace") else []
     commands.append(shlex.join(["chartgen", "runbook", step.runbook, *options, *flags, *location]))

@@ -15,6 +15,7 @@ from chartgen.changes.effects import bump, impacts
 from chartgen.changes.steps import Advice, Step, parse_step
 from chartgen.chart import Chart
 from chartgen.diff import compared_objects, flags_apart
+from chartgen.diff.consul_change import check_chart_version, find_consul_change
 from chartgen.diff.difference import Difference
 from chartgen.diff.runbook_links import complete_advice
 from chartgen.diff.state import State
@@ -32,8 +33,10 @@ _BASIS = {"D": "documentation of Consul", "C": "the official chart", "I": "follo
 
 def decided(changes: Sequence[Change], old: State, new: State) -> Difference:
     """What an upgrade from one state to another does, which differ in these changes."""
-    found = (*complete_advice(advice(changes), old, new), *_advise_on_versions(old, new))
-    return Difference(old.name, new.name, impacts(changes), found, bump(changes), flags_apart(old, new))
+    about_consul = complete_advice((*check_chart_version(changes, old, new), *advice(changes)), old, new)
+    found = (*about_consul, *_advise_on_versions(old, new))
+    step = "major" if find_consul_change(changes, old, new) else bump(changes)
+    return Difference(old.name, new.name, impacts(changes), found, step, flags_apart(old, new))
 
 
 def from_baseline(baseline: Baseline, chart: Chart) -> Difference:
@@ -41,7 +44,7 @@ def from_baseline(baseline: Baseline, chart: Chart) -> Difference:
     target = Target(baseline.release, baseline.namespace)
     objects = tuple(data for _, data in chart.objects(target.release, target.namespace, upgrade=True))
     old = State(baseline.release, "manifests", baseline.objects)
-    new = State(chart.name, "chart", objects, chart.values)
+    new = State(chart.name, "values", objects, chart.values, target=target.with_consul_of(chart.target))
     return decided(compared_objects(old, new, target), old, new)
 
 

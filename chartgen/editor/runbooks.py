@@ -58,8 +58,22 @@ def runbook(name: str, checked: Checked, target: Target, build_options: Sequence
     # the headings get their numbers here, because some steps are only for certain values
     numbers = count(1)
     text = re.sub(r"^## ", lambda _: f"## {next(numbers)}. ", str(page), flags=re.MULTILINE)
-    paragraphs = (f"# {page.title}", describe_placeholders(target, text), text.strip())
+    paragraphs = (
+        f"# {page.title}",
+        describe_placeholders(target, text),
+        _describe_default_consul(target, text),
+        text.strip(),
+    )
     return Runbook(name, page.title, unfit, "\n\n".join(filter(None, paragraphs)) + "\n")
+
+
+def _describe_default_consul(target: Target, text: str) -> str:
+    if target.is_known("consul") or "chartgen build" not in text:
+        return ""
+    return (
+        f"These steps install charts for Consul {target.consul}, the default. If your release runs another Consul version, "
+        "print this runbook again with --consul."
+    )
 
 
 def _added(config: Any, more: Mapping[str, Any]) -> str:

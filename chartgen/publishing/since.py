@@ -9,6 +9,8 @@ from chartgen.chart import Chart
 from chartgen.chart.fields import Changes
 from chartgen.chart.index import Entry
 from chartgen.diff import charts, recompile
+from chartgen.diff.consul_change import ConsulChange, find_consul_change
+from chartgen.diff.state import State
 from chartgen.findings import Finding, Rejected, Span, dotted
 from chartgen.target import Target
 from chartgen.values import tree
@@ -28,11 +30,12 @@ class Since(NamedTuple):
     warnings: tuple[Finding, ...]
     opened: tuple[str, ...] = ()
     closed: tuple[str, ...] = ()
+    consul_change: ConsulChange | None = None
 
     @property
     def step(self) -> Bump | None:
         """The step between versions with these changes. Unknown changes may be incompatible."""
-        if self.changes is None or self.closed:
+        if self.changes is None or self.closed or self.consul_change:
             return "major"
         step = bump(self.changes)
         return "minor" if self.opened and step != "major" else step
@@ -40,6 +43,8 @@ class Since(NamedTuple):
     @property
     def reason(self) -> str:
         """Why it is this step, in a few words."""
+        if self.consul_change:
+            return str(self.consul_change)
         if self.closed:
             return f"{', '.join(self.closed)} can no longer be set at the installation"
         return reason(self.changes) if self.changes is not None else "the previous chart cannot be compared"
@@ -47,6 +52,7 @@ class Since(NamedTuple):
     def listed(self) -> Changes:
         """The changes as text for Artifact Hub."""
         return (
+            *((("changed", str(self.consul_change)),) if self.consul_change else ()),
             *(("removed", f"{name} can no longer be set at the installation") for name in self.closed),
             *(("added", f"{name} can be set at the installation") for name in self.opened),
             *_change_list(self.changes),
@@ -68,7 +74,9 @@ def compared(chart: Chart, path: str, entry: Entry) -> Since:
         tuple(name for name in some if name not in others) for some, others in ((now, before), (before, now))
     )
     warnings = _different_cluster(chart, entry, old.values)
-    return Since(changes(old.objects, new, target.namespace), warnings, opened, closed)
+    differences = changes(old.objects, new, target.namespace)
+    new_state = State(chart.name, "values", tuple(new), target=target.with_consul_of(chart.target))
+    return Since(differences, warnings, opened, closed, find_consul_change(differences, old, new_state))
 
 
 def _different_cluster(chart: Chart, released: Entry, old_values: Mapping[str, Any] | None) -> tuple[Finding, ...]:

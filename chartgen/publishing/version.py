@@ -197,7 +197,7 @@ def _decided(
         return Decision(chart._replace(version=version))
     found = _compared(chart, root, before[0])
     changed = chart._replace(version=version, changes=found.listed())
-    return Decision(changed, before[0]["version"], warnings=found.warnings)
+    return Decision(changed, before[0]["version"], warnings=_list_warnings(found, before[0], version))
 
 
 def compared_with(folder_index: Index, name: str, requested: str = AUTO) -> list[Entry]:
@@ -228,7 +228,24 @@ def _next(chart: Chart, root: Path, folder_index: Index, step: Step | None, *, t
     weight = weight or "patch"
     following = str(_following(entries, weight, step, chart, root))
     changed = chart._replace(version=following, changes=found.listed())
-    return Decision(changed, newest["version"], weight, "" if step else found.reason, warnings=found.warnings)
+    return Decision(
+        changed,
+        newest["version"],
+        weight,
+        "" if step else found.reason,
+        warnings=_list_warnings(found, newest, following),
+    )
+
+
+def _list_warnings(since: "Since", previous: Entry, version: str) -> tuple[Finding, ...]:
+    """Return the warnings about the previous chart, and one if --version or --bump hides a change of Consul version."""
+    old, new = index.parsed(previous["version"]), index.parsed(version)
+    # all prereleases of 2.0.0 belong to one major version, which is not published yet
+    is_major = new.major > old.major or (old.prerelease is not None and (old.minor, old.patch) == (0, 0))
+    if since.consul_change is None or is_major:
+        return since.warnings
+    message = f"{since.consul_change} needs a major chart version, but {version} follows {previous['version']}"
+    return (*since.warnings, Finding("consul-change-not-major", message))
 
 
 def _first(step: Step | None) -> str:

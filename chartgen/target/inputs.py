@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from chartgen import bundle
+from chartgen import bundle, schema
 from chartgen.kubernetes import image_name, images
 from chartgen.kubernetes.parts import part
 from chartgen.schema import releases
@@ -21,7 +21,7 @@ _CONTROL_PLANE_OFFSET = 13
 def inspect_values(values: Mapping[str, Any]) -> Candidate:
     """Return the Consul version that the pinned server and control plane images select.
 
-    Images that disagree select none. Clients and dataplanes do not count, as they lag behind during an upgrade.
+    They select none if they disagree, or if the values need a newer version. Clients and dataplanes do not count, as they lag behind during an upgrade.
     """
     server = tree.at(values, ("server", "image")) or tree.at(values, ("global", "image"))
     pinned = [image for image in (server, tree.at(values, ("global", "imageK8S"))) if isinstance(image, str)]
@@ -29,12 +29,24 @@ def inspect_values(values: Mapping[str, Any]) -> Candidate:
     if len(versions) != 1:
         return Candidate(Origin.PINNED_IMAGES)
     ((version, image),) = versions.items()
-    return Candidate(Origin.PINNED_IMAGES, image, consul=releases.of_version(version))
+    is_usable = version in releases.all_releases() and not _has_newer_keys(values, version)
+    return Candidate(Origin.PINNED_IMAGES, image, consul=version if is_usable else None)
+
+
+def _has_newer_keys(values: Mapping[str, Any], version: str) -> bool:
+    """Return whether values have a key that only a chart for a newer Consul version accepts."""
+    if version == releases.newest().name:
+        return False
+    with releases.use(releases.newest().name):
+        newest = schema.leaves()
+    with releases.use(version):
+        return any(tree.has(values, key_path) for key_path in newest.keys() - schema.leaves().keys())
 
 
 def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> Candidate:
     """Return the release name and namespace that most objects have, and the Consul version of their images."""
-    version = find_consul_version(objects)
+    # the control plane is released with the chart, while servers are often pinned
+    version = find_control_plane_version(objects) or find_consul_version(objects)
     return Candidate(
         Origin.MANIFESTS,
         consul=releases.of_version(version) if version else None,
@@ -46,6 +58,14 @@ def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> Candidate:
 def find_consul_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
     """Return the newest Consul version among the images of some objects, even if chartgen builds no charts for it."""
     versions = (parse_consul_version(use.image) for data in objects for use in images.uses(data))
+    return max(filter(None, versions), key=releases.number, default=None)
+
+
+def find_control_plane_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
+    """Return the newest Consul version that a control plane image in some objects belongs to."""
+    control_plane = bundle.table("versions")["images"]["control_plane"]["names"]
+    used = {use.image for data in objects for use in images.uses(data)}
+    versions = (parse_consul_version(image) for image in used if image_name.short(image) in control_plane)
     return max(filter(None, versions), key=releases.number, default=None)
 
 

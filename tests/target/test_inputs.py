@@ -39,3 +39,8 @@ def test_manifests_reveal_release_namespace_and_consul_version() -> None:
     objects = [data for _, data in chartgen.compile({}, consul="1.21").objects("mesh", "eu")]
     candidate = inspect_manifests(objects)
     assert (candidate.release, candidate.namespace, candidate.consul) == ("mesh", "eu", "1.21")
+
+
+def test_pinned_images_do_not_select_a_version_that_rejects_the_values() -> None:
+    values = {"global": {"image": "hashicorp/consul:2.0.4"}, "ai": {}}
+    assert inspect_values(values).consul is None

@@ -1,0 +1,89 @@
+"""Finds a change of Consul version between two states: of the chart's templates and CRDs, or of the images that run.
+
+Pinned images stay the same when the chart moves to another Consul version, so the images alone do not show every change.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from chartgen.changes.changes import Change
+from chartgen.changes.servers import servers
+from chartgen.changes.steps import Advice
+from chartgen.diff.state import State
+from chartgen.schema import releases
+from chartgen.target.inputs import find_control_plane_version, parse_consul_version
+
+_ABOUT = "Consul version of the chart"
+_SOURCE = "Consul on Kubernetes version compatibility"
+
+
+class ConsulChange(NamedTuple):
+    """Two different Consul versions, such as `1.21` and `2.0`."""
+
+    old: str
+    new: str
+
+    def __str__(self) -> str:
+        return f"Consul {self.old} → {self.new}"
+
+
+def find_consul_change(changes: Sequence[Change], old: State, new: State) -> ConsulChange | None:
+    """Return the change of the chart's, the servers' or the control plane's Consul version, if there is one."""
+    return (
+        _find_chart_change(changes, old, new)
+        or _compare(_find_server_version(old), _find_server_version(new))
+        or _compare(find_control_plane_version(old.objects), find_control_plane_version(new.objects))
+    )
+
+
+def check_chart_version(changes: Sequence[Change], old: State, new: State) -> Iterator[Advice]:
+    """Report a chart that moves to another Consul version while pinned images stay behind."""
+    change = _find_chart_change(changes, old, new)
+    if change is None:
+        return
+    first, last = releases.number(change.old), releases.number(change.new)
+    stops = [name for name in releases.all_releases() if first < releases.number(name) < last]
+    control_plane = find_control_plane_version(new.objects)
+    # the advice about the servers has the upgrade path if they make the same change
+    if stops and _compare(_find_server_version(old), _find_server_version(new)) != change:
+        reason = (
+            f"unsupported upgrade path: {change.old} → {change.new} must go through {' and '.join(stops)}. "
+            f"Build with --consul {change.old} to stay, or with --consul {stops[0]} and its images to upgrade"
+        )
+        yield Advice("loses-data", _ABOUT, reason, (), _SOURCE, "skips a required Consul version")
+    elif control_plane == change.old:
+        reason = (
+            f"the chart moves from Consul {change.old} to {change.new}, but the pinned control plane image stays on {change.old}. "
+            f"Build with --consul {change.old} to stay, or remove the pin from global.imageK8S"
+        )
+        yield Advice("loses-data", _ABOUT, reason, (), _SOURCE, "runs the control plane of another Consul version")
+
+
+def _find_chart_change(changes: Sequence[Change], old: State, new: State) -> ConsulChange | None:
+    # Manifests do not record their chart's Consul version, and their images may be pinned to another one.
+    if "manifests" in (old.kind, new.kind) and not any(map(_is_typical_of_new_version, changes)):
+        return None
+    return _compare(_get_chart_version(old), _get_chart_version(new))
+
+
+def _is_typical_of_new_version(change: Change) -> bool:
+    """Return whether a change affects a CRD or the control plane's command line."""
+    if change.kind == "CustomResourceDefinition":
+        return change.weight == "meaning"
+    has_new_command = any(field.meaning and "command" in field.path for field in change.fields)
+    return has_new_command and find_control_plane_version([change.new or {}]) is not None
+
+
+def _get_chart_version(state: State) -> str | None:
+    if state.kind == "values" or (state.kind == "chart" and state.target.is_known("consul")):
+        return state.target.consul
+    return find_control_plane_version(state.objects) or _find_server_version(state)
+
+
+def _find_server_version(state: State) -> str | None:
+    running = servers(state.objects)
+    return parse_consul_version(running.image) if running is not None else None
+
+
+def _compare(old: str | None, new: str | None) -> ConsulChange | None:
+    return ConsulChange(old, new) if old and new and old != new else None
