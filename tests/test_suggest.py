@@ -102,7 +102,7 @@ def test_a_typo_anywhere_is_told_once_and_the_right_path_is_suggested(kind: str)
         ({"global": {"manageSystemACLs": True}}, "did you mean global.acls.manageSystemACLs?"),
         ({"global": {"cls": {"manageSystemACLs": True}}}, "did you mean global.acls.manageSystemACLs?"),
         ({"global": {"cls": {"httpsOnly": True}}}, "did you mean global.tls.httpsOnly?"),
-        ({"global": {"connectInject": {"enabled": True}}}, "did you mean connectInject.enabled?"),
+        ({"global": {"connectInject": {"enabled": True}}}, "connectInject belongs at the top level, not under global"),
         (
             {"server": {"logJSON": True}},
             "set server.extraConfig.log_json: true: global.logJSON is for the other programs",
@@ -238,7 +238,7 @@ WORDS = [
     ),
     (
         {"server": {"extraConfig": {"tls": {"ca_file": "/ca.pem"}}}},
-        "did you mean server.extraConfig.tls.defaults.ca_file?",
+        'did you mean {"tls": {"defaults": {"ca_file": …}}}?',
     ),
     (
         {"server": {"exposeWANPorts": True}},

@@ -296,7 +296,8 @@ def _join_keys(path: Path) -> str:
 
 def _match_content(key: _Key) -> _Place | None:
     """Find the only section of this name that has all the keys in the value."""
-    if not isinstance(key.value, Mapping) or not key.value:
+    # every component has objects with a field such as updateStrategy, so another component's key was not meant
+    if not isinstance(key.value, Mapping) or not key.value or key.name in bundle.table("words")["fields"]:
         return None
     places = [
         _Place(path, node, key.value)
