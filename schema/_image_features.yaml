@@ -41,6 +41,7 @@ control_plane:
       command: inject-connect
       flags: [enable-gateway-scaling, global-config-acl-token-secret-key, global-config-acl-token-secret-name]
     - {since: [2.0.4], command: inject-connect, flags: [disable-multiport-registration]}
+    - {since: [2.1.0], command: server-acl-init, flags: [auth-method-name-prefix, create-auth-methods]}
 
 dataplane:
   source: cmd/consul-dataplane/main.go of hashicorp/consul-dataplane, at each tag

@@ -399,10 +399,23 @@ properties:
           Log level of the jobs that set up ACLs and clean up after them; empty takes global.logLevel.
       authMethod:
         since: "2.1"
-        not_built: true
-        type: object
-        default: {name: "", create: true}
-        description: The auth method that Consul's components log in with, for clusters that share servers.
+        description: The auth methods that Consul's components and mesh workloads log in with.
+        properties:
+          name:
+            type: [string, "null"]
+            default: ""
+            pattern: '^[A-Za-z0-9_-]*$'
+            patternErrorMessage: letters, digits, "_" and "-" (part of the name of an auth method)
+            description: >-
+              Prefix of the auth methods `NAME-k8s-component-auth-method` and `NAME-k8s-auth-method`; empty uses the prefix of
+              the chart's objects. Clusters that share servers and an admin partition each need their own.
+            examples: [east]
+          create:
+            type: boolean
+            default: true
+            description: >-
+              Lets the ACL Job create and update the auth methods. With false they must exist before the installation, and the
+              Job manages only policies, roles and binding rules.
       bootstrapToken:
         $ref: "#/$defs/secretRef"
         description: A bootstrap token that exists already; without it the job makes one and keeps it in a Secret.
@@ -823,10 +836,34 @@ properties:
               Gateway API belongs to somebody else.
   globalRegistry:
     since: "2.1"
-    not_built: true
-    type: object
-    default: {enabled: false, address: null, clusterId: null, tokenSecretName: null, tokenSecretKey: null}
-    description: A registry of services that several clusters share.
+    description: The global registry of Consul Operations Hub, which receives cluster data from the servers (Consul Enterprise).
+    properties:
+      enabled:
+        type: boolean
+        default: false
+        description: Makes the servers send cluster data to the global registry. Requires an address, a cluster ID and a token.
+      address:
+        $ref: "#/$defs/url"
+        default: null
+        description: Base URL of the global registry, without a path or a trailing slash.
+        examples: ["https://hub.example.com:8443"]
+      clusterId:
+        type: [string, "null"]
+        default: null
+        pattern: '^([0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12})?$'
+        patternErrorMessage: a UUID such as 3f2b8c1e-5d4a-4b6f-9c7e-1a2b3c4d5e6f
+        description: UUID that identifies this cluster in the global registry.
+        examples: [3f2b8c1e-5d4a-4b6f-9c7e-1a2b3c4d5e6f]
+      tokenSecretName:
+        $ref: "#/$defs/secretName"
+        default: null
+        description: Kubernetes Secret in the release's namespace that holds the registry token, even if Vault is enabled.
+        examples: [global-registry-token]
+      tokenSecretKey:
+        $ref: "#/$defs/secretKey"
+        default: null
+        description: Key of the registry token in that Secret.
+        examples: [token]
   podSecurityContext:
     description: The security context of the job that writes manifests (generateManifests).
     properties:

@@ -257,8 +257,17 @@ global:
     # Log level of the jobs that set up ACLs and clean up after them; empty takes global.logLevel.
     logLevel: ""
 
-    # The auth method that Consul's components log in with, for clusters that share servers.
-    authMethod: {"name": "", "create": true}
+    # The auth methods that Consul's components and mesh workloads log in with.
+    authMethod:
+
+      # Prefix of the auth methods `NAME-k8s-component-auth-method` and `NAME-k8s-auth-method`;
+      # empty uses the prefix of the chart's objects. Clusters that share servers and an admin
+      # partition each need their own.
+      name: ""
+
+      # Lets the ACL Job create and update the auth methods. With false they must exist before the
+      # installation, and the Job manages only policies, roles and binding rules.
+      create: true
 
     # A bootstrap token that exists already; without it the job makes one and keeps it in a Secret.
     bootstrapToken:
@@ -552,8 +561,26 @@ global:
       # whose Gateway API belongs to somebody else.
       enabled: false
 
-  # A registry of services that several clusters share.
-  globalRegistry: {"enabled": false, "address": null, "clusterId": null, "tokenSecretName": null, "tokenSecretKey": null}
+  # The global registry of Consul Operations Hub, which receives cluster data from the servers
+  # (Consul Enterprise).
+  globalRegistry:
+
+    # Makes the servers send cluster data to the global registry. Requires an address, a cluster ID
+    # and a token.
+    enabled: false
+
+    # Base URL of the global registry, without a path or a trailing slash.
+    address: null
+
+    # UUID that identifies this cluster in the global registry.
+    clusterId: null
+
+    # Kubernetes Secret in the release's namespace that holds the registry token, even if Vault is
+    # enabled.
+    tokenSecretName: null
+
+    # Key of the registry token in that Secret.
+    tokenSecretKey: null
 
   # The security context of the job that writes manifests (generateManifests).
   podSecurityContext:

@@ -111,4 +111,7 @@ def test_moved_gossip_port(tmp_path: Path, late: list[str]) -> None:
     moved = {"ports": {"serflan": {"port": 9301}}}
     assert port({}) is None
     assert port({"server": moved}) == "9301"
+    # a WAN join would go to this port too
+    assert port({"server": {**moved, "extraConfig": {"retry_join_wan": [IN_CONSUL]}}}) is None
+    assert port({"server": {**moved, "extraConfig": {"retry_join_wan": ["consul-server.dc2.svc"]}}}) == "9301"
     assert port({"server": {**moved, "annotations": {"consul.hashicorp.com/auto-join-port": "31301"}}}) == "31301"

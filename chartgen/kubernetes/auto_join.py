@@ -45,6 +45,15 @@ def texts(config: Any) -> Iterator[tuple[tuple[str, int], str]]:
             yield (option, position), text
 
 
+def has_wan_pod_discovery(config: Any) -> bool:
+    """Return whether an agent configuration finds the servers of other datacenters with `provider=k8s`."""
+    for (option, _), text in texts(config):
+        with suppress(Unreadable):
+            if option == "retry_join_wan" and entries(text).get("provider") == "k8s":
+                return True
+    return False
+
+
 def _listed(given: Any) -> list[str]:
     """The texts of a list, which may be a single text."""
     items = given if isinstance(given, list) else [given]

@@ -88,6 +88,7 @@ def variables(
         "as_list": lambda value: templated_text.structure(value, values, is_list=True),
         "as_config": lambda value: templated_text.config(value, values),
         "list_crds": list_crds,
+        "has_wan_pod_discovery": auto_join.has_wan_pod_discovery,
         "searched_namespaces": auto_join.searched_namespaces,
         "go_quote": lambda value: go_quote(helm_scalar.go_text(value)),
         "go_entry": lambda map_name, key: go_entry(map_name, helm_scalar.go_text(key)),

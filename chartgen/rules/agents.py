@@ -12,7 +12,7 @@ from chartgen.findings.hints import REMOVED, Edit, choose, remove, set_to, toget
 from chartgen.kubernetes import auto_join, formats
 from chartgen.rules.rule import Harmful, Refused, Rule, RuleFinding, Unwise, needed_by_tls
 from chartgen.rules.settings import Values, at, loads_files, names_option, whole_number
-from chartgen.schema import releases, templated
+from chartgen.schema import templated
 from chartgen.schema.facts import Facts
 from chartgen.schema.words import format_nested
 
@@ -395,18 +395,20 @@ def auto_join_finds_nothing(v: Values, s: Facts) -> Unwise:
 
 
 def wan_auto_join_with_moved_lan_port(v: Values, s: Facts) -> Unwise:
-    """Servers with another LAN gossip port publish it in an annotation. `provider=k8s` appends that port to every address
-    that it finds, also for `retry_join_wan`, which needs the WAN port 8302."""
-    port = whole_number(v["server"]["ports"]["serflan"]["port"])
-    if port == _PORTS["serf_lan"] or not releases.at_least("2.0"):
-        return
-    for place, text in auto_join.texts(_config(v, s, "server")):
-        if place[0] == "retry_join_wan" and "provider=k8s" in text:
-            yield RuleFinding(
-                f"if the other datacenter's servers also use LAN port {port}, the WAN join will dial that port instead of 8302",
-                (("server", "extraConfig", *place), "server.ports.serflan.port"),
-                "list the other servers' addresses with port 8302 instead of provider=k8s",
-            )
+    """With `provider=k8s`, LAN and WAN joins read their port from the same pod annotation, so it cannot serve both.
+
+    The chart omits the annotation, which keeps WAN joins on port 8302 and LAN joins on port 8301.
+    """
+    path, annotation = "server.ports.serflan.port", "consul.hashicorp.com/auto-join-port"
+    is_moved = whole_number(at(v, path)) != _PORTS["serf_lan"] and annotation not in str(v["server"]["annotations"])
+    if is_moved and auto_join.has_wan_pod_discovery(_config(v, s, "server")):
+        yield RuleFinding(
+            f"agents that find these servers with provider=k8s will try port 8301, not {at(v, path)}, "
+            "because retry_join_wan uses provider=k8s too",
+            (("server", "extraConfig", "retry_join_wan"), path),
+            "list DNS names in retry_join_wan in every datacenter; or, if no agent joins these servers with provider=k8s, "
+            f'add {annotation}: "" to server.annotations',
+        )
 
 
 def secondary_without_federation(v: Values, s: Facts) -> Unwise:

@@ -195,6 +195,7 @@ def enterprise_setting_with_community_image(v: Values, s: Facts) -> Unwise:
         (s.partitions, "global.adminPartitions.enabled", "admin partitions need"),
         (v["server"]["snapshotAgent"]["enabled"], "server.snapshotAgent.enabled", "the snapshot agent needs"),
         (v["server"]["auditLogs"]["enabled"], "server.auditLogs.enabled", "audit logs need"),
+        (at(v, "global.globalRegistry.enabled"), "global.globalRegistry.enabled", "the global registry needs"),
         (v["global"]["enterpriseLicense"]["secretName"], "global.enterpriseLicense.secretName", "the licence is for"),
     ):
         if on:

@@ -1,17 +1,22 @@
 """Rules about values that a release of Consul brought."""
 
 from chartgen import schema
-from chartgen.findings.hints import remove, set_to
-from chartgen.rules.rule import Refused, RuleFinding, Unwise
-from chartgen.rules.settings import Values, at
+from chartgen.findings.hints import choose, remove, set_to, together
+from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise
+from chartgen.rules.settings import Values, at, loads_files, names_option
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
 _STRATEGIES = ("NONE", "TRANSLATE", "DECOMMISSION")
 _MULTIPORT = "connectInject.multiportServiceRegistration"
-# what serves the same purpose as a setting that is not built
-_INSTEAD = {
-    "global.acls.authMethod": "remove it: the auth method has the name of the release, or global.name, so give each cluster its own"
+_AUTH_METHOD = "global.acls.authMethod.name"
+_REGISTRY = "global.globalRegistry"
+# the values that the global registry requires: an example for each
+_REGISTRY_VALUES = {
+    "address": "https://hub.example.com",
+    "clusterId": "3f2b8c1e-5d4a-4b6f-9c7e-1a2b3c4d5e6f",
+    "tokenSecretName": "global-registry-token",
+    "tokenSecretKey": "token",
 }
 
 
@@ -21,13 +26,10 @@ def not_built_yet(v: Values, s: Facts) -> Refused:
     Other images are accepted too, because a chart built with --mirror has them in its values.
     """
     for path in schema.not_built():
-        if path.startswith("global.acls.") and not s.acls:
-            # it has no effect
-            continue
         changed = tree.different(at(v, path) or {}, at(schema.defaults(), path))
         if changed and any(place[-1] != "image" for place in tree.leaves(changed)):
             usual = "remove it, and add what it does with --patches, or install with the official chart"
-            hint = remove(path).in_words(_INSTEAD.get(path, usual))
+            hint = remove(path).in_words(usual)
             yield RuleFinding(f"chartgen does not build {path} yet", (path,), hint)
 
 
@@ -55,10 +57,36 @@ def multiport_conversion_while_enabled(v: Values, s: Facts) -> Refused:
 def shared_servers_with_one_name(v: Values, s: Facts) -> Unwise:
     """Components log in to outside servers by an auth method with the release's name. Where several clusters share the
     servers, an admin partition and that name, each installation overwrites the others' login."""
-    if s.external_servers and s.acls and not v["global"]["name"] and not v.get("fullnameOverride"):
+    if s.external_servers and s.acls and not (v["global"]["name"] or v.get("fullnameOverride") or at(v, _AUTH_METHOD)):
         yield RuleFinding(
             "clusters that share these servers lock each other out if their releases have the same name",
             ("externalServers.enabled", "global.acls.manageSystemACLs"),
             # another name on a running cluster means other objects
             "install each cluster's release under a name of its own, or set global.name before the first installation",
         )
+
+
+def auth_method_named_twice(v: Values, s: Facts) -> Refused:
+    """The ACL Job sets up the auth method with one name, while mesh workloads would log in with the other."""
+    override = "connectInject.overrideAuthMethodName"
+    if s.acls and s.connect_inject and at(v, _AUTH_METHOD) and at(v, override):
+        message = f"{_AUTH_METHOD} and {override} both name the auth method of mesh workloads"
+        yield RuleFinding(message, (override, _AUTH_METHOD), remove(override) | remove(_AUTH_METHOD))
+
+
+def global_registry_incomplete(v: Values, s: Facts) -> Harmful:
+    """Consul requires an address, a cluster ID and a token when the global registry is enabled."""
+    switch = f"{_REGISTRY}.enabled"
+    if not (s.server and at(v, switch)) or names_option(v, "server", "global_registry") or loads_files(v, "server"):
+        return
+    has_token = any(
+        name.startswith("CONSUL_GLOBAL_REGISTRY_TOKEN") for name in v["server"]["extraEnvironmentVars"] or {}
+    )
+    missing = {
+        f"{_REGISTRY}.{key}": example
+        for key, example in _REGISTRY_VALUES.items()
+        if not at(v, f"{_REGISTRY}.{key}") and not (has_token and key.startswith("token"))
+    }
+    if missing:
+        hint = together(*(choose(path, example) for path, example in missing.items())) | set_to(switch, False)
+        yield RuleFinding(f"the global registry is enabled without {', '.join(missing)}", (switch, *missing), hint)

@@ -28,7 +28,7 @@ def check(
 
     Sections with a finding at one of the paths `reported` are left out.
     """
-    sections = [path[:-1] for path in schema.leaves() if path[-1] == "enabled"]
+    sections = [path[:-1] for path in schema.leaves() if path[-1] == "enabled" and not schema.find_not_built(path)]
     off = [section for section in sections if not _is_on(effective, section)]
     for section in off:
         given = tree.at(user, section)

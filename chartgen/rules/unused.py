@@ -264,7 +264,13 @@ def ui_ingress_without_service(v: Values, s: Facts) -> Unwise:
 
 def parts_of_servers_unused(v: Values, s: Facts) -> Unwise:
     """The chart only makes these for servers of its own."""
-    for part in ("ui.ingress", "server.exposeService", "server.snapshotAgent", "server.auditLogs"):
+    for part in (
+        "ui.ingress",
+        "server.exposeService",
+        "server.snapshotAgent",
+        "server.auditLogs",
+        "global.globalRegistry",
+    ):
         path = f"{part}.enabled"
         if not s.server and at(v, path) is True:
             message = f"{path} has no effect, as this release has no servers"

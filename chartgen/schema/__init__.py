@@ -73,6 +73,11 @@ def not_built() -> tuple[str, ...]:
     return tuple(json.loads(of_release("not_built.json")))
 
 
+def find_not_built(path: Path) -> str | None:
+    """Return the section of `not_built()` that contains `path`, if any."""
+    return next((name for name in not_built() if path[: name.count(".") + 1] == tuple(name.split("."))), None)
+
+
 @releases.cached
 def texts_of(kind: str) -> tuple[str, ...]:
     """The dotted paths of the settings whose text has this format, `yaml` or `json`."""

@@ -93,6 +93,8 @@ def finding(
             hint = Hint(f"remove it: {dotted(place.path)} has the same value", remove(path).ways)
             fix = Fix("remove", path)
         place = None
+    if place is not None and (section := schema.find_not_built(place.path)):
+        hint, fix, place = remove(path).in_words(f"remove it: chartgen does not build {section} yet"), None, None
     if instead := _instead(key):
         hint, fix, place = instead, None, None
     message, expected = f"there is no setting {dotted(path)}", f"a key of {dotted(parent) or 'the chart'}"

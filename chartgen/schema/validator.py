@@ -109,11 +109,14 @@ def _explained(
             yield removed.restrict_fix(removed.finding(finding.path, effective, user), effective)
         elif finding.code == "unknown-key" and (release := _other_release(finding.path)):
             exists = "since" if releases.number(release) > releases.current().number else "up to"
+            with releases.use(release):
+                is_built = schema.find_not_built(finding.path) is None
+            alternative = f", or make the chart for Consul {release} (--consul {release})" if is_built else ""
             yield Finding(
                 "setting-of-other-release",
                 f"{dotted(finding.path)} exists {exists} Consul {release}, and this chart is for {releases.current().name}",
                 path=finding.path,
-                hint=remove(finding.path).but(f", or make the chart for Consul {release} (--consul {release})"),
+                hint=remove(finding.path).but(alternative),
             )
         else:
             yield finding

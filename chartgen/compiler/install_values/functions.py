@@ -187,6 +187,7 @@ def functions(usual: Mapping[str, Any]) -> dict[str, Any]:
         ),
         # no expression makes objects: they are those for the values at the build
         "searched_namespaces": lambda *given: usual["searched_namespaces"](*map(at_build, given)),
+        "has_wan_pod_discovery": lambda config: usual["has_wan_pod_discovery"](at_build(config)),
         "numbers": _also(lambda count: [*range(count or 0)], lambda count: f"(until (int {count.go}))"),
         "yaml_string": needed(usual["yaml_string"]),
     }

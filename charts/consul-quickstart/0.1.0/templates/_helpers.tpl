@@ -14,3 +14,12 @@
 {{- define "consul.chart" -}}
 consul-helm
 {{- end }}
+
+{{/* Removes the keys whose value is null from a map, at any depth. It changes its argument and prints nothing. */}}
+{{- define "consul.dropNulls" -}}
+{{- range $key, $value := . }}
+{{- if or (kindIs "map" $value) (kindIs "slice" $value) }}{{ include "consul.dropNulls" $value }}
+{{- else if and (kindIs "invalid" $value) (kindIs "map" $) }}{{ $_ := unset $ $key }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -1,27 +1,27 @@
 {{- /* Helm renders the files of a chart from Z to A. This one is the first, so no other template fails on a changed value.
 
-In frozen.json a section is a map, and each value is in a list. A parent chart passes its `global` to all its
-dependencies, so it may have keys there that this chart does not have. */}}
+In frozen.json a section is a map. Each value is a list of what is accepted for it: the compiled value, and the same
+with the original image names. A null counts as a missing key, and top-level keys that start with x- only hold YAML anchors. A parent
+chart passes its `global` to all its dependencies, so it may have keys there that this chart does not have. */}}
 {{- define "consul.changes" }}
 {{- range $key, $frozen := .frozen }}
 {{- $path := append $.path $key }}
 {{- $given := index $.given $key }}
 {{- if kindIs "slice" $frozen }}
-{{- $value := index $frozen 0 }}
-{{- if ne (toJson $given) (toJson $value) }}
-  {{ join "." $path }} would be {{ toJson $given | trunc 200 }} and is {{ toJson $value | trunc 200 }} in the chart
+{{- if not (has $given $frozen) }}
+  {{ join "." $path }} would be {{ toJson $given | trunc 200 }} and is {{ first $frozen | toJson | trunc 200 }} in the chart
 {{- end }}
 {{- else if kindIs "string" $frozen }}
 {{- /* a setting that can still change, which values.schema.json describes */}}
 {{- else if kindIs "map" $given }}
 {{- include "consul.changes" (dict "path" $path "frozen" $frozen "given" $given "alone" $.alone) }}
-{{- else }}
+{{- else if or (not (kindIs "invalid" $given)) (include "consul.changes" (dict "path" $path "frozen" $frozen "given" dict "alone" $.alone)) }}
   {{ join "." $path }} would be {{ toJson $given | trunc 200 }} and has settings in the chart
 {{- end }}
 {{- end }}
 {{- if or .alone (not (has "global" .path)) }}
 {{- range $key := keys .given | sortAlpha }}
-{{- if not (hasKey $.frozen $key) }}
+{{- if not (or (hasKey $.frozen $key) (and (empty $.path) (hasPrefix "x-" $key))) }}
   {{ append $.path $key | join "." }} would be {{ index $.given $key | toJson | trunc 200 }} and is not in the chart
 {{- end }}
 {{- end }}
@@ -30,6 +30,7 @@ dependencies, so it may have keys there that this chart does not have. */}}
 {{- $frozen := .Files.Get "frozen.json" | fromJson }}
 {{- /* as JSON, large numbers are as exact as in the file */}}
 {{- $given := .Values | toJson | fromJson }}
+{{- include "consul.dropNulls" $given }}
 {{- /* `enabled` may be the condition of a dependency: Helm renders the chart only if it is true */}}
 {{- if and (hasKey $given "enabled") (not (hasKey $frozen "enabled")) }}
 {{- $frozen = set $frozen "enabled" (list true) }}

@@ -1,3 +1,2 @@
-global:
-  acls:
-    authMethod: {name: "", create: true}
+ai:
+  enabled: false
