@@ -38,7 +38,7 @@ def test_pre_releases_follow_the_registry(desk, registry):
     ci_run(desk, registry, "server: {replicas: 3}")
     versions = [
         ci_run(desk, registry, f"server: {{replicas: {replicas}}}", *options)
-        for replicas, options in ((5, ("--bump", "prerelease")), (7, ()), (7, ("--bump", "patch")))
+        for replicas, options in ((4, ("--bump", "prerelease")), (5, ()), (5, ("--bump", "patch")))
     ]
     assert versions == ["0.1.1-rc.1", "0.1.1-rc.2", "0.1.1"]
 

@@ -46,7 +46,7 @@ def test_the_workflow_for_github(tmp_path):
     environment = {name: github[value] for name, value in step["env"].items()}
     said = []
     with server.with_passwords(tmp_path / "registry", tls=True) as registry:
-        for values in ("{}", "{}", "server: {replicas: 3}", "server: {replicas: 3, storage: 20Gi}"):
+        for values in ("{}", "{}", "server: {logLevel: debug}", "server: {logLevel: debug, storage: 20Gi}"):
             machine = Machine(
                 tmp_path / f"job-{len(said)}", registry, values, GITHUB_REPOSITORY="Team/Cluster", **environment
             )
