@@ -94,8 +94,11 @@ def _run(arguments: Sequence[str]) -> int:
 
 
 def _report_bug(error: Exception, arguments: Sequence[str]) -> None:
-    command = shlex.join(["chartgen", *arguments])
-    _print_error(f"error: a bug in chartgen {__version__}: {type(error).__name__}: {error}")
+    # here, as Ctrl-C may come while it is imported
+    from chartgen.secrets.redact import redact_text
+
+    command = shlex.join(["chartgen", *map(redact_text, arguments)])
+    _print_error(f"error: a bug in chartgen {__version__}: {type(error).__name__}: {redact_text(str(error))}")
     _print_error(f"  please report it with this command and its values files: {command}")
     if os.environ.get("CHARTGEN_TRACEBACK"):
         sys.excepthook(type(error), error, error.__traceback__)

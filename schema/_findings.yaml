@@ -97,6 +97,17 @@ look-alike:
   text: >-
     A character only looks like a space, quote, hyphen or colon of YAML. It often comes from a web page or a word processor,
     and becomes part of the text.
+secret-in-values:
+  weight: unwise
+  about: chart
+  text: >-
+    A token, password, key or license is in the values or patches in plain text, so anyone who can read the chart can read it.
+    Move it to a Kubernetes Secret.
+redacted-value:
+  weight: harmful
+  about: chart
+  text: A value was copied from output in which chartgen had replaced a secret with its length.
+  hint: restore the secret; `chartgen values --show-secrets` prints values with their secrets
 lost-by-helm:
   weight: unwise
   about: text

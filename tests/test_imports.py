@@ -10,6 +10,7 @@ PACKAGE = Path(__file__).parent.parent / "chartgen"
 # from the bottom up: each stage may import those before it, and what is in its own row
 STAGES = (
     ("bundle", "findings", "version"),
+    ("secrets",),
     ("values",),
     ("gotemplate", "schema"),
     ("kubernetes",),

@@ -14,6 +14,7 @@ from chartgen.kubernetes.formats import unknown
 from chartgen.kubernetes.parts import part
 from chartgen.render.document import Document, Mark, without_nulls
 from chartgen.schema import suggest
+from chartgen.secrets.findings import redact_findings
 from chartgen.values import files, source, tree
 from chartgen.values.source import Source
 
@@ -55,6 +56,7 @@ class Patches(NamedTuple):
     text: str
     sha256: str
     objects: tuple[Document, ...] = ()
+    source: Source = Source("", {})
 
 
 def read(path: str) -> Patches:
@@ -68,7 +70,7 @@ def of(read: Source, text: str) -> Patches:
     if "kind" in read.data:
         message = "this is an object, not a file of patches"
         expected = f"the object as an entry of the list {_OBJECTS}"
-        raise Rejected([error_at(read, ("kind",), message, expected=expected)])
+        raise Rejected(redact_findings([error_at(read, ("kind",), message, expected=expected)], [text]))
     wrong = [
         error_at(read, (key,), f"there is no section {key}", expected=f"{_PATCHES} or {_OBJECTS}")
         for key in read.data
@@ -79,10 +81,10 @@ def of(read: Source, text: str) -> Patches:
     if _OBJECTS in read.data:
         wrong += _listed_errors(read, _OBJECTS, _OBJECT, _bad_object)
     if wrong:
-        raise Rejected(wrong)
+        raise Rejected(redact_findings(wrong, [text], [read.data]))
     patches = tuple(_patch(read, (_PATCHES, number)) for number in range(len(read.data.get(_PATCHES, ()))))
     objects = tuple(_object(read, (_OBJECTS, number)) for number in range(len(read.data.get(_OBJECTS, ()))))
-    return Patches(patches, text, hashlib.sha256(text.encode()).hexdigest(), objects)
+    return Patches(patches, text, hashlib.sha256(text.encode()).hexdigest(), objects, read)
 
 
 def _patch(read: Source, path: Path) -> Patch:

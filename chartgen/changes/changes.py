@@ -9,7 +9,10 @@ from typing import Any, Literal
 from chartgen.changes import meaning
 from chartgen.changes.stored import FIELDS, stored
 from chartgen.findings import Path, Span, dotted
+from chartgen.secrets.redact import redact_change
+from chartgen.secrets.search import name_entry
 from chartgen.target.placeholders import Placeholders
+from chartgen.values import tree
 from chartgen.values.reads import touches
 
 What = Literal["added", "removed", "changed"]
@@ -145,22 +148,32 @@ def changes(
 
 
 def fields(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[FieldChange, ...]:
-    """The fields that differ between two versions of an object. Those of a Secret have the lengths of its texts."""
+    """The fields that differ between two versions of an object. Secrets in them are redacted."""
     kind = str(new.get("kind"))
     found = {changed.path: changed for changed in _walk(kind, stored(old), stored(new), ())}
     # fields that the API server stores alike differ only in the original objects
     for changed in _walk(kind, old, new, ()):
         if not any(touches(changed.path, path) for path in found):
             found[changed.path] = replace(changed, weight="stored")
-    if kind == "Secret":
-        return tuple(replace(each, old=_lengths(each.old), new=_lengths(each.new)) for each in found.values())
-    return tuple(found.values())
+    return tuple(_redact_field(changed, old, new) for changed in found.values())
 
 
-def _lengths(value: Any) -> Any:
-    if isinstance(value, Mapping):
-        return {key: _lengths(item) for key, item in value.items()}
-    return f"({len(value)} characters)" if isinstance(value, str) and value else value
+def _redact_field(changed: FieldChange, *objects: Mapping[str, Any]) -> FieldChange:
+    """Remove the secrets from a field. A value that is secret in either object is redacted in both."""
+    for data in objects:
+        old, new = redact_change(changed.old, changed.new, _name_field(data, changed.path))
+        if (old, new) != (changed.old, changed.new):
+            return replace(changed, old=old, new=new)
+    return changed
+
+
+def _name_field(node: Any, path: Path) -> tuple[str, ...]:
+    """Return the keys that say what a field is, such as the name of the environment variable for its `value`."""
+    keys: list[str] = []
+    for step in path:
+        keys += name_entry(node, step)
+        node = tree.at(node, (step,))
+    return tuple(keys)
 
 
 def means_the_same(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:

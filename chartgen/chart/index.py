@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, TypeAlias
 
 from semver import Version
 
+from chartgen.chart.change_list import redact_entry
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.values import source
@@ -87,14 +88,14 @@ def parse(content: bytes, path: str | Path) -> Index:
     for name, entries in charts.items():
         if not isinstance(entries, list) or not all(map(is_entry, entries)):
             raise _unreadable(path, f"entries.{name}", "a list of charts, each with name, version and digest")
-    return Index({name: _newest_first(entries) for name, entries in charts.items()}, data)
+    return Index({name: _newest_first(map(redact_entry, entries)) for name, entries in charts.items()}, data)
 
 
 def entry(metadata: Mapping[str, Any], digest: str, url: str) -> Entry:
     """The entry of a chart: the data of its Chart.yaml, with the SHA-256 and the address of its archive."""
     made = made_at()
     created = {} if made is None else {"created": made}
-    return {**metadata, **created, "digest": digest, "urls": [url]}
+    return {**redact_entry(metadata), **created, "digest": digest, "urls": [url]}
 
 
 def parsed(version: str) -> Version:

@@ -7,6 +7,7 @@ from chartgen import schema
 from chartgen.findings import Path, dotted
 from chartgen.render import scalar
 from chartgen.render.document import without_nulls
+from chartgen.secrets.redact import redact
 from chartgen.values import tree
 from chartgen.values.user_text import code_in_cell
 
@@ -58,7 +59,7 @@ def _at_installation(values: Mapping[str, Any], install_values: Sequence[Path]) 
     if not install_values:
         return ""
     rows = "".join(
-        f"| {code_in_cell(dotted(path))} | {code_in_cell(scalar.shortened(tree.at(values, path)))} |\n"
+        f"| {code_in_cell(dotted(path))} | {code_in_cell(scalar.shortened(redact(tree.at(values, path), path)))} |\n"
         for path in install_values
     )
     return (
@@ -76,4 +77,4 @@ def _different(node: Any, standard: Any, path: tuple[str, ...]) -> Iterator[tupl
             yield from _different(item, standard.get(key), (*path, key))
     # Helm drops nulls from a chart's own values
     elif without_nulls(node) != without_nulls(standard):
-        yield dotted(path), scalar.shortened(node)
+        yield dotted(path), scalar.shortened(redact(node, path))

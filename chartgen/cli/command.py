@@ -10,6 +10,7 @@ from typing import Any
 import click
 
 from chartgen.findings import running_command
+from chartgen.secrets.redact import redact_text
 
 # the options of each group, by the names of their parameters; all others come first
 GROUPS = {
@@ -67,7 +68,7 @@ def typed(*, more: Sequence[str] = (), changed: Mapping[str, str | None] = {}) -
     context = click.get_current_context()
     name, *arguments = context.obj or [context.info_name]
     now = (changed.get(each, each) for each in arguments)
-    return shlex.join(["chartgen", name, *more, *(each for each in now if each is not None)])
+    return shlex.join(["chartgen", name, *more, *(redact_text(each) for each in now if each is not None)])
 
 
 def reject_input_as_output(output_file: str | None) -> None:

@@ -1,5 +1,6 @@
 """The commands of `chartgen`. A command's module is imported only when that command runs."""
 
+import io
 import os
 from collections.abc import Sequence
 from importlib import import_module
@@ -9,6 +10,7 @@ import click
 
 from chartgen import bundle
 from chartgen.cli.exit_codes import UNUSABLE
+from chartgen.secrets.redact import redact_words
 from chartgen.version import __version__
 
 # the module below `chartgen.cli` and the function of each command
@@ -90,7 +92,9 @@ def run(arguments: Sequence[str]) -> int:
         if isinstance(error, click.NoSuchOption) and (habit := _habit("options", error.option_name)):
             # in place of click's "Did you mean …?"
             error = click.UsageError(f"No such option {error.option_name!r}. {habit}.", error.ctx)
-        error.show()
+        message = io.StringIO()
+        error.show(message)
+        click.echo(redact_words(message.getvalue(), arguments), err=True, nl=False)
         return UNUSABLE
 
 

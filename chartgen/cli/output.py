@@ -7,6 +7,7 @@ from typing import Any, NamedTuple, TextIO
 
 from chartgen.findings import Finding
 from chartgen.report import formats, json, terminal, text
+from chartgen.secrets.findings import redact_findings
 from chartgen.values.user_text import visible
 from chartgen.values.writing import write_file
 
@@ -74,7 +75,7 @@ class Output(NamedTuple):
 
     def data(self, findings: Sequence[Finding], **result: Any) -> None:
         """Writes the result as JSON, with the findings."""
-        self.write(json.written(findings, **result))
+        self.write(json.written(redact_findings(findings), **result))
 
     def wants_colour(self) -> bool:
         """Whether the result is written in colour."""
@@ -86,7 +87,7 @@ class Output(NamedTuple):
 
     def _text(self, findings: Sequence[Finding], stream: TextIO | None) -> str:
         colour = stream is not None and terminal.wants_colour(stream, self.colour)
-        return text.written(findings, colour=colour, width=terminal.columns(stream))
+        return text.written(redact_findings(findings), colour=colour, width=terminal.columns(stream))
 
 
 def table(head: Sequence[str], rows: Sequence[Sequence[str]], width: int = 0) -> str:

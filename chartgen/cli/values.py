@@ -12,6 +12,7 @@ from chartgen.compiler import pipeline
 from chartgen.findings import Rejected, any_error, dotted
 from chartgen.render import scalar
 from chartgen.render.yaml_writer import block_yaml
+from chartgen.secrets.redact import redact
 from chartgen.values import origins, tree
 from chartgen.values.inputs import Inputs
 
@@ -21,8 +22,9 @@ from chartgen.values.inputs import Inputs
 @STRICT
 @click.option("--provenance", is_flag=True, help="Print for each value which file and line, flag or default sets it.")
 @click.option("--changed", is_flag=True, help="Only values that differ from the default.")
+@click.option("--show-secrets", is_flag=True, help="Print secrets instead of their length.")
 @output_options(("text", "json"), to_file=True)
-def values(given: OneChart, output: Output, strict: bool, provenance: bool, changed: bool) -> int:
+def values(given: OneChart, output: Output, strict: bool, provenance: bool, changed: bool, show_secrets: bool) -> int:
     """Print the effective values: yours merged over the defaults.
 
     \b
@@ -39,7 +41,9 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
         raise Rejected(result.findings)
     with options.resolve_target(read.sources).use_consul():
         defaults = schema.defaults()
-    effective = result.merged.effective
+    effective = result.merged.effective if show_secrets else redact(result.merged.effective)
+    if effective != result.merged.effective:
+        output.info("Secrets are replaced with their length. To print them, pass --show-secrets.")
     shown = tree.different(effective, defaults) if changed else effective
     rows = []
     if provenance:
@@ -47,7 +51,7 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
         paths = set(tree.leaves(shown)) if changed else {()}
         rows = [
             {"path": dotted(path), "value": value, "setBy": origin}
-            for path, value, origin in origins(result.merged, defaults)
+            for path, value, origin in origins(result.merged._replace(effective=effective), defaults)
             if any(path[:length] in paths for length in range(len(path) + 1))
         ]
     if output.format == "json":

@@ -8,8 +8,8 @@ from chartgen.adjust import Alterations
 from chartgen.chart import Chart
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selector, selector
-from chartgen.findings import Finding, Path, dotted, in_mode, single
-from chartgen.rules import numbers_as_text, switched_off
+from chartgen.findings import Finding, Path, bounded, dotted, in_mode, single
+from chartgen.rules import numbers_as_text, plain_secrets, switched_off
 from chartgen.schema import (
     install_time,
     kube_version,
@@ -21,9 +21,11 @@ from chartgen.schema import (
     validator,
 )
 from chartgen.schema.facts import Facts
+from chartgen.secrets.findings import redact_findings
 from chartgen.values import Merged, tree
 from chartgen.values.inputs import Read
 from chartgen.values.reads import Section
+from chartgen.values.source import Source
 
 # findings about values that have a different type than templates and rules expect
 WRONG_TYPE = ("type", "entry")
@@ -125,6 +127,8 @@ def against_rules(found: Checked) -> Checked:
         found = found._replace(reads=judged.reads, waited_for=judged.waiting)
         findings = [*_once(findings, judged.findings), *_waiting(judged.waiting), *numbers_as_text.check(user, sources)]
         findings += switched_off.check(user, effective, sources, [each.path for each in single(findings)])
+        reported = {finding.path for finding in findings if finding.code == "token-in-extra-config"}
+        findings += bounded(plain_secrets.check_values(found.opened, reported))
     return found._replace(findings=found.reported(unfilled.summarized(removed.summarized(findings, sources), user)))
 
 
@@ -137,6 +141,23 @@ def _prepare_rule_facts(checked: Checked) -> Facts:
     for path, content in checked.parsed.items():
         complete = tree.replaced(complete, path, content)
     return Facts(schema.view(complete, checked.wrong, written.reads), written)
+
+
+def check_patches(checked: Checked, options: Options) -> Checked:
+    """Add the warnings about secrets in patches files."""
+    return checked.adding(finding for file in _list_patches(options) for finding in plain_secrets.check_patches(file))
+
+
+def redact_secrets(checked: Checked, options: Options) -> Checked:
+    """Remove the secrets of all values and patches from the findings."""
+    patches = _list_patches(options)
+    data = [checked.opened.user, *(source.data for source in (*checked.merged.sources, *patches))]
+    texts = ["\n".join(file.lines) for file in patches]
+    return checked._replace(findings=redact_findings(checked.findings, texts, data))
+
+
+def _list_patches(options: Options) -> list[Source]:
+    return [patches.source for patches in options.alterations.patches] if options.alterations is not None else []
 
 
 def with_values(found: Checked, effective: dict[str, Any]) -> Checked:

@@ -80,7 +80,7 @@ def check(given: Read, options: Options) -> Checked:
         # names and types before the rules, which rely on both; a wrong value is set aside
         found = checks.against_schema(merged, given, options)
         # the rules before the templates, which rely on values that fit together
-        found = checks.against_rules(found)
+        found = checks.check_patches(checks.against_rules(found), options)
         chart = None
         if any_error(found.findings):
             # there is no chart, but one run reports everything
@@ -110,6 +110,7 @@ def check(given: Read, options: Options) -> Checked:
         found = found._replace(findings=unfilled.summarized(found.findings, found.merged.user))
         # when all findings are known, as a comment may ignore any of them
         found = found.adding(found.selection.idle(judged=chart is not None))
+        found = checks.redact_secrets(found, options)
         chart = None if chart is None else chart._replace(diagnostics=found.findings, target=target)
         return found._replace(chart=chart)
 

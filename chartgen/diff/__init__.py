@@ -17,6 +17,7 @@ from chartgen.diff import causes, charts
 from chartgen.diff.state import Flag, State
 from chartgen.findings import Finding, Rejected
 from chartgen.kubernetes import manifests
+from chartgen.secrets.redact import redact_text
 from chartgen.target import Candidate, Target, resolve_target
 from chartgen.target.inputs import inspect_manifests
 from chartgen.target.placeholders import Placeholders
@@ -180,7 +181,7 @@ def _parse_manifests(name: str, data: bytes) -> tuple[Mapping[str, Any], ...]:
 
 def single(text: str, common: Inputs, options: Options, target: Target, *, with_causes: bool = False) -> State:
     """One state that a command line names. Raises Rejected with the errors in it."""
-    parts = _parts(text)
+    parts, name = _parts(text), redact_text(text)
     named = list_files(text)
     flags = tuple(("set", part) for part in parts if _is_assignment(part))
     inputs = Inputs((*common.files, *named), (*common.flags, *flags))  # type: ignore[arg-type]
@@ -188,17 +189,17 @@ def single(text: str, common: Inputs, options: Options, target: Target, *, with_
     if charts.is_named(first):
         own = inputs._replace(files=tuple(named[1:]), flags=inputs.flags[len(common.flags) :])
         every = inputs._replace(files=(*common.files, *named[1:]))
-        return replace(charts.state(first, target, own, every, with_causes=with_causes), name=text)
+        return replace(charts.state(first, target, own, every, with_causes=with_causes), name=name)
     if len(named) == 1 and (objects := _parse_manifests(files.display_name(first), files.read(first))):
         running = resolve_target([inspect_manifests(objects)])
-        return State(text, "manifests", objects, target=target.with_consul_of(running))
+        return State(name, "manifests", objects, target=target.with_consul_of(running))
     alterations = baseline_file.with_baseline(inputs.files, options.alterations)
-    state = of_values(text, inputs.read(), options._replace(alterations=alterations), target)
+    state = of_values(name, inputs.read(), options._replace(alterations=alterations), target)
     if all(map(os.path.isfile, inputs.files)):
         pairs = (*(("-f", file) for file in inputs.files), *((f"--{kind}", text) for kind, text in inputs.flags))
-        state = replace(state, input_options=tuple(word for pair in pairs for word in pair))
+        state = replace(state, input_options=tuple(redact_text(word) for pair in pairs for word in pair))
     if inputs.files:
         return state
-    hint = f"name the file before it: values.yaml,{text}"
-    only_defaults = Finding("no-values", f"{text} names no file: all other values are the defaults", hint=hint)
+    hint = f"name the file before it: values.yaml,{name}"
+    only_defaults = Finding("no-values", f"{name} names no file: all other values are the defaults", hint=hint)
     return replace(state, findings=(*state.findings, only_defaults))

@@ -16,6 +16,7 @@ from chartgen.kubernetes import images as named_in
 from chartgen.kubernetes import manifests
 from chartgen.kubernetes.parts import mapped
 from chartgen.schema import releases
+from chartgen.secrets.redact import redact_text
 from chartgen.target import Candidate, Target, resolve_target
 from chartgen.values import effective, layer, source, tree
 from chartgen.values.findings import reject
@@ -188,7 +189,7 @@ def _by_helm(path: str, values: Mapping[str, Any], target: Target) -> list[Mappi
         out = json.loads(_native.call_string("helm_render", chart._raw(), json.dumps(values), json.dumps(options)))
         definitions = [(str(definition["filename"]), str(definition["data"])) for definition in chart.crds]
     except helm_python.HelmError as error:
-        reject("helm-refuses", f"Helm cannot render {path}: {' '.join(str(error).split())}", path)
+        reject("helm-refuses", f"Helm cannot render {path}: {' '.join(redact_text(str(error)).split())}", path)
     objects: list[Mapping[str, Any]] = []
     for file, text in [*definitions, *sorted(out.items())]:
         if not file.endswith("NOTES.txt") and "/_" not in file:

@@ -12,6 +12,7 @@ from chartgen.diff import comment, gate
 from chartgen.diff.difference import WORDS, Difference
 from chartgen.diff.state import State
 from chartgen.findings import Finding, any_error, dotted
+from chartgen.secrets.redact import redact_change
 from chartgen.values import tree
 from chartgen.values.user_text import code, code_in_cell, plain
 
@@ -70,7 +71,7 @@ def settings(new: State, old: State) -> tuple[str, ...]:
     before, after = old.values or {}, new.values or {}
     shown = partial(json.dumps, ensure_ascii=False)
     return tuple(
-        f"{dotted(path)}: {shown(tree.at(before, path))} → {shown(value)}"
+        f"{dotted(path)}: {' → '.join(map(shown, redact_change(tree.at(before, path), value, path)))}"
         for path, value in tree.leaves(tree.different(after, before)).items()
         if path
     )

@@ -22,6 +22,7 @@ from chartgen.picture.parts import Installation, Objects, component, installatio
 from chartgen.picture.svg import svg
 from chartgen.render import scalar
 from chartgen.schema import paths, releases
+from chartgen.secrets.redact import redact
 from chartgen.values import tree
 from chartgen.values.user_text import visible
 
@@ -92,7 +93,7 @@ def _finding(finding: Finding) -> Row:
 
 def _settings(state: State) -> Iterator[Row]:
     """Each setting that differs from its default, its value and what set it."""
-    for path, value in tree.leaves(metadata.own(state.values or {})).items():
+    for path, value in tree.leaves(redact(metadata.own(state.values or {}))).items():
         origin = merging.origin(path, state.sources)
         yield dotted(path), visible(scalar.shortened(value)), visible(str(origin)) if origin is not None else ""
 

@@ -12,6 +12,7 @@ from chartgen.diff import charts, recompile
 from chartgen.diff.consul_change import ConsulChange, find_consul_change
 from chartgen.diff.state import State
 from chartgen.findings import Finding, Rejected, Span, dotted
+from chartgen.secrets.redact import is_redacted
 from chartgen.target import Target
 from chartgen.values import tree
 
@@ -96,7 +97,7 @@ def _different_cluster(chart: Chart, released: Entry, old_values: Mapping[str, A
 
 
 def _change_list(changes: Iterable[Change] | None) -> Changes:
-    """The changes as text for Artifact Hub, without the data of Secrets."""
+    """The changes as text for Artifact Hub, without secrets."""
     rows = [(change.what, _described(change)) for change in changes or () if change.weight != "stored"]
     if len(rows) > _CHANGES:
         rows = [*rows[:_CHANGES], ("changed", f"and {len(rows) - _CHANGES} more objects")]
@@ -120,6 +121,6 @@ def _field(change: Change, path: Any, old: Any, new: Any) -> str:
     name = dotted(path)
     plain = (str, int, float, bool)
     short = all(isinstance(side, plain) and len(str(side)) <= 40 and "\n" not in str(side) for side in (old, new))
-    if change.kind == "Secret" or not short or "checksum" in name:
+    if change.kind == "Secret" or not short or is_redacted(old) or is_redacted(new) or "checksum" in name:
         return name
     return f"{name} from {old} to {new}"

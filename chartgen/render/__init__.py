@@ -15,6 +15,7 @@ from chartgen.render.environment import ValuesEnvironment
 from chartgen.render.template_cache import TemplateCache
 from chartgen.schema import releases
 from chartgen.schema.facts import Facts
+from chartgen.secrets import policy
 from chartgen.values.placeholders import PLACEHOLDER
 from chartgen.values.reads import Reads, Section
 
@@ -177,6 +178,7 @@ def _text(
     """A file in the chart's `templates/` that is not an object. `files` are the names of the files with objects."""
     app_version = components.app_version(variables["values"])
     chart = {**components.chart(), **components.NAMES, "appVersion": app_version}
+    chart |= {"suspect_pattern": policy.SUSPECT, "reference_pattern": policy.REFERENCE_KEYS}
     return (
         environment.plain(templates).get_template(template.source).render({**variables, "chart": chart, "files": files})
     )

@@ -59,7 +59,7 @@ def is_file(span: Span) -> bool:
 class _Shown(Finding):
     """A finding with the line of a file at which reports show it."""
 
-    shown_at: Span | None
+    shown_at: Span | None = None
 
 
 def with_lines(findings: Iterable[Finding], files: Sequence[str]) -> list[Finding]:

@@ -4,10 +4,11 @@ from collections.abc import Sequence
 from importlib import import_module
 
 from chartgen.findings import Finding
+from chartgen.secrets.findings import redact_findings
 
 FORMATS = ("text", "concise", "json", "github", "gitlab", "sarif", "junit", "rdjson")
 
 
 def written(form: str, findings: Sequence[Finding]) -> str:
     """The findings in a format."""
-    return str(import_module(f"chartgen.report.{form}").written(findings))
+    return str(import_module(f"chartgen.report.{form}").written(redact_findings(findings)))

@@ -6,6 +6,7 @@ from typing import Any
 from chartgen.findings import Finding, Span
 from chartgen.report.finding import by_place, is_file, line, relative, sentence_with_flag
 from chartgen.report.json import as_text
+from chartgen.secrets.policy import MASK
 
 _SEVERITIES = {"error": "ERROR", "warning": "WARNING", "note": "INFO"}
 
@@ -39,5 +40,5 @@ def _location(span: Span) -> dict[str, Any]:
 
 def _position(span: Span, column: int) -> dict[str, int]:
     """reviewdog counts columns in UTF-8 bytes."""
-    before = span.text[: column - 1]
+    before = span.text[: column - 1].replace(MASK, "*")
     return {"line": span.line, "column": column + len(before.encode(errors="surrogatepass")) - len(before)}

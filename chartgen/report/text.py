@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from chartgen.findings import Finding, Span, dotted
 from chartgen.report.finding import by_place, charts, labelled_details, parts
 from chartgen.report.terminal import Paint, painter
+from chartgen.secrets.findings import collapse_masks
 from chartgen.values.user_text import visible
 
 # ANSI codes
@@ -30,7 +31,7 @@ def _block(finding: Finding, width: int, paint: Paint) -> list[str]:
     for span in finding.spans:
         lines.append(f"{margin}{paint('-->', '34')} {visible(str(span))}")
         if span.text:
-            lines.extend(_excerpt(span, gutter, width, tone, paint))
+            lines.extend(_excerpt(collapse_masks(span), gutter, width, tone, paint))
     for label, detail in (*labelled_details(finding), *charts(finding)):
         lines.append(f"{margin} {paint('= ' + label, '36')}: {visible(detail)}")
     for place, hint in parts(finding):

@@ -10,11 +10,13 @@ from chartgen import bundle, schema
 from chartgen.findings import Hint, Path
 from chartgen.findings.hints import REMOVED, Edit, choose, remove, set_to, together
 from chartgen.kubernetes import auto_join, formats
+from chartgen.rules.plain_secrets import suggest_config_secret
 from chartgen.rules.rule import Harmful, Refused, Rule, RuleFinding, Unwise, needed_by_tls
 from chartgen.rules.settings import Values, at, loads_files, names_option, whole_number
 from chartgen.schema import templated
 from chartgen.schema.facts import Facts
 from chartgen.schema.words import format_nested
+from chartgen.secrets.search import find_secrets
 
 Option: TypeAlias = tuple[Path, Any]
 
@@ -137,28 +139,13 @@ def _reason(error: json.JSONDecodeError) -> str:
     return error.msg[:1].lower() + error.msg[1:].removesuffix(":")
 
 
-# options that contain a secret
-_SECRETS = (
-    "acl.tokens.initial_management", "acl.tokens.master", "acl.tokens.replication", "acl.tokens.agent",
-    "acl.tokens.agent_master", "acl.tokens.agent_recovery", "acl.tokens.default", "acl.tokens.dns",
-    "acl.tokens.config_file_service_registration", "acl.tokens.managed_service_provider.secret_id",
-    "acl_agent_master_token", "acl_agent_token", "acl_master_token", "acl_replication_token", "acl_token",
-    "auto_config.intro_token", "cloud.client_secret", "connect.ca_config.private_key", "connect.ca_config.token",
-    "encrypt", "service.token", "services.token", "telemetry.circonus_api_token",
-)  # fmt: skip
-
-
 def token_in_extra_config(v: Values, s: Facts) -> Unwise:
     """extraConfig becomes a ConfigMap, which many people can read. Secrets belong in a Secret."""
-    for path, value in _given(v, s, "server", "client"):
-        secret = isinstance(value, str) and len(value) >= 8 and not value.startswith(("$", "{{"))
-        if secret and _name(path) in _SECRETS:
-            yield RuleFinding(
-                f"{path[0]}.extraConfig contains a secret ({_name(path)}) in plain text",
-                (path,),
-                "put it into a Secret: global.acls.bootstrapToken, global.acls.replicationToken and "
-                "global.gossipEncryption refer to one, and extraVolumes loads one as configuration",
-            )
+    for component in ("server", "client"):
+        for inner in dict.fromkeys(secret.path for secret in find_secrets(_config(v, s, component))):
+            path = (component, "extraConfig", *inner)
+            message = f"{component}.extraConfig contains a secret ({_name(path)}) in plain text"
+            yield RuleFinding(message, (path,), suggest_config_secret(v, component, path, _name(path)))
 
 
 def renamed_agent_option(v: Values, s: Facts) -> Unwise:

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 
 from chartgen.findings import Hint, running_command
 from chartgen.findings.hints import run
+from chartgen.secrets.redact import redact_text
 from chartgen.values import tree
 
 # commands that take files without -f, and no flags
@@ -83,7 +84,7 @@ def _set_flag(item: Mapping[str, Any]) -> str:
     elif "values" in item:
         value = f"{{{','.join(map(_text, _list(item['values'])))}}}"
     assignment = f"{item.get('name')}={value}"
-    return f"{flag} {shlex.quote(assignment)}"
+    return f"{flag} {shlex.quote(assignment if flag == '--set-file' else redact_text(assignment))}"
 
 
 def _text(value: Any) -> str:

@@ -121,7 +121,8 @@ def check(texts: Opened, sources: Sequence[Source]) -> list[Finding]:
             # `chartgen fix` cannot change text inside a value
             finding = finding._replace(fix=None, weight="harmful")
             for name in ("message", "found", "hint"):
-                finding = finding._replace(**{name: re.sub(f"{_UNKNOWN}+", "{{ }}", getattr(finding, name))})
+                if _UNKNOWN in (text := getattr(finding, name)):
+                    finding = finding._replace(**{name: re.sub(f"{_UNKNOWN}+", "{{ }}", text)})
             findings.append(finding)
     return findings
 

@@ -10,6 +10,8 @@ from collections.abc import Mapping
 from typing import Any, Literal, TypeAlias
 
 from chartgen.findings import Finding, Path, Rejected, Span, dotted, shortened
+from chartgen.secrets.findings import redact_findings
+from chartgen.secrets.redact import redact_text
 from chartgen.values import files, tree
 from chartgen.values.findings import MAX_DEPTH, too_deep
 from chartgen.values.source import Edit, Source, from_mapping, read_text
@@ -39,7 +41,10 @@ def parse(kind: Kind, text: str, onto: Mapping[str, Any]) -> Source:
     """
     # a byte order mark gets into a flag with the content of a file: key=$(cat FILE)
     text = text.replace("\ufeff", "")
-    return _Flag(kind, text).source(onto)
+    try:
+        return _Flag(kind, text).source(onto)
+    except Rejected as rejected:
+        raise Rejected(redact_findings(rejected.diagnostics, [text], [onto])) from None
 
 
 def assign(data: dict[str, Any], edit: Edit) -> None:
@@ -75,7 +80,7 @@ class _Flag:
     """Reads the text of a flag from left to right."""
 
     def __init__(self, kind: Kind, text: str) -> None:
-        self.kind, self.text, self.name = kind, text, f"--{kind} {shortened(text, 120)}"
+        self.kind, self.text, self.name = kind, text, f"--{kind} {shortened(redact_text(text), 120)}"
         self.at = 0
         self.spans: dict[Path, Span] = {}
         self.value_spans: dict[Path, Span] = {}

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, TypeAlias
 
 from chartgen.findings import Finding, Path, Rejected, Span, any_error, dotted
+from chartgen.secrets.findings import redact_findings
 from chartgen.values import files, helm_scalar, yaml_errors
 from chartgen.values.findings import MAX_DEPTH, check_text, digits_lost, reject, too_deep
 from chartgen.values.yaml_reader import MAX_NODES, PlaceholderReader, Reader
@@ -60,10 +61,13 @@ def read_text(
     if isinstance(text, bytes):
         text = files.decoded(text, name)
     reader = Reader(YamlText(text, name), read_placeholder, max_nodes)
-    data = reader.read()
-    if any_error(reader.findings):
-        raise Rejected(reader.findings)
-    return _source(reader, data, any_shape=any_shape)
+    try:
+        data = reader.read()
+        if any_error(reader.findings):
+            raise Rejected(reader.findings)
+        return _source(reader, data, any_shape=any_shape)
+    except Rejected as rejected:
+        raise Rejected(redact_findings(rejected.diagnostics, [text])) from None
 
 
 def read_partly(text: str, name: str) -> tuple[Source | None, tuple[Finding, ...]]:
@@ -73,7 +77,7 @@ def read_partly(text: str, name: str) -> tuple[Source | None, tuple[Finding, ...
         read = _source(reader, reader.read())
         return read, tuple(finding for finding in reader.findings if finding.severity == "error")
     except Rejected as rejected:
-        return None, rejected.diagnostics
+        return None, redact_findings(rejected.diagnostics, [text])
 
 
 def _source(reader: Reader, data: Any, *, any_shape: bool = False) -> Source:

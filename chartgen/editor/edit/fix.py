@@ -16,6 +16,7 @@ from chartgen.compiler.options import Options
 from chartgen.editor.edit import changed_defaults, yaml_edits
 from chartgen.findings import Finding, Fix, Path, Rejected, Span, single
 from chartgen.schema import chart_versions, owner, releases, removed, validator
+from chartgen.secrets.redact import redact_lines
 from chartgen.values import files, source, tree
 from chartgen.values.inputs import Read
 from chartgen.values.source import Source
@@ -159,7 +160,8 @@ def apply(text: str, fixes: Sequence[Fix]) -> str:
 
 
 def unified_diff(before: str, after: str, name: str) -> str:
-    """The changes as a unified diff; empty if there are none."""
+    """Return the changes as a unified diff without secrets; empty if there are none."""
+    before, after = redact_lines(before), redact_lines(after)
     lines = difflib.unified_diff(before.splitlines(True), after.splitlines(True), name, name)
     return "".join(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in lines)
 

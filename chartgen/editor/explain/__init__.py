@@ -18,6 +18,7 @@ from chartgen.findings.kinds import OLD_CODES, severity
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.report.terminal import painter
 from chartgen.schema import install_time, nodes, removed, suggest, unknown_keys, words
+from chartgen.secrets.redact import redact
 from chartgen.values import tree
 from chartgen.values.user_text import visible
 
@@ -123,7 +124,7 @@ def data(what: str, checked: Checked, field: str = "") -> dict[str, Any]:
     if not any_error(checked.findings):
         answer["reaches"] = [{"object": name, "file": file} for name, file in reaches(found, checked)[0]]
     if not is_list and not found.keys:
-        value = tree.at(checked.merged.effective, found.path)
+        value = redact(tree.at(checked.merged.effective, found.path), found.path)
         answer |= {"value": value, "setBy": values.set_by(found.path, checked.merged.sources)}
     return answer
 
@@ -205,7 +206,7 @@ def facts(found: Setting) -> Iterator[tuple[str, str]]:
 
 def current(found: Setting, checked: Checked) -> list[tuple[Path, Any, str]]:
     """(path, value, what set it) of the effective value. For a section, of each value in it that is not the default."""
-    merged, path = checked.merged, found.path
+    merged, path = checked.merged._replace(effective=redact(checked.merged.effective)), found.path
     value = tree.at(merged.effective, path)
     if isinstance(value, list):
         # `origins` has a row for each item

@@ -13,6 +13,7 @@ from chartgen.diff import trials
 from chartgen.editor.explain import reach
 from chartgen.findings import Finding, Path, Rejected, dotted
 from chartgen.render.document import Document, resolved
+from chartgen.secrets.redact import redact
 from chartgen.values import tree
 from chartgen.values.placeholders import Expression
 from chartgen.values.reads import touches
@@ -51,7 +52,8 @@ def origins(what: str, field: str, checked: Checked) -> Origins:
     removed = {each.document: each.mark for each in chart.done.gone} if chart.done is not None else {}
     document = _named(what, (*chart.documents, *removed), effective)
     marks = (removed[document],) if document in removed else document.marks
-    altered = tuple((mark.path, resolved(tree.at(document.data, mark.path), _readable), mark.by) for mark in marks)
+    redacted = redact(resolved(document.data, _readable))
+    altered = tuple((mark.path, tree.at(redacted, mark.path), mark.by) for mark in marks)
     name, file = _title(document, effective), f"templates/{document.template}"
     if not field:
         rows = [_row(path, checked) for path in sorted(document.reads)]
@@ -65,7 +67,7 @@ def origins(what: str, field: str, checked: Checked) -> Origins:
         raise Rejected([_no_field(field, document, path)])
     if document.written:
         span = origin.written_at(document.written, path)
-        written = (path, resolved(value, _readable), f"{span.source}:{span.line}")
+        written = (path, tree.at(redacted, path), f"{span.source}:{span.line}")
         return Origins(name, file, field, (), altered=(written,))
     altered = tuple(mark for mark in altered if touches(mark[0], path))
     changing = tuple(_row(read, checked) for read in _changing(document, path, effective))
@@ -159,7 +161,7 @@ def _row(path: Path, checked: Checked) -> tuple[Path, Any, str]:
     if by == "default" and value != tree.at(schema.defaults(), path):
         for span in values.spans_of(path, sources, exact=True):
             by = f"{span.source}:{span.line}"
-    return path, value, by
+    return path, redact(value, path), by
 
 
 def _short(value: Any) -> str:

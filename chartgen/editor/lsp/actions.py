@@ -13,6 +13,7 @@ from chartgen.editor.lsp import findings
 from chartgen.editor.lsp.analysis import Analysis
 from chartgen.editor.lsp.text import Text
 from chartgen.findings import Finding, Fix, Span, dotted, shortened, single
+from chartgen.secrets.redact import redact
 
 FIX_ALL = "source.fixAll.chartgen"
 # a fix may uncover a finding with a different fix
@@ -73,11 +74,11 @@ def title(change: Fix) -> str:
         case "move":
             return f"Move {dotted(change.path)} to {dotted(change.to)}"
         case "replace":
-            return f"Write {shortened(yaml_edits.inline(change.to), 60)}"
+            return f"Write {shortened(yaml_edits.inline(redact(change.to, change.path)), 60)}"
         case "remove":
             return f"Remove {dotted(change.path)}"
         case "become":
-            news = ", ".join(f"{dotted(path)}: {yaml_edits.inline(value)}" for path, value in change.to)
+            news = ", ".join(f"{dotted(path)}: {yaml_edits.inline(redact(value, path))}" for path, value in change.to)
             return f"Write {shortened(news, 80)} instead"
 
 

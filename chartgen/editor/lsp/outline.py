@@ -9,6 +9,8 @@ from lsprotocol import types as lsp
 from chartgen.editor.edit import yaml_edits
 from chartgen.editor.lsp.analysis import Analysis
 from chartgen.findings import Rejected
+from chartgen.secrets.redact import describe_length
+from chartgen.secrets.search import Secret, find_secrets
 
 _KINDS = {"mapping": lsp.SymbolKind.Object, "sequence": lsp.SymbolKind.Array, "scalar": lsp.SymbolKind.Property}
 
@@ -20,10 +22,10 @@ def symbols(analysis: Analysis) -> list[lsp.DocumentSymbol]:
         root = yaml_edits.composed(text)
     except (yaml.YAMLError, ValueError, Rejected):
         return []
-    return [*_entries(analysis, text, root)] if root is not None else []
+    return [*_entries(analysis, text, root, [*find_secrets(text)])] if root is not None else []
 
 
-def _entries(analysis: Analysis, text: str, node: Any) -> Iterator[lsp.DocumentSymbol]:
+def _entries(analysis: Analysis, text: str, node: Any, secrets: Sequence[Secret]) -> Iterator[lsp.DocumentSymbol]:
     if node.id == "scalar":
         return
     is_map = node.id == "mapping"
@@ -35,10 +37,10 @@ def _entries(analysis: Analysis, text: str, node: Any) -> Iterator[lsp.DocumentS
         start = analysis.text.index(key.start_mark.line + 1, key.start_mark.column + 1)
         key_stop = analysis.text.index(key.end_mark.line + 1, key.end_mark.column + 1) if is_map else start
         stop = _end(analysis, text, key.end_mark.index if is_alias else _stop(text, key, value))
-        inner = [] if is_alias else [*_entries(analysis, text, value)]
+        inner = [] if is_alias else [*_entries(analysis, text, value, secrets)]
         yield lsp.DocumentSymbol(
-            name=(str(key.value) if is_map else _item_name(value, number)) or "…",
-            detail=_shortened(value) or None if is_map and value.id == "scalar" else None,
+            name=(str(key.value) if is_map else _item_name(value, number, secrets)) or "…",
+            detail=_shortened(value, secrets) or None if is_map and value.id == "scalar" else None,
             kind=lsp.SymbolKind.Variable if is_alias else _KINDS[value.id],
             range=analysis.text.range(start, max(start, stop)),
             selection_range=analysis.text.range(start, min(key_stop, stop) if is_map else start),
@@ -63,17 +65,20 @@ def _end(analysis: Analysis, text: str, index: int) -> int:
     return analysis.text.index(text.count("\n", 0, index) + 1, index - text.rfind("\n", 0, index))
 
 
-def _item_name(value: Any, number: int) -> str:
+def _item_name(value: Any, number: int, secrets: Sequence[Secret]) -> str:
     if value.id == "scalar":
-        return _shortened(value)
+        return _shortened(value, secrets)
     if value.id == "mapping":
         for key, item in value.value:
             if key.id == item.id == "scalar" and key.value in ("name", "key", "host"):
-                return f"{key.value}: {item.value}"[:60]
+                return f"{key.value}: {_shortened(item, secrets)}"[:60]
     return f"[{number}]"
 
 
-def _shortened(scalar: Any) -> str:
+def _shortened(scalar: Any, secrets: Sequence[Secret]) -> str:
+    """Return the beginning of a scalar, or its length if one of the document's secrets is in it."""
+    if any(secret.start < scalar.end_mark.index and scalar.start_mark.index < secret.end for secret in secrets):
+        return describe_length(len(scalar.value))
     return str(scalar.value)[:60].split("\n")[0]
 
 

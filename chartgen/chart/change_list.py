@@ -1,0 +1,41 @@
+"""Remove secrets from the change lists that chartgen 0.1 and 0.2 wrote, which quoted old and new values of any field."""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from chartgen.chart import metadata
+from chartgen.findings import Rejected
+from chartgen.render.yaml_writer import block_yaml
+from chartgen.secrets.policy import might_be_secret
+from chartgen.secrets.search import find_secrets
+
+# One field of a description such as `StatefulSet/server: spec.replicas from 3 to 5, spec.x and 2 more`.
+_FIELD = r"(?P<name>\S+) from (?P<old>.{0,40}?) to (?P<new>.{0,40}?)(?=, (?:spec|metadata|data)\b| and \d+ more$|$)"
+
+
+def redact_entry(entry: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return an index entry whose change list names secret fields without their values.
+
+    The digest is that of the archive, so it stays valid. Entries of charts that other tools built are left alone.
+    """
+    annotations = entry.get("annotations")
+    if not isinstance(annotations, Mapping) or metadata.COMPILER not in annotations:
+        return entry
+    text = str(annotations.get(metadata.CHANGES, ""))
+    if " from " not in text or not might_be_secret(text):
+        return entry
+    try:
+        changes = metadata.changes_in(annotations)
+    except Rejected:
+        return entry
+    redacted = tuple((kind, re.sub(_FIELD, _redact_field, description)) for kind, description in changes)
+    if redacted == changes:
+        return entry
+    rows = [{"kind": kind, "description": description} for kind, description in redacted]
+    return {**entry, "annotations": {**annotations, metadata.CHANGES: block_yaml(rows)}}
+
+
+def _redact_field(field: re.Match[str]) -> str:
+    keys = tuple(re.findall(r'[^.\[\]"]+', field["name"]))
+    return field["name"] if any(find_secrets([field["old"], field["new"]], keys)) else field[0]

@@ -1,0 +1,120 @@
+"""Warn about secrets in plain text, and say how to move each one into a Kubernetes Secret."""
+
+import json
+from collections.abc import Collection, Iterator, Mapping
+from typing import Any
+
+from chartgen import values
+from chartgen.findings import Finding, Hint, dotted
+from chartgen.findings import Path as KeyPath
+from chartgen.findings.hints import choose, remove, set_to
+from chartgen.secrets.redact import is_redacted
+from chartgen.secrets.search import find_secrets
+from chartgen.values import Merged, tree
+from chartgen.values.source import Source
+
+# The name of the Secret in hints.
+_SECRET = "consul-secrets"
+# Values that refer to a Secret, and that people mistake for the secret itself.
+_REFERENCES = (
+    "connectInject.aclInjectToken",
+    "dns.proxy.aclToken",
+    "global.acls.bootstrapToken",
+    "global.acls.partitionToken",
+    "global.acls.replicationToken",
+    "global.enterpriseLicense",
+    "global.gossipEncryption",
+    "global.tls.caKey",
+    "syncCatalog.aclSyncToken",
+)
+
+
+def check_values(merged: Merged, reported: Collection[KeyPath]) -> Iterator[Finding]:
+    """Yield a warning for each secret in the user's values, except at the paths that are already `reported`."""
+    for path, secrets in _group_by_path(merged.user).items():
+        if path not in reported:
+            detail = "" if secrets == [path[-1]] else f" ({', '.join(secrets)})"
+            yield Finding(
+                "secret-in-values",
+                f"{dotted(path)} contains a secret{detail} in plain text",
+                path=path,
+                spans=values.spans_of(path, merged.sources),
+                hint=_suggest_move(merged.user, path),
+            )
+    for path, value in tree.walk(merged.user):
+        if is_redacted(value):
+            message = f"{dotted(path)} contains a placeholder from chartgen's output instead of the secret"
+            yield Finding("redacted-value", message, path=path, spans=values.spans_of(path, merged.sources))
+
+
+def check_patches(patches: Source) -> Iterator[Finding]:
+    """Yield a warning for each secret in a patches file."""
+    for path in _group_by_path(patches.data):
+        if str(path[-1]).endswith(".crt"):
+            continue
+        if tree.at(patches.data, path[:2]).get("kind") == "Secret":
+            hint = "remove the Secret from this file and create it in the cluster, for example with `kubectl create secret`"
+        else:
+            hint = "create a Secret with it in the cluster, and refer to it with `valueFrom.secretKeyRef` or a volume"
+        message = f"{dotted(path)} contains a secret in plain text, and the chart will include this file"
+        yield Finding("secret-in-values", message, path=path, spans=values.spans_of(path, [patches]), hint=hint)
+
+
+def suggest_config_secret(user: Mapping[str, Any], component: str, path: KeyPath, option: str) -> Hint:
+    """Return the hint for a secret agent option: load it from a Secret that holds a configuration file."""
+    volume = {"type": "secret", "name": f"consul-{component}-secrets", "load": True}
+    volumes = (component, "extraVolumes")
+    return (remove(path) & _append(user, volumes, volume)).in_words(
+        f"move {option} to a JSON file, store the file in a Secret under the key `secrets.json`, "
+        f"and add {json.dumps(volume)} to {dotted(volumes)}"
+    )
+
+
+def _group_by_path(data: Any) -> dict[KeyPath, list[str]]:
+    names: dict[KeyPath, list[str]] = {}
+    for secret in find_secrets(data):
+        if secret.name not in names.setdefault(secret.path, []):
+            names[secret.path].append(secret.name)
+    return names
+
+
+def _suggest_move(user: Mapping[str, Any], path: KeyPath) -> Hint | str:
+    match path:
+        case (str(component), *_, "extraEnvironmentVars", str(name)):
+            variable, env = {"name": name, "valueFrom": _refer_to_key(name)}, ("pods", component, "env")
+            return (remove(path) & _append(user, env, variable)).in_words(
+                f"move it to a Secret, and add {json.dumps(variable)} to {dotted(env)} instead"
+            )
+        case ("pods", _, "env", int(), "value"):
+            source = _refer_to_key(str(tree.at(user, (*path[:-1], "name"))))
+            return (remove(path) & set_to((*path[:-1], "valueFrom"), source)).in_words(
+                f"move it to a Secret, and replace `value` with `valueFrom: {json.dumps(source)}`"
+            )
+        case ("server" | "client" as component, "extraConfig", *_):
+            return suggest_config_secret(user, component, path, "the option")
+        case ("global", "secretsBackend", "vault", "connectCA", "additionalConfig", *_):
+            return suggest_config_secret(user, "server", path, "the option")
+        case ("client", "join", *_):
+            return suggest_config_secret(user, "client", path, "this entry, as the list `retry_join`,")
+        case ("telemetryCollector", "customExporterConfig", *_):
+            return (
+                "write ${env:NAME} instead, and set NAME from a Secret with `valueFrom` in pods.telemetryCollector.env"
+            )
+    for reference in _REFERENCES:
+        if reference in map(dotted, tree.upwards(path)):
+            edits = remove(path) & choose(f"{reference}.secretName", _SECRET) & choose(f"{reference}.secretKey", "key")
+            return edits.in_words(
+                f"move it to a Secret; set {reference}.secretName to the name of the Secret, and secretKey to the name of its key"
+            )
+    return (
+        "remove it from the values and keep it in a Secret; `pods.<workload>.env` and `.volumes` can refer to Secrets"
+    )
+
+
+def _refer_to_key(key: str) -> dict[str, Any]:
+    return {"secretKeyRef": {"name": _SECRET, "key": key}}
+
+
+def _append(user: Mapping[str, Any], path: KeyPath, item: Any) -> Hint:
+    items = tree.at(user, path)
+    return set_to(path, [*(items if isinstance(items, list) else ()), item])

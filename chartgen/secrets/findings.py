@@ -1,0 +1,140 @@
+"""Remove secrets from findings.
+
+A message may quote a value without its name, so the secrets are first collected from the input and then searched for in the
+finding. Fixes and the edits of hints stay complete, because they are applied to files and never printed.
+"""
+
+import json
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import takewhile
+from operator import eq
+from typing import Any
+
+from chartgen.findings import Finding, Hint, Span
+from chartgen.secrets.policy import MASK
+from chartgen.secrets.redact import describe_length, redact_text
+from chartgen.secrets.search import Secret, find_secrets, name_entry
+
+# A shorter secret could be an ordinary word, so it is only removed from findings about its own key or line.
+_MIN_DISTINCTIVE = 12
+# A truncated secret is recognized by this many leading characters.
+_PREFIX = 6
+
+
+def redact_findings(
+    findings: Sequence[Finding], texts: Iterable[str] = (), data: Sequence[Any] = ()
+) -> tuple[Finding, ...]:
+    """Return the findings without the secrets in their source lines, or in the texts and data that they are about."""
+    if not findings:
+        return ()
+    by_line = [row for text in texts for row in _find_by_line(text)]
+    secrets = [secret for _, secret in by_line] + [secret for each in data for secret in find_secrets(each)]
+    secrets += [secret for finding in findings for each in data for secret in _find_misplaced(finding, each)]
+    distinctive = {part for secret in secrets for part in _split(secret.text) if len(part) >= _MIN_DISTINCTIVE}
+
+    def redact_finding(finding: Finding) -> Finding:
+        lines = {span.text for span in finding.spans}
+        own = [secret for line in lines for secret in find_secrets(line)]
+        own += [secret for line, secret in by_line if line in lines]
+        own += [secret for secret in secrets if _is_about(finding, secret)]
+        own += _find_in_hint(finding.hint)
+        parts = distinctive | {part for secret in own for part in _split(secret.text)}
+        redacted = _remove(finding, sorted(parts, key=lambda part: (-len(part), part)))
+        redacted = redacted._replace(parts=tuple(map(redact_finding, finding.parts)))
+        return finding if redacted == finding else redacted
+
+    return tuple(map(redact_finding, findings))
+
+
+def collapse_masks(span: Span) -> Span:
+    """Return a span for display, in whose line each masked secret is replaced with its length."""
+    text, column, end_column = span.text, span.column, span.end_column
+    for mask in reversed([*re.finditer(f"{MASK}+", text)]):
+        length = describe_length(len(mask[0]))
+        text, growth = text[: mask.start()] + length + text[mask.end() :], len(length) - len(mask[0])
+        column = column + growth if column > mask.end() else min(column, mask.start() + 1)
+        if end_column > mask.start() + 1:
+            end_column = max(end_column, mask.end() + 1) + growth
+    return span._replace(text=text, column=column, end_column=end_column)
+
+
+def _find_by_line(text: str) -> Iterator[tuple[str, Secret]]:
+    """Yield each secret of a text once for each line that it is on."""
+    for secret in find_secrets(text):
+        end = text.find("\n", secret.end)
+        for line in text[text.rfind("\n", 0, secret.start) + 1 : end if end >= 0 else None].splitlines():
+            yield line, secret
+
+
+def _find_misplaced(finding: Finding, data: Any) -> Iterator[Secret]:
+    """Yield the values below a misspelled key that would be secret below the right key."""
+    if not finding.meant or not finding.path:
+        return
+    *parents, key = finding.path
+    parent = data
+    for step in parents:
+        entries = dict(enumerate(parent)) if isinstance(parent, list) else parent
+        parent = entries.get(step) if isinstance(entries, dict) else None
+    if isinstance(parent, dict) and key in parent:
+        keys = (*finding.meant[:-1], *name_entry(parent, finding.meant[-1]))
+        for secret in find_secrets(parent[key], keys):
+            yield secret._replace(path=(*finding.path, *secret.path))
+
+
+def _find_in_hint(hint: str) -> Iterator[Secret]:
+    """Yield the values that are secret at the key to which a hint would move them."""
+    for way in hint.ways if isinstance(hint, Hint) else ():
+        for edit in way:
+            if edit.verb == "set" and not edit.is_example:
+                yield from find_secrets(edit.value, edit.path)
+
+
+def _is_about(finding: Finding, secret: Secret) -> bool:
+    shared = min(len(secret.path), len(finding.path))
+    return shared > 0 and secret.path[:shared] == finding.path[:shared]
+
+
+def _split(secret: str) -> set[str]:
+    """Return the forms in which a finding may quote a secret: whole or by line, plain or escaped.
+
+    YAML and --set give a meaning to commas and some leading characters, so errors may quote the rest alone.
+    """
+    parts = {secret, *secret.splitlines(), *secret.split(","), secret.lstrip("*&!")}
+    parts = {part.strip() for part in parts} - {""}
+    return parts | {json.dumps(part, ensure_ascii=False)[1:-1] for part in parts}
+
+
+def _remove(finding: Finding, secrets: Sequence[str]) -> Finding:
+    def clean(text: str) -> str:
+        return _replace_all(text, secrets, describe_length)
+
+    def mask(line: str) -> str:
+        return _replace_all(line, secrets, lambda length: MASK * length)
+
+    hint = finding.hint
+    if (text := clean(hint)) != hint:
+        hint = Hint(text, hint.ways, clean(hint.command)) if isinstance(hint, Hint) else text
+    return finding._replace(
+        message=clean(finding.message),
+        path=tuple(redact_text(key) if isinstance(key, str) else key for key in finding.path),
+        spans=tuple(span._replace(source=clean(span.source), text=mask(span.text)) for span in finding.spans),
+        found=redact_text(clean(finding.found)),
+        expected=clean(finding.expected),
+        hint=hint,
+    )
+
+
+def _replace_all(text: str, secrets: Iterable[str], describe: Callable[[int], str]) -> str:
+    """Replace each secret in the text, and each beginning of one at which the text was truncated."""
+    for secret in secrets:
+        start = text.find(secret[:_PREFIX])
+        while start >= 0:
+            end = start + sum(takewhile(bool, map(eq, secret, text[start : start + len(secret)])))
+            is_truncated = end == len(text) or text.startswith(("...", "…"), end)
+            is_inside_word = re.search(r"\w", text[start - 1 : start] + text[end : end + 1]) is not None
+            if (end - start == len(secret) or is_truncated) and (len(secret) >= _MIN_DISTINCTIVE or not is_inside_word):
+                replacement = describe(end - start)
+                text, end = text[:start] + replacement + text[end:], start + len(replacement)
+            start = text.find(secret[:_PREFIX], end)
+    return text

@@ -1,0 +1,84 @@
+"""Replace secrets in data and text with their length, such as `(36 characters)`."""
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from chartgen.findings import Path as KeyPath
+from chartgen.secrets.policy import REDACTED
+from chartgen.secrets.search import Secret, find_secrets
+
+
+def describe_length(length: int, *, changed: bool = False) -> str:
+    """Return the text that stands for a secret of this length."""
+    return f"({length} character{'s' * (length != 1)}{', changed' * changed})"
+
+
+def is_redacted(value: Any) -> bool:
+    """Return whether a secret was removed from this value."""
+    return isinstance(value, str) and re.search(REDACTED, value) is not None
+
+
+def redact(data: Any, keys: KeyPath = ()) -> Any:
+    """Return data or text without its secrets. `keys` lead to the data, and may make all of it secret."""
+    return _replace(data, find_secrets(data, keys), _describe)
+
+
+def redact_text(text: str) -> str:
+    """Return text, such as a command-line argument or a message of another program, without its secrets."""
+    return str(redact(text))
+
+
+def redact_words(message: str, words: Iterable[str]) -> str:
+    """Return a message in which each of the words that it quotes, such as command-line arguments, is redacted."""
+    for word in words:
+        message = message.replace(word, redact_text(word)).replace(repr(word), repr(redact_text(word)))
+    return message
+
+
+def redact_lines(text: str) -> str:
+    """Return the text of a file without its secrets, with every line in its place."""
+    return str(_replace(text, find_secrets(text), _describe_lines))
+
+
+def redact_change(old: Any, new: Any, keys: KeyPath = ()) -> tuple[Any, Any]:
+    """Redact both sides of a change. A secret that was rotated to one of the same length is marked as changed."""
+    before = [*find_secrets(old, keys)]
+    kept = {(secret.path, secret.name, secret.text) for secret in before}
+    lengths = {(secret.path, secret.name, len(secret.text)) for secret in before}
+
+    def describe(secret: Secret) -> str:
+        path, name, text, _ = secret
+        return describe_length(len(text), changed=(path, name, text) not in kept and (path, name, len(text)) in lengths)
+
+    return _replace(old, before, _describe), _replace(new, find_secrets(new, keys), describe)
+
+
+def _describe(secret: Secret) -> str:
+    return describe_length(len(secret.text))
+
+
+def _describe_lines(secret: Secret) -> str:
+    return re.sub(r"\S(?:.*\S)?", lambda line: describe_length(len(line[0])), secret.text)
+
+
+def _replace(data: Any, secrets: Iterable[Secret], describe: Callable[[Secret], str]) -> Any:
+    by_path: dict[KeyPath, list[Secret]] = defaultdict(list)
+    for secret in secrets:
+        by_path[secret.path].append(secret)
+
+    def copy(node: Any, path: KeyPath) -> Any:
+        if isinstance(node, Mapping):
+            return {key: copy(item, (*path, key)) for key, item in node.items()}
+        if isinstance(node, list):
+            return [copy(item, (*path, index)) for index, item in enumerate(node)]
+        if path not in by_path:
+            return node
+        text, parts, position = str(node), [], 0
+        for secret in by_path[path]:
+            parts += [text[position : secret.start], describe(secret)]
+            position = secret.end
+        return "".join(parts) + text[position:]
+
+    return copy(data, ()) if by_path else data

@@ -1,0 +1,163 @@
+"""Find secrets in data and in text.
+
+Text is scanned for `name: value` and `name=value` instead of being parsed, so that one scanner covers YAML, JSON, HCL, shell
+scripts, cloud auto-join strings and `--set` flags, even when they have syntax errors or are truncated.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+from chartgen.findings import Path as KeyPath
+from chartgen.secrets.policy import SECRET_KIND, find_secret_content, is_secret, might_be_secret
+
+# A name and what separates it from its value. The last alternatives accept a missing colon or space.
+_ASSIGNMENT = r"""(?mx)
+    (?<![\w.:/$-]) (?P<name> [\w-] (?:[\w./-]|\[\d+\]|\\\.)*+ ) (?P<quote> \\{0,3}["'] )?
+    (?: [ \t]*+ (?P<separator> = | :(?=[\s"'\\{\[]|$) | (?=\{) ) | (?P<typo> : | [ \t]++ ) ) [ \t]*+
+"""
+_QUOTED = r"""(?m)(?P<quote>\\{0,3}["'])(?P<value>(?:''|\\.|.)*?)(?:(?P=quote)(?!['\w])|$)"""
+# An unquoted value ends at a comment or at the next entry; in a shell word it also ends at a space or quote.
+_NEXT_ENTRY = r""",[ \t]*["']?[\w.\[\]\\/-]++["']?[:=]|[ \t]?[}\]]++(?:[,\s"']|$)|\r|$"""
+_YAML_VALUE = rf"(?m)(?P<value>.*?)(?=[ \t]#|{_NEXT_ENTRY})"
+_SHELL_VALUE = rf"""(?m)(?P<value>.*?)(?=\s|\\{0, 3}["']|{_NEXT_ENTRY})"""
+_BLOCK_HEADER = r"(?m)(?:[&!]\S+[ \t]*)?(?P<style>[|>][-+\d]*)?[ \t]*(?:#.*)?\r?$"
+# Keys that matter for what is nested in them, although they are no secret's name.
+_CONTAINERS = ("data", "json")
+# How far apart the name and the value of an environment variable may be, in characters.
+_NEARBY = 400
+# Each parent costs a search for its end, so more deeply nested entries are judged by their own name.
+_MAX_PARENTS = 16
+
+
+class Secret(NamedTuple):
+    """A secret in the scalar at `path`. It begins at the offset `start`; `name` is its key or a description."""
+
+    path: KeyPath
+    name: str
+    text: str
+    start: int = 0
+
+    @property
+    def end(self) -> int:
+        return self.start + len(self.text)
+
+
+def find_secrets(data: Any, keys: KeyPath = ()) -> Iterator[Secret]:
+    """Yield the secrets in data or text. `keys` lead to the data; the paths of the results are relative to it."""
+    return _walk(data, (), tuple(key for key in keys if isinstance(key, str)))
+
+
+def name_entry(parent: Any, key: str | int) -> tuple[str, ...]:
+    """Return the keys that name an entry of a map or list, which a neighboring entry may provide."""
+    if isinstance(parent, list) and isinstance(key, int):
+        previous = parent[key - 1] if 0 < key <= len(parent) else None
+        return (previous,) if isinstance(previous, str) and re.fullmatch(r"--?[\w-]+", previous) else ()
+    if not isinstance(parent, Mapping):
+        return (str(key),)
+    # An environment variable or HTTP header has a name; a JSON patch operation has a path.
+    name = (parent.get("name") or parent.get("path") or key) if key == "value" else key
+    return (SECRET_KIND, str(name)) if parent.get("kind") == SECRET_KIND else (str(name),)
+
+
+def _walk(node: Any, path: KeyPath, keys: tuple[str, ...]) -> Iterator[Secret]:
+    if isinstance(node, (Mapping, list)):
+        for key, item in node.items() if isinstance(node, Mapping) else enumerate(node):
+            yield from _walk(item, (*path, key), (*keys, *name_entry(node, key)))
+    elif node and not isinstance(node, bool) and might_be_secret(" ".join((*keys, text := str(node)))):
+        if is_secret(keys, text):
+            yield Secret(path, keys[-1], text)
+            return
+        end = 0
+        candidates = (*_scan_assignments(text, keys), *find_secret_content(text))
+        for start, stop, name in sorted(candidates, key=lambda candidate: (candidate[0], -candidate[1])):
+            if stop > end:
+                start, end = max(start, end), stop
+                yield Secret(path, name, text[start:end], start)
+
+
+def _scan_assignments(text: str, keys: tuple[str, ...]) -> Iterator[tuple[int, int, str]]:
+    """Yield the start, end and name of each value in the text that is secret because of its name."""
+    has_secret_object = re.search(r"""kind\\{0,3}["']?: *\\{0,3}["']?Secret\b""", text) is not None
+    outer = (*keys, SECRET_KIND) if has_secret_object else keys
+    # The names of the maps and lists around the current position, each with the offset where it ends.
+    parents: list[tuple[str, int]] = []
+    scanned = 0
+    for match in re.finditer(_ASSIGNMENT, text):
+        if match.start() < scanned or not _is_assignment(match):
+            continue
+        parents = [parent for parent in parents if parent[1] > match.start()]
+        name = _name_value(match)
+        if not parents and name not in _CONTAINERS and not might_be_secret(f"{outer[-1:]} {name}"):
+            continue
+        if len(parents) >= _MAX_PARENTS and text.startswith(("{", "["), match.end()):
+            continue
+        start, end, is_nested = _find_value(match)
+        if is_nested:
+            parents.append((name, end))
+        elif is_secret((*outer, *(parent for parent, _ in parents), name), text[start:end]):
+            scanned = end
+            yield start, end, name.rpartition(".")[2]
+
+
+def _is_assignment(match: re.Match[str]) -> bool:
+    """Return whether a name is followed by its value, as opposed to being a word in a sentence or command."""
+    if match["typo"] is None:
+        return True
+    text, name, following = match.string, match["name"], match.string[match.end() : match.end() + 1]
+    if name.startswith("-"):
+        return following not in "-\\|&;<>"
+    if match["quote"]:
+        return match["typo"] == ":" or following == '"'
+    return name.isupper() and (match["typo"] == ":" or not _read_line_before(text, match.start()).strip())
+
+
+def _name_value(match: re.Match[str]) -> str:
+    """Return the name of an assignment. For a `value` key, this is the `name` or `path` beside it."""
+    text, name = match.string, match["name"]
+    if re.search(r"env\[\d+\]\.value$", name):
+        # The variable's name may be in another --set flag, so assume the worst.
+        return "token"
+    if name != "value":
+        return name
+    sibling = r"""\b(?:name|path)\\{0,3}["']?: *\\{0,3}["']?([\w./~-]+)"""
+    before, after = text[max(0, match.start() - _NEARBY) : match.start()], text[match.end() : match.end() + _NEARBY]
+    if re.search(r"""[-{]\s*\\{0,3}["']?$""", before):
+        return next(iter(re.findall(sibling, after)), name)
+    return next(reversed(re.findall(sibling, before)), name)
+
+
+def _find_value(match: re.Match[str]) -> tuple[int, int, bool]:
+    """Return the start and end of an assignment's value, and whether the value has entries of its own."""
+    text, start = match.string, match.end()
+    if header := re.compile(_BLOCK_HEADER).match(text, start):
+        indent = len(_read_line_before(text, match.start()).rstrip("\"'"))
+        block = re.compile(rf"(?:\s*?\n(?: {{{indent + 1}}}| {{{indent}}}- ).*)*+").match(text, header.end())
+        content = block[0].lstrip() if block else ""
+        end = block.end() if block else header.end()
+        has_entries = not header["style"] and re.search(r"(?m):(?:\s|$)", content) is not None
+        if content:
+            return end - len(content), end, has_entries
+    if text.startswith(("{", "["), start) and not text.startswith("{{", start):
+        end = _find_closing_bracket(text, start)
+        if re.search('[:=]|" +"', text[start:end]):
+            return start, end, True
+        return start + 1, end, False
+    is_shell_word = match["separator"] != ":" and ("." not in match["name"] or match["name"].startswith("-"))
+    patterns = (_QUOTED, _SHELL_VALUE if is_shell_word else _YAML_VALUE)
+    value = next(filter(None, (re.compile(pattern).match(text, start) for pattern in patterns)))
+    return value.start("value"), value.start("value") + len(value["value"].rstrip()), False
+
+
+def _find_closing_bracket(text: str, start: int) -> int:
+    """Return the offset of the bracket that closes the one at `start`, or the end of the text."""
+    depth = 0
+    for bracket in re.compile(r"[][{}]").finditer(text, start):
+        depth += 1 if bracket[0] in "[{" else -1
+        if depth == 0:
+            return bracket.start()
+    return len(text)
+
+
+def _read_line_before(text: str, offset: int) -> str:
+    return text[text.rfind("\n", 0, offset) + 1 : offset]
