@@ -32,6 +32,13 @@ compiled into a chart. */}}
 {{- toRawJson $all -}}
 {{- end }}
 
+{{/* Annotations in which each checksum also depends on patched configuration: (list ANNOTATIONS SALT). */}}
+{{- define "consul.saltChecksums" -}}
+{{- $annotations := index . 0 }}{{ $salt := index . 1 -}}
+{{- range $key, $value := $annotations }}{{ if contains "checksum" $key }}{{ $_ := set $annotations $key (print $value $salt | sha256sum) }}{{ end }}{{ end -}}
+{{- include "consul.yaml" $annotations -}}
+{{- end }}
+
 {{/* Text as one argument of a shell command. */}}
 {{- define "consul.sh" -}}
 {{- if regexMatch "[\\x00-\\x1f\\x7f-\\x9f\\x{2028}\\x{2029}\\x{feff}]" . }}

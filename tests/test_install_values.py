@@ -105,6 +105,18 @@ def test_helm_refuses_a_value_that_does_not_fit(tmp_path, values, message):
         engine.render(chart, values=values)
 
 
+@pytest.mark.parametrize("resources", ["requests: {cpu: 100m}", {"limits": None}], ids=["string", "null"])
+def test_install_time_value_needs_a_map_above_it(resources):
+    with pytest.raises(Rejected, match="is not a map in your values"):
+        chartgen.compile({"server": {"resources": resources}}, late=["server.resources.limits.cpu"])
+
+
+def test_value_behind_an_optional_flag_cannot_become_null(tmp_path):
+    chart = chartgen.compile({}, late=["connectInject.metrics.defaultPrometheusScrapePort"]).write(tmp_path / "chart")
+    with pytest.raises(engine.HelmError, match="defaultPrometheusScrapePort"):
+        engine.render(chart, values={"connectInject": {"metrics": {"defaultPrometheusScrapePort": None}}})
+
+
 def test_the_build_names_the_rules_that_helm_does_not_repeat():
     notes = [
         each.message for each in chartgen.compile({}, late=["server.replicas"]).diagnostics if each.weight == "note"

@@ -20,7 +20,16 @@ from chartgen.kubernetes.pod_template import template_path
 from chartgen.render.document import Document, Mark, without_nulls
 from chartgen.schema import suggest
 from chartgen.values import tree
-from chartgen.values.placeholders import FULL_NAME, OPEN, PLACEHOLDER, placeholder, replaced, with_names
+from chartgen.values.placeholders import (
+    FULL_NAME,
+    OPEN,
+    PLACEHOLDER,
+    expressions,
+    go_text,
+    placeholder,
+    replaced,
+    with_names,
+)
 
 # the start of all names, unless values give a different one
 _USUAL_NAME = re.compile(rf"{placeholder('.Release.Name')}-consul(?![a-z0-9])")
@@ -245,8 +254,23 @@ def _with_checksums(document: Document, patched: Mapping[str, str]) -> Document:
     text = json.dumps(tree.at(document.head, (*template, "spec")))
     mounted = "".join(digest for name, digest in patched.items() if json.dumps(name) in text)
     place = (*template, "metadata", "annotations")
-    data: Any = document.head
-    for key, old in (tree.at(data, place) or {}).items() if mounted else ():
-        if "checksum" in key:
-            data = tree.replaced(data, (*place, key), _digest(f"{old}{mounted}"))
-    return document if data is document.head else replace(document, head=data)
+    annotations = tree.at(document.head, place)
+    if not mounted or not annotations:
+        return document
+    salted = _salt_checksums(annotations, mounted)
+    return document if salted == annotations else replace(document, head=tree.replaced(document.head, place, salted))
+
+
+def _salt_checksums(annotations: Any, salt: str) -> Any:
+    """Mix a salt into each checksum annotation. Helm does that wherever install-time values are involved."""
+    if isinstance(annotations, str):
+        as_map = f"({go_text(annotations)} | fromYaml)"
+        return placeholder(f'include "consul.saltChecksums" (list {as_map} "{salt}")', plain=True, yields="line")
+    return {key: _salt_checksum(value, salt) if "checksum" in key else value for key, value in annotations.items()}
+
+
+def _salt_checksum(checksum: Any, salt: str) -> str:
+    # only the checksum of a ConfigMap with install-time values ends like this
+    if any(expression.text.endswith("| sha256sum") for expression in expressions(str(checksum))):
+        return placeholder(f'print {go_text(checksum)} "{salt}" | sha256sum')
+    return _digest(f"{checksum}{salt}")

@@ -38,6 +38,9 @@ def _without_empty(node: Mapping[str, Any], *, drop_empty: bool, free_keys: bool
     copy: dict[str, Any] = {}
     for key, item in node.items():
         if isinstance(item, Mapping):
+            if drop_empty and key in ("annotations", "labels"):
+                # the API server stores a null annotation or label as an empty string
+                item = {name: "" if text is None else text for name, text in item.items()}
             item = _without_empty(item, drop_empty=drop_empty, free_keys=key in FIELDS["free_maps"])
         elif isinstance(item, list):
             item = [

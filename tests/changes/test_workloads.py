@@ -1,4 +1,4 @@
-"""Restart verdicts for changes that release a held rollout."""
+"""Restart verdicts for changes that leave the containers as they are."""
 
 from typing import Any
 
@@ -56,3 +56,8 @@ def test_released_rollout_restarts_pods(kind: str, old: dict[str, Any], new: dic
 )
 def test_held_rollout_restarts_no_pods(kind: str, old: dict[str, Any], new: dict[str, Any]) -> None:
     assert assess_upgrade(kind, old, new).consequence == "reloads"
+
+
+def test_removing_a_null_annotation_restarts_pods() -> None:
+    old, new = ({"template": {"metadata": {"annotations": annotations}}} for annotations in ({"a": None}, {}))
+    assert assess_upgrade("Deployment", old, new).consequence == "restarts"

@@ -1,5 +1,6 @@
 """Config checksums restart pods, so they stay what released versions of chartgen wrote, and `diff` uses the real ones."""
 
+import json
 from pathlib import Path
 
 import pytest
@@ -31,3 +32,25 @@ def test_baking_an_install_time_value_is_reported_as_a_restart(tmp_path: Path) -
     result = run_chartgen(tmp_path, "diff", "late", "baked", "--namespace", "consul", "--fail-on", "restarts")
     assert result.exit_code != 0
     assert "StatefulSet/consul-server: 3 pods are replaced" in result.stdout
+
+
+@pytest.mark.parametrize("late", [[], ["--late", "server.annotations"]], ids=["baked-annotations", "late-annotations"])
+def test_checksum_follows_install_time_values_and_patches(late: list[str], tmp_path: Path) -> None:
+    (tmp_path / "values.yaml").write_text(json.dumps(VALUES))
+    checksums = set()
+    for name in ("first", "second"):
+        patch = {"kind": "ConfigMap", "name": "server-config", "merge": {"data": {f"{name}.json": "{}"}}}
+        (tmp_path / "patches.yaml").write_text(json.dumps({"patches": [patch]}))
+        options = ["--late", "global.datacenter", *late, "--patches", "patches.yaml", "-o", name]
+        result = run_chartgen(tmp_path, "build", "-f", "values.yaml", *options)
+        assert result.exit_code == 0
+        assert "install-value-without-effect" not in result.stderr
+        for datacenter in ("east", "west"):
+            objects = engine.objects(
+                tmp_path / name / "consul-0.1.0.tgz", values={"global": {"datacenter": datacenter}}
+            )
+            (servers,) = (data for data in objects if data["kind"] == "StatefulSet")
+            checksums.add(
+                servers["spec"]["template"]["metadata"]["annotations"]["consul.hashicorp.com/config-checksum"]
+            )
+    assert len(checksums) == 4

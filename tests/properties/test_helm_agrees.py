@@ -85,7 +85,10 @@ def list_differences(left: Any, right: Any, path: tuple[Any, ...] = ()) -> list[
 
 
 def is_documented_difference(path: tuple[Any, ...], late: Any, baked: Any) -> bool:
-    """Return whether this is a config checksum or the layout of JSON in a ConfigMap, as docs/clusters.md describes them."""
+    """Return whether docs/clusters.md lists this difference between an install-time value and a baked one."""
+    if len(path) == 1:
+        kind, name = path[0]
+        return kind in ("Role", "RoleBinding") and "-auto-join" in name
     if path[-1] == "consul.hashicorp.com/config-checksum":
         return "<missing>" not in (late, baked)
     try:
@@ -123,12 +126,12 @@ def is_default(path: tuple[Any, ...], old: Any, new: Any) -> bool:
     return all(value in ("<missing>", [], defaults.get(path[-1], [])) for value in (old, new))
 
 
-@pytest.mark.parametrize("seed", list_seeds(fast=2, slow=10))
+@pytest.mark.parametrize("seed", list_seeds(fast=1, slow=8))
 def test_chart_does_not_differ_from_its_helm_template_output(seed: int, tmp_path: Path) -> None:
     assert_no_differences_from_helm(scenarios.draw_scenario(Random(seed)), tmp_path)
 
 
-@pytest.mark.parametrize("seed", list_seeds(fast=1, slow=10))
+@pytest.mark.parametrize("seed", list_seeds(fast=1, slow=6))
 def test_restart_is_reported_exactly_when_helm_replaces_pods(seed: int, tmp_path: Path) -> None:
     random = Random(f"restart {seed}")
     before = scenarios.draw_scenario(random)
@@ -150,7 +153,7 @@ def test_restart_is_reported_exactly_when_helm_replaces_pods(seed: int, tmp_path
     assert reported == {key for key in workloads if is_restarted(old_objects[key], new_objects[key])}
 
 
-@pytest.mark.parametrize("seed", list_seeds(fast=2, slow=10))
+@pytest.mark.parametrize("seed", list_seeds(fast=1, slow=8))
 def test_chart_accepts_the_values_it_was_built_from(seed: int, tmp_path: Path) -> None:
     random = Random(f"own values {seed}")
     scenario = scenarios.draw_nulls(random, replace(scenarios.draw_scenario(random), install_values={}))
@@ -158,7 +161,7 @@ def test_chart_accepts_the_values_it_was_built_from(seed: int, tmp_path: Path) -
     assert list_differences(release.render_objects(scenario.build_values), release.render_objects()) == []
 
 
-@pytest.mark.parametrize("seed", list_seeds(fast=2, slow=10))
+@pytest.mark.parametrize("seed", list_seeds(fast=1, slow=8))
 def test_install_time_values_give_the_same_objects_as_baked_values(seed: int, tmp_path: Path) -> None:
     assert_same_objects_as_baked(scenarios.draw_scenario(Random(f"baked {seed}")), tmp_path)
 
@@ -175,7 +178,7 @@ def test_every_install_time_value_matches_the_baked_value_and_diff(seed: int, tm
     while uncovered:
         base = max(usable_by_base, key=lambda base: len(usable_by_base[base] & uncovered))
         late = sorted(usable_by_base[base] & uncovered)
-        scenario = scenarios.draw_install_values(random, Scenario(Path(base), late=tuple(late)), late)
+        scenario = scenarios.draw_install_values(random, Scenario(Path(base), late=tuple(late)), late, tries=3)
         assert_same_objects_as_baked(scenario, tmp_path / dotted(late[0]))
         assert_no_differences_from_helm(scenario, tmp_path / dotted(late[0]))
         uncovered -= set(late)

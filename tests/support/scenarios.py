@@ -5,7 +5,7 @@ Values are drawn from a small pool that is mostly valid. `tests/cluster/drawing.
 
 import json
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
@@ -68,7 +68,10 @@ class Scenario:
         """Return the scenario that builds the install-time values into the chart."""
         changes = tree.leaves(tree.merged(nest(self.changes), nest(self.install_values)))
         return replace(
-            self, changes={path: value for path, value in changes.items() if path}, late=(), install_values={}
+            self,
+            changes={path: value for path, value in changes.items() if path},
+            late=(),
+            install_values={},
         )
 
 
@@ -117,25 +120,24 @@ def draw_nulls(random: Random, scenario: Scenario) -> Scenario:
 
 
 def _add_changes(scenario: Scenario, drawn: Mapping[KeyPath, Any]) -> Scenario:
-    while drawn and (errors := _find_errors(replace(scenario, changes={**scenario.changes, **drawn}))):
-        drawn = _drop_rejected(drawn, errors)
-    return replace(scenario, changes={**scenario.changes, **drawn})
+    changes = _add_valid(scenario.changes, drawn, lambda changes: replace(scenario, changes=changes))
+    return replace(scenario, changes=changes)
 
 
 def add_late(scenario: Scenario, key_paths: Sequence[KeyPath]) -> Scenario:
     """Make those of the key paths install-time values that can be with these build values."""
-    late = dict.fromkeys(key_paths)
-    while late and (errors := _find_errors(replace(scenario, late=tuple(late)))):
-        late = _drop_rejected(late, errors)
+    late = _add_valid({}, dict.fromkeys(key_paths), lambda late: replace(scenario, late=tuple(late)))
     return replace(scenario, late=tuple(late), install_values={})
 
 
-def draw_install_values(random: Random, scenario: Scenario, key_paths: Sequence[KeyPath]) -> Scenario:
+def draw_install_values(random: Random, scenario: Scenario, key_paths: Sequence[KeyPath], tries: int = 1) -> Scenario:
     """Set install-time values that the chart's schema accepts, and that the compiler would accept at build time."""
-    drawn = _draw_values(random, scenario.consul, key_paths, scenario.compile().late)
-    while drawn and (errors := _find_errors(replace(scenario, install_values=drawn).bake())):
-        drawn = _drop_rejected(drawn, errors)
-    return replace(scenario, install_values=drawn)
+    limits = scenario.compile().late
+    values: Mapping[KeyPath, Any] = {}
+    for _ in range(tries):
+        drawn = _draw_values(random, scenario.consul, [path for path in key_paths if path not in values], limits)
+        values = _add_valid(values, drawn, lambda values: replace(scenario, install_values=values).bake())
+    return replace(scenario, install_values=values)
 
 
 @cache
@@ -179,9 +181,17 @@ def _find_errors(scenario: Scenario) -> list[KeyPath]:
     return []
 
 
-def _drop_rejected(values: Mapping[KeyPath, Any], errors: Sequence[KeyPath]) -> dict[KeyPath, Any]:
-    """Remove the values that the errors point at, or every second value if they point at none."""
-    kept = {
-        path: value for path, value in values.items() if not any(error and touches(path, error) for error in errors)
-    }
-    return kept if len(kept) < len(values) else dict([*values.items()][1::2])
+def _add_valid(
+    valid: Mapping[KeyPath, Any], drawn: Mapping[KeyPath, Any], apply: Callable[[Mapping[KeyPath, Any]], Scenario]
+) -> Mapping[KeyPath, Any]:
+    """Add those of the drawn values with which the scenario still compiles. Bisect if no error points at one of them."""
+    errors = _find_errors(apply({**valid, **drawn})) if drawn else []
+    if not errors:
+        return {**valid, **drawn}
+    innocent = [item for item in drawn.items() if not any(error and touches(item[0], error) for error in errors)]
+    if len(innocent) < len(drawn):
+        return _add_valid(valid, dict(innocent), apply)
+    if len(drawn) == 1:
+        return valid
+    middle = len(innocent) // 2
+    return _add_valid(_add_valid(valid, dict(innocent[:middle]), apply), dict(innocent[middle:]), apply)

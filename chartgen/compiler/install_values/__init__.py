@@ -39,6 +39,8 @@ def added(
     Raises Rejected with the settings that a template needs at the build.
     """
     paths: list[Path] = [tuple(name.split(".")) for name in sorted(set(options.late))]
+    if errors := [*_check_parents(paths, schema.settled(found.merged.effective))]:
+        raise Rejected(errors)
     limits = Limits()
     try:
         installed = with_values(found.merged.effective, paths, limits, options.only, options.cluster)
@@ -52,6 +54,20 @@ def added(
     documents = tuple(combined(rendered.documents, changed.documents))
     findings = (*_not_repeated(found, paths), *_without_effect(paths, installed.documents, changed.documents))
     return rendered._replace(documents=documents, texts=changed.texts), schemas, findings
+
+
+def _check_parents(paths: Iterable[Path], values: Mapping[str, Any]) -> Iterator[Finding]:
+    """Report install-time values below a null or a string, where Helm cannot look them up."""
+    for path in paths:
+        parents = (path[:length] for length in range(1, len(path)))
+        if parent := next((parent for parent in parents if not isinstance(tree.at(values, parent), dict)), None):
+            yield Finding(
+                "install-value-decides",
+                f"{dotted(path)} cannot be an install-time value because {dotted(parent)} is not a map in your values",
+                path=path,
+                spans=(Span("--late", 0, 0),),
+                hint=f"write {dotted(parent)} as a map, or omit --late {dotted(path)}",
+            )
 
 
 def _needed_at_build(path: Path, reason: Reason) -> Finding:

@@ -11,7 +11,7 @@ from chartgen.render.scalar import Markup
 from chartgen.values import placeholders
 from chartgen.values.placeholders import placeholder
 
-_NOT_NULL: Mapping[str, Any] = {"not": {"type": "null"}}
+NOT_NULL: Mapping[str, Any] = {"not": {"type": "null"}}
 # the value of a key that is a map which is set at the installation
 _ENTRIES = object()
 _AS_YAML = 'include "consul.yaml" '
@@ -162,5 +162,5 @@ def in_json(data: Any) -> Any:
             if item.at_build is None or " nil" in item.go:
                 item.refuse(OPTIONAL_KEY)
             elif item.is_setting:
-                item.limits.require(next(iter(item.settings)), _NOT_NULL)
+                item.limits.require(next(iter(item.settings)), NOT_NULL)
     return _with_each(data, in_json)

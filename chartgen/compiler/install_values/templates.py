@@ -9,7 +9,7 @@ from functools import cache, partial
 from typing import Any, cast
 
 from chartgen.compiler.install_values import functions
-from chartgen.compiler.install_values.expressions import at_build, expression, finalize, update
+from chartgen.compiler.install_values.expressions import NOT_NULL, at_build, expression, finalize, update
 from chartgen.compiler.install_values.value import MISSING, InstallValue
 from chartgen.render import environment
 from chartgen.render.filters import FILTERS
@@ -70,6 +70,9 @@ def _test(usual: Callable[[Any], bool]) -> Callable[[Any], bool]:
     def test(value: Any) -> bool:
         if isinstance(value, InstallValue) and value.at_build is None:
             value.refuse(MISSING)
+        elif isinstance(value, InstallValue) and value.is_setting and usual(None):
+            # the template takes the branch for a value that is set, so it must stay set
+            value.limits.require(next(iter(value.settings)), NOT_NULL)
         return usual(at_build(value))
 
     return test
