@@ -1,0 +1,35 @@
+"""Following the hint about a secret removes the secret from the chart, and makes the pods read a Secret."""
+
+from typing import Any
+
+import pytest
+
+from chartgen import compile
+from chartgen.findings.hints import REMOVED
+from chartgen.values import tree
+
+CODES = ("secret-in-values", "token-in-extra-config")
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"server": {"extraEnvironmentVars": {"CONSUL_HTTP_TOKEN": "Zq7"}}},
+        {"telemetryCollector": {"enabled": True, "extraEnvironmentVars": {"DD_API_KEY": "Zq7"}}},
+        {"pods": {"server": {"env": [{"name": "DB_PASSWORD", "value": "Zq7"}]}}},
+        {"server": {"extraConfig": {"encrypt": "Zq7"}}},
+        {"client": {"enabled": True, "join": ["provider=aws secret_access_key=Zq7"]}},
+    ],
+)
+def test_hint_moves_the_secret_to_a_secret_object(values: dict[str, Any]) -> None:
+    (warning,) = (finding for finding in compile(values).diagnostics if finding.code in CODES)
+    (edits,) = warning.hint.ways
+    for path, value, _ in edits:
+        values = tree.removed(values, path) if value == REMOVED else tree.replaced(values, path, value)
+
+    chart = compile(values)
+
+    assert [finding for finding in chart.diagnostics if finding.code in CODES] == []
+    manifests = chart.manifests()
+    assert "Zq7" not in manifests
+    assert any(f"consul-{name}secrets" in manifests for name in ("", "server-", "client-"))

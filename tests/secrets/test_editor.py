@@ -1,0 +1,27 @@
+"""The language server describes secrets without quoting them."""
+
+from pathlib import Path
+
+from chartgen.editor.lsp import analysis, findings, hover, outline
+from chartgen.editor.lsp.text import Text
+
+VALUES = """\
+server:
+  extraEnvironmentVars:
+    CONSUL_HTTP_TOKEN: Zq7token
+  extraConfig: '{"encrypt": "Zq7gossip"}'
+client:
+  join: ["provider=aws secret_access_key=Zq7join"]
+"""
+
+
+def test_diagnostics_hover_and_outline_have_no_secret(tmp_path: Path) -> None:
+    place = analysis.place(tmp_path / "values.yaml", [tmp_path])
+    result = analysis.analyse(Text(VALUES), place, analysis.ClientSettings(files="all"))
+
+    diagnostics = findings.shown(result)
+    assert {"secret-in-values", "token-in-extra-config"} <= {diagnostic.code for diagnostic in diagnostics}
+    assert "Zq7" not in repr(diagnostics)
+    for answer in (hover.shown(result, 2, 4)[0], hover.shown(result, 4, 4)[0], repr(outline.symbols(result))):
+        assert "characters)" in answer
+        assert "Zq7" not in answer
