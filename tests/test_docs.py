@@ -24,7 +24,7 @@ def test_every_component_is_told() -> None:
 
 def test_each_folder_of_the_package_has_tests_that_import_it() -> None:
     """CONTRIBUTING.md finds the tests of a folder by their imports."""
-    tests = "".join(path.read_text(encoding="utf-8") for path in (ROOT / "tests").glob("test_*.py"))
+    tests = "".join(path.read_text(encoding="utf-8") for path in (ROOT / "tests").rglob("test_*.py"))
     folders = [path.parent.name for path in (ROOT / "chartgen").glob("*/__init__.py")]
     assert folders and [name for name in folders if not re.search(rf"chartgen.*\b{name}\b", tests)] == []
 
