@@ -285,7 +285,12 @@ def test_a_full_copy_of_an_old_release_is_told_in_three_findings_at_most(release
     # each image with holes has a finding of its own
     assert 0 < len([one for one in found if one.code != "known-hole"]) <= 3
     errors = [one for one in found if one.severity == "error"]
-    refused = {"removed-server-license-key", "removed-api-gateway-stanza", "control-plane-without-commands"}
+    refused = {
+        "removed-server-license-key",
+        "removed-api-gateway-stanza",
+        "control-plane-without-commands",
+        "incompatible-image",
+    }
     assert {one.code for one in errors} <= refused
     # and a fix leaves what is about images alone
     after, _, left = fix.fixed(text, "values.yaml", since="2.0.0")

@@ -108,6 +108,7 @@ def check(given: Read, options: Options) -> Checked:
             except (Rejected, *wrong_values.FAILURES) as failed:
                 found = found._replace(findings=wrong_values.causes(failed, found, options))
         found = found._replace(findings=unfilled.summarized(found.findings, found.merged.user))
+        found = found._replace(findings=verify.images.merge_findings(found.findings))
         # when all findings are known, as a comment may ignore any of them
         found = found.adding(found.selection.idle(judged=chart is not None))
         found = checks.redact_secrets(found, options)

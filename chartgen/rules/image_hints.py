@@ -23,8 +23,12 @@ def suggest_images(values: Values, settings: Sequence[str]) -> Hint:
         hint = _set_images(values, settings, chart)
         lines = {image_versions.find_consul_line(str(at(values, setting))) for setting in settings}
         other = format_line(lines.pop()) if len(lines) == 1 else chart
-        if other != chart and other in releases.all_releases() and not _is_pinned(values, _find_server_setting(values)):
+        if other == chart or _is_pinned(values, _find_server_setting(values)):
+            return hint
+        if other in releases.all_releases():
             return hint.but(f", or pass --consul {other} if the cluster runs Consul {other}")
+        if line(other) < line(chart):
+            return hint.but(". If the cluster runs an older Consul, upgrade in steps first: `chartgen diff` lists them")
         return hint
     stay = f"pass --consul {running} to stay on Consul {running}"
     if running in releases.all_releases():

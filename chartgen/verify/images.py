@@ -19,6 +19,7 @@ from chartgen.verify.needs import readable
 
 # a message names at most this many features
 _MAX_NAMED = 3
+_MISMATCHES = ("control-plane-without-commands", "images-of-other-releases", "incompatible-image")
 
 
 class _Container(NamedTuple):
@@ -45,6 +46,21 @@ def check(documents: Sequence[Document], merged: Merged) -> list[Finding]:
         for finding in _check_container(container, documents, merged):
             findings.setdefault((container.image, finding.path), finding)
     return list(findings.values())
+
+
+def merge_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
+    """Merge the findings about mismatched images that have the same remedy into the first error among them."""
+    errors = [finding for finding in findings if finding.code in _MISMATCHES and finding.severity == "error"]
+    merged = []
+    for finding in findings:
+        same = [error for error in errors if error.hint == finding.hint] if finding.code in _MISMATCHES else []
+        if not same:
+            merged.append(finding)
+        elif finding is same[0]:
+            message = "; ".join(dict.fromkeys(error.message for error in same))
+            spans = tuple(dict.fromkeys(span for error in same for span in error.spans))
+            merged.append(finding._replace(message=message, spans=spans))
+    return tuple(merged)
 
 
 def _list_containers(documents: Sequence[Document]) -> Iterator[_Container]:

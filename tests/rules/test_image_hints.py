@@ -41,3 +41,8 @@ def test_hint_names_the_patch_release_with_the_fix(key: str, image: str, patch: 
     hints = find_hints({key: f"{MIRROR}/{image}"}, "1.21")
     assert hints and all(hint.startswith(f"set global.{key}: {fixed}, which fixes") for hint in hints)
     assert find_hints({key: fixed}, "1.21") == []
+
+
+def test_hint_warns_of_an_old_cluster_if_only_the_control_plane_is_pinned() -> None:
+    hints = find_hints({"imageK8S": f"{MIRROR}/consul-k8s-control-plane:1.2.0"}, "2.1")
+    assert hints and all("upgrade in steps" in hint for hint in hints)

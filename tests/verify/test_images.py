@@ -74,5 +74,12 @@ def test_option_in_extra_config_is_reported_there(config: Any) -> None:
     assert dotted(finding.path) == "server.extraConfig.disable_kv_key_validation"
 
 
+def test_images_with_one_remedy_are_one_finding() -> None:
+    values = {"global": {"image": "consul:1.14.0", "imageK8S": f"{CONTROL_PLANE}:1.0.2"}}
+    findings = pipeline.check(pipeline.read(values), Options()).findings
+    (finding,) = [finding for finding in findings if finding.code != "known-hole"]
+    assert "consul:1.14.0" in finding.message and f"{CONTROL_PLANE}:1.0.2" in finding.message
+
+
 def test_image_is_reported_together_with_other_errors() -> None:
     assert find_incompatible({"global": {"image": "consul:1.14.0"}, "server": {"replicas": "many"}}, "2.1")

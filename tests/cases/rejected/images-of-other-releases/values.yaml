@@ -1,3 +1,3 @@
 global:
-  image: "consul:1.9.4"
-  imageConsulDataplane: hashicorp/consul-dataplane:1.4.1
+  image: "hashicorp/consul:1.20.1"
+  imageConsulDataplane: hashicorp/consul-dataplane:1.6.1
