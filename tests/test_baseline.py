@@ -244,7 +244,7 @@ def test_a_folder_that_is_no_chart(folder: Path) -> None:
 def test_a_wrong_command_line(folder: Path) -> None:
     for options, words in (
         (("-f", "-", "--baseline", "running.yaml"), "beside a file"),
-        (("-f", "values.yaml", "--release", "mesh"), "--baseline"),
+        (("-f", "values.yaml", "--release", "Mesh_"), "--release"),
         (("-f", "values.yaml", "--baseline", "running.yaml", "--namespace", "No_"), "--namespace"),
     ):
         done = run("build", *options, cwd=folder)

@@ -44,6 +44,7 @@ def next_command(done):
 INSTALL = "helm install consul charts/consul-{}.tgz --namespace consul --create-namespace"
 UPGRADE = "helm upgrade consul charts/consul-{}.tgz --namespace consul --reset-values"
 DIFF = "helm get manifest consul --namespace consul | chartgen diff - charts/consul-{}.tgz --namespace consul"
+DIFF_OF_UNKNOWN_RELEASE = "helm get manifest RELEASE --namespace NAMESPACE | chartgen diff - charts/consul-{}.tgz"
 
 
 def test_each_build_prints_the_command_that_is_safe_next(tmp_path):
@@ -53,7 +54,7 @@ def test_each_build_prints_the_command_that_is_safe_next(tmp_path):
         (tmp_path / "values.yaml").write_text(f"server: {server}\n")
         commands.append(next_command(run("build", "-f", "values.yaml", cwd=tmp_path)))
     install = INSTALL.format("0.1.0")
-    assert commands == [install, install, DIFF.format("1.0.0"), DIFF.format("1.0.0"), DIFF.format("1.0.1")]
+    assert commands == [install, install, *map(DIFF_OF_UNKNOWN_RELEASE.format, ("1.0.0", "1.0.0", "1.0.1"))]
 
 
 def running(folder, *options):
@@ -75,7 +76,7 @@ def test_a_build_with_the_running_release_says_what_diff_says(replaced, command,
     manifests = running(tmp_path, "-f", "values.yaml")
     # only the image of the servers has a version of Consul itself
     (tmp_path / "running.yaml").write_text(manifests.replace(*replaced) if replaced else manifests)
-    done = run("build", "-f", "values.yaml", "--baseline", "running.yaml", cwd=tmp_path)
+    done = run("build", "-f", "values.yaml", "--baseline", "running.yaml", "--consul", "2.1", cwd=tmp_path)
     assert next_command(done) == command.format("0.1.0")
     assert ("warning[harmful-upgrade]" in done.stderr, warning in done.stderr) == (bool(warning), True), done.stderr
     (tmp_path / "chartgen.yaml").write_text(

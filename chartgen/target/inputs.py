@@ -15,7 +15,7 @@ from chartgen.values import tree
 _RELEASE_LABELS = ("release", "app.kubernetes.io/instance")
 _MINOR_VERSION = re.compile(r"v?(\d+)\.(\d+)(?:$|[-_+.])")
 # up to 1.9, control plane 1.N belongs to Consul 1.(N+13); from 2.0 on, both have the same number
-_CONTROL_PLANE_OFFSET = 13
+_LAST_OFFSET_MINOR, _CONTROL_PLANE_OFFSET = 9, 13
 
 
 def inspect_values(values: Mapping[str, Any]) -> Candidate:
@@ -78,9 +78,11 @@ def parse_consul_version(image: str) -> str | None:
     major, minor = int(match[1]), int(match[2])
     if name in kinds["consul"]["names"]:
         return f"{major}.{minor}"
-    if name in kinds["control_plane"]["names"] and major > 0:
-        return f"{major}.{minor + _CONTROL_PLANE_OFFSET if major == 1 else minor}"
-    return None
+    if name not in kinds["control_plane"]["names"]:
+        return None
+    if major == 1 and minor <= _LAST_OFFSET_MINOR:
+        return f"1.{minor + _CONTROL_PLANE_OFFSET}"
+    return f"{major}.{minor}" if major > 1 else None
 
 
 def _get_release_label(data: Mapping[str, Any]) -> Any:
