@@ -3,26 +3,38 @@
 In frozen.json a section is a map. Each value is a list of what is accepted for it: the compiled value, and the same
 with the original image names. A null counts as a missing key, and top-level keys that start with x- only hold YAML anchors. A parent
 chart passes its `global` to all its dependencies, so it may have keys there that this chart does not have. */}}
+{{- define "consul.quoted" }}
+{{- /* The value as JSON, or only its length if it might contain a secret. */}}
+{{- $path := join "." .path }}
+{{- $json := toJson .value }}
+{{- $text := regexReplaceAll `[sS]ecret(?:Name|Key)\b|[sS]ecretsBackend|PullSecrets` (printf "%s %s" $path $json) "" }}
+{{- $harmless := or (empty .value) (kindIs "bool" .value) (regexMatch `(?:[sS]ecret(?:Name|Key)\b|[sS]ecretsBackend|PullSecrets)$` $path) }}
+{{- if and (not $harmless) (regexMatch `(?i)secret|token|pass|pwd|licen[cs]e|credential|encrypt|authorization|bearer |connection.?string|stringData|(?:api|app|access|account|auth|ca|client|gossip|hmac|master|private|shared|signing)[-_ .]?key|://[^/ ]*@|[a-z0-9+/]{22}=|hv[bsr][.]|eyJ|MV4UU43B|LS0tLS1CRUdJTi` $text) }}
+{{- printf "(%d characters)" (len (kindIs "string" .value | ternary .value $json)) }}
+{{- else }}
+{{- trunc 200 $json }}
+{{- end }}
+{{- end }}
 {{- define "consul.changes" }}
 {{- range $key, $frozen := .frozen }}
 {{- $path := append $.path $key }}
 {{- $given := index $.given $key }}
 {{- if kindIs "slice" $frozen }}
 {{- if not (has $given $frozen) }}
-  {{ join "." $path }} would be {{ toJson $given | trunc 200 }} and is {{ first $frozen | toJson | trunc 200 }} in the chart
+  {{ join "." $path }} would be {{ include "consul.quoted" (dict "path" $path "value" $given) }} and is {{ include "consul.quoted" (dict "path" $path "value" (first $frozen)) }} in the chart
 {{- end }}
 {{- else if kindIs "string" $frozen }}
 {{- /* a setting that can still change, which values.schema.json describes */}}
 {{- else if kindIs "map" $given }}
 {{- include "consul.changes" (dict "path" $path "frozen" $frozen "given" $given "alone" $.alone) }}
 {{- else if or (not (kindIs "invalid" $given)) (include "consul.changes" (dict "path" $path "frozen" $frozen "given" dict "alone" $.alone)) }}
-  {{ join "." $path }} would be {{ toJson $given | trunc 200 }} and has settings in the chart
+  {{ join "." $path }} would be {{ include "consul.quoted" (dict "path" $path "value" $given) }} and has settings in the chart
 {{- end }}
 {{- end }}
 {{- if or .alone (not (has "global" .path)) }}
 {{- range $key := keys .given | sortAlpha }}
 {{- if not (or (hasKey $.frozen $key) (and (empty $.path) (hasPrefix "x-" $key))) }}
-  {{ append $.path $key | join "." }} would be {{ index $.given $key | toJson | trunc 200 }} and is not in the chart
+  {{ append $.path $key | join "." }} would be {{ include "consul.quoted" (dict "path" (append $.path $key) "value" (index $.given $key)) }} and is not in the chart
 {{- end }}
 {{- end }}
 {{- end }}
