@@ -5,7 +5,7 @@ from functools import cache, partial
 from typing import Any, TypeAlias
 
 from chartgen.findings import Finding, Rejected, dotted, shortened
-from chartgen.render.document import Answer
+from chartgen.render.document import Answer, without_nulls
 from chartgen.schema import names, templated
 from chartgen.values import helm_scalar, source
 from chartgen.values.placeholders import Expression
@@ -39,7 +39,9 @@ def at_install(
 
     @cache
     def load_renderer() -> Renderer:
-        return make_renderer(values, helpers, release, namespace, upgrade=upgrade, chart=chart, version=version)
+        return make_renderer(
+            without_nulls(values), helpers, release, namespace, upgrade=upgrade, chart=chart, version=version
+        )
 
     def answer(expression: Expression) -> Any:
         if expression not in results:

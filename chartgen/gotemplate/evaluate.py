@@ -222,4 +222,7 @@ class Evaluator:
                 if name in _ONLY_IN_HELM.get(above, ()):
                     raise CannotEvaluate(f".{'.'.join((*above, name))} depends on the installation")
                 self.missing.append((operand.names[: depth + 1], operand.at))
-        return as_go(value) if operand.names[0] == "Values" else value
+        return self._convert_value(value) if operand.names[0] == "Values" else value
+
+    def _convert_value(self, value: Any) -> Any:
+        return as_go(value)

@@ -16,7 +16,7 @@ from chartgen.gotemplate import nodes as go
 from chartgen.gotemplate.errors import CannotEvaluate, HelmFails, Malformed
 from chartgen.gotemplate.evaluate import Evaluator, HelmData, Piece, make_root
 from chartgen.gotemplate.parser import parse
-from chartgen.gotemplate.values import has_incomplete_keys
+from chartgen.gotemplate.values import as_go, has_incomplete_keys
 
 # A template that exceeds these limits is left to Helm.
 _MAX_DEPTH = 30
@@ -126,6 +126,10 @@ class _Execution(Evaluator):
         if isinstance(operand, go.Variable) or (isinstance(operand, go.Pipeline) and operand.variables):
             raise CannotEvaluate("a variable in parentheses")
         return Evaluator._operand(self, operand, dot)
+
+    def _convert_value(self, value: Any) -> Any:
+        # these values are already merged, and Helm keeps a null that removes no default
+        return as_go(value, in_list=True)
 
     def _apply(self, call: go.Call, arguments: Sequence[Any]) -> Any:
         match call.name, arguments:

@@ -107,7 +107,7 @@ def assert_same_objects_as_baked(scenario: Scenario, directory: Path) -> None:
 def assert_no_differences_from_helm(scenario: Scenario, directory: Path) -> None:
     release = Release.build(scenario, directory / "chart")
     changes = run_diff(release.write_manifests(), release.write_diff_argument(), scenario)
-    assert [(change["name"], change["what"], change["fields"]) for change in changes] == []
+    assert not changes, json.dumps(changes, indent=2)
 
 
 def is_restarted(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
