@@ -38,6 +38,7 @@ def values_text(values: Mapping[str, Any], install_values: InstallValues) -> str
 
 def schema_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
     """A draft-07 schema with each value as a default."""
+    values = _restore_install_values(values, install_values)
     head = {"$schema": "http://json-schema.org/draft-07/schema#"}
     about = {"$defs": install_time.definitions([*install_values.values()])} if install_values else {"readOnly": True}
     description = _PARTLY_FIXED if install_values else _FIXED
@@ -49,6 +50,7 @@ def frozen_text(values: Mapping[str, Any], install_values: InstallValues, rename
 
     The values file of the build has the original image names, so these are accepted as well as the new ones.
     """
+    values = _restore_install_values(values, install_values)
     original_names = {new: old for old, new in renamed_images.items()}
     original = (
         images.replaced(values, lambda use: original_names.get(use.image, use.image)) if renamed_images else values
@@ -72,6 +74,14 @@ def are_accepted(
     return tree.same(fixed_values, fixed_built)
 
 
+def _restore_install_values(values: Mapping[str, Any], install_values: InstallValues) -> Mapping[str, Any]:
+    """Add a null for each install-time value whose default the build removed, so that an installation can still set it."""
+    for path in install_values:
+        if not tree.has(values, path):
+            values = tree.replaced(values, path, None)
+    return values
+
+
 def _by_line(data: Any) -> str:
     """JSON with one value in each line, so that people can compare two versions of a chart."""
     return json.dumps(data, separators=(",\n", ": ")) + "\n"
@@ -81,7 +91,11 @@ def _described(value: Any, install_values: InstallValues, path: Path) -> dict[st
     if not isinstance(value, dict) or not value or path in install_values:
         # Helm drops nulls in lists of a chart's own values
         default = {"default": without_nulls(value)}
-        return {**default, "allOf": install_values[path]} if path in install_values else default
+        if path not in install_values:
+            return default
+        limits = install_values[path]
+        # Helm validates a null that removes no default, such as the one in the values file of the build
+        return {**default, "allOf": [{"anyOf": [{"type": "null"}, {"allOf": limits}]}] if value is None else limits}
     if not install_values:
         return {"properties": {key: _described(item, install_values, path) for key, item in value.items()}}
     found: dict[str, Any] = {

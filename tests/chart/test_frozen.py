@@ -36,3 +36,9 @@ def test_original_image_name_is_accepted_and_stays_mirrored(tmp_path: Path) -> N
     assert engine.render(chart, values=values) == engine.render(chart)
     with pytest.raises(engine.HelmError, match=r"global\.image would be"):
         engine.render(chart, values={"global": {"image": "example.com/team/consul:2.1.0"}})
+
+
+def test_install_time_value_that_was_null_at_build_time_can_be_set(tmp_path: Path) -> None:
+    chart = chartgen.compile({"server": {"affinity": None}}, late=["server.affinity"]).write(tmp_path / "chart")
+    files = engine.render(chart, values={"server": {"affinity": "nodeAffinity: {}"}})
+    assert "nodeAffinity" in files["templates/server-statefulset.yaml"]
