@@ -2,12 +2,12 @@
 
 from typing import TYPE_CHECKING, Any
 
-from chartgen.findings import Diagnostic, Rejected, Span
+from chartgen.diagnostics import Diagnostic, Rejected, Span
 from chartgen.version import __version__
 
 if TYPE_CHECKING:
+    from chartgen.api import compile
     from chartgen.chart import Chart
-    from chartgen.compiler.pipeline import compile
 
 __all__ = ["Chart", "Diagnostic", "Rejected", "Span", "__version__", "compile"]
 
@@ -15,7 +15,7 @@ __all__ = ["Chart", "Diagnostic", "Rejected", "Span", "__version__", "compile"]
 def __getattr__(name: str) -> Any:
     # the compiler pulls in all that renders; `chartgen check` in a pre-commit hook should not wait for it
     if name == "compile":
-        from chartgen.compiler.pipeline import compile
+        from chartgen.api import compile
 
         return compile
     if name == "Chart":

@@ -10,6 +10,7 @@
 types:
   AppArmorProfile: {relations: profile}
   ClientIPConfig: {numbers: {timeoutSeconds: [1, 86400]}}
+  ClusterRoleBinding: {required: [roleRef]}
   ConfigMap: {relations: content}
   ConfigMapEnvSource: {required: [name], formats: {name: dns_subdomain}}
   ConfigMapKeySelector: {required: [name, key], formats: {name: dns_subdomain, key: config_key}}
@@ -35,13 +36,14 @@ types:
   HTTPGetAction: {required: [port], formats: {port: port_name}}
   HTTPHeader: {required: [name], formats: {name: header_name}}
   HTTPIngressPath:
-    required: [pathType]
+    required: [backend, pathType]
     formats: {path: url_path}
     choices: {pathType: [Exact, Prefix, ImplementationSpecific]}
   HorizontalPodAutoscaler: {required: [spec]}
   HorizontalPodAutoscalerSpec: {required: [maxReplicas, scaleTargetRef], relations: autoscaler, compares: true}
   Ingress: {required: [spec]}
   IngressRule: {formats: {host: ingress_host}}
+  IngressServiceBackend: {required: [name, port]}
   IngressSpec: {formats: {ingressClassName: dns_subdomain}, relations: ingress}
   IngressTLS: {formats: {hosts: ingress_host, secretName: dns_subdomain}}
   Job: {required: [spec]}
@@ -78,6 +80,7 @@ types:
   PolicyRule: {required: [verbs], relations: rule}
   Probe: {relations: action}
   ResourceRequirements: {relations: container_resources, compares: true}
+  RoleBinding: {required: [roleRef]}
   RoleRef: {required: [kind, name], choices: {kind: [ClusterRole, Role]}}
   RollingUpdateDaemonSet: {formats: {maxSurge: share_of_pods, maxUnavailable: share_of_pods}}
   RollingUpdateDeployment: {formats: {maxSurge: pods_or_percentage, maxUnavailable: share_of_pods}}
@@ -88,6 +91,7 @@ types:
   SecurityContext: {since: {appArmorProfile: {"": 30}}, relations: security}
   Service: {required: [spec]}
   ServicePort: {required: [port], formats: {name: dns_label, targetPort: port_name, appProtocol: qualified_name}}
+  ServiceReference: {required: [name, namespace]}
   ServiceSpec:
     formats: {clusterIP: address_or_none, externalIPs: ip_address, loadBalancerSourceRanges: cidr}
     choices: {type: [ClusterIP, ExternalName, LoadBalancer, NodePort]}

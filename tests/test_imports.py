@@ -10,7 +10,7 @@ PACKAGE = Path(__file__).parent.parent / "chartgen"
 # from the bottom up: each stage may import those before it, and what is in its own row
 STAGES = (
     ("bundle", "findings", "version"),
-    ("secrets",),
+    ("diagnostics", "secrets"),
     ("values",),
     ("gotemplate", "schema"),
     ("kubernetes",),
@@ -23,7 +23,7 @@ STAGES = (
     ("verify",),
     ("chart",),
     ("compiler",),
-    ("diff",),
+    ("api", "diff"),
     ("publishing",),
     ("project",),
     ("editor",),

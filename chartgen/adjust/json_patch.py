@@ -10,6 +10,9 @@ from chartgen.findings import Path, shortened
 from chartgen.values import tree
 from chartgen.values.placeholders import PLACEHOLDER
 
+# far more values than any real object has
+MAX_OBJECT_VALUES = 20_000
+
 
 def pointers(operation: Mapping[str, Any]) -> tuple[str, ...]:
     """The keys of an operation that name a place. Only `move` and `copy` read `from`."""
@@ -21,8 +24,16 @@ def operated(data: Any, operations: Sequence[Any], name: str, origins: Origins) 
     import jsonpatch
     import jsonpointer
 
+    has_copies = any(operation["op"] == "copy" for operation in operations)
+    size = sum(1 for _ in tree.walk(data)) if has_copies else 0
     for number, operation in enumerate(operations):
         pointer = operation["path"]
+        if operation["op"] == "copy":
+            # each copy can double the object
+            size += sum(1 for _ in tree.walk(tree.at(data, _existing(data, operation["from"]))))
+            if size > MAX_OBJECT_VALUES:
+                message = f"the copy operations make {name} too large"
+                raise PatchFails((number,), message, expected=f"at most {MAX_OBJECT_VALUES} values in the object")
         try:
             for key in pointers(operation):
                 data = _copied_along(data, operation[key])

@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 from chartgen import bundle
 from chartgen.chart import checksums, frozen, install_time, metadata, readme, release_name
 from chartgen.chart.fields import PATCHES, Content, Fields, Folder, Published
+from chartgen.diagnostics import exporting_rejections
 from chartgen.findings import Rejected
 from chartgen.render import components, document
 from chartgen.render.document import Answer, Document
@@ -43,7 +44,7 @@ def _with_its_schema(method: Callable[..., T]) -> Callable[..., T]:
 
     @wraps(method)
     def applied(chart: "Chart", *args: Any, **named: Any) -> T:
-        with releases.use(chart.consul):
+        with releases.use(chart.consul), exporting_rejections():
             return method(chart, *args, **named)
 
     return applied
@@ -217,7 +218,8 @@ class Chart(Fields):
         """
         from chartgen.chart import publish
 
-        return publish.publish(self.content, directory, folder=folder)
+        with exporting_rejections():
+            return publish.publish(self.content, directory, folder=folder)
 
     @property
     def content(self) -> Content:

@@ -17,7 +17,7 @@ from chartgen.cli.build_file import chosen, is_given
 from chartgen.cli.chart_options import Choice, chart_options, names_charts
 from chartgen.cli.command import command
 from chartgen.cli.exit_codes import FINDINGS, FINE, exit_code
-from chartgen.cli.missing_values import stop_if_forgotten
+from chartgen.cli.missing_values import reject_defaults_as_next_version, warn_about_unused_values
 from chartgen.cli.output import Output, table
 from chartgen.cli.target import print_next_step, report_target
 from chartgen.compiler import pipeline
@@ -180,7 +180,8 @@ def build(
         return _build_charts(build_file, choice, adjustments, asked, extra, output, failing)
     if extra.scheduler is not None:
         raise click.UsageError(f"--scheduler builds the charts of {FILE}, not named values.")
-    stop_if_forgotten(inputs, output)
+    reject_defaults_as_next_version(inputs, asked.output, asked.name)
+    warn_about_unused_values(inputs, output)
     try:
         finder = TargetFinder(build_file)
         asked = asked.with_candidates(target_flags, finder.inspect_build_file(asked.files))

@@ -9,7 +9,7 @@ from click.core import ParameterSource
 from chartgen import project
 from chartgen.cli import options as common
 from chartgen.cli.chart_options import SINGLE_CHART, Choice, names_charts
-from chartgen.cli.missing_values import stop_if_forgotten
+from chartgen.cli.missing_values import warn_about_unused_values
 from chartgen.cli.output import Output
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
@@ -156,13 +156,13 @@ class OneChart(NamedTuple):
         """The values, and the options to compile them with.
 
         If a chart is `expected`, the options have the baseline beside the values, a finding says when there are no values, and
-        UsageError is raised if the current folder has some. `given` are fields of `Options` for values that are not of the build
+        a warning is printed if the current directory has some. `given` are fields of `Options` for values that are not of the build
         file. Raises as `single`, `Inputs.read` and `Adjustments.read` do.
         """
         found = common.read_build_file(ignore=ignore)
         if self.chart_name is None:
             if expected:
-                stop_if_forgotten(self.inputs, output)
+                warn_about_unused_values(self.inputs, output)
             with_baseline = self.inputs.files if expected else ()
             alterations = baseline_file.with_baseline(with_baseline, self.adjustments.read())
             read = self.inputs.read(expected=expected)

@@ -15,7 +15,6 @@ from chartgen.cli.chart_options import COMPARED_CHARTS
 from chartgen.cli.command import command, typed
 from chartgen.cli.exit_codes import FINDINGS, FINE
 from chartgen.cli.install_values import check_install_values, install_values_option
-from chartgen.cli.missing_values import values_here
 from chartgen.cli.output import Output
 from chartgen.cli.target import print_next_step
 from chartgen.compiler.options import Options
@@ -155,7 +154,6 @@ def _validate_states(old: str | None, new: str | None, inputs: Inputs, *, has_re
         return old, old
     if old is None or new is None:
         raise click.UsageError("Name two states: `chartgen diff OLD NEW`, or `chartgen diff --chart NAME`")
-    _stop_if_forgotten(old, new, inputs)
     return old, new
 
 
@@ -165,17 +163,6 @@ def _read_states(old: str, new: str, inputs: Inputs, options: Options) -> tuple[
         first, second = comparison.read(old, new, inputs, options, resolve_target(options.candidates))
         gaps = [*gate.find_gaps(first, comparison.list_files(old)), *gate.find_gaps(second, comparison.list_files(new))]
     return first, second, gaps
-
-
-def _stop_if_forgotten(old: str, new: str, inputs: Inputs) -> None:
-    """Raises UsageError if a state names no file of values, and the current folder has some."""
-    alone = [state for state in (old, new) if comparison.names_no_file(state)]
-    files = values_here() if alone and not inputs.files else []
-    if files:
-        command = typed(changed={state: f"{files[0]},{state}" for state in alone})
-        raise click.UsageError(
-            f"{alone[0]} names no file, but there is {files[0]}. Name the file before it:\n\n  {command}"
-        )
 
 
 def _inspect_states(old: str, new: str, inputs: Inputs, build_file: BuildFile) -> Iterator[Candidate]:

@@ -1,4 +1,4 @@
-"""Stops a command that names no values if the current folder has some: the defaults are not what its user means."""
+"""Warns when a command uses the defaults although the current directory has a values file."""
 
 import re
 from pathlib import Path
@@ -36,19 +36,29 @@ def values_here() -> list[str]:
     return [name for name in found if Path(name).parent == Path()]
 
 
-def stop_if_forgotten(inputs: Inputs, output: Output) -> None:
-    """Raises UsageError if no values are named and there are files of them here, with a command that names one.
+def warn_about_unused_values(inputs: Inputs, output: Output) -> None:
+    """Print a warning and the corrected command if no values file is given although there is one here."""
+    if files := values_here() if not inputs.files else []:
+        command = typed(more=("-f", files[0]))
+        output.info(f"warning: {files[0]} is not used because no values file was given. To use it:\n\n  {command}\n")
 
-    With --set flags alone, it only says so: they may be all that the user wants to change.
-    """
-    files = values_here() if not inputs.files else []
-    if not files:
+
+def reject_defaults_as_next_version(inputs: Inputs, output_directory: str, name: str) -> None:
+    """Raise UsageError if a build without any values would succeed a chart version that was built from values."""
+    if inputs.files or inputs.flags:
         return
-    if inputs.flags:
-        output.info(f"{files[0]} is not used. With it: {typed(more=('-f', files[0]))}")
+    from chartgen.chart import metadata, released
+
+    entries = released.released(Path(output_directory)).entries.get(name, ())
+    annotations = (entries[0].get("annotations") or {}) if entries else {}
+    flags = str(annotations.get(metadata.FLAGS) or "").split()
+    of_defaults = f"sha256:{metadata.inputs_digest(schema.defaults(), flags)}"
+    if annotations.get(metadata.INPUTS, of_defaults) == of_defaults:
         return
-    has = f"there is {files[0]}" if len(files) == 1 else f"there are {', '.join(files)}"
-    raise click.UsageError(
-        f"No values are named, but {has}. Name the file:\n\n  {typed(more=('-f', files[0]))}\n\n"
-        f"For the defaults, name an empty map:  echo '{{}}' | {typed(more=('-f', '-'))}"
-    )
+    if files := metadata.values_files_in(annotations) or values_here()[:1]:
+        with_values = typed(more=[argument for file in files for argument in ("-f", file)])
+        raise click.UsageError(
+            f"No values were given, but {name} {entries[0]['version']} was built from values, and its next version "
+            f"would reset them all. Pass the values:\n\n  {with_values}\n\n"
+            f"To publish the defaults, pass an empty map:\n\n  echo '{{}}' | {typed(more=('-f', '-'))}"
+        )

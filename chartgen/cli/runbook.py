@@ -4,7 +4,7 @@ import click
 
 from chartgen.cli.build_file import OneChart, one_chart_options, single
 from chartgen.cli.command import command
-from chartgen.cli.missing_values import stop_if_forgotten
+from chartgen.cli.missing_values import warn_about_unused_values
 from chartgen.cli.options import Adjustments, output_options, read_build_file, target_options
 from chartgen.cli.output import Output, table
 from chartgen.compiler import pipeline
@@ -47,7 +47,7 @@ def runbook(given: OneChart, output: Output, target_flags: Candidate, task: str)
         hint = f"did you mean {near}?" if near else f"there are {', '.join(names)}"
         raise click.BadParameter(f"there is no run-book {task}; {hint}", param_hint="TASK")
     if task and given.chart_name is None:
-        stop_if_forgotten(given.inputs, output)
+        warn_about_unused_values(given.inputs, output)
     read, options = given.read(output)
     baseline = baseline_file.with_baseline(given.inputs.files, options.alterations)
     target = options._replace(alterations=baseline).with_candidates(target_flags).resolve_target(read.sources)

@@ -1,9 +1,9 @@
 """Changes the documents of a chart beyond what values say: patches, other image names, a baseline."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from chartgen import render, schema, values, verify
+from chartgen import schema, values
 from chartgen.adjust import Alterations, Done, images, patching
 from chartgen.adjust.patching import Gone
 from chartgen.chart import install_time
@@ -95,24 +95,3 @@ def with_baseline(
     )
     documents, kept = objects.kept(rendered.documents, baseline, answer)
     return rendered._replace(documents=documents), done._replace(kept=kept, baseline=baseline)
-
-
-def patches_that_fail(found: Checked, options: Options) -> Iterator[Finding]:
-    """A finding for each patched object that has such a form that the other checks fail on it."""
-    if found.alterations is None or not found.alterations.patches:
-        return
-    rendered, _, _ = adjusted(render.render(found.view, found.facts, options.only), found)
-    others = [document for document in rendered.documents if not document.marks]
-    for document in rendered.documents:
-        span = next((mark.span for mark in document.marks if mark.span is not None), None)
-        if span is None:
-            continue
-        try:
-            verify.check(rendered._replace(documents=(*others, document)), found.opened, None)
-        except (AttributeError, KeyError, TypeError, ValueError):
-            yield Finding(
-                "patch-fails",
-                f"with its patches the {document.kind} has a form that none has",
-                spans=(span,),
-                hint="a map where there was a map, a list where there was a list",
-            )

@@ -9,7 +9,6 @@ from chartgen import render, schema, values, verify
 from chartgen.adjust import Done
 from chartgen.chart import Chart, release_size
 from chartgen.compiler import adjustments, checks, wrong_values
-from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.checks import Checked
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Path, Rejected, any_error
@@ -20,39 +19,6 @@ from chartgen.values import source
 from chartgen.values.inputs import Read, read_each
 
 Values: TypeAlias = Mapping[str, Any] | str | os.PathLike[str]
-
-
-def compile(
-    values: Values | Sequence[Values] | None = None,
-    *,
-    strict: bool = True,
-    late: Sequence[str] = (),
-    consul: str | None = None,
-    kube_version: str | None = None,
-    name: str = "consul",
-    version: str = "0.1.0",
-    given: Values | Sequence[Values] | None = None,
-) -> Chart:
-    """Compiles values (a mapping, a file's path, or several of them, the last winning) into a chart.
-
-    `consul` is the release of Consul that the chart is for, such as `2.0`; by default that of pinned images, or the newest.
-    With `strict` off, unknown keys and doubtful values are warnings (`Chart.diagnostics`) instead of errors. If the last file
-    has a baseline beside it, the chart keeps that. Raises Rejected with every finding.
-    `given` is the name of `values` in chartgen 0.1.
-    """
-    if values is None:
-        values = given
-    if values is None:
-        raise TypeError("compile() needs values: a mapping, a file's path, or a list of them")
-    several = [values] if isinstance(values, (Mapping, str, os.PathLike)) else list(values)
-    last = several[-1] if several else {}
-    files = () if isinstance(last, Mapping) else (os.fspath(last),)
-    all_files = tuple(os.fspath(item) for item in several if not isinstance(item, Mapping))
-    options = Options(
-        strict=strict, late=tuple(late), consul=consul, kube_version=kube_version, name=name, version=version,
-        alterations=baseline_file.with_baseline(files, None), values_files=all_files,
-    )  # fmt: skip
-    return compile_sources(read(values), options)
 
 
 def read(given: Values | Sequence[Values]) -> Read:
@@ -105,7 +71,7 @@ def check(given: Read, options: Options) -> Checked:
                 if not options.only and not any_error(judged.findings):
                     judged = judged.adding(release_size.findings(made, found.merged))
                 found, chart = judged, None if any_error(judged.findings) else made
-            except (Rejected, *wrong_values.FAILURES) as failed:
+            except Rejected as failed:
                 found = found._replace(findings=wrong_values.causes(failed, found, options))
         found = found._replace(findings=unfilled.summarized(found.findings, found.merged.user))
         found = found._replace(findings=verify.images.merge_findings(found.findings))

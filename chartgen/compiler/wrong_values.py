@@ -4,17 +4,14 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from chartgen import render, schema, values
-from chartgen.compiler import adjustments, checks
+from chartgen.compiler import checks
 from chartgen.compiler.checks import WRONG_TYPE, Checked
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Path, Rejected, single
 from chartgen.values import tree
-from chartgen.values.reads import SetAside, touches
+from chartgen.values.reads import touches
 from chartgen.values.source import Source
 from chartgen.verify import images, refused
-
-# what the stages after the rules raise if a value or a patched object has a type that they do not expect
-FAILURES = (SetAside, AttributeError, KeyError, TypeError, ValueError)
 
 
 def refused_in_the_rest(found: Checked, options: Options) -> list[Finding]:
@@ -35,9 +32,9 @@ def refused_in_the_rest(found: Checked, options: Options) -> list[Finding]:
     return [finding for finding in findings if finding.path and not any(touches(finding.path, path) for path in wrong)]
 
 
-def causes(failed: Exception, found: Checked, options: Options) -> tuple[Finding, ...]:
-    """The findings that explain why templates or checks failed. Raises the failure again if the fault is chartgen's own."""
-    raised = failed.diagnostics if isinstance(failed, Rejected) else ()
+def causes(failed: Rejected, found: Checked, options: Options) -> tuple[Finding, ...]:
+    """Return the findings that explain why rendering was rejected."""
+    raised = failed.diagnostics
     # only lenient mode gets here with values of a wrong type, or of another chart
     wrong = [finding for finding in found.findings if finding.about in (*WRONG_TYPE, "other file")]
     if wrong:
@@ -50,10 +47,6 @@ def causes(failed: Exception, found: Checked, options: Options) -> tuple[Finding
             raised = tuple(finding for finding in raised if finding.code not in ("template-error", "wrong-type"))
         except Rejected as still:
             raised = still.diagnostics
-    elif not raised:
-        wrong = [*adjustments.patches_that_fail(found, options)]
-        if not wrong:
-            raise failed
     # a file of another chart is the cause only if no value is named
     named = [finding._replace(weight="refused") for finding in wrong if not raised or finding.about != "other file"]
     return (*(named or found.findings), *(_at_value(finding, found.merged.sources) for finding in raised))

@@ -21,7 +21,6 @@ from chartgen.target import Candidate, Target, resolve_target
 from chartgen.values import effective, layer, source, tree
 from chartgen.values.findings import reject
 from chartgen.values.inputs import Inputs
-from chartgen.values.reads import SetAside
 from chartgen.values.source import Source
 from chartgen.version import check_format
 
@@ -149,7 +148,7 @@ def _with_causes(state: State, path: str, files: Mapping[str, bytes], meta: Mapp
     try:
         chart = recompile.compiled(path, files, meta)
         marks = causes.marks(chart, target)
-    except (Rejected, SetAside, AttributeError, KeyError, TypeError, ValueError):
+    except Rejected:
         return state
     old_names = {new: old for old, new in metadata.renamed_in(meta["annotations"]).items()}
     renamed: dict[str, list[tuple[Any, str]]] = {}

@@ -11,7 +11,6 @@ from chartgen.findings.paths import Path, dotted, shortened
 
 __all__ = [
     "MAX_FINDINGS",
-    "Diagnostic",
     "Finding",
     "Fix",
     "Hint",
@@ -131,10 +130,6 @@ class Finding(_Fields):
 
     def _asdict(self) -> dict[str, Any]:
         return {**super()._asdict(), "fix": self.fix}
-
-
-# the name of the class for programs
-Diagnostic = Finding
 
 
 def _kind(code: str) -> Kind:

@@ -65,9 +65,11 @@ def _in_value(node: Any, type: str, path: Path, version: Version) -> Iterator[Ob
     # in Python, true is a number
     if not isinstance(node, python_types) or (isinstance(node, bool) and type != "boolean"):
         name = next(key for key in reversed(path) if isinstance(key, str))
-        yield ObjectFinding(path, f"{name} is not {expected}", expected)
+        yield ObjectFinding(path, f"{name} is not {expected}", expected, is_malformed=True)
     elif isinstance(node, list):
         for number, item in enumerate(node):
+            if item is None and type[1:-1] not in _SCALARS:
+                yield ObjectFinding((*path, number), f"an item of {path[-1]} is null", "a map", is_malformed=True)
             yield from _in_value(item, type[1:-1], (*path, number), version)
     elif isinstance(node, dict):
         fields = bundle.table("kubernetes_fields").get(type)
@@ -85,7 +87,9 @@ def _in_map(
     type = types.named(name)
     for key in type.required:
         if node.get(key) in (None, "", [], {}):
-            yield ObjectFinding((*path, key), f"the field {key} is missing or empty", "a value")
+            yield ObjectFinding(
+                (*path, key), f"the field {key} is missing or empty", "a value", is_malformed=node.get(key) is None
+            )
     for key, value in node.items():
         if key in fields:
             # most fields are text
@@ -152,7 +156,9 @@ def _duplicates(node: Any, keys: Sequence[str], path: Path) -> Iterator[ObjectFi
     for number, entry in enumerate(node if isinstance(node, list) else ()):
         given = entry if isinstance(entry, dict) else {}
         values = tuple(given.get(key) or ("TCP" if key == "protocol" else None) for key in keys)
-        if all(isinstance(value, (str, int)) and not unknown(value) for value in values) and values in seen:
+        if not all(isinstance(value, (str, int)) and not unknown(value) for value in values):
+            continue
+        if values in seen:
             # `port` for containerPort
             word = re.findall("[A-Z]?[a-z]+", keys[0])[-1].lower()
             message = f"the {word} {values[0]} occurs twice"

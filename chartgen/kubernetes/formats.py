@@ -8,6 +8,7 @@ import math
 import re
 from collections.abc import Callable
 from contextlib import suppress
+from decimal import Decimal
 from typing import Any
 
 from chartgen.values.placeholders import OPEN
@@ -19,11 +20,11 @@ LABEL_LENGTH, SUBDOMAIN_LENGTH = 63, 253
 _ACTION = "\ue000"
 _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 _NAME_PART = r"([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]"
-_QUANTITY = r"([+-]?)([0-9]+\.?[0-9]*|\.[0-9]+)([numkMGTPE]?|[KMGTPE]i|[eE][+-]?[0-9]{1,3})"
+_QUANTITY = r"([+-]?)([0-9]{1,99}(?:\.[0-9]{0,99})?|\.[0-9]{1,99})([numkMGTPE]?|[KMGTPE]i|[eE][+-]?[0-9]{1,3})"
 _FACTORS = {
-    "n": 1e-9, "u": 1e-6, "m": 1e-3, "": 1.0, "k": 1e3, "M": 1e6, "G": 1e9, "T": 1e12, "P": 1e15, "E": 1e18,
-    **{f"{prefix}i": 1024.0**power for power, prefix in enumerate("KMGTPE", 1)},
-}  # fmt: skip
+    **{prefix: f"1e{3 * power}" for power, prefix in enumerate(["n", "u", "m", "", *"kMGTPE"], -3)},
+    **{f"{prefix}i": str(1024**power) for power, prefix in enumerate("KMGTPE", 1)},
+}
 
 
 def unknown(value: Any) -> bool:
@@ -161,5 +162,5 @@ def amount(quantity: Any) -> float | None:
     if match is None:
         return None
     sign, number, suffix = match.groups()
-    size = float(number) * _FACTORS[suffix] if suffix in _FACTORS else float(f"{number}{suffix}")
-    return -size if sign == "-" else size
+    # multiply exactly and round once, so that equal quantities such as 700m and 0.7 give the same float
+    return float(Decimal(f"{sign}{number}") * Decimal(_FACTORS.get(suffix) or f"1{suffix}"))

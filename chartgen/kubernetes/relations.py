@@ -20,7 +20,8 @@ class ObjectFinding(NamedTuple):
     """Something in an object that Kubernetes refuses: the path, what is wrong, and what is expected there.
 
     The API server silently removes a field with one of the other codes. `compares` is true if it is about several
-    settings, so that another value could be the wrong one.
+    settings, so that another value could be the wrong one. `is_malformed` is true if a field has the wrong type or a required
+    field is missing, so that other checks cannot read the object.
     """
 
     path: Path
@@ -28,6 +29,7 @@ class ObjectFinding(NamedTuple):
     expected: str = ""
     code: Literal["refused-by-kubernetes", "dropped-by-kubernetes", "no-such-field"] = "refused-by-kubernetes"
     compares: bool = False
+    is_malformed: bool = False
 
 
 def _given(node: Node, names: Collection[str]) -> list[str]:

@@ -128,6 +128,7 @@ def _with_settings(document: Document, pods: Mapping[str, Any]) -> Document:
     data = document.head
     settings = [*_settings(pods, workload(document))]
     for setting in settings:
+        _check_type(setting)
         if setting.name == "labels":
             _check_labels(setting, document)
         for path in _fields(setting.name, tree.at(data, place)):
@@ -180,6 +181,14 @@ def _with_items(setting: _Setting, own: list[Any]) -> list[Any]:
                 raise setting.refused(message, "choose a different name", number, "name")
     kept = [given.get(identity(item), item) if setting.wins else item for item in own]
     return [*kept, *(item for item in setting.value if identity(item) not in there)]
+
+
+def _check_type(setting: _Setting) -> None:
+    """Raise Rejected if a value that is merged item by item has the wrong type, which lenient mode lets through."""
+    if setting.name == "labels" and not isinstance(setting.value, Mapping):
+        raise setting.refused(f"{dotted(setting.path)} is not a map", "write one `name: value` entry per label")
+    if setting.name in _ADDED and not isinstance(setting.value, list):
+        raise setting.refused(f"{dotted(setting.path)} is not a list", "start each entry with `- `")
 
 
 def _check_labels(setting: _Setting, document: Document) -> None:

@@ -22,12 +22,16 @@ def check(
     removed objects, by the objects' names. With `schemas`, this includes what the strict schemas of that version of Kubernetes
     refuse (without a version: the newest).
     """
+    if refused.has_malformed_object(rendered.documents, version):
+        # the other checks rely on the types of fields
+        return refused.check(rendered.documents, merged, version)
     broken = refused.broken(rendered.documents, version)
+    readable = [document for document in rendered.documents if document not in broken]
     found = references.check(rendered.documents, merged, rendered.secrets, broken, removed)
-    found += network.check([document for document in rendered.documents if document not in broken])
+    found += network.check(readable)
     found += refused.check(rendered.documents, merged, version)
-    found += images.check(rendered.documents, merged)
-    found += clusters.in_restricted_namespace(rendered.documents, merged)
+    found += images.check(readable, merged)
+    found += clusters.in_restricted_namespace(readable, merged)
     found += clusters.on_openshift(rendered.documents, merged, version)
     if schemas:
         found += admission.check(rendered.documents, version, merged)

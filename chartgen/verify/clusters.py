@@ -13,6 +13,8 @@ from chartgen.render import pods
 from chartgen.render.document import Document
 from chartgen.schema.kube_version import MAINTAINED
 from chartgen.values import Merged, tree
+from chartgen.verify import origin
+from chartgen.verify.needs import readable
 
 _RESTRICTED = (pods.KEY, pods.RESTRICTED)
 _OPENSHIFT = ("global", "openshift", "enabled")
@@ -31,12 +33,16 @@ def in_restricted_namespace(documents: Iterable[Document], merged: Merged) -> It
         return
     for document in documents:
         if broken := [*violations(pod_spec(document.head))]:
-            name = pods.workload(document)
-            pods_of = f"{document.kind} {document.template.removesuffix('.yaml')}"
-            message = f"the pods of the {pods_of} break the standard: {'; '.join(broken)}"
-            usual = f"set pods.{name}.containerSecurityContext, or use a namespace without the standard"
             spans = values.value_spans_of(_RESTRICTED, merged.sources)
-            yield Finding("pod-not-restricted", message, path=_RESTRICTED, spans=spans, hint=_HINTS.get(name, usual))
+            if document.written:
+                name, spans = readable(document.name), origin.spans_of_text(document, document.kind)
+                hint = "set securityContext in this manifest; pods.restricted does not change extra manifests"
+            else:
+                name, workload = document.template.removesuffix(".yaml"), pods.workload(document)
+                usual = f"set pods.{workload}.containerSecurityContext, or use a namespace without the standard"
+                hint = _HINTS.get(workload, usual)
+            message = f"the pods of the {document.kind} {name} break the standard: {'; '.join(broken)}"
+            yield Finding("pod-not-restricted", message, path=_RESTRICTED, spans=spans, hint=hint)
 
 
 def on_openshift(documents: Iterable[Document], merged: Merged, version: tuple[int, int] | None) -> Iterator[Finding]:

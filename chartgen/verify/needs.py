@@ -15,8 +15,8 @@ _REFERENCES = {
     "secretKeyRef": "Secret", "configMapKeyRef": "ConfigMap", "secretRef": "Secret", "configMapRef": "ConfigMap",
 }  # fmt: skip
 _OF_RELEASE = placeholder(".Release.Namespace")
-# $(NAME), which Kubernetes replaces; scripts contain $(command) in lower case
-_VARIABLE = r"\$\(([A-Z_][A-Z0-9_]*)\)"
+# $(NAME), which Kubernetes replaces; scripts contain $(command) in lower case. $$ escapes a dollar sign
+_VARIABLE = r"\$\$|\$\(([A-Z_][A-Z0-9_]*)\)"
 
 
 class Need(NamedTuple):
@@ -94,7 +94,7 @@ def readable_labels(selector: Mapping[str, Any]) -> str:
 
 def variables(text: Any) -> list[str]:
     """The variables that Kubernetes replaces in a text."""
-    return re.findall(_VARIABLE, text) if isinstance(text, str) else []
+    return [name for name in re.findall(_VARIABLE, text) if name] if isinstance(text, str) else []
 
 
 def _undefined_variables(container: Mapping[str, Any]) -> Iterator[Need]:

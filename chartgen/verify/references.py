@@ -47,7 +47,7 @@ class _Missing(NamedTuple):
             # a patch that removed the object, or changed the labels of the pods
             spans = tuple(chart.patched[key] for key in (self.name, *self.selector) if key in chart.patched)[:1]
         message = readable(f"the {document.kind} {document.name} needs a {self.kind} that does not exist")
-        hint = f"{document.template} refers to it"
+        hint = f"{spans[0].source if document.written and spans else document.template} refers to it"
         if self.kind == "Secret":
             hint += "; if the cluster already has it, set its name in your values"
         return Finding("dangling-reference", message, path=place, spans=spans, found=readable(self.name), hint=hint)

@@ -93,12 +93,19 @@ def broken(documents: Iterable[Document], version: tuple[int, int] | None) -> li
     return [document for document in documents if document.written and _checked(document, version).about_fields]
 
 
+def has_malformed_object(documents: Iterable[Document], version: tuple[int, int] | None) -> bool:
+    """Return whether a value or a patch gave one of the chart's own objects a shape that other checks cannot read."""
+    own = (document for document in documents if not document.text and not document.written)
+    return any(finding.is_malformed for document in own for finding in _checked(document, version).about_fields)
+
+
 def _part(node: Any, path: Path) -> Any:
+    """Return the value at a path, or the deepest part of it that exists."""
     for key in path:
-        try:
-            node = node[key]
-        except (KeyError, IndexError, TypeError):
-            return node
+        is_item = isinstance(node, list) and isinstance(key, int) and key < len(node)
+        if not is_item and not (isinstance(node, Mapping) and key in node):
+            break
+        node = node[key]
     return node
 
 

@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 import yaml
 
+import chartgen
 from chartgen import rules, schema
 from chartgen.compiler import checks, pipeline
 from chartgen.compiler.options import Options
@@ -74,7 +75,7 @@ def test_second_entry_of_each_list_is_used_or_reported() -> None:
         first, second = ("10.9.8.1", "10.9.8.2") if "IP" in str(path[-1]) else ("first-entry", "second-entry")
         if not nodes.accepts(path, [first, second]):
             continue
-        chart = pipeline.compile(tree.replaced(values, path, [first, second]), strict=False)
+        chart = chartgen.compile(tree.replaced(values, path, [first, second]), strict=False)
         text = str([document.head for document in chart.documents])
         if first in text and second not in text and (*path, 1) not in [finding.path for finding in chart.diagnostics]:
             ignored.append(path)

@@ -36,10 +36,11 @@ def kinds(node: Mapping[str, Any]) -> str:
 
 
 def rules_about(found: Setting) -> Iterator[tuple[str, str]]:
-    """(slug, reason) of each rule that reads the setting, or a section with it. Rules that read few settings come first."""
+    """(slug, reason) of each rule that reads the value, a part of it, or a section with it. Rules that read few settings come first."""
     above = {dotted(path) for path in tree.upwards(found.path)}
+    inside = f"{dotted(found.path)}."
     for slug, read in sorted(bundle.table("rule_reads").items(), key=lambda each: (len(each[1]), each[0])):
-        if not above.isdisjoint(read):
+        if not above.isdisjoint(read) or any(path.startswith(inside) for path in read):
             yield slug, rules.kinds()[slug].text
 
 

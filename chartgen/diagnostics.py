@@ -1,0 +1,69 @@
+"""Findings as the public Python API returns them, with everything that programs written for earlier releases use.
+
+The module's name is part of that promise: findings that chartgen 0.1 and 0.2 pickled refer to it.
+"""
+
+import dataclasses
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from typing import Any, cast
+
+from chartgen.findings import Finding, Fix, Mend, Rejected, Span
+
+__all__ = ["Diagnostic", "Fix", "Mend", "Rejected", "Span", "export_findings", "exporting_rejections"]
+
+_UNSET: Any = object()
+
+
+@dataclasses.dataclass
+class _Aliases:
+    """Dataclass fields that are not in the tuple. `replace` passes an InitVar on, and `asdict` omits it."""
+
+    fix: Fix | None = None
+    shown_at: None = None
+    current_fix: dataclasses.InitVar[Fix | None] = None
+
+
+class Diagnostic(Finding):
+    """One finding, made of plain strings and tuples. `fix` and `mend` are two names for the same field."""
+
+    __slots__ = ()
+    __dataclass_fields__ = vars(Finding)["__dataclass_fields__"] | _Aliases.__dataclass_fields__
+    # commit d029a6f7 had this 14th field, which was always None outside reports
+    shown_at = None
+
+    def __new__(cls, *fields: Any, current_fix: Any = _UNSET, **named: Any) -> "Diagnostic":
+        named.pop("shown_at", None)
+        # `dataclasses.replace` passes both names; the caller changed the one that differs from `current_fix`
+        if named.get("fix") is current_fix:
+            del named["fix"]
+        return cast("Diagnostic", super().__new__(cls, *fields[: len(cls._fields)], **named))
+
+    @property
+    def current_fix(self) -> Fix | None:
+        return self.fix
+
+
+def export_findings(findings: Iterable[Finding]) -> tuple[Diagnostic, ...]:
+    """Convert findings to the public type. Hints become plain strings, which any serializer accepts."""
+    return tuple(
+        Diagnostic(
+            *finding._replace(
+                message=str(finding.message),
+                found=str(finding.found),
+                expected=str(finding.expected),
+                hint=str(finding.hint),
+                parts=export_findings(finding.parts),
+            )
+        )
+        for finding in findings
+    )
+
+
+@contextmanager
+def exporting_rejections() -> Iterator[None]:
+    """Give a `Rejected` that the block raises the public type of findings."""
+    try:
+        yield
+    except Rejected as rejected:
+        raise Rejected(export_findings(rejected.diagnostics)) from None

@@ -1,0 +1,101 @@
+"""Bad input becomes a finding about that input, and a bug surfaces as a bug."""
+
+import json
+
+import pytest
+
+from chartgen import verify
+from chartgen.adjust import Alterations, patches
+from chartgen.compiler import pipeline
+from chartgen.compiler.options import Options
+from chartgen.kubernetes.formats import amount
+from chartgen.values import source
+
+SMALL = {"connectInject": {"enabled": False}}
+
+
+def check_with_patches(content, values=SMALL):
+    text = json.dumps(content)
+    alterations = Alterations(patches=(patches.of(source.read_text(text.encode(), "mine.yaml"), text),))
+    return pipeline.check(pipeline.read(values), Options(alterations=alterations))
+
+
+def make_job(command):
+    container = {"name": "main", "image": "busybox:1.37", "command": ["sh", "-c", command]}
+    spec = {"template": {"spec": {"restartPolicy": "Never", "containers": [container]}}}
+    return {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "mine"}, "spec": spec}
+
+
+def list_errors(result):
+    return [(finding.code, finding.spans[0].source) for finding in result.findings if finding.severity == "error"]
+
+
+@pytest.mark.parametrize("error", [AttributeError, KeyError, TypeError, ValueError])
+def test_internal_error_is_not_blamed_on_a_patch(monkeypatch, error):
+    def fail(*_, **__):
+        raise error
+
+    monkeypatch.setattr(verify, "check", fail)
+    with pytest.raises(error):
+        check_with_patches({"objects": [make_job("true")]})
+
+
+@pytest.mark.parametrize(
+    ("kind", "operation"),
+    [
+        ("StatefulSet", {"op": "replace", "path": "/spec/template/spec/volumes", "value": "text"}),
+        ("StatefulSet", {"op": "replace", "path": "/spec/template/spec/containers", "value": [None]}),
+        ("StatefulSet", {"op": "replace", "path": "/spec/template/metadata", "value": [1]}),
+        ("Service", {"op": "remove", "path": "/spec"}),
+        ("RoleBinding", {"op": "remove", "path": "/roleRef"}),
+    ],
+)
+def test_malformed_patched_object_is_reported_at_the_patch(kind, operation):
+    result = check_with_patches({"patches": [{"kind": kind, "name": "server", "json": [operation]}]})
+    assert set(list_errors(result)) == {("refused-by-kubernetes", "mine.yaml")}
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"client": {"enabled": True, "livenessProbe": "x"}},
+        {"pods": {"defaults": {"env": [1]}}},
+        {"pods": {"defaults": {"volumes": {"a": [1]}}}},
+        {"pods": {"server": {"labels": 7}}},
+        {"pods": {"server": {"labels": "x"}}},
+        {"server": {"extraContainers": {"a": [1]}}},
+        {"server": {"ports": {"serflan": {"port": [{"a": 1}]}}}},
+        {"global": {"enterpriseLicense": {"secretName": [1], "secretKey": "key"}}},
+    ],
+)
+def test_wrong_type_in_lenient_mode_is_reported_without_a_traceback(values):
+    result = pipeline.check(pipeline.read([SMALL, values]), Options(strict=False))
+    codes = {finding.code for finding in result.findings}
+    assert codes & {"refused-by-kubernetes", "bad-pods"}
+    assert "template-error" not in codes
+    assert result.chart is None or (result.chart.files and result.chart.manifests())
+
+
+def test_extra_workload_that_is_not_restricted_gets_a_warning():
+    result = check_with_patches({"objects": [make_job("true")]}, {**SMALL, "pods": {"restricted": True}})
+    (warning,) = (finding for finding in result.findings if finding.code == "pod-not-restricted")
+    assert (result.chart is not None, warning.spans[0].source) == (True, "mine.yaml")
+
+
+def test_escaped_variable_is_not_a_reference():
+    assert list_errors(check_with_patches({"objects": [make_job("echo $$(FOO)")]})) == []
+    result = check_with_patches({"objects": [make_job("echo $$$(FOO)")]})
+    assert [each.hint for each in result.findings if each.severity == "error"] == ["mine.yaml refers to it"]
+
+
+def test_patch_that_doubles_an_object_again_and_again_is_rejected():
+    copies = [{"op": "copy", "from": "/spec", "path": f"/spec/x{number}"} for number in range(26)]
+    result = check_with_patches({"patches": [{"kind": "StatefulSet", "name": "server", "json": copies}]})
+    assert [each.expected for each in result.findings if each.code == "patch-fails"] == [
+        "at most 20000 values in the object"
+    ]
+
+
+def test_equal_quantities_compare_equal():
+    assert all(amount(f"{millis}m") == amount(millis / 1000) == amount(f"{millis}e-3") for millis in range(1, 1001))
+    assert amount("1.1Gi") == amount("1126.4Mi") > amount("1.1G")
