@@ -13,9 +13,10 @@ from chartgen.compiler.options import Options
 from chartgen.diff import gate, groups
 from chartgen.diff.state import State
 from chartgen.findings import Finding, Rejected
+from chartgen.project import FILE
 from chartgen.project.revision import Revision
 from chartgen.target import resolve_target
-from chartgen.values import files
+from chartgen.values import files, source
 from chartgen.values.inputs import Inputs
 
 
@@ -58,7 +59,21 @@ def read_states(
         hint = "if it was renamed, commit the rename by itself; for a first installation, omit --fail-on"
         gaps.append(Finding("cannot-compare", f"cannot compare: {new.name} did not exist at {label}", hint=hint))
         warnings.append(Finding("no-release", f"comparing with {old.name}", hint=""))
+    if _has_build_file_changed(revision):
+        message = f"{FILE} has changed since {label}, and comparing one file does not cover that change"
+        hint = f"omit the file to compare the charts of {FILE}"
+        gaps.append(Finding("cannot-compare", f"cannot compare: {message}", hint=hint))
+        warnings.append(Finding("cannot-compare", message, "unwise", hint=hint))
     return replace(old, findings=(*warnings, *old.findings)), new, gaps
+
+
+def _has_build_file_changed(revision: Revision) -> bool:
+    """Return whether the keys of chartgen.yaml that shape a chart, such as `consul`, differ from those at the revision."""
+    if not revision.has(FILE) and revision.is_unversioned(FILE):
+        return False
+    old = source.read_text(revision.read(FILE), FILE).data if revision.has(FILE) else {}
+    new = source.read_file(FILE).data if Path(FILE).is_file() else {}
+    return any(old.get(key) != new.get(key) for key in ("charts", "defaults"))
 
 
 def _list_paths(named: list[str], inputs: Inputs, adjustments: Adjustments) -> Iterator[str]:

@@ -333,7 +333,7 @@ def enabled_given_as_text(v: Values, s: Facts) -> Harmful:
         value = at(v, path)
         if isinstance(value, str) and value not in ("-", ""):
             ways = set_to(path, value == "true").ways if value in ("true", "false") else ()
-            hint = Hint("write it without quotes", ways)
+            hint = Hint("write true to keep it enabled, or false without quotes to disable it", ways)
             yield RuleFinding(f"{path} is text, and all text counts as true", (path,), hint, "true or false")
 
 

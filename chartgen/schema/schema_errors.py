@@ -88,7 +88,19 @@ def _no_alternative(error: Any, path: Path, unknown_key: UnknownKey, sources: Se
     hint = hints.of_fix(fix) if fix else hints.of_slip(path, value, error.schema)
     message, found = f"{dotted(path)} cannot be {shown(value)}", shown(value)
     expected = ", or ".join(dict.fromkeys(map(words.expected, alternatives_of)))
-    yield Finding("wrong-type", message, path=path, found=found, expected=expected, hint=hint, fix=fix)
+    finding = Finding("wrong-type", message, path=path, found=found, expected=expected, hint=hint, fix=fix)
+    yield _warn_about_quoted_false(finding)
+
+
+def _warn_about_quoted_false(finding: Finding) -> Finding:
+    """Withhold a fix that turns a string into `false`: Helm treats the string as true, so the fix would disable something."""
+    if finding.fix is None or finding.fix.to is not False or nodes.at(finding.path) is None:
+        return finding
+    text = (
+        "Helm treats every non-empty string as true, so this value is enabled in a running release. "
+        "Write true to keep it enabled, or false without quotes to disable it"
+    )
+    return finding._replace(fix=None, hint=hints.write(finding.path, False, True, text=text))
 
 
 def _wrong_value(error: Any, path: Path, sources: Sequence[Source]) -> Finding:
@@ -116,7 +128,8 @@ def _wrong_value(error: Any, path: Path, sources: Sequence[Source]) -> Finding:
         case keyword:
             code, message, expected = "out-of-range", "is out of range", f"{words.BOUNDS[keyword]} {wanted}"
     expected = expected.removeprefix(EXPECTED)
-    return Finding(code, f"{name} {message}", path=path, found=found, expected=expected, hint=hint, fix=fix)
+    finding = Finding(code, f"{name} {message}", path=path, found=found, expected=expected, hint=hint, fix=fix)
+    return _warn_about_quoted_false(finding)
 
 
 def _not_a_list(path: Path, value: Any, node: Mapping[str, Any]) -> Finding:

@@ -61,3 +61,13 @@ def test_broken_old_file_is_reported_in_the_comment() -> None:
     write_files({"values.yaml": REPLICAS})
     result = compare("values.yaml")
     assert (result.code, "cannot compare with HEAD: values.yaml:" in result.stdout) == (1, True)
+
+
+def test_changed_build_file_fails_the_gate_of_one_file() -> None:
+    build_file = 'charts: [{name: consul, values: [values.yaml], consul: "1.21"}]\n'
+    commit({"values.yaml": REPLICAS, "chartgen.yaml": build_file})
+    write_files({"chartgen.yaml": build_file + "findings: {ignore: [known-hole]}\n"})
+    assert compare("values.yaml").code == 0
+    write_files({"chartgen.yaml": build_file.replace("1.21", "2.1")})
+    result = compare("values.yaml")
+    assert (result.code, "chartgen.yaml has changed" in result.stdout) == (1, True)

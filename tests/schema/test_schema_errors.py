@@ -1,0 +1,28 @@
+"""Fixes for values of the wrong type keep what Helm installs."""
+
+import pytest
+
+from tests.support.commands import run_chartgen
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        'global: {tls: {enabled: "false"}}\n',
+        'global: {acls: {manageSystemACLs: "false"}}\n',
+        'server: {replicas: 3}\nconnectInject: {enabled: "false"}\n',
+        'server: {replicas: 3}\nconnectInject: {enabled: "no"}\n',
+    ],
+)
+def test_fix_does_not_disable_what_a_quoted_false_enables(tmp_path, text):
+    (tmp_path / "values.yaml").write_text(text)
+    assert run_chartgen(tmp_path, "fix", "values.yaml").exit_code == 1
+    assert (tmp_path / "values.yaml").read_text() == text
+    report = run_chartgen(tmp_path, "check", "values.yaml", "--format", "concise").stdout
+    assert "Write true to keep it enabled" in report
+
+
+def test_fix_unquotes_true(tmp_path):
+    (tmp_path / "values.yaml").write_text('global: {tls: {enabled: "true"}}\n')
+    assert run_chartgen(tmp_path, "fix", "values.yaml").exit_code == 0
+    assert (tmp_path / "values.yaml").read_text() == "global: {tls: {enabled: true}}\n"
