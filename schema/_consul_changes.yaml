@@ -30,6 +30,30 @@ runbook_exclusions:
 migration_jobs: [connect-inject-multiport-conversion, apply-manifests-in-pvc]
 
 advice:
+  # the next three rows are chosen by `chartgen/diff/release_values.py`
+  rejected-values: &rejected-values
+    consequence: refused
+    about: values of the release
+    reason: Helm will reuse the release's values, and the new chart rejects those that it has baked in differently ($keys)
+    steps:
+    - &keep-values To keep these values, build the chart with them or with --late for them, and run `diff` again.
+    - Otherwise, remove them from the release's values. With Helm, upgrade with --reset-values, and pass only the install-time values.
+    source: "Helm: helm upgrade, “--reset-values”"
+
+  rejected-values-with-command:
+    <<: *rejected-values
+    steps:
+    - *keep-values
+    - text: "Otherwise, complete any other steps that come before the upgrade, and upgrade without these values:"
+      run: [$command]
+
+  rejected-values-with-secrets:
+    <<: *rejected-values
+    steps:
+    - *keep-values
+    - text: "Otherwise, copy only $kept from the release's values to FILE, complete any other steps that come before the upgrade, and upgrade:"
+      run: [$command]
+
   servers-removed:
     consequence: loses-data
     about: servers
@@ -61,6 +85,16 @@ advice:
     - Install $new as a second cluster, and copy the key/value data (`consul kv export`, `consul kv import`).
     - Move the services there, and uninstall $old once nothing uses it.
     source: "Consul: Agent configuration reference, “datacenter”"
+
+  data-directory:
+    consequence: loses-data
+    about: data directory
+    reason: >-
+      the servers will start without their data, because it stays in $old and they will use $new. There is no safe way to move it
+      with an upgrade
+    steps:
+    - Keep data_dir at $old in server.extraConfig. Only /consul/data, the default, is on the servers' volumes.
+    source: "Consul: Agent configuration reference, “data_dir”"
 
   domain:
     consequence: restarts

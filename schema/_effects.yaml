@@ -159,6 +159,10 @@ effects:
     consequence: nothing
     reason: "Kubernetes will reject a rollback: $reason"
     needs_operator: true
+  rollback-loses-data:
+    consequence: nothing
+    reason: "a rollback will delete it and lose data: $reason"
+    needs_operator: true
   job-runs-again: &job-runs-again
     consequence: reloads
     reason: $title-cleanup deleted this Job after the last upgrade, so it runs again with the changes

@@ -3,6 +3,7 @@
 What to say about each change is in `schema/_consul_changes.yaml`.
 """
 
+import posixpath
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
@@ -64,6 +65,12 @@ def _check_datacenter(old: Servers, new: Servers) -> Iterator[Advice]:
     old_primary, new_primary = (side.configuration.get("primary_datacenter") or last for side in (old, new))
     if first == last and old_primary != new_primary:
         yield create_advice("primary-datacenter", old, old=old_primary, new=new_primary)
+
+
+def _check_data_directory(old: Servers, new: Servers) -> Iterator[Advice]:
+    first, last = (side.configuration.get("data_dir") for side in (old, new))
+    if first and last and posixpath.normpath(str(first)) != posixpath.normpath(str(last)):
+        yield create_advice("data-directory", old, old=first, new=last)
 
 
 def _check_domain(old: Servers, new: Servers) -> Iterator[Advice]:
@@ -146,6 +153,7 @@ def _check_migration_jobs(new: Objects) -> Iterator[Advice]:
 _CHECKS: Sequence[Callable[[Servers, Servers], Iterator[Advice]]] = (
     check_version,
     _check_datacenter,
+    _check_data_directory,
     _check_storage,
     _check_replicas,
     _check_bootstrap_expect,

@@ -5,7 +5,7 @@ What to say about each effect is in `schema/_effects.yaml`. Fields that cannot b
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from typing import Any, Literal
 
@@ -57,7 +57,7 @@ def bump(changes: Sequence[Change]) -> Bump | None:
     """Return which part of a chart's version has to increase.
 
     - major: the upgrade is rejected or harmful, needs an operator, or cannot be rolled back
-    - minor: objects are added or removed
+    - minor: objects are added or removed, and no data is lost in either direction
     - patch: the API server stores something different
     - None: the API server stores the same
     """
@@ -95,6 +95,7 @@ def _effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) ->
     """The effects of one of the changes, in no order."""
     if change.what == "added":
         yield Effect("nothing", "created; running objects are not affected")
+        yield from _find_lossy_rollback(change, changes)
     elif change.what == "removed":
         yield _removed(change, changes)
     elif change.weight == "stored":
@@ -108,6 +109,21 @@ def _effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) ->
     else:
         yield from _find_accepted_effects(change, index)
         yield from immutable.find_rejected_rollbacks(change)
+
+
+def _find_lossy_rollback(added: Change, changes: Sequence[Change]) -> Iterator[Effect]:
+    """Yield an effect if a rollback, which deletes an added object, loses data. A first installation has no rollback."""
+    removal = _removed(replace(added, what="removed", old=added.new, new=None), ())
+    if removal.consequence == "loses-data" and not _is_first_installation(changes):
+        yield effect("rollback-loses-data", added, reason=removal.reason)
+
+
+def _is_first_installation(changes: Sequence[Change]) -> bool:
+    if any(change.what != "added" for change in changes):
+        return False
+    # a comparison with manifests omits the hooks
+    added = sum(not is_hook(change.new) for change in changes)
+    return added == sum(not is_hook(data) for data in changes[0].new_objects)
 
 
 def _find_accepted_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:

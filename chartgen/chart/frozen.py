@@ -8,7 +8,7 @@ checks these with `values.schema.json`.
 """
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import reduce
 from typing import Any, TypeAlias
 
@@ -72,6 +72,26 @@ def are_accepted(
             return False
     fixed_values, fixed_built = (without_nulls(reduce(tree.removed, install_paths, data)) for data in (values, built))
     return tree.same(fixed_values, fixed_built)
+
+
+def find_rejected_keys(
+    values: Mapping[str, Any],
+    built: Mapping[str, Any],
+    install_paths: Sequence[Path],
+    renamed_images: Mapping[str, str],
+) -> tuple[Path, ...]:
+    """Return the keys of an installation's effective values that the chart's guard rejects."""
+    accepted = json.loads(frozen_text(built, dict.fromkeys(install_paths, ()), renamed_images))
+    without_anchors = {key: value for key, value in values.items() if not key.startswith("x-")}
+    return tuple(_find_unaccepted(without_nulls(without_anchors), accepted, ()))
+
+
+def _find_unaccepted(value: Any, accepted: Any, path: Path) -> Iterator[Path]:
+    if isinstance(accepted, dict) and isinstance(value, dict | None):
+        for key in sorted({*accepted, *(value or ())}):
+            yield from _find_unaccepted((value or {}).get(key), accepted.get(key, [None]), (*path, key))
+    elif accepted != _ANY and (isinstance(accepted, dict) or value not in accepted):
+        yield path
 
 
 def _restore_install_values(values: Mapping[str, Any], install_values: InstallValues) -> Mapping[str, Any]:

@@ -79,6 +79,9 @@ def of_values(name: str, given: Read, options: Options, target: Target) -> State
         raise Rejected(checked.findings)
     chart = checked.chart
     objects = list(chart.objects(target.release, target.namespace, upgrade=True))
+    renamed_images = chart.done.renamed if chart.done is not None else {}
+    with chart.target.use_consul():
+        rejected_keys = charts.check_release_values(target, chart.values, options.late, renamed_images)
     return State(
         name,
         "values",
@@ -91,6 +94,7 @@ def of_values(name: str, given: Read, options: Options, target: Target) -> State
         renamed=checked.merged.sources[len(given.sources) :],
         marks=causes.marks(chart, target),
         target=target.with_consul_of(chart.target),
+        rejected_keys=rejected_keys,
     )
 
 

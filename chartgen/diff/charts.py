@@ -11,6 +11,7 @@ from chartgen.adjust import Baseline, images
 from chartgen.chart import existing, frozen, install_time, metadata
 from chartgen.diff import causes, recompile
 from chartgen.diff.state import State
+from chartgen.findings import Path as KeyPath
 from chartgen.findings import Rejected, extras
 from chartgen.kubernetes import images as named_in
 from chartgen.kubernetes import manifests
@@ -65,6 +66,10 @@ def state(
         if objects is None:
             objects = _by_helm(path, layer(sources), target)
         found = replace(found, objects=tuple(objects), values=effective_values, sources=(values, *sources))
+        rejected_keys = check_release_values(
+            target, values.data, recompile.install_values(meta), metadata.renamed_in(annotations)
+        )
+        found = replace(found, rejected_keys=rejected_keys)
         return _with_causes(found, path, files, meta, target) if with_causes else found
 
 
@@ -102,6 +107,16 @@ def select_install_values(target: Target, keys: Iterable[str]) -> tuple[Source, 
         if tree.has(target.install_values, key_path):
             selected = tree.replaced(selected, key_path, tree.at(target.install_values, key_path))
     return (Source("the release's values", selected),) if selected else ()
+
+
+def check_release_values(
+    target: Target, built: Mapping[str, Any], install_keys: Iterable[str], renamed_images: Mapping[str, str]
+) -> tuple[KeyPath, ...]:
+    """Return the keys of the release's values that a chart with the `built` values rejects."""
+    if not target.install_values:
+        return ()
+    install_paths = [tuple(key.split(".")) for key in install_keys]
+    return frozen.find_rejected_keys(effective(target.install_values, built), built, install_paths, renamed_images)
 
 
 def _list_install_paths(meta: Mapping[str, Any]) -> list[tuple[str, ...]]:

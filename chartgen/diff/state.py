@@ -6,7 +6,7 @@ from typing import Any, Literal, NamedTuple
 
 from chartgen.changes.changes import Identity
 from chartgen.diff import recompile
-from chartgen.findings import Finding
+from chartgen.findings import Finding, Path
 from chartgen.render.document import Mark
 from chartgen.target import Target, resolve_target
 from chartgen.values.source import Source
@@ -34,6 +34,7 @@ class State:
     - `marks` are the fields that patches and flags changed, by object. The mark of a removed object has no path.
     - `target` is the Helm release that the objects belong to, with the Consul version of this state.
     - `input_options` are the options with which another command reads the same values; None if they are not in files.
+    - `rejected_keys` are the keys of the release's values that the chart has baked in differently.
     """
 
     name: str
@@ -50,6 +51,7 @@ class State:
     marks: Mapping[Identity, tuple[Mark, ...]] = field(default_factory=dict)
     input_options: tuple[str, ...] | None = None
     target: Target = field(default_factory=resolve_target)
+    rejected_keys: tuple[Path, ...] = ()
 
     @property
     def arguments(self) -> dict[str, str]:

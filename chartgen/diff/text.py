@@ -24,8 +24,8 @@ _SIGN_COLOURS = {"added": "32", "removed": "31", "changed": "33"}
 _SAME = {"spelling": " (different formatting)", "stored": " (the same to the API server)", "meaning": ""}
 _MAX_INLINE = 60
 _MAX_TITLE = 72
-# how many harmful changes, and how many workloads, the answer names
-_MAX_HARMS, _MAX_WORKLOADS = 2, 3
+# how many harmful changes, effects that need an operator, and workloads the answer names
+_MAX_HARMS, _MAX_WARNINGS, _MAX_WORKLOADS = 2, 3, 3
 
 
 def text(
@@ -78,11 +78,16 @@ def _answer(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
         yield from _format_workaround(impact.effects[0], "    ", paint)
     if len(harmful) > _MAX_HARMS:
         yield f"  {paint('!', '31;1')} {len(harmful) - _MAX_HARMS} more, marked below"
-    for impact in impacts:
-        # the sentence about a restart includes these effects
-        for effect in impact.effects if impact.consequence in ("reloads", "nothing") else ():
-            if effect.needs_operator:
-                yield f"  {paint('!', _COLOURS['restarts'])} {impact.change.title}: {effect.reason}"
+    # the sentence about a restart includes these effects
+    warnings = [
+        f"{impact.change.title}: {effect.reason}"
+        for impact in impacts
+        for effect in impact.effects
+        if effect.needs_operator and impact.consequence in ("reloads", "nothing")
+    ]
+    if len(warnings) > _MAX_WARNINGS:
+        warnings[_MAX_WARNINGS:] = [f"{len(warnings) - _MAX_WARNINGS} more; -v shows them"]
+    yield from (f"  {paint('!', _COLOURS['restarts'])} {warning}" for warning in warnings)
     # the servers come first
     restarted = sorted(
         (impact for impact in impacts if impact.consequence == "restarts"),

@@ -17,6 +17,7 @@ from chartgen.chart import Chart
 from chartgen.diff import compared_objects, flags_apart
 from chartgen.diff.consul_change import check_chart_version, find_consul_change
 from chartgen.diff.difference import Difference
+from chartgen.diff.release_values import advise_on_rejected_values
 from chartgen.diff.runbook_links import complete_advice
 from chartgen.diff.state import State
 from chartgen.render import context, environment
@@ -36,7 +37,11 @@ def decided(changes: Sequence[Change], old: State, new: State) -> Difference:
     about_consul = complete_advice((*check_chart_version(changes, old, new), *advice(changes)), old, new)
     found = (*about_consul, *_advise_on_versions(old, new))
     step = "major" if find_consul_change(changes, old, new) else bump(changes)
-    return Difference(old.name, new.name, impacts(changes), found, step, flags_apart(old, new))
+    difference = Difference(old.name, new.name, impacts(changes), found, step, flags_apart(old, new))
+    if not new.rejected_keys:
+        return difference
+    rejection = advise_on_rejected_values(new, is_harmful=bool(difference.harm))
+    return replace(difference, advice=(rejection, *found), bump="major")
 
 
 def from_baseline(baseline: Baseline, chart: Chart) -> Difference:

@@ -16,6 +16,8 @@ NO_MESH = "connectInject.enabled=false"
 FILES = {
     "values.yaml": {"global": {"name": "consul"}, "server": {"replicas": 3, "storage": "20Gi"}},
     "allow.yaml": {"server": {"extraConfig": '{"acl": {"default_policy": "allow"}}'}},
+    "moved.yaml": {"server": {"extraConfig": '{"data_dir": "/tmp/consul"}'}},
+    "unmoved.yaml": {"server": {"extraConfig": '{"data_dir": "/consul/data/"}'}},
     "deny.yaml": {"server": {"extraConfig": '{"default_intention_policy": "deny"}'}},
 }
 
@@ -79,6 +81,30 @@ def test_change_without_a_safe_procedure_says_so(old: str, new: str) -> None:
     (advice,) = compare(f"{NO_MESH},{old}".rstrip(","), f"{NO_MESH},{new}")["consul"]
     assert "no safe way" in advice["reason"]
     assert not any(action["edits"] for action in advice["actions"])
+
+
+@pytest.mark.parametrize(("old", "new"), [("", "moved.yaml"), ("moved.yaml", "")])
+def test_moving_the_data_directory_loses_data(old: str, new: str) -> None:
+    difference = compare(old, new)
+    assert (difference["consequence"], difference["bump"]) == ("loses-data", "major")
+    assert [advice["about"] for advice in difference["consul"]] == ["data directory"]
+
+
+def test_spelling_out_the_data_directory_is_harmless() -> None:
+    assert compare(NO_MESH, f"unmoved.yaml,{NO_MESH}")["consul"] == []
+
+
+def test_adding_crds_is_major_because_a_rollback_deletes_them() -> None:
+    run("build", "-f", "values.yaml", "--set", NO_MESH)
+    output = run("build", "-f", "values.yaml")
+    assert "consul 1.0.0" in output and "a rollback will delete it and lose data" in output
+    difference = compare(NO_MESH, "")
+    assert difference["bump"] == "major" and difference["consequence"] not in ("refused", "loses-data")
+
+
+def test_first_installation_has_no_rollback_warning() -> None:
+    result = CliRunner().invoke(cli, ["diff", "-", "values.yaml"], input="")
+    assert "added" in result.stdout and "rollback" not in result.stdout
 
 
 def test_shrinking_a_volume_replaces_it_instead_of_expanding_it() -> None:

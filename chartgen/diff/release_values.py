@@ -1,0 +1,41 @@
+"""Advice for a Helm release with values that the new chart rejects. `helm upgrade` reuses them unless it gets others."""
+
+import json
+import shlex
+from collections.abc import Mapping
+from typing import Any
+
+from chartgen.changes.advice_table import create_advice
+from chartgen.changes.steps import Advice
+from chartgen.diff import charts
+from chartgen.diff.state import State
+from chartgen.findings import dotted
+from chartgen.secrets.redact import redact
+from chartgen.values import tree
+
+
+def advise_on_rejected_values(new: State, *, is_harmful: bool) -> Advice:
+    """Explain how to upgrade without the rejected values. The command is withheld if the upgrade `is_harmful` anyway."""
+    keys = ", ".join(map(dotted, new.rejected_keys))
+    if is_harmful or not charts.is_named(new.name):
+        return create_advice("rejected-values", keys=keys)
+    target = new.target
+    install_keys = new.arguments.get("--late", "").split()
+    kept = {
+        key: tree.at(source.data, key.split("."))
+        for source in charts.select_install_values(target, install_keys)
+        for key in install_keys
+        if tree.has(source.data, key.split("."))
+    }
+    upgrade = f"helm upgrade {target.printed_release} {shlex.quote(new.name)} --namespace {target.printed_namespace}"
+    if _has_secrets(kept):
+        command = f"{upgrade} --reset-values --values FILE"
+        return create_advice("rejected-values-with-secrets", keys=keys, kept=", ".join(kept), command=command)
+    flags = (f"--set-json {shlex.quote(f'{key}={json.dumps(value)}')}" for key, value in kept.items())
+    return create_advice(
+        "rejected-values-with-command", keys=keys, command=" ".join((upgrade, "--reset-values", *flags))
+    )
+
+
+def _has_secrets(values: Mapping[str, Any]) -> bool:
+    return any(redact(value, tuple(key.split("."))) != value for key, value in values.items())
