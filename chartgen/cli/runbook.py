@@ -5,7 +5,7 @@ import click
 from chartgen.cli.build_file import OneChart, one_chart_options, single
 from chartgen.cli.command import command
 from chartgen.cli.missing_values import warn_about_unused_values
-from chartgen.cli.options import Adjustments, output_options, read_build_file, target_options
+from chartgen.cli.options import LATE, Adjustments, output_options, read_build_file, target_options
 from chartgen.cli.output import Output, table
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
@@ -23,13 +23,14 @@ _WIDEST = 120
 
 @command()
 @one_chart_options
+@LATE
 @target_options
 @output_options(("text", "markdown"), to_file=True)
 @click.argument(
     "task", metavar="[TASK]", default="",
     shell_complete=lambda _, __, typed: [name for name in runbooks.all_names() if name.startswith(typed)],
 )  # fmt: skip
-def runbook(given: OneChart, output: Output, target_flags: Candidate, task: str) -> int:
+def runbook(given: OneChart, output: Output, target_flags: Candidate, late: tuple[str, ...], task: str) -> int:
     """Print the steps of a task on a running release.
 
     The steps are commands for these values, with all names in them. Each says how to see that it worked, what can go wrong, and
@@ -49,6 +50,7 @@ def runbook(given: OneChart, output: Output, target_flags: Candidate, task: str)
     if task and given.chart_name is None:
         warn_about_unused_values(given.inputs, output)
     read, options = given.read(output)
+    options = options._replace(late=(*options.late, *late))
     baseline = baseline_file.with_baseline(given.inputs.files, options.alterations)
     target = options._replace(alterations=baseline).with_candidates(target_flags).resolve_target(read.sources)
     checked = pipeline.check(read, options)
@@ -66,12 +68,12 @@ def runbook(given: OneChart, output: Output, target_flags: Candidate, task: str)
     if not task:
         rows = []
         for name in names:
-            found = runbooks.runbook(name, checked, target, build_options)
+            found = runbooks.runbook(name, checked, target, build_options, options.late)
             reasons = f" (not for these values: {'; '.join(found.unfit)})" if found.unfit else ""
             rows.append((name, found.title + reasons))
         output.write(table(("run-book", "what it is for"), rows) + "\n")
         return 0
-    found = runbooks.runbook(task, checked, target, build_options)
+    found = runbooks.runbook(task, checked, target, build_options, options.late)
     if found.unfit:
         reasons = "; ".join(found.unfit)
         raise click.BadParameter(f"{task} is not for these values: {reasons}", param_hint="TASK")

@@ -77,9 +77,7 @@ def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: State) -> Step:
         commands.append(f"{shlex.join(get_values)} > {_RUNNING_VALUES}")
         options = ("-f", _RUNNING_VALUES)
     if old.flags is None or old.arguments.keys() - {"--consul", "--lenient"}:
-        reminder = (
-            "If the running chart was built with options such as --patches or --late, add them to the runbook's builds:"
-        )
+        reminder = "If the running chart was built with options such as --patches or --late, add them to this command:"
         text = f"{text.removesuffix(':')}. {reminder}"
     flags = [word for edit in edits for word in ("--set-json", f"{edit.key}={json.dumps(edit.value)}")]
     # the runbook says itself what is unknown

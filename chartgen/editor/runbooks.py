@@ -16,12 +16,16 @@ from chartgen.compiler.checks import Checked
 from chartgen.render import environment
 from chartgen.render.scalar import Markup
 from chartgen.schema import names, paths
+from chartgen.secrets.search import find_secrets
 from chartgen.target import Target
 from chartgen.target.text import describe_placeholders
 from chartgen.values import helm_scalar, tree
 
 _FOLDER = "_runbooks"
 _ENDING = ".md.j2"
+_SECRET_IN_OPTIONS = (
+    "the commands would print a secret from a --set option or from chartgen.yaml (move it to a values file)"
+)
 
 
 class Runbook(NamedTuple):
@@ -38,8 +42,13 @@ def all_names() -> list[str]:
     return sorted(file.name.removesuffix(_ENDING) for file in files)
 
 
-def runbook(name: str, checked: Checked, target: Target, build_options: Sequence[str]) -> Runbook:
-    """A run-book for a release of these values. `build_options` are the options of `chartgen build` that name them."""
+def runbook(
+    name: str, checked: Checked, target: Target, build_options: Sequence[str], late: Sequence[str] = ()
+) -> Runbook:
+    """Render a runbook for a release of these values.
+
+    `build_options` are the options of `chartgen build` that specify the values; `late` are the keys of install-time values.
+    """
     templates = environment.shared().overlay(finalize=lambda value: Markup(helm_scalar.go_text(value)))
     variables: dict[str, Any] = {
         "values": checked.view,
@@ -50,11 +59,16 @@ def runbook(name: str, checked: Checked, target: Target, build_options: Sequence
         "release": target.printed_release,
         "namespace": target.printed_namespace,
         "build_options": build_options,
+        "name": name,
+        "late": late,
         "added": _added,
+        "has_secret": _has_secret,
     }
     with target.use_consul():
         page: Any = templates.get_template(f"{_FOLDER}/{name}{_ENDING}").make_module(variables)
     unfit = tuple(reason for reason, applies in page.unfit.items() if applies)
+    if "chartgen build" in str(page) and any(map(_has_secret, build_options)):
+        unfit += (_SECRET_IN_OPTIONS,)
     # the headings get their numbers here, because some steps are only for certain values
     numbers = count(1)
     text = re.sub(r"^## ", lambda _: f"## {next(numbers)}. ", str(page), flags=re.MULTILINE)
@@ -62,6 +76,7 @@ def runbook(name: str, checked: Checked, target: Target, build_options: Sequence
         f"# {page.title}",
         describe_placeholders(target, text),
         _describe_default_consul(target, text),
+        _describe_release_values(late, text),
         text.strip(),
     )
     return Runbook(name, page.title, unfit, "\n\n".join(filter(None, paragraphs)) + "\n")
@@ -74,6 +89,24 @@ def _describe_default_consul(target: Target, text: str) -> str:
         f"These steps install charts for Consul {target.consul}, the default. If your release runs another Consul version, "
         "print this runbook again with --consul."
     )
+
+
+def _describe_release_values(late: Sequence[str], text: str) -> str:
+    if "chartgen build" not in text:
+        return ""
+    if late:
+        return (
+            "The upgrades keep the release's install-time values, but the other commands do not read them. If they "
+            "change a name or the number of servers, print this runbook again with those values."
+        )
+    return (
+        "The upgrades replace all values of the release with the values that this runbook was printed for. If the "
+        "running chart has install-time values, print this runbook again with the same --late options."
+    )
+
+
+def _has_secret(text: str) -> bool:
+    return any(find_secrets(text))
 
 
 def _added(config: Any, more: Mapping[str, Any]) -> str:

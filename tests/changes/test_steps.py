@@ -165,8 +165,9 @@ class Operator:
         size = step.text.partition("SIZE=")[2].partition(" ")[0]
         builds = [line for line in result.stdout.splitlines() if line.startswith("chartgen build ")]
         assert builds
-        for build in builds:
-            words = shlex.split(build.replace("$SIZE", size))[2:]
+        # a build is repeated if an earlier step only verifies it
+        for build in dict.fromkeys(builds):
+            words = shlex.split(build.replace("$SIZE", size).removesuffix(" --quiet &&"))[2:]
             options = [*zip(words[::2], words[1::2], strict=True)]
             files = tuple(value for option, value in options if option == "-f")
             flags: Any = tuple((option[2:], value) for option, value in options if option.startswith("--set"))

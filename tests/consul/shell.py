@@ -68,7 +68,8 @@ class Shell:
         for step in steps:
             commands = "\n".join(re.findall(r"^```sh\n(.*?)^```", step, re.M | re.S))
             # a step may only say something
-            printed.append(self.run(commands or ":"))
+            # `set -e` ignores a failure inside an && list
+            printed.append(self.run(f"{commands}\ntest $? = 0" if commands else ":"))
             print(f"{name}: {step.splitlines()[0]}\n{printed[-1]}", flush=True)
             after(step)
         return printed
