@@ -186,6 +186,16 @@ advice:
     - &no-rollback Disable automatic rollbacks for this upgrade (Helm's --atomic or --rollback-on-failure, Flux's remediation).
     source: "Consul: Consensus protocol, “Deployment table”"
 
+  more-servers-within-quorum:
+    consequence: restarts
+    words: needs an operator to roll back
+    about: number of servers
+    reason: >-
+      adding servers is safe, but a rollback from $new to $old removes servers, which is safe only one at a time and while all servers
+      are healthy
+    steps: [*no-rollback]
+    source: "Consul: Add and remove servers"
+
   bootstrap-expect-too-high:
     consequence: restarts
     about: bootstrapExpect

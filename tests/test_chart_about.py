@@ -103,7 +103,7 @@ def test_the_readme_has_the_command_that_builds_the_chart_again(tmp_path: Path) 
     again = run(*shlex.split(command), cwd=tmp_path)
     assert again.returncode == 0 and "ours 0.1.0 exists with this content" in again.stdout, again.stdout + again.stderr
     values = tmp_path / "ours/values.yaml"
-    values.write_text(values.read_text(encoding="utf-8").replace("replicas: 3", "replicas: 5"), encoding="utf-8")
+    values.write_text(values.read_text(encoding="utf-8").replace("logLevel: info", "logLevel: warn"), encoding="utf-8")
     changed = run(*shlex.split(command), cwd=tmp_path)
     assert changed.returncode == 0 and "different-cluster" not in changed.stderr, changed.stderr
     assert [path.name for path in sorted((tmp_path / "charts").glob("*.tgz"))] == ["ours-0.1.0.tgz", "ours-0.1.1.tgz"]

@@ -323,7 +323,7 @@ def test_a_chart_of_which_none_can_be_made_again_is_compared_all_the_same(tmp_pa
         ("default", "global.domain=mesh", {"domain": "restarts"}),
         ("secure", "server.replicas=1", {"number of servers": "loses-data"}),
         ("secure", "server.replicas=2", {"number of servers": "restarts"}),
-        ("secure", "server.replicas=5", {}),
+        ("secure", "server.replicas=5", {"number of servers": "restarts"}),
         ("default", "global.gossipEncryption.autoGenerate=true", {"gossip encryption": "loses-data"}),
         ("default", "global.tls.enabled=true", {"TLS": "loses-data"}),
         ("default", "global.acls.manageSystemACLs=true", {"ACLs": "loses-data"}),

@@ -141,7 +141,7 @@ def test_the_named_folder_exists(folder, tmp_path):
 def test_the_name_of_a_file_changes_no_version(tmp_path):
     for number, name in enumerate(("values.yaml", "values.yml", "other/values-2026-12-22.yaml")):
         (tmp_path / name).parent.mkdir(exist_ok=True)
-        (tmp_path / name).write_text(f"server: {{replicas: {2 * number + 3}}}\n")
+        (tmp_path / name).write_text(f"connectInject: {{replicas: {2 * number + 3}}}\n")
         built = build(tmp_path, "-f", name)
         assert (built["version"], built["codes"]) == (f"0.1.{number}", [])
 
@@ -196,7 +196,7 @@ def test_git_shows_only_the_lines_that_change(tmp_path):
     git(tmp_path, "commit", "-qm", "first")
     git(tmp_path, "clean", "-fdxq")
     assert run("build", "--check", cwd=tmp_path).returncode == 0
-    (tmp_path / "values.yaml").write_text(STAGING.replace("replicas: 3", "replicas: 5"))
+    (tmp_path / "values.yaml").write_text(STAGING + "connectInject: {replicas: 3}\n")
     assert run("build", "--check", cwd=tmp_path).returncode == 1
     done = run("build", cwd=tmp_path)
     assert "consul  0.1.1, patch after 0.1.0" in done.stdout
@@ -216,17 +216,17 @@ def test_what_a_branch_left_decides_nothing_on_main(tmp_path):
     git(tmp_path, "add", ".")
     git(tmp_path, "commit", "-qm", "first")
     git(tmp_path, "checkout", "-qb", "branch")
-    values.write_text(STAGING.replace("3", "5"))
+    values.write_text(STAGING + "connectInject: {replicas: 5}\n")
     assert build(tmp_path, *options)["version"] == "0.1.1"
     git(tmp_path, "commit", "-qam", "second")
     git(tmp_path, "checkout", "-q", "main")
     assert run("build", *options, "--check", cwd=tmp_path).returncode == 0
     assert build(tmp_path, *options)["version"] == "0.1.0"
     # a different change gets the same version as in a fresh clone, with the changes since main
-    values.write_text(STAGING.replace("3", "4"))
+    values.write_text(STAGING + "connectInject: {replicas: 4}\n")
     built = build(tmp_path, *options)
     assert (built["version"], built["previous"]) == ("0.1.1", "0.1.0")
-    assert any("spec.replicas from 3 to 4" in change["description"] for change in built["changes"])
+    assert any("spec.replicas from 1 to 4" in change["description"] for change in built["changes"])
     assert run("build", *options, "--check", cwd=tmp_path).returncode == 0
 
 

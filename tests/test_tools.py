@@ -125,7 +125,7 @@ def test_git_ignores_what_users_build(tmp_path: Path) -> None:
     shutil.copy(paths.ROOT / "charts" / f"{generator.EXAMPLE}-0.1.0.tgz", tmp_path / "charts")
     committed(tmp_path)
     quickstart = str(paths.ROOT / "examples" / "quickstart.yaml")
-    for arguments in (["--name", generator.EXAMPLE], [], ["--set", "server.replicas=5"]):
+    for arguments in (["--name", generator.EXAMPLE], [], ["--set", "server.logLevel=debug"]):
         done = run("build", "-f", quickstart, *arguments, cwd=tmp_path)
         assert done.returncode == 0, done.stderr
     charts = {path.name for path in (tmp_path / "charts").glob("*.tgz")}

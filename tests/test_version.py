@@ -46,10 +46,10 @@ def test_the_step_follows_from_the_change(name: str, tmp_path: Path) -> None:
 
 def test_the_changes_stand_in_the_chart(tmp_path: Path) -> None:
     versions.published(chartgen.compile(BASE), tmp_path)
-    changed = chartgen.compile({"server": {"replicas": 5}, "syncCatalog": {"enabled": True}})
+    changed = chartgen.compile({**BASE, "connectInject": {"replicas": 5}, "syncCatalog": {"enabled": True}})
     made = versions.published(changed, tmp_path).decision.chart
     assert ("added", "Deployment/RELEASE-consul-sync-catalog") in made.changes
-    assert ("changed", "StatefulSet/RELEASE-consul-server: spec.replicas from 3 to 5") in [
+    assert ("changed", "Deployment/RELEASE-consul-connect-injector: spec.replicas from 1 to 5") in [
         (kind, text.partition(",")[0]) for kind, text in made.changes
     ]
     entry = index.read(tmp_path).entry("consul", "0.2.0")
@@ -152,7 +152,7 @@ def test_charts_without_an_index_are_published(missing: tuple[str, ...], tmp_pat
     before = (made.folder / "values.yaml").read_bytes()
     assert versions.published(chartgen.compile(BASE), tmp_path).published.digest == made.digest
     (tmp_path / "index.yaml").unlink()
-    versions.published(chartgen.compile({"server": {"replicas": 5}}), tmp_path)
+    versions.published(chartgen.compile({"server": {"replicas": 3, "logLevel": "debug"}}), tmp_path)
     assert entries(tmp_path) == ["0.1.1", "0.1.0"]
     assert (made.folder / "values.yaml").read_bytes() == before
 

@@ -98,6 +98,8 @@ def _check_replicas(old: Servers, new: Servers) -> Iterator[Advice]:
         yield removals[0] if len(removals) == 1 else replace(create_advice(name, quorum=quorum, **counts), steps=steps)
     elif 0 < old.replicas < _count_quorum(new.replicas):
         yield create_advice("more-servers", old, quorum=_count_quorum(new.replicas), **counts)
+    elif 0 < old.replicas < new.replicas:
+        yield create_advice("more-servers-within-quorum", old, **counts)
 
 
 def _count_quorum(replicas: int) -> int:

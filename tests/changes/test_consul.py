@@ -56,6 +56,8 @@ def describe_version_change(old: str, new: str, *assignments: str) -> str:
         ("", f"{TLS},global.tls.verify=false", "Omit --wait"),
         ("server.replicas=1", f"server.replicas=1,{TLS}", "Restart the mesh workloads"),
         ("server.replicas=1", "", "Disable automatic rollbacks"),
+        ("", "server.replicas=4", "Disable automatic rollbacks"),
+        ("", "server.replicas=5", "Disable automatic rollbacks"),
         ("", "connectInject.multiportServiceRegistration.conversionStrategy=TRANSLATE", "back to NONE"),
         ("", "global.generateManifests=true", "disable global.generateManifests"),
         ("", "global.image=hashicorp/consul:2.1.0", "Save a snapshot"),

@@ -50,5 +50,5 @@ def test_who_has_only_the_chart(reader: Reader) -> None:
     reader.run("tar -xzf charts/consul-0.1.0.tgz")
     readme = (reader.folder / "consul" / "README.md").read_text(encoding="utf-8")
     (command,) = (line.strip() for line in readme.splitlines() if line.strip().startswith("chartgen build"))
-    reader.run(f"sed -i 's/replicas: 3/replicas: 5/' consul/values.yaml\n{command}")
+    reader.run(f"sed -i 's/logLevel: info/logLevel: warn/' consul/values.yaml\n{command}")
     assert list(reader.folder.rglob("consul-0.1.1.tgz"))

@@ -66,7 +66,7 @@ BEFORE = {
     "docs/removed.md": VALUES,
     "docs/runbooks.md": VALUES,
     "docs/upgrading.md": f"{VALUES}helm install consul hashicorp/consul --namespace consul -f values.yaml\nrm values.yaml",
-    "docs/upgrading.md, Change a value": "sed -i 's/replicas: 3/replicas: 5/' values.yaml",
+    "docs/upgrading.md, Change a value": "echo 'connectInject: {replicas: 2}' >> values.yaml",
     "docs/using-a-chart.md": CHART,
     # `chartgen runbook uninstall` makes it, and sets BACKUP
     "docs/using-a-chart.md, Remove the rest": "echo data > backup.snap",

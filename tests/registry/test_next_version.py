@@ -37,7 +37,7 @@ def ci_run(desk, registry, values, *options):
 def test_pre_releases_follow_the_registry(desk, registry):
     ci_run(desk, registry, "server: {replicas: 3}")
     versions = [
-        ci_run(desk, registry, f"server: {{replicas: {replicas}}}", *options)
+        ci_run(desk, registry, f"server: {{replicas: 3}}\nconnectInject: {{replicas: {replicas}}}", *options)
         for replicas, options in ((4, ("--bump", "prerelease")), (5, ()), (5, ("--bump", "patch")))
     ]
     assert versions == ["0.1.1-rc.1", "0.1.1-rc.2", "0.1.1"]
@@ -51,7 +51,7 @@ def test_the_charts_of_a_build_file(desk, registry):
     for replicas, version in ((3, "0.1.0"), (3, "0.1.0"), (5, "0.1.1")):
         shutil.rmtree(desk.folder / "charts", ignore_errors=True)
         for name in "abcdef":
-            (desk.folder / f"{name}.yaml").write_text(f"server: {{replicas: {replicas}}}\n")
+            (desk.folder / f"{name}.yaml").write_text(f"connectInject: {{replicas: {replicas}}}\n")
         done = desk.chartgen("build", "--plain-http", "--format", "json")
         assert done.returncode == 0, done.stdout + done.stderr
         assert {chart["version"] for chart in json.loads(done.stdout)["charts"]} == {version}
@@ -61,7 +61,7 @@ def test_the_charts_of_a_build_file(desk, registry):
 def test_a_chart_that_was_never_pushed_does_not_hide_the_registry(desk, registry):
     ci_run(desk, registry, "server: {replicas: 3}")
     shutil.rmtree(desk.folder / "charts")
-    desk.build(values="server: {replicas: 7}\n")
+    desk.build(values="server: {replicas: 3, logLevel: debug}\n")
     (desk.folder / "values.yaml").write_text("server: {replicas: 3}")
     remote = ("--registry", f"oci://{registry.host}/charts", "--plain-http")
     done = desk.chartgen("build", "-f", "values.yaml", *remote, "--format", "json")

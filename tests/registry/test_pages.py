@@ -63,7 +63,7 @@ def test_the_page_about_publishing(tmp_path, gpg_home):
         machine.write("chartgen.yaml", build_file)
         for block in blocks(PUBLISHING):
             machine.run(block)
-        machine = Machine(tmp_path / "second", registry, "server: {replicas: 5}")
+        machine = Machine(tmp_path / "second", registry, "server: {replicas: 3, logLevel: debug}")
         machine.write("chartgen.yaml", build_file)
         for block in blocks(PUBLISHING, "From CI"):
             machine.run(block)
