@@ -117,7 +117,7 @@ def test_a_production_configuration_is_right(form: Any) -> None:
     [
         ({"enable_debgu": True}, "unknown-key", "enable_debug"),
         ({"acl": {"tokns": {"agent": "a"}}}, "unknown-key", "acl.tokens.agent"),
-        ({"node_ttl": "10s"}, "unknown-key", "dns_config.node_ttl"),
+        ({"node_ttl": "10s"}, "unknown-key", '{"dns_config": {"node_ttl": …}}'),
         ({"connect": [{"ca_confg": {"leaf_cert_ttl": "1h"}}]}, "unknown-key", "connect[0].ca_config"),
         ({"tls": {"http": {"verify_incoming": True}}}, "unknown-key", "tls.https.verify_incoming"),
         ({"retry_join": "10.0.0.1"}, "not-a-list", 'write ["10.0.0.1"]'),
@@ -136,4 +136,5 @@ def test_what_an_agent_refuses(form: Any, config: dict[str, Any], code: str, hin
         findings = checked([source.from_mapping(values)]).findings
         (one,) = [one for one in findings if one.path[:2] == (component, "extraConfig")]
         assert (one.code, one.severity) == (code, "error")
-        assert one.hint == (f"did you mean {component}.extraConfig.{hint}?" if code == "unknown-key" else hint)
+        meant = hint if hint.startswith("{") else f"{component}.extraConfig.{hint}"
+        assert one.hint == (f"did you mean {meant}?" if code == "unknown-key" else hint)

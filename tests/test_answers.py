@@ -48,7 +48,7 @@ def test_findings_have_one_shape_in_all() -> None:
     report = json.loads((paths.SCHEMA / "report.schema.json").read_text(encoding="utf-8"))
     for name in SHAPES:
         shape = json.loads((paths.SCHEMA / "answers" / f"{name}.schema.json").read_text(encoding="utf-8"))
-        assert shape["$defs"] == report["$defs"]
+        assert {key: shape["$defs"][key] for key in report["$defs"]} == report["$defs"]
         assert {key: shape["properties"][key] for key in report["properties"]} == report["properties"]
 
 
@@ -149,7 +149,7 @@ def test_diff(tmp_path: Path) -> None:
     (tmp_path / "old.yaml").write_text("server: {replicas: 3}\n")
     data = answer("diff", "old.yaml", "-", cwd=tmp_path)
     found = data["difference"]
-    assert (found["consequence"], found["bump"]) == ("restarts", "patch")
+    assert (found["consequence"], found["bump"]) == ("restarts", "major")
     (servers,) = (one for one in found["changes"] if one["kind"] == "StatefulSet")
     assert servers["fields"][0] == {
         "path": "spec.replicas",

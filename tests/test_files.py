@@ -21,7 +21,7 @@ from tests.test_cli import run
 )
 def test_a_pipe_is_read_as_the_file_that_it_carries(line: str, pipe: str, tmp_path: Path) -> None:
     (tmp_path / "base.yaml").write_text("global: {tls: {enabled: true}}\n")
-    (tmp_path / "above.yaml").write_text("global: {acls: {manageSystemACLs: true}}\n")
+    (tmp_path / "above.yaml").write_text("global: {logLevel: debug}\n")
     before = "cat base.yaml |" if pipe == "/dev/stdin" else ""
     if pipe == "named":
         before = "mkfifo named; (cat base.yaml > named &);"

@@ -86,6 +86,7 @@ def test_each_command_prints_the_next(tmp_path: Path) -> None:
 
     def follow_last(said: str) -> str:
         commands.append([alone for _, alone in PRINTED.findall(said) if alone and "--schema" not in alone][-1])
+        commands[-1] = re.sub(r"\b(RELEASE|NAMESPACE)\b", "consul", commands[-1])
         return reader.run(commands[-1])
 
     follow_last(follow_last(reader.run("chartgen init values.yaml")))

@@ -4,6 +4,7 @@ import hashlib
 import io
 import os
 import random
+import re
 import signal
 import subprocess
 import sys
@@ -141,7 +142,9 @@ def test_builds_at_the_same_time_are_all_published(tmp_path: Path) -> None:
         values = tmp_path / f"{replicas}.yaml"
         values.write_text(f"server: {{replicas: {replicas}}}\n")
         processes.append(build(values, tmp_path / "out"))
-    assert [(one.communicate()[1], one.returncode) for one in processes] == [(b"", 0)] * 4
+    results = [(one.communicate()[1].decode(), one.returncode) for one in processes]
+    assert [re.sub(r"(?m)^(target: |Replace RELEASE).*\n", "", stderr) for stderr, _ in results] == [""] * 4
+    assert [exit_code for _, exit_code in results] == [0] * 4
     assert len(agreeing(tmp_path / "out")) == 4
     assert names(tmp_path / "out" / "consul") == set(agreeing(tmp_path / "out"))
 

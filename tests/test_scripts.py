@@ -63,7 +63,11 @@ def test_scripts(path: Path, tmp_path: Path) -> None:
         parsed = subprocess.run(["sh", "-n", str(file)], capture_output=True, text=True)
         assert parsed.returncode == 0, (script.where, parsed.stderr)
         used = set(re.findall(r"\$\{?([A-Z_][A-Z0-9_]*)", script.text))
-        assigned = set(re.findall(r"(?:^|[\s;(])([A-Z_][A-Z0-9_]*)=|for ([A-Z_]+) in|read -r ([A-Z_]+)", script.text))
+        assigned = set(
+            re.findall(
+                r"(?:^|[\s;(])([A-Z_][A-Z0-9_]*)=|for ([A-Z_]+) in|read -r ([A-Z_]+)(?: ([A-Z_]+))?", script.text
+            )
+        )
         known = script.variables | GIVEN | {name for names in assigned for name in names}
         assert used <= known, (script.where, used - known)
     assert complaints(tmp_path, numbered) == []

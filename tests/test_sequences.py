@@ -201,6 +201,7 @@ def test_git_shows_only_the_lines_that_change(tmp_path):
     done = run("build", cwd=tmp_path)
     assert "consul  0.1.1, patch after 0.1.0" in done.stdout
     changed = [line.split("\t") for line in git(tmp_path, "diff", "--numstat", "--", "charts").splitlines()]
+    changed.remove([str(len(changed) - 1)] * 2 + ["charts/consul/SHA256SUMS"])
     assert len(changed) <= 8 and sum(int(added) for added, _, _ in changed) <= 30, changed
     assert git(tmp_path, "status", "--short", "--", "charts").count("??") == 0
 

@@ -5,6 +5,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, NamedTuple, TextIO
 
+import click
+
 from chartgen.findings import Finding
 from chartgen.report import formats, json, terminal, text
 from chartgen.secrets.findings import redact_findings
@@ -38,7 +40,15 @@ class Output(NamedTuple):
     def saving_result(self) -> Iterator["Output"]:
         """Collect everything that the block writes, and write it to the output file at once unless the block fails."""
         parts: list[str] = []
-        yield self._replace(parts=parts)
+        try:
+            yield self._replace(parts=parts)
+        except click.ClickException:
+            # a command may write its usage error as the report that was asked for
+            self._write_parts(parts)
+            raise
+        self._write_parts(parts)
+
+    def _write_parts(self, parts: Sequence[str]) -> None:
         if parts:
             self.write("".join(parts))
 

@@ -92,6 +92,9 @@ def is_secret(keys: Sequence[str], value: str) -> bool:
     parent = parents[-1] if parents else ""
     if parent == "tokens":
         return name != "accessor_id"
+    # `encrypt` is the agent's option for the gossip key, but an ordinary label in node metadata
+    if (parent, name) == ("node_meta", "encrypt"):
+        return False
     if name in _AMBIGUOUS_NAMES:
         is_named = name != "key" or re.search("(?i)gossip|encrypt|licen", parent) is not None
         return is_named and len(value) >= _MIN_AMBIGUOUS

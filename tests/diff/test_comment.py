@@ -2,7 +2,7 @@
 
 import pytest
 
-from chartgen.changes.consul import Advice
+from chartgen.changes.steps import Advice, Step
 from chartgen.diff import comment, groups
 from chartgen.diff.difference import Difference
 from chartgen.diff.groups import ChartChange
@@ -23,7 +23,7 @@ IMAGE = "![x](https://example.com/p.png)"
     ],
 )
 def test_value_in_advice_is_not_markup(value: str, escaped: str) -> None:
-    advice = Advice("restarts", "datacenter", f"it becomes {value}", (f"rename {value}",), "the manual")
+    advice = Advice("restarts", "datacenter", f"it becomes {value}", (Step(f"rename {value}"),), "the manual")
     text = comment.markdown(Difference("old", "new", (), (advice,), "major"))
     assert f"it becomes {escaped}\n" in text and f"1. rename {escaped}\n" in text
 

@@ -27,8 +27,11 @@ def test_a_pull_request_that_corrects_the_values(reader: Reader) -> None:
     reader.write("values.yaml", "server: {replcias: 5}\n")
     reader.run(f"git init -q .\n{GIT} add .\n{GIT} commit -qm first\ngit update-ref refs/remotes/origin/main HEAD")
     reader.write("values.yaml", "server: {replicas: 5}\n")
-    for block in blocks("docs/ci.md", "CI"):
-        assert "old.yaml has 1 mistake" in reader.run(block)
+    (block,) = blocks("docs/ci.md", "CI")
+    # the gate does not trust invalid old values until it is told to, as its hint says
+    with pytest.raises(AssertionError, match="pass --lenient"):
+        reader.run(block)
+    assert "warning[unknown-key]" in reader.run(block.replace("--fail-on", "--lenient --fail-on"))
     assert "The upgrade restarts pods" in (reader.folder / "comment.md").read_text(encoding="utf-8")
 
 

@@ -50,6 +50,7 @@ BEFORE = {
     "docs/components.md": VALUES,
     "docs/deviations.md": f"{VALUES}chartgen build -q -f values.yaml --version 2.1.1 -o .",
     "docs/diff.md": f"{INSTALLED}cp values.yaml old.yaml\ncp values.yaml new.yaml",
+    "docs/diff.md, Compare with a git revision": f"cp values.yaml base.yaml\necho 'ui: {{enabled: true}}' > production.yaml\n{COMMITTED}",
     "docs/diff.md, All charts that a branch changes": f"cp -r '{ROOT}/examples/fleet/.' .\n{COMMITTED}",
     "docs/findings.md": VALUES,
     "docs/gitops.md": INSTALLED,
@@ -77,7 +78,7 @@ MEANT = {
     "[FILE]": "first.yaml", "FILE...": "values.yaml", "FILE": "values.yaml", "OLD": "values.yaml", "NEW": "values.yaml",
     "CHART": "charts/consul-0.1.0.tgz", "FOLDER...": "charts", "PATH": "server.replicas", "SETTING": "server.replicas",
     "CODE": "unknown-key", "TASK": "uninstall", "COMMAND": "check", "SHELL": "bash",
-    "NAMESPACE": "consul", "RELEASE": "consul", "NAME": "consul",
+    "NAMESPACE": "consul", "RELEASE": "consul", "NAME": "consul", "CHART_VERSION": "1.6.3", "STEP": "--help",
 }  # fmt: skip
 PLACEHOLDER = re.compile(rf"(?<![\w$])(?:{'|'.join(map(re.escape, MEANT))})(?!\w)")
 

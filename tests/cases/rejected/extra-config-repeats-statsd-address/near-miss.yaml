@@ -6,4 +6,4 @@ global:
       dogstatsd:
         enabled: true
 server:
-  extraConfig: '{"telemetry": {"dogstatsd-addr": "x"}}'
+  extraConfig: '{"telemetry": {"statsite_address": "127.0.0.1:8125"}}'
