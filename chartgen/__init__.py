@@ -13,7 +13,7 @@ __all__ = ["Chart", "Diagnostic", "Rejected", "Span", "__version__", "compile"]
 
 
 def __getattr__(name: str) -> Any:
-    # the compiler pulls in all that renders; `chartgen check` in a pre-commit hook should not wait for it
+    # imported lazily: the compiler loads the renderer, which would slow down `chartgen check` in a pre-commit hook
     if name == "compile":
         from chartgen.api import compile
 

@@ -1,7 +1,7 @@
-"""Starts the program, and turns every error into an exit code and a message.
+"""The entry point, which turns every error into an exit code and a message.
 
-The exit codes are 0 for success, 1 for findings, 2 for a wrong command line or a file that cannot be read or written, 3 for a bug in
-chartgen, 130 after an interruption.
+The exit code is 0 for success, 1 for findings, 2 for a usage error or a file that cannot be read or written, 3 for a
+bug in chartgen, 130 after Ctrl-C and 143 after SIGTERM.
 """
 
 import errno
@@ -18,8 +18,8 @@ from chartgen.cli.exit_codes import BUG, INTERRUPTED, TERMINATED, UNUSABLE
 from chartgen.version import __version__
 
 
-class _Stream(io.TextIOWrapper):
-    """Standard output or error. When its reader stops early, such as `head`, the command goes on and the rest is discarded."""
+class _PipeSafeStream(io.TextIOWrapper):
+    """Standard output or error that discards further output once its reader, such as `head`, closes the pipe."""
 
     def write(self, text: str) -> int:
         try:
@@ -36,27 +36,27 @@ class _Stream(io.TextIOWrapper):
 
 
 def main(arguments: Sequence[str] | None = None) -> NoReturn:
-    """Runs a command line and exits."""
-    # a run is short and uses nearly all its objects until the end, so a search for garbage finds nothing
+    """Run a command line and exit."""
+    # a run is short and nearly all objects live until the end, so garbage collection would free little
     gc.set_threshold(200_000)
     _open_streams()
     # SystemExit runs the code that removes unfinished files
     signal.signal(signal.SIGTERM, _terminate)
     code = _run(sys.argv[1:] if arguments is None else list(arguments))
-    # Python searches once more before it exits, except among frozen objects
+    # the final garbage collection at exit skips frozen objects
     gc.freeze()
     sys.exit(code)
 
 
 def _open_streams() -> None:
-    """Makes the output UTF-8 in every locale, and discards output that nobody reads."""
+    """Make standard output UTF-8 in every locale, and make both streams tolerate a closed reader."""
     for name in ("stdout", "stderr"):
         stream = getattr(sys, name)
         if stream is None:
             # the caller has closed it
             stream = open(os.devnull, "w", encoding="utf-8")  # noqa: SIM115 - open until the end
         options = {key: getattr(stream, key) for key in ("encoding", "errors", "line_buffering", "write_through")}
-        setattr(sys, name, _Stream(stream.detach(), **options))
+        setattr(sys, name, _PipeSafeStream(stream.detach(), **options))
     # file names may contain bytes that are not UTF-8
     sys.stdout.reconfigure(encoding="utf-8", errors="surrogateescape")  # type: ignore[union-attr]
 
@@ -66,9 +66,9 @@ def _terminate(*_: Any) -> NoReturn:
 
 
 def _run(arguments: Sequence[str]) -> int:
-    """Runs a command line and returns the exit code, after a message about an error."""
+    """Run a command line, print any error, and return the exit code."""
     try:
-        # here, as Ctrl-C may come while they are imported
+        # imported here so that Ctrl-C during the import is handled
         from chartgen.cli import commands
         from chartgen.values.files import pipes_read_once
 
@@ -81,9 +81,9 @@ def _run(arguments: Sequence[str]) -> int:
         return INTERRUPTED
     except OSError as error:
         _discard(sys.stdout)
-        where = f"{error.filename}: " if error.filename is not None else ""
+        prefix = f"{error.filename}: " if error.filename is not None else ""
         is_file = error.errno in (errno.EEXIST, errno.ENOTDIR)
-        _print_error(f"error: {where}{'a file is in the place of a folder' if is_file else error.strerror or error}")
+        _print_error(f"error: {prefix}{'a file is in the place of a folder' if is_file else error.strerror or error}")
         return UNUSABLE
     except MemoryError:
         _print_error("error: out of memory")
@@ -94,7 +94,7 @@ def _run(arguments: Sequence[str]) -> int:
 
 
 def _report_bug(error: Exception, arguments: Sequence[str]) -> None:
-    # here, as Ctrl-C may come while it is imported
+    # not imported at the top, where Ctrl-C during the import would not be handled
     from chartgen.secrets.redact import redact_text
 
     command = shlex.join(["chartgen", *map(redact_text, arguments)])
@@ -114,7 +114,7 @@ def _print_error(text: str) -> None:
 
 
 def _discard(stream: Any) -> None:
-    """Discards output that cannot be written. Otherwise Python would fail to write it again when it exits."""
+    """Redirect an unwritable stream to the null device, so that Python's flush at exit does not fail again."""
     os.dup2(os.open(os.devnull, os.O_WRONLY), stream.fileno())
 
 

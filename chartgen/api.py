@@ -60,7 +60,7 @@ def compile(
 
 
 def _check_name(name: object) -> Iterator[Finding]:
-    """Reject a name that is a path. Only warn about other invalid names, which earlier releases accepted."""
+    """Reject a name that is a path. Only warn about other invalid names, which earlier versions accepted."""
     is_usable = isinstance(name, str) and index.is_file_name(name)
     if not is_usable or dns_label(str(name)):
         yield Finding(
@@ -84,7 +84,7 @@ def _check_version(version: object) -> Iterator[Finding]:
 
 
 def _check_target(consul: object, kube_version: object) -> Iterator[Finding]:
-    """Reject versions that are numbers, because 1.30 cannot be told from 1.3."""
+    """Reject versions that are numbers, because 1.30 and 1.3 are the same number."""
     for code, argument, value, example in (
         ("bad-consul-version", "consul", consul, "2.0"),
         ("bad-kube-version", "kube_version", kube_version, "1.30"),

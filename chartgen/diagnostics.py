@@ -1,6 +1,6 @@
-"""Findings as the public Python API returns them, with everything that programs written for earlier releases use.
+"""Findings as the public Python API returns them, compatible with programs written for earlier versions.
 
-The module's name is part of that promise: findings that chartgen 0.1 and 0.2 pickled refer to it.
+The module must keep its name: findings pickled by chartgen 0.1 and 0.2 refer to it.
 """
 
 import dataclasses
@@ -32,12 +32,12 @@ class Diagnostic(Finding):
     # commit d029a6f7 had this 14th field, which was always None outside reports
     shown_at = None
 
-    def __new__(cls, *fields: Any, current_fix: Any = _UNSET, **named: Any) -> "Diagnostic":
-        named.pop("shown_at", None)
+    def __new__(cls, *fields: Any, current_fix: Any = _UNSET, **keywords: Any) -> "Diagnostic":
+        keywords.pop("shown_at", None)
         # `dataclasses.replace` passes both names; the caller changed the one that differs from `current_fix`
-        if named.get("fix") is current_fix:
-            del named["fix"]
-        return cast("Diagnostic", super().__new__(cls, *fields[: len(cls._fields)], **named))
+        if keywords.get("fix") is current_fix:
+            del keywords["fix"]
+        return cast("Diagnostic", super().__new__(cls, *fields[: len(cls._fields)], **keywords))
 
     @property
     def current_fix(self) -> Fix | None:
@@ -62,7 +62,7 @@ def export_findings(findings: Iterable[Finding]) -> tuple[Diagnostic, ...]:
 
 @contextmanager
 def exporting_rejections() -> Iterator[None]:
-    """Give a `Rejected` that the block raises the public type of findings."""
+    """Convert the findings of a `Rejected` raised in the block to the public type."""
     try:
         yield
     except Rejected as rejected:

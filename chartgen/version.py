@@ -3,19 +3,22 @@
 from chartgen.findings import Finding, Rejected, Span
 
 __version__ = "0.3.0"
-# the format of charts, of *.adopted.yaml and of chartgen.yaml: it grows when older versions would misread new files
+# the format of charts, *.adopted.yaml and chartgen.yaml; increment it when older versions would misread new files
 FORMAT = 1
 
 
 def check_format(found: object, file: str, place: Span | None = None) -> None:
-    """Raises Rejected if a stored file has a newer format than this version reads. A file without a number has format 1."""
+    """Raise `Rejected` if a stored file's format number, `found`, is newer than this version supports.
+
+    A file without a number has format 1.
+    """
     if not str(found).isdecimal() or int(str(found)) <= FORMAT:
         return
-    newer = Finding(
+    finding = Finding(
         "newer-format",
         f"a newer version of chartgen wrote {file}",
         spans=(place or Span(file, 0, 0),),
         found=f"format {found}",
         expected=f"at most format {FORMAT}, which chartgen {__version__} reads",
     )
-    raise Rejected([newer])
+    raise Rejected([finding])

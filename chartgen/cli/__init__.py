@@ -1,5 +1,5 @@
-"""The command line.
+"""The command-line interface.
 
-`commands` lists the commands. Each file named after a command has its options, its help and what it does; the other files contain
-what several commands share.
+`commands` lists the commands. A module named after a command holds its options, help and implementation; the other
+modules hold shared code.
 """

@@ -1,4 +1,4 @@
-"""What `diff --changed-since` does with the charts of `chartgen.yaml`."""
+"""The implementation of `diff --changed-since` for the charts of `chartgen.yaml`."""
 
 import gc
 import textwrap
@@ -45,21 +45,21 @@ def compare_charts(
 ) -> int:
     """Compare the charts that a branch changes, print the result, and return the exit code."""
     revision, warnings = open_revision(since)
-    now = list_charts(build_file)
-    changes = find_changes(now, revision)
+    current = list_charts(build_file)
+    changes = find_changes(current, revision)
     if not changes.removed:
         names_charts(build_file, Inputs(), Choice(changed_since=since))
-    selected = select_charts(now._replace(builds=(*now.builds, *changes.removed)), tuple(names))
-    wanted = {build.name for build in selected.builds}
+    selected = select_charts(current._replace(builds=(*current.builds, *changes.removed)), tuple(names))
+    selected_names = {build.name for build in selected.builds}
 
     comparer = _Comparer(revision, groups.abbreviate(since), build_file.selection, changes.old_errors, format_details)
-    charts = [*comparer.compare_each([pair for pair in changes.changed if pair.new.name in wanted])]
-    charts += [ChartChange(old.name, "removed", "loses-data") for old in changes.removed if old.name in wanted]
-    findings = [*warnings, *now.findings, *comparer.list_errors()]
+    charts = [*comparer.compare_each([pair for pair in changes.changed if pair.new.name in selected_names])]
+    charts += [ChartChange(old.name, "removed", "loses-data") for old in changes.removed if old.name in selected_names]
+    findings = [*warnings, *current.findings, *comparer.list_errors()]
     _print_charts(charts, findings, since, output)
     report_fleet_targets(comparer.targets, output)
 
-    if any_error(now.findings) or any(chart.what == "wrong" for chart in charts):
+    if any_error(current.findings) or any(chart.what == "wrong" for chart in charts):
         return FINDINGS
     if fail_on != "never" and any_error(findings):
         return FINDINGS
@@ -68,7 +68,7 @@ def compare_charts(
 
 
 class _Comparer:
-    """Compares charts with their state at a revision. Keeps only what is printed, so that memory does not grow with the fleet."""
+    """A comparer of charts against a git revision. It keeps only what is printed, to limit memory use in a fleet."""
 
     def __init__(
         self,
@@ -88,13 +88,13 @@ class _Comparer:
     def compare_each(self, pairs: Sequence[ChangedChart]) -> Iterator[ChartChange]:
         for pair in pairs:
             yield self._compare(apply_flags(pair.new), pair.old)
-            # Jinja's macros refer to themselves, and the program rarely collects garbage
+            # Jinja macros form reference cycles, and automatic garbage collection rarely runs
             gc.collect(0)
 
     def list_errors(self) -> list[Finding]:
         """Return the errors on both sides so far, each once with the names of its charts."""
-        of_build_file = [gate.report_old_error(error, self._since) for error in self._old_errors]
-        return [*of_build_file, *fleet.merged_findings(self._failures)]
+        build_file_errors = [gate.report_old_error(error, self._since) for error in self._old_errors]
+        return [*build_file_errors, *fleet.merged_findings(self._failures)]
 
     def _compare(self, build: Build, old: Build | None) -> ChartChange:
         try:

@@ -38,7 +38,7 @@ from chartgen.values.writing import write_file
 
 
 class Extra(NamedTuple):
-    """The options of a build for which `chartgen.yaml` has no keys. With `check`, nothing is written."""
+    """The build options that have no key in `chartgen.yaml`. With `check`, nothing is written."""
 
     bump: Step | None
     plain_http: bool
@@ -46,24 +46,28 @@ class Extra(NamedTuple):
     scheduler: str | None
 
 
-def _maintainers(_: click.Context, __: click.Parameter, given: tuple[str, ...]) -> tuple[Mapping[str, str], ...]:
-    """The maintainers in the form that chartgen.yaml has."""
-    found = []
-    for text in given:
-        name, address = (part.strip(' "<>') for part in text.partition("<")[::2])
+def _parse_maintainers(
+    _: click.Context, __: click.Parameter, arguments: tuple[str, ...]
+) -> tuple[Mapping[str, str], ...]:
+    """Parse --maintainer arguments into the structure that chartgen.yaml uses."""
+    maintainers = []
+    for text in arguments:
+        name, email = (part.strip(' "<>') for part in text.partition("<")[::2])
         if not name:
             raise click.BadParameter(f"{text} has no name; expected such as 'Platform team <platform@example.com>'")
-        found.append({"name": name, "email": address} if address else {"name": name})
-    return tuple(found)
+        maintainers.append({"name": name, "email": email} if email else {"name": name})
+    return tuple(maintainers)
 
 
-def _sign_key(_: click.Context, __: click.Parameter, given: tuple[str, str] | None) -> Mapping[str, str] | None:
-    """The key in the form that chartgen.yaml has."""
-    if given is None:
+def _parse_sign_key(
+    _: click.Context, __: click.Parameter, arguments: tuple[str, str] | None
+) -> Mapping[str, str] | None:
+    """Validate the --sign-key arguments and return them in the structure that chartgen.yaml uses."""
+    if arguments is None:
         return None
-    fingerprint, url = given[0].replace(" ", "").upper(), given[1]
+    fingerprint, url = arguments[0].replace(" ", "").upper(), arguments[1]
     if not re.fullmatch("[0-9A-F]{40}", fingerprint):
-        raise click.BadParameter(f"{given[0]} is not a fingerprint: 40 digits, as `gpg --list-keys` prints them.")
+        raise click.BadParameter(f"{arguments[0]} is not a fingerprint: 40 digits, as `gpg --list-keys` prints them.")
     if not url.startswith(("https://", "http://")):
         raise click.BadParameter(f"{url} is not the address of a public key: it starts with https://.")
     return {"fingerprint": fingerprint, "url": url}
@@ -112,11 +116,11 @@ def _sign_key(_: click.Context, __: click.Parameter, given: tuple[str, str] | No
 )  # fmt: skip
 @chart_options
 @click.option(
-    "--sign-key", nargs=2, metavar="FINGERPRINT URL", callback=_sign_key,
+    "--sign-key", nargs=2, metavar="FINGERPRINT URL", callback=_parse_sign_key,
     help="Write into the chart which key signs it, and the address of the public key.",
 )  # fmt: skip
 @click.option(
-    "--maintainer", "maintainers", multiple=True, metavar="'NAME <EMAIL>'", callback=_maintainers,
+    "--maintainer", "maintainers", multiple=True, metavar="'NAME <EMAIL>'", callback=_parse_maintainers,
     help="Who maintains the chart; repeat it for more.",
 )  # fmt: skip
 @click.option("--home", metavar="URL", help="The page about the chart.")
@@ -169,74 +173,80 @@ def build(
       chartgen build --check
       helm get manifest consul -n consul | chartgen build -f values.yaml --baseline -
     """
-    # the other options have the names of its fields
-    asked = Build(files=inputs.files, output=output_dir, **fields, **compiling._asdict())
-    _refuse_contradictions(asked, extra)
+    # the remaining options are named after fields of Build
+    requested = Build(files=inputs.files, output=output_dir, **fields, **compiling._asdict())
+    _reject_conflicting_options(requested, extra)
     if output_dir in ("json", "yaml"):
         output.info(f"charts go to the folder {output_dir}; --format chooses the format of the result")
     build_file = common.read_build_file(ignore=ignore)
-    failing = fail_on or build_file.fail_on
+    fail_level = fail_on or build_file.fail_on
     if names_charts(build_file, inputs, choice):
-        return _build_charts(build_file, choice, adjustments, asked, extra, output, failing)
+        return _build_charts(build_file, choice, adjustments, requested, extra, output, fail_level)
     if extra.scheduler is not None:
         raise click.UsageError(f"--scheduler builds the charts of {FILE}, not named values.")
-    reject_defaults_as_next_version(inputs, asked.output, asked.name)
+    reject_defaults_as_next_version(inputs, requested.output, requested.name)
     warn_about_unused_values(inputs, output)
     try:
         finder = TargetFinder(build_file)
-        asked = asked.with_candidates(target_flags, finder.inspect_build_file(asked.files))
-        alterations = _with_baseline(asked, adjustments.read())
-        with _pulled(asked, plain_http=extra.plain_http) as pulled:
-            chart = _compile(finder.add_previous_version(asked, pulled), inputs, alterations, build_file.selection)
+        requested = requested.with_candidates(target_flags, finder.inspect_build_file(requested.files))
+        alterations = _add_baseline(requested, adjustments.read())
+        with _pull_newest(requested, plain_http=extra.plain_http) as pulled:
+            chart = _compile(finder.add_previous_version(requested, pulled), inputs, alterations, build_file.selection)
             if extra.check:
-                # what builds many charts takes as long to load as one takes to build
+                # imported lazily: the multi-chart code takes as long to import as one chart takes to build
                 from chartgen.cli import charts
                 from chartgen.project import stale
 
-                return charts.show_stale([stale.compare(chart, asked)], (), output, failing)
-            return _write(chart, asked, extra.bump, pulled, build_file.selection, output, failing)
+                return charts.show_stale([stale.compare(chart, requested)], (), output, fail_level)
+            return _write_chart(chart, requested, extra.bump, pulled, build_file.selection, output, fail_level)
     except Rejected as rejected:
         raise Rejected(with_lines(rejected.diagnostics, inputs.files)) from None
 
 
-def _refuse_contradictions(asked: Build, extra: Extra) -> None:
-    """Raises UsageError for options that exclude each other."""
-    has_version = asked.version != versions.AUTO
-    for is_wrong, why in (
+def _reject_conflicting_options(requested: Build, extra: Extra) -> None:
+    """Raise UsageError for mutually exclusive options."""
+    has_version = requested.version != versions.AUTO
+    for is_conflict, message in (
         (extra.bump and has_version, "--bump makes the next version, --version names one: use one of them."),
-        (asked.registry and has_version, "--registry finds the next version, --version names one: use one of them."),
-        (extra.check and asked.registry, "--check compares with the charts in the output folder, not with a registry."),
+        (
+            requested.registry and has_version,
+            "--registry finds the next version, --version names one: use one of them.",
+        ),
+        (
+            extra.check and requested.registry,
+            "--check compares with the charts in the output folder, not with a registry.",
+        ),
         (extra.check and extra.bump, "--bump always makes a new version, and --check writes nothing."),
         (extra.check and extra.scheduler, "--check compares charts here, and --scheduler builds them elsewhere."),
     ):
-        if is_wrong:
-            raise click.UsageError(why)
+        if is_conflict:
+            raise click.UsageError(message)
 
 
 def _build_charts(
     build_file: BuildFile,
     choice: Choice,
     adjustments: common.Adjustments,
-    asked: Build,
+    requested: Build,
     extra: Extra,
     output: Output,
     fail_on: str,
 ) -> int:
-    if asked.baseline is not None:
+    if requested.baseline is not None:
         raise click.UsageError(f"--baseline needs named values; {FILE} has a key `baseline` for each chart.")
-    # a build of one chart does not need it
+    # imported lazily: a single-chart build does not need it
     from chartgen.cli import charts
 
     if is_given("name"):
         raise click.UsageError("--name needs named values; --chart chooses a chart.")
-    # reports wrong files once instead of for each chart
+    # report invalid files once rather than for each chart
     adjustments.read()
     chosen_charts = chosen(build_file, choice, output)
     if extra.check:
         return charts.compare(chosen_charts, output, fail_on)
-    index_file = Path(asked.output) / index.FILE
+    index_file = Path(requested.output) / index.FILE
     if choice.shard is not None and not chosen_charts.builds and not index_file.exists():
-        # `index merge` reads the folder of each shard, also of one without charts
+        # `index merge` reads the directory of every shard, even one without charts
         index_file.parent.mkdir(parents=True, exist_ok=True)
         write_file(index_file, index.Index().text().encode())
     return charts.build(chosen_charts, output, fail_on, extra.bump, extra.scheduler, plain_http=extra.plain_http)
@@ -250,48 +260,48 @@ def _compile(build: Build, inputs: Inputs, alterations: Alterations | None, sele
     return pipeline.compile_sources(inputs.read(expected=True), options)
 
 
-def _with_baseline(asked: Build, alterations: Alterations | None) -> Alterations | None:
-    """The alterations with the baseline that is named, or with the one that an earlier build stored."""
-    if asked.baseline is None:
-        return baseline_file.with_baseline(asked.files, alterations)
-    if baseline_file.path_for(asked.files) is None:
+def _add_baseline(requested: Build, alterations: Alterations | None) -> Alterations | None:
+    """Return the alterations with the baseline from --baseline, or else the one that an earlier build stored."""
+    if requested.baseline is None:
+        return baseline_file.with_baseline(requested.files, alterations)
+    if baseline_file.path_for(requested.files) is None:
         raise click.UsageError("--baseline stores the baseline beside a file of values; name one with -f.")
     from chartgen.compiler import baseline
     from chartgen.diff import charts as other_charts
 
-    read = other_charts.as_it_runs if other_charts.is_named(asked.baseline) else baseline.read
-    stated = resolve_target(asked.candidates)
-    found = read(asked.baseline, stated.sources["release"].release, stated.sources["namespace"].namespace)
-    return (alterations or Alterations())._replace(baseline=found)
+    read_baseline = other_charts.as_it_runs if other_charts.is_named(requested.baseline) else baseline.read
+    target = resolve_target(requested.candidates)
+    loaded = read_baseline(requested.baseline, target.sources["release"].release, target.sources["namespace"].namespace)
+    return (alterations or Alterations())._replace(baseline=loaded)
 
 
 @contextmanager
-def _pulled(asked: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]:
-    """The newest charts in the registry, which are in a temporary folder inside the block."""
+def _pull_newest(asked: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]:
+    """Pull the newest charts from the registry, if any, into a temporary directory that lasts for the block."""
     if asked.registry is None:
         yield ()
         return
     from chartgen.project import pulls
 
-    with tempfile.TemporaryDirectory() as folder:
-        (found,) = pulls.newest([asked], folder, plain_http=plain_http)
-        if isinstance(found, Rejected):
-            raise found
-        yield found
+    with tempfile.TemporaryDirectory() as directory:
+        (result,) = pulls.newest([asked], directory, plain_http=plain_http)
+        if isinstance(result, Rejected):
+            raise result
+        yield result
 
 
-def _write(
+def _write_chart(
     chart: Chart,
-    asked: Build,
+    requested: Build,
     bump: Step | None,
     pulled: Sequence[Entry],
     selection: Selection,
     output: Output,
     fail_on: str,
 ) -> int:
-    """Writes the chart, prints what was written, and returns the exit code."""
-    decision = versions.decided(chart, asked.output, asked.version, bump, pulled=pulled)
-    findings = with_lines(decision.findings(selection), asked.files)
+    """Write the chart, print a summary, and return the exit code."""
+    decision = versions.decided(chart, requested.output, requested.version, bump, pulled=pulled)
+    findings = with_lines(decision.findings(selection), requested.files)
     if fail_on == "warning" and exit_code(findings, "warning"):
         output.refuse(findings)
         output.info("nothing is written, because of --fail-on warning")
@@ -299,10 +309,10 @@ def _write(
     if output.format != "json":
         output.warn(findings)
     kept = chart.done.kept if chart.done is not None else None
-    stored = baseline_file.path_for(asked.files) if asked.baseline is not None else None
-    with baseline_file.written(stored, kept) if stored is not None else nullcontext():
+    baseline_path = baseline_file.path_for(requested.files) if requested.baseline is not None else None
+    with baseline_file.written(baseline_path, kept) if baseline_path is not None else nullcontext():
         outcome = versions.published(
-            chart, asked.output, asked.version, bump, folder=asked.folder, decision=decision, pulled=pulled
+            chart, requested.output, requested.version, bump, folder=requested.folder, decision=decision, pulled=pulled
         )
     if output.format == "json":
         from chartgen.cli import charts
@@ -310,15 +320,15 @@ def _write(
         output.data(outcome.decision.findings(selection), chart=charts.chart_data(versions.summary(outcome)))
     elif output.format == "text" and not output.quiet:
         report_target(chart.target, output)
-        output.write(_summary(outcome, output) + _about_baseline(kept, stored))
+        output.write(_format_summary(outcome, output) + _describe_baseline(kept, baseline_path))
         print_next_step(outcome.decision.next_step, outcome.published.archive, output)
     return FINE
 
 
-def _summary(outcome: Outcome, output: Output) -> str:
-    decision, written = outcome.decision, outcome.published
+def _format_summary(outcome: Outcome, output: Output) -> str:
+    decision, published = outcome.decision, outcome.published
     name = f"{decision.chart.name} {decision.chart.version}"
-    if not written.written:
+    if not published.written:
         return f"{name} exists with this content; nothing is written\n"
     if decision.unchanged:
         name += ", unchanged"
@@ -326,15 +336,15 @@ def _summary(outcome: Outcome, output: Output) -> str:
         name += f", a {decision.step} version after {decision.previous}"
         name += f": {decision.reason}" if decision.reason else ""
     objects = decision.chart.listed()
-    rows = [(f"{each['kind']}/{each['name']}", each["file"]) for each in objects]
-    listed = "\n\n" + table(("object", "file"), rows) if output.verbose else ""
-    return f"{name}\n{len(objects)} objects in {written.place}{listed}\n"
+    rows = [(f"{entry['kind']}/{entry['name']}", entry["file"]) for entry in objects]
+    listing = "\n\n" + table(("object", "file"), rows) if output.verbose else ""
+    return f"{name}\n{len(objects)} objects in {published.place}{listing}\n"
 
 
-def _about_baseline(kept: KeptBaseline | None, file: str | None) -> str:
-    """A paragraph about the objects that are as in the baseline."""
+def _describe_baseline(kept: KeptBaseline | None, file: str | None) -> str:
+    """Return a paragraph about the objects that keep the baseline's formatting."""
     if kept is None:
         return "" if file is None else "\nno object needs the baseline\n"
     objects = "1 object is" if kept.total == 1 else f"{kept.total} objects are"
-    where = f", which {file} stores" if file is not None else ""
-    return f"\n{objects} as in the baseline, release {kept.release} in namespace {kept.namespace}{where}\n"
+    suffix = f", which {file} stores" if file is not None else ""
+    return f"\n{objects} as in the baseline, release {kept.release} in namespace {kept.namespace}{suffix}\n"

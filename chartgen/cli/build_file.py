@@ -1,4 +1,4 @@
-"""The charts of `chartgen.yaml` that a command line chooses, with the options that it gives them."""
+"""Selects charts from `chartgen.yaml` and applies command-line options to them."""
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -27,26 +27,26 @@ if TYPE_CHECKING:
     from chartgen.project.revision import Revision
 
 # options that replace the field of the same name in all charts
-_REPLACED = (
+_OVERRIDING_OPTIONS = (
     "version", "validate", "kube_version", "strict", "late", "sign_key", "mirror", "digests", "maintainers", "home",
     "sources", "icon", "registry", "folder",
 )  # fmt: skip
 
 
 def chosen(found: BuildFile, choice: Choice, output: Output) -> Charts:
-    """The charts that a command line chooses, with its options in place of those in the file.
+    """Return the charts that the command line selects, with its options overriding those in chartgen.yaml.
 
-    Raises BadParameter for a chart or a revision that does not exist.
+    `found` is the loaded chartgen.yaml. Raise BadParameter if a chart or revision does not exist.
     """
     all_charts = list_charts(found)
-    some = select_charts(all_charts, choice.charts)
+    selected = select_charts(all_charts, choice.charts)
     if choice.changed_since is not None:
-        some = _select_changed(some, all_charts, choice.changed_since, output)
+        selected = _select_changed(selected, all_charts, choice.changed_since, output)
     if choice.shard is not None:
-        part, parts = choice.shard
-        # neighbours are similar and take similar time, so each part gets every N-th chart
-        some = some._replace(builds=some.builds[part - 1 :: parts])
-    return some._replace(builds=tuple(map(apply_flags, some.builds)))
+        shard, shard_count = choice.shard
+        # adjacent charts take similar time, so giving each shard every Nth chart balances the load
+        selected = selected._replace(builds=selected.builds[shard - 1 :: shard_count])
+    return selected._replace(builds=tuple(map(apply_flags, selected.builds)))
 
 
 def list_charts(build_file: BuildFile) -> Charts:
@@ -62,19 +62,19 @@ def list_charts(build_file: BuildFile) -> Charts:
 def apply_flags(build: Build) -> Build:
     """Return a chart with the options of the command line in place of its keys in chartgen.yaml."""
     context = click.get_current_context()
-    replaced = {option: context.params[option] for option in _REPLACED if is_given(option)}
+    overrides = {option: context.params[option] for option in _OVERRIDING_OPTIONS if is_given(option)}
     if is_given("output_dir"):
-        replaced["output"] = context.params["output_dir"]
+        overrides["output"] = context.params["output_dir"]
     if is_given("consul"):
-        replaced["consul"] = releases.current().name
+        overrides["consul"] = releases.current().name
     release, namespace = context.params.get("release"), context.params.get("namespace")
-    flags = Candidate(Origin.FLAG, consul=replaced.get("consul"), release=release, namespace=namespace)
+    flags = Candidate(Origin.FLAG, consul=overrides.get("consul"), release=release, namespace=namespace)
     patches = [file for file in context.params.get("patches", ()) if file not in build.patches]
-    return build._replace(**replaced, patches=(*build.patches, *patches)).with_candidates(flags)
+    return build._replace(**overrides, patches=(*build.patches, *patches)).with_candidates(flags)
 
 
 def is_given(option: str) -> bool:
-    """Whether the command line contains an option."""
+    """Return whether an option was passed on the command line."""
     return click.get_current_context().get_parameter_source(option) is ParameterSource.COMMANDLINE
 
 
@@ -83,10 +83,10 @@ def select_charts(all_charts: Charts, names: tuple[str, ...]) -> Charts:
     if not names:
         return all_charts
     for name in names:
-        # a chart may be missing because its entry is wrong, which the findings say
+        # a chart may be missing because its entry is invalid, which the findings report
         if not all_charts.named([name]) and not any_error(all_charts.findings):
-            near = suggest.closest(name, sorted({build.name for build in all_charts.builds}))
-            hint = f"; did you mean {near}?" if near else ""
+            suggestion = suggest.closest(name, sorted({build.name for build in all_charts.builds}))
+            hint = f"; did you mean {suggestion}?" if suggestion else ""
             raise click.BadParameter(f"{project.FILE} has no chart {name}{hint}", param_hint="--chart")
     return all_charts._replace(builds=all_charts.named(names))
 
@@ -109,26 +109,27 @@ def open_revision(since: str) -> tuple["Revision", list[Finding]]:
     return revision, [Finding("no-merge-base", message)] if base.is_fallback else []
 
 
-def _select_changed(some: Charts, all_charts: Charts, since: str, output: Output) -> Charts:
+def _select_changed(selected: Charts, all_charts: Charts, since: str, output: Output) -> Charts:
     from chartgen.project.changed import find_changes
 
     revision, warnings = open_revision(since)
     changes = find_changes(all_charts, revision)
     changed = {(pair.new.output, pair.new.name) for pair in changes.changed}
-    builds = tuple(build for build in some.builds if (build.output, build.name) in changed)
+    builds = tuple(build for build in selected.builds if (build.output, build.name) in changed)
     # not findings about the charts, so they do not count for --fail-on
     for warning in warnings:
         output.info(f"warning: {warning.message}; {warning.hint}")
-    output.info(f"since {since}: {len(builds)} of {len(some.builds)} charts changed")
+    output.info(f"since {since}: {len(builds)} of {len(selected.builds)} charts changed")
     if changes.removed:
         output.info(f"since {since}: removed from {project.FILE}: {', '.join(old.name for old in changes.removed)}")
-    return some._replace(builds=builds)
+    return selected._replace(builds=builds)
 
 
 def single(found: BuildFile, name: str, inputs: Inputs, adjustments: common.Adjustments, output: Output) -> Build:
-    """The one chart that a command line names.
+    """Return the one chart of chartgen.yaml that matches `name`.
 
-    Raises UsageError if it names values as well, or no chart or several, and Rejected if the file is wrong.
+    Raise UsageError if values or adjustments are also given, or unless exactly one chart matches. Raise `Rejected` if
+    chartgen.yaml is invalid.
     """
     if adjustments != common.Adjustments():
         raise click.UsageError(f"--mirror, --digests and --patches of a chart in {project.FILE} belong into that file.")
@@ -144,36 +145,36 @@ def single(found: BuildFile, name: str, inputs: Inputs, adjustments: common.Adju
 
 
 class OneChart(NamedTuple):
-    """The values that a command line names with their adjustments, or the name of a chart of the build file."""
+    """The input for one chart: either values and adjustments from the command line, or a name from chartgen.yaml."""
 
     inputs: Inputs
     adjustments: common.Adjustments
     chart_name: str | None
 
     def read(
-        self, output: Output, *, expected: bool = False, ignore: Sequence[str] = (), **given: Any
+        self, output: Output, *, expected: bool = False, ignore: Sequence[str] = (), **fields: Any
     ) -> tuple[Read, Options]:
-        """The values, and the options to compile them with.
+        """Load the values, and return them with the options to compile them with.
 
-        If a chart is `expected`, the options have the baseline beside the values, a finding says when there are no values, and
-        a warning is printed if the current directory has some. `given` are fields of `Options` for values that are not of the build
-        file. Raises as `single`, `Inputs.read` and `Adjustments.read` do.
+        If values are `expected`, the baseline next to them is applied, a finding is reported if there are none, and a
+        warning is printed if the current directory has an unused values file. `fields` are passed to `Options`, except
+        for a chart of chartgen.yaml. Errors from `single`, `Inputs.read` and `Adjustments.read` propagate.
         """
-        found = common.read_build_file(ignore=ignore)
+        build_file = common.read_build_file(ignore=ignore)
         if self.chart_name is None:
             if expected:
                 warn_about_unused_values(self.inputs, output)
-            with_baseline = self.inputs.files if expected else ()
-            alterations = baseline_file.with_baseline(with_baseline, self.adjustments.read())
-            read = self.inputs.read(expected=expected)
-            options = Options(selection=found.selection, alterations=alterations, **given)
-            return read, options.with_candidates(*TargetFinder(found).inspect_files(self.inputs.files))
-        build = single(found, self.chart_name, self.inputs, self.adjustments, output)
-        return build.read(ValuesFiles(Disk())), build.options(found.selection)
+            values_files = self.inputs.files if expected else ()
+            alterations = baseline_file.with_baseline(values_files, self.adjustments.read())
+            loaded = self.inputs.read(expected=expected)
+            options = Options(selection=build_file.selection, alterations=alterations, **fields)
+            return loaded, options.with_candidates(*TargetFinder(build_file).inspect_files(self.inputs.files))
+        build = single(build_file, self.chart_name, self.inputs, self.adjustments, output)
+        return build.read(ValuesFiles(Disk())), build.options(build_file.selection)
 
 
 def one_chart_options(command: common.Command) -> common.Command:
-    """Adds the options that name the values of one chart. The command gets them as `given`."""
+    """Add the options that specify one chart's values. The command receives them as `given`."""
     return common.with_options(
         common.grouped(given=OneChart)(command), common.values_options, SINGLE_CHART, common.adjust_options
     )

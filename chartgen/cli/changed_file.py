@@ -1,4 +1,4 @@
-"""What `diff --changed-since REV FILE` does: it reads one state from a git revision and from the working tree."""
+"""The implementation of `diff --changed-since REV FILE`, which reads FILE from a revision and the working tree."""
 
 import os
 from collections.abc import Iterable, Iterator, Mapping
@@ -25,7 +25,7 @@ def read_states(
 ) -> tuple[State, State, list[Finding]]:
     """Return the old state, the new state, and the reasons why a gate cannot trust them. Raise `Rejected` on errors.
 
-    Every file that the command line names is read from the revision for the old state, under the name that it had there.
+    For the old state, every file on the command line is read from the revision, under the name that it had there.
     """
     revision, warnings = open_revision(since)
     target, label = resolve_target(options.candidates), groups.abbreviate(since)
@@ -33,24 +33,24 @@ def read_states(
     gaps = [*gate.find_gaps(new, comparison.list_files(state))]
 
     state, inputs, adjustments = _make_relative(state, inputs, adjustments)
-    named = comparison.list_files(state)
-    old_paths = _find_old_paths(revision, _list_paths(named, inputs, adjustments))
-    if all(old_paths.get(path, "") is None for path in named):
+    state_files = comparison.list_files(state)
+    old_paths = _find_old_paths(revision, _list_paths(state_files, inputs, adjustments))
+    if all(old_paths.get(path, "") is None for path in state_files):
         hint = "pass the old and the new state as two arguments"
         raise Rejected([Finding("cannot-compare", f"cannot compare: git does not track {new.name}", hint=hint)])
-    is_new = not any(path in old_paths for path in named)
+    is_new = not any(path in old_paths for path in state_files)
     adjustments = adjustments._replace(
         digests=adjustments.digests if adjustments.digests in old_paths else None,
         patches=tuple(path for path in adjustments.patches if path in old_paths),
     )
-    stand_ins = [path for path in (*inputs.files, *named) if path not in old_paths and not files.is_pipe(path)]
+    placeholders = [path for path in (*inputs.files, *state_files) if path not in old_paths and not files.is_pipe(path)]
     try:
-        with revision.check_out(old_paths, empty=stand_ins):
+        with revision.check_out(old_paths, empty=placeholders):
             lenient = options._replace(strict=False, alterations=adjustments.read())
             old = comparison.single(state, inputs, lenient, target, with_causes=True)
-            old = replace(old, name=_name_old_state(new.name, named, old_paths, has_base=bool(inputs.files)))
+            old = replace(old, name=_name_old_state(new.name, state_files, old_paths, has_base=bool(inputs.files)))
             old = comparison.summarize_mistakes(old, is_strict=options.strict)
-            gaps += gate.find_gaps(old, named)
+            gaps += gate.find_gaps(old, state_files)
     except Rejected as rejected:
         raise Rejected(
             [gate.report_old_error(error, label) for error in gate.select_errors(rejected.diagnostics)]
@@ -68,7 +68,7 @@ def read_states(
 
 
 def _has_build_file_changed(revision: Revision) -> bool:
-    """Return whether the keys of chartgen.yaml that shape a chart, such as `consul`, differ from those at the revision."""
+    """Return whether the `charts` or `defaults` of chartgen.yaml differ from those at the revision."""
     if not revision.has(FILE) and revision.is_unversioned(FILE):
         return False
     old = source.read_text(revision.read(FILE), FILE).data if revision.has(FILE) else {}
@@ -76,17 +76,17 @@ def _has_build_file_changed(revision: Revision) -> bool:
     return any(old.get(key) != new.get(key) for key in ("charts", "defaults"))
 
 
-def _list_paths(named: list[str], inputs: Inputs, adjustments: Adjustments) -> Iterator[str]:
+def _list_paths(state_files: list[str], inputs: Inputs, adjustments: Adjustments) -> Iterator[str]:
     """Yield every path that compiling a state reads."""
-    yield from (*inputs.files, *named, *adjustments.patches)
-    yield from filter(None, (adjustments.digests, baseline_file.path_for([*inputs.files, *named])))
+    yield from (*inputs.files, *state_files, *adjustments.patches)
+    yield from filter(None, (adjustments.digests, baseline_file.path_for([*inputs.files, *state_files])))
     for kind, text in inputs.flags:
         if kind == "set-file":
             yield from (assignment.partition("=")[2] for assignment in text.split(","))
 
 
 def _make_relative(state: str, inputs: Inputs, adjustments: Adjustments) -> tuple[str, Inputs, Adjustments]:
-    """Rewrite absolute paths, which would lead to today's files from the directory with the old ones."""
+    """Make absolute paths relative, so that they resolve to the checked-out revision and not the working tree."""
     paths = _list_paths(comparison.list_files(state), inputs, adjustments)
     absolute = [path for path in paths if Path(path).is_absolute() and not files.is_pipe(path)]
 
@@ -105,7 +105,7 @@ def _make_relative(state: str, inputs: Inputs, adjustments: Adjustments) -> tupl
 
 
 def _find_old_paths(revision: Revision, paths: Iterable[str]) -> dict[str, str | None]:
-    """Map each path to its path at the revision, and to None if git does not track it. New files and pipes are omitted."""
+    """Map each path to its path at the revision, or to None if git does not track it. Omit new files and pipes."""
     old_paths: dict[str, str | None] = {}
     for path in paths:
         if files.is_pipe(path):
@@ -117,9 +117,9 @@ def _find_old_paths(revision: Revision, paths: Iterable[str]) -> dict[str, str |
     return old_paths
 
 
-def _name_old_state(name: str, named: list[str], old_paths: Mapping[str, str | None], *, has_base: bool) -> str:
-    if not any(path in old_paths for path in named):
+def _name_old_state(name: str, state_files: list[str], old_paths: Mapping[str, str | None], *, has_base: bool) -> str:
+    if not any(path in old_paths for path in state_files):
         return f"{'the other values' if has_base else 'the defaults'} ({name} is new)"
-    for path in named:
+    for path in state_files:
         name = name.replace(path, old_paths.get(path) or path)
     return f"{name} before"

@@ -1,4 +1,4 @@
-"""The options that choose charts of `chartgen.yaml`. What commands do with these charts is in `build_file`."""
+"""The options that select charts from `chartgen.yaml`. `build_file` applies the selection."""
 
 import re
 from typing import NamedTuple
@@ -12,32 +12,32 @@ from chartgen.values.inputs import Inputs
 
 
 class Choice(NamedTuple):
-    """Which charts of the build file a command line names. Without any option, these are all of them."""
+    """A selection of charts from chartgen.yaml. The default selects all charts."""
 
     charts: tuple[str, ...] = ()
     changed_since: str | None = None
     shard: tuple[int, int] | None = None
 
 
-def _shard(_: click.Context, __: click.Parameter, value: str | None) -> tuple[int, int] | None:
-    """(2, 4) for 2/4, the second of four parts."""
+def _parse_shard(_: click.Context, __: click.Parameter, value: str | None) -> tuple[int, int] | None:
+    """Parse a --shard argument: `2/4`, the second of four shards, becomes (2, 4)."""
     if value is None:
         return None
-    found = re.fullmatch(r"([0-9]{1,6})/([0-9]{1,6})", value)
-    if found is None or not 1 <= int(found[1]) <= int(found[2]):
+    match = re.fullmatch(r"([0-9]{1,6})/([0-9]{1,6})", value)
+    if match is None or not 1 <= int(match[1]) <= int(match[2]):
         raise click.BadParameter(f"{value} is not a part of a whole; expected such as 2/4, the second of four")
-    return int(found[1]), int(found[2])
+    return int(match[1]), int(match[2])
 
 
 def _complete_chart(_: click.Context, __: click.Parameter, incomplete: str) -> list[str]:
-    # only a shell that completes a command line needs to know the charts
+    # imported lazily: only shell completion needs it
     from chartgen.cli import complete
 
     return complete.charts(incomplete)
 
 
 def chart_options(command: Command) -> Command:
-    """Adds the options that choose charts. The command gets them as `choice`."""
+    """Add the options that select charts. The command receives them as `choice`."""
     return with_options(
         grouped(choice=Choice)(command),
         click.option(
@@ -50,13 +50,13 @@ def chart_options(command: Command) -> Command:
             help="Only charts of chartgen.yaml that have changed since this git revision.",
         ),
         click.option(
-            "--shard", callback=_shard, metavar="I/N",
+            "--shard", callback=_parse_shard, metavar="I/N",
             help="Only the I-th of N parts of the charts, such as 2/4, for workers that share them.",
         ),
     )  # fmt: skip
 
 
-# names one chart in place of values
+# selects one chart instead of values
 SINGLE_CHART = click.option(
     "--chart", "chart_name", metavar="NAME", help="The values and options of this chart of chartgen.yaml.",
     shell_complete=_complete_chart,
@@ -69,17 +69,17 @@ COMPARED_CHARTS = click.option(
 
 
 def names_charts(found: BuildFile, inputs: Inputs, choice: Choice, *, files: bool = False) -> bool:
-    """Whether a command line is about charts of the build file, and not about values (`inputs`, or other `files`).
+    """Return whether the command applies to charts of chartgen.yaml rather than to values (`inputs` or other `files`).
 
-    Raises UsageError if it names both, or if there are no such charts.
+    Raise UsageError if charts are selected together with values, or although chartgen.yaml lists none.
     """
-    values = files or inputs != Inputs()
+    has_values = files or inputs != Inputs()
     if choice != Choice():
-        if values:
+        if has_values:
             raise click.UsageError(f"Charts of {project.FILE} have their own values: name either files or charts.")
         if not found.has_charts:
-            why = "lists no charts" if project.there() else "is not in this folder"
+            reason = "lists no charts" if project.there() else "is not in this folder"
             raise click.UsageError(
-                f"--chart, --changed-since and --shard choose charts of {project.FILE}, which {why}."
+                f"--chart, --changed-since and --shard choose charts of {project.FILE}, which {reason}."
             )
-    return found.has_charts and not values
+    return found.has_charts and not has_values

@@ -1,4 +1,4 @@
-"""What `check` and `build` do with all charts of `chartgen.yaml`."""
+"""The implementation of `check` and `build` for the charts of `chartgen.yaml`."""
 
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -25,7 +25,7 @@ from chartgen.target.text import serialize_target
 
 
 def check(build_file: BuildFile, choice: Choice, output: Output, fail_on: str) -> int:
-    """Checks charts, prints the findings, and returns the exit code."""
+    """Check the selected charts, print the findings, and return the exit code."""
     findings, results = check_charts(chosen(build_file, choice, output), output)
     output.report(findings)
     rejected = [result.build.name for result in results if exit_code(result.findings, fail_on)]
@@ -37,7 +37,7 @@ def check(build_file: BuildFile, choice: Choice, output: Output, fail_on: str) -
 def check_charts(charts: Charts, output: Output) -> tuple[list[Finding], list[Result]]:
     """Check charts; return their merged findings and the result of each chart."""
     results = []
-    with _progress(len(charts.builds), "checking", output) as advance:
+    with _show_progress(len(charts.builds), "checking", output) as advance:
         for result in fleet.check(charts):
             output.detail(f"checked {result.build.name}: {text.count(result.findings) or 'no findings'}")
             results.append(result)
@@ -56,20 +56,20 @@ def _require_charts(charts: Charts) -> list[Finding]:
 def build(
     charts: Charts, output: Output, fail_on: str, step: Step | None, scheduler: str | None, *, plain_http: bool
 ) -> int:
-    """Builds charts, prints the new ones and the findings, and returns the exit code.
+    """Build charts, print the new versions and the findings, and return the exit code.
 
-    The workers of a Dask scheduler compile the charts if its address is given.
+    If `scheduler` is the address of a Dask scheduler, its workers compile the charts.
     """
-    made = _build(charts, output, fail_on, step, scheduler, plain_http=plain_http)
-    findings = with_lines((*charts.findings, *fleet.merged_findings(made)), [FILE])
-    summaries = [each.summary for each in made if each.summary is not None]
-    rejected = [each.build.name for each in made if each.summary is None]
+    results = _build(charts, output, fail_on, step, scheduler, plain_http=plain_http)
+    findings = with_lines((*charts.findings, *fleet.merged_findings(results)), [FILE])
+    summaries = [result.summary for result in results if result.summary is not None]
+    rejected = [result.build.name for result in results if result.summary is None]
     if output.format == "json":
         output.data(findings, charts=[chart_data(chart) for chart in summaries], rejected=rejected)
         return exit_code(findings, fail_on)
     output.warn(findings)
     if output.format == "text":
-        rows = [_row(chart) for chart in summaries if chart.published.written or output.verbose]
+        rows = [_format_row(chart) for chart in summaries if chart.published.written or output.verbose]
         report_fleet_targets({chart.name: chart.target for chart in summaries}, output)
         if rows and not output.quiet:
             output.write(table(("chart", "version", "result"), rows) + "\n")
@@ -86,7 +86,7 @@ def _build(
     charts: Charts, output: Output, fail_on: str, step: Step | None, scheduler: str | None, *, plain_http: bool
 ) -> Sequence[Result]:
     built: list[Build] = []
-    with _progress(len(charts.builds), "building", output) as advance:
+    with _show_progress(len(charts.builds), "building", output) as advance:
 
         def done(build: Build) -> None:
             built.append(build)
@@ -104,17 +104,17 @@ def _build(
 
 
 def compare(charts: Charts, output: Output, fail_on: str) -> int:
-    """Compares charts with those in their output folders, prints which are stale, and returns the exit code."""
-    compared = []
-    with _progress(len(charts.builds), "comparing", output) as advance:
-        for each in fleet.compared(charts):
-            compared.append(each)
+    """Compare charts with their output directories, print which are stale, and return the exit code."""
+    comparisons = []
+    with _show_progress(len(charts.builds), "comparing", output) as advance:
+        for comparison in fleet.compared(charts):
+            comparisons.append(comparison)
             advance()
-    return show_stale(compared, _require_charts(charts), output, fail_on)
+    return show_stale(comparisons, _require_charts(charts), output, fail_on)
 
 
 def show_stale(compared: Iterable[Compared], more: Sequence[Finding], output: Output, fail_on: str) -> int:
-    """Prints which charts are stale, and returns the exit code."""
+    """Print which charts are stale, and return the exit code."""
     charts = [*compared]
     stale = [chart.build.name for chart in charts if chart.stale]
     rejected = [chart.build.name for chart in charts if chart.rejected]
@@ -135,7 +135,7 @@ def show_stale(compared: Iterable[Compared], more: Sequence[Finding], output: Ou
     return exit_code(findings, fail_on)
 
 
-def _row(chart: Summary) -> tuple[str, str, str]:
+def _format_row(chart: Summary) -> tuple[str, str, str]:
     if not chart.published.written:
         return chart.name, chart.version, "unchanged"
     step = f", {chart.step} after {chart.previous}" if chart.previous and chart.step else ""
@@ -145,7 +145,7 @@ def _row(chart: Summary) -> tuple[str, str, str]:
 
 
 def chart_data(chart: Summary) -> dict[str, Any]:
-    """A chart as `build --format json` shows it."""
+    """Serialize a chart's summary for `build --format json`."""
     kept = chart.kept
     return {
         "name": chart.name,
@@ -165,8 +165,8 @@ def chart_data(chart: Summary) -> dict[str, Any]:
 
 
 @contextmanager
-def _progress(count: int, label: str, output: Output) -> Iterator[Callable[[], None]]:
-    """Shows a progress bar on a terminal. Yields a function that advances it by one."""
+def _show_progress(count: int, label: str, output: Output) -> Iterator[Callable[[], None]]:
+    """Show a progress bar on a terminal, and yield a function that advances it by one step."""
     if output.quiet or count < 2 or not sys.stderr.isatty():
         yield lambda: None
         return

@@ -67,19 +67,19 @@ def check(
     """
     with _report_failure(output):
         build_file = common.read_build_file(select, ignore)
-        failing = "never" if exit_zero else fail_on or build_file.fail_on
+        fail_level = "never" if exit_zero else fail_on or build_file.fail_on
         if names_charts(build_file, inputs, choice, files=bool(paths)):
-            # only a build file needs what compiles many charts
+            # imported lazily: only chartgen.yaml needs the multi-chart code
             from chartgen.cli import charts
 
-            return charts.check(build_file, choice, output, failing)
+            return charts.check(build_file, choice, output, fail_level)
         if not paths and inputs == Inputs():
             raise click.UsageError(
                 "Name a file of values, a folder, or - for standard input; or list charts in chartgen.yaml."
             )
         files, findings = paths, list[Finding]()
         if skip_others or any(path and Path(path).is_dir() for path in paths):
-            # only a search has to recognize other charts and the files that git ignores
+            # imported lazily: only a search has to recognize other charts and files that git ignores
             from chartgen.cli import check_directories
 
             read_build_file = partial(common.read_build_file, select, ignore)
@@ -91,7 +91,7 @@ def check(
     output.report(findings)
     if output.format == "text" and (files or findings or not skip_others):
         _print_conclusion(findings, output)
-    return exit_code(findings, failing)
+    return exit_code(findings, fail_level)
 
 
 @contextmanager
@@ -108,12 +108,14 @@ def _report_failure(output: Output) -> Iterator[None]:
 def _check_inputs(inputs: Inputs, options: Options, output: Output) -> list[Finding]:
     """Check values that are merged together."""
     with pipes_read_once():
-        read = inputs.read()
-        is_empty = not inputs.flags and not read.findings and all(map(is_empty_pipe, inputs.files))
+        loaded = inputs.read()
+        is_empty = not inputs.flags and not loaded.findings and all(map(is_empty_pipe, inputs.files))
     if is_empty:
         name, hint = display_name(inputs.files[0]), "check the command before the pipe; for the defaults, pass `{}`"
         return [Finding("nothing-checked", f"{name} is empty", spans=(Span(name, 0, 0),), hint=hint)]
-    findings = [finding for part in parent_values.separated(read) for finding in pipeline.check(part, options).findings]
+    findings = [
+        finding for part in parent_values.separated(loaded) for finding in pipeline.check(part, options).findings
+    ]
     names = [*inputs.files, *(f"--{kind} {value}" for kind, value in inputs.flags)]
     output.detail(f"checked {', '.join(names)}: {text.count(findings) or 'no findings'}")
     return with_lines(findings, inputs.files)
@@ -123,7 +125,7 @@ def _print_conclusion(findings: Sequence[Finding], output: Output) -> None:
     if not findings:
         output.info("the values are valid")
     elif any(finding.fix for finding in single(findings)):
-        # only values with mistakes need the YAML editor
+        # imported lazily: only fixable findings need the YAML editor
         from chartgen.cli import edit
 
         if suggestion := edit.suggest_fix(findings):

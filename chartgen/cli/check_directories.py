@@ -1,4 +1,4 @@
-"""What `check` does with directories: it finds the values files, and checks those of a `chartgen.yaml` as charts."""
+"""The implementation of `check` for directories: finds values files, and checks those in `chartgen.yaml` as charts."""
 
 from collections.abc import Callable, Collection, Sequence
 from contextlib import chdir
@@ -21,22 +21,24 @@ def search(
 ) -> tuple[list[str], list[Finding]]:
     """Return the files that remain to be checked one by one, and the findings about charts and skipped files.
 
-    A layer of a chart can be valid alone and invalid with the other layers, or the reverse, so it is checked only as part of its
-    charts. That does not apply to files that the user named, or if `inputs` supplies other layers.
+    A layer of a chart can be valid alone and invalid with the other layers, or the reverse, so it is checked only as
+    part of its charts. That does not apply to files that the user passed explicitly, or if `inputs` supplies other
+    layers.
     """
-    found = folders.values_files(paths, output, skip_others=skip_others, plausible=True)
-    findings = [*filter(selection.selector(read_build_file().selection, ()).counts, found.skipped)]
-    discovered = {Path(file).resolve() for file in found.files if file not in paths}
-    # None selects every chart; a chartgen.yaml above the searched directories contributes the charts that use a discovered file
+    search_result = folders.values_files(paths, output, skip_others=skip_others, plausible=True)
+    findings = [*filter(selection.selector(read_build_file().selection, ()).counts, search_result.skipped)]
+    discovered = {Path(file).resolve() for file in search_result.files if file not in paths}
+    # None selects every chart; a chartgen.yaml above the searched directories contributes only the charts that use a
+    # discovered file
     projects: dict[Path, Collection[Path] | None] = {Path(): discovered} if project.there() and discovered else {}
-    projects |= {Path() if file.parent.samefile(".") else file.parent: None for file in found.build_files}
+    projects |= {Path() if file.parent.samefile(".") else file.parent: None for file in search_result.build_files}
     layers: set[Path] = set()
     for directory, wanted in projects.items() if inputs == Inputs() else ():
         with chdir(directory):
             chart_findings, chart_files = _check_project(read_build_file, wanted, output)
         findings += [_relocate(finding, directory) for finding in chart_findings]
         layers |= chart_files
-    files = [file for file in found.files if file in paths or Path(file).resolve() not in layers]
+    files = [file for file in search_result.files if file in paths or Path(file).resolve() not in layers]
     # a hook passes the files of all charts, and most commits touch none of Consul's
     is_hook = skip_others and not any(Path(path).is_dir() for path in paths)
     if not files and not layers and not is_hook:
@@ -49,14 +51,14 @@ def search(
 def _check_project(
     read_build_file: Callable[[], BuildFile], wanted: Collection[Path] | None, output: Output
 ) -> tuple[Sequence[Finding], set[Path]]:
-    """Check the charts of the current directory that use a wanted file. Return the findings and the files that were covered."""
+    """Check the current directory's charts that use a wanted file. Return the findings and the files covered."""
     try:
         build_file = read_build_file()
     except Rejected as rejected:
         return rejected.diagnostics, {Path(project.FILE).resolve()}
     if not build_file.has_charts:
         return (), set()
-    # most directories have no charts, and need nothing that compiles many
+    # imported lazily: most directories have no charts
     from chartgen.cli.build_file import chosen
     from chartgen.cli.charts import check_charts
 

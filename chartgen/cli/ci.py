@@ -1,7 +1,7 @@
 """The command `ci`, which the GitHub action and the GitLab job call.
 
-It only translates their inputs into command lines of `check` and `diff`, and fetches the commit to compare with. `github` publishes
-the comment.
+It only translates their inputs into command lines for `check` and `diff`, and fetches the commit to compare with.
+`github` publishes the comment.
 """
 
 import os
@@ -26,7 +26,7 @@ from chartgen.findings import Finding, Rejected
 from chartgen.project import git
 from chartgen.values.inputs import FLAGS
 
-# options that both commands have, but with another meaning
+# options that both commands have, but with different meanings
 _CHECK_ONLY = ("--fail-on", "--format", "--output-file", "--changed-since", "--verbose")
 _VALUES_OPTIONS = ("files", *(flag.replace("-", "_") for flag in FLAGS))
 _CHART_OPTIONS = ("charts", "changed_since", "shard")
@@ -34,7 +34,7 @@ _WORD = re.compile(r"""'([^']*)'(?!\S)|"([^"]*)"(?!\S)|(\S+)""")
 
 
 def _split_words(_: click.Context, __: click.Parameter, text: str) -> list[str]:
-    """Split an input at whitespace. Quotes count only around a whole word, so that JSON and backslashes stay as they are."""
+    """Split an input at whitespace. Quotes count only around a whole word, which preserves JSON and backslashes."""
     return ["".join(groups) for groups in _WORD.findall(text)]
 
 
@@ -146,8 +146,8 @@ def _fetch_branch_base(branch: str) -> str:
 
 def _run_check(arguments: Sequence[str], *options: str, fail_on: str) -> int:
     """Run `check`. Unless the arguments say what to check, search the current directory."""
-    given = _parse(check, arguments)
-    paths = [] if any(given.get(name) for name in ("paths", *_CHART_OPTIONS)) else ["."]
+    parsed = _parse_arguments(check, arguments)
+    paths = [] if any(parsed.get(name) for name in ("paths", *_CHART_OPTIONS)) else ["."]
     end = arguments.index("--") if "--" in arguments else len(arguments)
     options = (*options, f"--fail-on={fail_on}") if fail_on else options
     return commands.run(["check", *arguments[:end], *options, *arguments[end:], *paths])
@@ -160,7 +160,7 @@ def _run_diff(
 
     A comparison that the user did not ask for, with a file or with --fail-on, never fails the step.
     """
-    is_requested = bool(values) or _parse(diff, diff_arguments).get("fail_on", "never") != "never"
+    is_requested = bool(values) or _parse_arguments(diff, diff_arguments).get("fail_on", "never") != "never"
     if not is_requested and not _has_charts():
         return FINE, ""
     arguments = [*_select_shared_options(check_arguments, for_file=bool(values)), *diff_arguments]
@@ -188,13 +188,13 @@ def _has_charts() -> bool:
 
 def _select_shared_options(check_arguments: Sequence[str], *, for_file: bool) -> list[str]:
     """Return the options of `check` that apply to `diff`, so that both see the same values and target."""
-    given = _parse(check, check_arguments)
+    parsed = _parse_arguments(check, check_arguments)
     shared = {flag for parameter in diff.params for flag in parameter.opts}.difference(_CHECK_ONLY)
     # a file is merged with other values, and charts are selected by name
     excluded = _CHART_OPTIONS if for_file else _VALUES_OPTIONS
     words = []
     for option in check.params:
-        flag, value = option.opts[-1], given.get(option.name or "")
+        flag, value = option.opts[-1], parsed.get(option.name or "")
         if not isinstance(option, click.Option) or flag not in shared or option.name in excluded or value is None:
             continue
         if option.is_flag:
@@ -204,8 +204,8 @@ def _select_shared_options(check_arguments: Sequence[str], *, for_file: bool) ->
     return words
 
 
-def _parse(command: click.Command, arguments: Sequence[str]) -> dict[str, Any]:
-    """Return the raw values in a command line by parameter name. The command itself reports invalid ones when it runs."""
+def _parse_arguments(command: click.Command, arguments: Sequence[str]) -> dict[str, Any]:
+    """Return a command line's raw values by parameter name. The command itself reports invalid ones when it runs."""
     context = click.Context(command, resilient_parsing=True)
     values, _, _ = command.make_parser(context).parse_args([*arguments])
     return {name: value for name, value in values.items() if isinstance(value, (str, bool, list, tuple))}

@@ -1,4 +1,4 @@
-"""A command whose help shows its options in groups, and the command line that the user typed."""
+"""A Click command class with grouped help, and helpers that inspect the current command line."""
 
 import os
 import re
@@ -12,7 +12,7 @@ import click
 from chartgen.findings import running_command
 from chartgen.secrets.redact import redact_text
 
-# the options of each group, by the names of their parameters; all others come first
+# the parameter names in each help group; ungrouped options are listed first
 GROUPS = {
     "Values": ("files", "set", "set_string", "set_json", "set_file", "set_literal", "late", "consul"),
     "Changes of objects": ("mirror", "digests", "patches"),
@@ -25,12 +25,12 @@ GROUPS = {
     "Checks": ("kube_version", "strict", "validate", "select", "ignore", "fail_on", "exit_zero", "check"),
     "Output": ("format", "file", "quiet", "verbose", "colour", "help"),
 }  # fmt: skip
-# a list with fewer options needs no groups
-_FEW = 8
+# a command with at most this many parameters lists its options without groups
+_MAX_UNGROUPED_OPTIONS = 8
 
 
 class Command(click.Command):
-    """A command with groups of options in its help, whose name hints can repeat."""
+    """A command that groups the options in its help, and records its name for use in hints."""
 
     def invoke(self, ctx: click.Context) -> Any:
         with running_command.use(self.name or ""):
@@ -38,7 +38,7 @@ class Command(click.Command):
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         takes_files = any(parameter.name == "files" for parameter in self.params)
-        # click would refuse them without a hint
+        # Click would reject extra arguments without a hint
         ctx.allow_extra_args = takes_files
         extra = super().parse_args(ctx, args)
         if extra and takes_files and not ctx.resilient_parsing:
@@ -47,12 +47,16 @@ class Command(click.Command):
 
     def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         groups: dict[str, list[tuple[str, str]]] = {name: [] for name in ("Options", *GROUPS)}
-        named = {parameter: name for name, parameters in GROUPS.items() for parameter in parameters}
+        group_by_parameter = {parameter: name for name, parameters in GROUPS.items() for parameter in parameters}
         parameters = self.get_params(ctx)
         for parameter in parameters:
-            # the first line and the description have the arguments
+            # positional arguments are covered by the usage line and the description
             if isinstance(parameter, click.Option) and (record := parameter.get_help_record(ctx)):
-                group = named.get(parameter.name or "", "Options") if len(parameters) > _FEW else "Options"
+                group = (
+                    group_by_parameter.get(parameter.name or "", "Options")
+                    if len(parameters) > _MAX_UNGROUPED_OPTIONS
+                    else "Options"
+                )
                 groups[group].append(record)
         for name, records in groups.items():
             if records:
@@ -64,11 +68,16 @@ command = partial(click.command, cls=Command)
 
 
 def typed(*, more: Sequence[str] = (), changed: Mapping[str, str | None] = {}) -> str:
-    """The command line that runs now, to type it again with more options, and with other arguments (None leaves one out)."""
+    """Return the current command line, with secrets redacted, for the user to run again.
+
+    `more` is inserted after the command name. `changed` maps arguments to their replacements, or to None to omit them.
+    """
     context = click.get_current_context()
     name, *arguments = context.obj or [context.info_name]
-    now = (changed.get(each, each) for each in arguments)
-    return shlex.join(["chartgen", name, *more, *(redact_text(each) for each in now if each is not None)])
+    replaced = (changed.get(argument, argument) for argument in arguments)
+    return shlex.join(
+        ["chartgen", name, *more, *(redact_text(argument) for argument in replaced if argument is not None)]
+    )
 
 
 def reject_input_as_output(output_file: str | None) -> None:
@@ -78,7 +87,12 @@ def reject_input_as_output(output_file: str | None) -> None:
     for parameter, value in click.get_current_context().params.items():
         arguments = value if isinstance(value, tuple) else (value,)
         # files come alone, in comma-separated lists, and as KEY=FILE
-        names = [name for each in arguments if isinstance(each, str) for name in (each, *re.split("[,=]", each))]
+        names = [
+            name
+            for argument in arguments
+            if isinstance(argument, str)
+            for name in (argument, *re.split("[,=]", argument))
+        ]
         if parameter not in GROUPS["Output"] and any(
             os.path.isfile(name) and os.path.samefile(name, output_file) for name in names
         ):

@@ -13,7 +13,7 @@ from chartgen.cli.exit_codes import UNUSABLE
 from chartgen.secrets.redact import redact_words
 from chartgen.version import __version__
 
-# the module below `chartgen.cli` and the function of each command
+# `module:function` for each command, relative to `chartgen.cli`
 COMMANDS = {
     "build": "build:build",
     "check": "check:check",
@@ -42,7 +42,7 @@ COMMANDS = {
 
 
 class LazyGroup(click.Group):
-    """A group of commands that imports a command when it is needed."""
+    """A command group that imports each command on first use."""
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
@@ -59,8 +59,12 @@ class LazyGroup(click.Group):
     def resolve_command(
         self, ctx: click.Context, args: list[str]
     ) -> tuple[str | None, click.Command | None, list[str]]:
-        if args[0] not in COMMANDS and not ctx.resilient_parsing and (habit := _habit("commands", args[0])):
-            raise click.UsageError(f"No such command {args[0]!r}. {habit}.", ctx)
+        if (
+            args[0] not in COMMANDS
+            and not ctx.resilient_parsing
+            and (advice := _suggest_equivalent("commands", args[0]))
+        ):
+            raise click.UsageError(f"No such command {args[0]!r}. {advice}.", ctx)
         return super().resolve_command(ctx, args)
 
 
@@ -79,7 +83,7 @@ def cli() -> None:
 
 
 def run(arguments: Sequence[str]) -> int:
-    """Runs a command line and returns its exit code. Raises what the command raises."""
+    """Run a command line and return its exit code. Usage errors are printed; other exceptions propagate."""
     if "_CHARTGEN_COMPLETE" in os.environ:
         from chartgen.cli import shells
 
@@ -89,15 +93,15 @@ def run(arguments: Sequence[str]) -> int:
     except click.exceptions.Abort:
         raise KeyboardInterrupt from None
     except click.ClickException as error:
-        if isinstance(error, click.NoSuchOption) and (habit := _habit("options", error.option_name)):
+        if isinstance(error, click.NoSuchOption) and (advice := _suggest_equivalent("options", error.option_name)):
             # in place of click's "Did you mean …?"
-            error = click.UsageError(f"No such option {error.option_name!r}. {habit}.", error.ctx)
+            error = click.UsageError(f"No such option {error.option_name!r}. {advice}.", error.ctx)
         message = io.StringIO()
         error.show(message)
         click.echo(redact_words(message.getvalue(), arguments), err=True, nl=False)
         return UNUSABLE
 
 
-def _habit(kind: str, word: str) -> str:
-    """What to use in place of a command or an option of another tool; "" for other words."""
+def _suggest_equivalent(kind: str, word: str) -> str:
+    """Return advice on what to use instead of another tool's command or option, or "" if there is none."""
     return str(bundle.table("words")[kind].get(word, ""))

@@ -1,4 +1,4 @@
-"""The words that a shell can add to what is typed."""
+"""Candidates for shell completion."""
 
 from chartgen import project, rules, schema
 from chartgen.editor.explain.setting import accepted_words, setting_named
@@ -6,9 +6,9 @@ from chartgen.findings import Rejected, dotted
 from chartgen.project.entries import charts_in
 
 
-def assignments(typed: str) -> list[str]:
-    """`key=` for each setting that starts like this. After the `=`, `key=value` for a setting that has only a few values."""
-    path, equals, value = typed.rpartition("=")
+def assignments(prefix: str) -> list[str]:
+    """Complete a --set argument: `key=` for matching keys, or `key=value` once a key with few valid values is typed."""
+    path, equals, value = prefix.rpartition("=")
     if equals:
         setting = setting_named(path)
         words = accepted_words(setting) if setting else ()
@@ -16,19 +16,19 @@ def assignments(typed: str) -> list[str]:
     return [
         f"{name}="
         for leaf, default in schema.leaves().items()
-        if not (isinstance(default, dict) and default) and (name := dotted(leaf)).startswith(typed)
+        if not (isinstance(default, dict) and default) and (name := dotted(leaf)).startswith(prefix)
     ]
 
 
-def charts(typed: str) -> list[str]:
-    """The charts of chartgen.yaml whose names start like this."""
+def charts(prefix: str) -> list[str]:
+    """Complete the name of a chart in chartgen.yaml."""
     try:
-        return [build.name for build in charts_in(project.read()).builds if build.name.startswith(typed)]
+        return [build.name for build in charts_in(project.read()).builds if build.name.startswith(prefix)]
     except Rejected:
         return []
 
 
-def topics(typed: str) -> list[str]:
-    """The settings and codes that `explain` describes and that start like this."""
+def topics(prefix: str) -> list[str]:
+    """Complete a key or finding code for `explain`."""
     paths = [dotted(path) for path in schema.leaves()]
-    return [name for name in (*paths, *rules.kinds()) if name.startswith(typed)]
+    return [name for name in (*paths, *rules.kinds()) if name.startswith(prefix)]

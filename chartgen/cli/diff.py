@@ -111,28 +111,33 @@ def diff(
             if len(chart_names) > 2:
                 raise click.UsageError("--chart can be given once or twice.")
             builds = [single(build_file, name, inputs, adjustments, output) for name in chart_names]
-            first, second = _charts(builds, build_file.selection)
+            old_state, new_state = _load_chart_states(builds, build_file.selection)
             gaps: list[Finding] = []
         else:
             old, new = _validate_states(old, new, inputs, has_revision=changed_since is not None)
             options = Options(**compiling._asdict(), selection=build_file.selection, alterations=adjustments.read())
             options = options.with_candidates(target_flags, *_inspect_states(old, new, inputs, build_file))
             if changed_since is not None:
-                first, second, gaps = changed_file.read_states(new, changed_since, inputs, adjustments, options)
+                old_state, new_state, gaps = changed_file.read_states(new, changed_since, inputs, adjustments, options)
             else:
-                first, second, gaps = _read_states(old, new, inputs, options)
+                old_state, new_state, gaps = _read_states(old, new, inputs, options)
     # without --fail-on, the comparison is shown with a note
     gaps = gaps if fail_on != "never" else []
-    target = second.target
-    found = upgrade.decided(comparison.compared(first, second, target), first, second)
-    _print(found, first, second, gaps, output, objects, spelling=spelling)
+    target = new_state.target
+    result = upgrade.decided(comparison.compared(old_state, new_state, target), old_state, new_state)
+    _print_difference(result, old_state, new_state, gaps, output, objects, spelling=spelling)
     if gaps:
         return FINDINGS
-    if output.format == "text" and (stops := found.stops):
-        _print_first_stop(stops, second, output)
-    elif output.format == "text" and first.kind == "manifests" and second.kind == "chart" and second.flags is not None:
-        _print_next(found, first, second, target, output)
-    return FINDINGS if gate.reaches_level(fail_on, found.consequence, is_changed=gate.has_changes(found)) else FINE
+    if output.format == "text" and (stops := result.stops):
+        _print_first_stop(stops, new_state, output)
+    elif (
+        output.format == "text"
+        and old_state.kind == "manifests"
+        and new_state.kind == "chart"
+        and new_state.flags is not None
+    ):
+        _print_helm_command(result, old_state, new_state, target, output)
+    return FINDINGS if gate.reaches_level(fail_on, result.consequence, is_changed=gate.has_changes(result)) else FINE
 
 
 @contextmanager
@@ -147,7 +152,7 @@ def _comment_on_errors(output: Output) -> Iterator[None]:
 
 
 def _validate_states(old: str | None, new: str | None, inputs: Inputs, *, has_revision: bool) -> tuple[str, str]:
-    """Return the old and the new state of the command line; with a revision, they are the same. Raise UsageError otherwise."""
+    """Return the old and new state arguments, which are the same with a revision. Raise UsageError if invalid."""
     if has_revision and old is not None:
         if new is not None or comparison.names_no_file(old) or any(map(is_pipe, comparison.list_files(old))):
             raise click.UsageError("--changed-since takes one FILE in the repository, or none for all charts.")
@@ -160,9 +165,12 @@ def _validate_states(old: str | None, new: str | None, inputs: Inputs, *, has_re
 def _read_states(old: str, new: str, inputs: Inputs, options: Options) -> tuple[State, State, list[Finding]]:
     """Return both states, and the reasons why a gate cannot trust them."""
     with pipes_read_once():
-        first, second = comparison.read(old, new, inputs, options, resolve_target(options.candidates))
-        gaps = [*gate.find_gaps(first, comparison.list_files(old)), *gate.find_gaps(second, comparison.list_files(new))]
-    return first, second, gaps
+        old_state, new_state = comparison.read(old, new, inputs, options, resolve_target(options.candidates))
+        gaps = [
+            *gate.find_gaps(old_state, comparison.list_files(old)),
+            *gate.find_gaps(new_state, comparison.list_files(new)),
+        ]
+    return old_state, new_state, gaps
 
 
 def _inspect_states(old: str, new: str, inputs: Inputs, build_file: BuildFile) -> Iterator[Candidate]:
@@ -172,69 +180,73 @@ def _inspect_states(old: str, new: str, inputs: Inputs, build_file: BuildFile) -
     yield from finder.inspect_files(*([*inputs.files, *comparison.list_files(state)] for state in (new, old)))
 
 
-def _charts(builds: Sequence[Build], selection: Selection) -> tuple[State, State]:
-    """Two charts as a build makes them now; or of one chart, its newest version and what a build makes now."""
+def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[State, State]:
+    """Return the states to compare: fresh builds of two charts, or one chart's newest version and a fresh build."""
     files = ValuesFiles(Disk())
     new = compile_state(builds[-1], files, selection)
     if len(builds) == 2:
         # the same Helm release for both, so that only the charts differ
         return compile_state(builds[0], files, selection, target=new.target), new
-    built = registry.built(builds[0].output, builds[0].name, builds[0].version)
-    return charts.state(built, new.target, with_causes=True), new
+    archive = registry.built(builds[0].output, builds[0].name, builds[0].version)
+    return charts.state(archive, new.target, with_causes=True), new
 
 
 def _print_first_stop(stops: Sequence[str], new: State, output: Output) -> None:
-    """Prints the command for the first of several steps to a newer release of Consul."""
+    """Print the command for the first step of an upgrade path through several Consul versions."""
     name = ".".join(stops[0].split(".")[:2])
     if new.kind == "values" and name in releases.all_releases():
-        given = new.target.consul
-        command = typed(more=("--consul", name), changed=dict.fromkeys(("--consul", given, f"--consul={given}")))
+        consul_version = new.target.consul
+        command = typed(
+            more=("--consul", name), changed=dict.fromkeys(("--consul", consul_version, f"--consul={consul_version}"))
+        )
         output.write(f"\n  {command}   # the first of {len(stops)} steps: {', then '.join(stops)}\n")
 
 
-def _print_next(found: Difference, running: State, chart: State, target: Target, output: Output) -> None:
-    """Prints the command that installs a chart or upgrades to it, unless the upgrade does harm."""
-    # a state such as `chart.tgz,values.yaml` is no argument for Helm
-    if (running.objects and found.harm) or not charts.is_named(chart.name):
+def _print_helm_command(result: Difference, running: State, chart: State, target: Target, output: Output) -> None:
+    """Print the command that installs or upgrades to a chart, unless the upgrade is harmful."""
+    # a state such as `chart.tgz,values.yaml` is not a valid Helm argument
+    if (running.objects and result.harm) or not charts.is_named(chart.name):
         return
     action: Action = "upgrade" if running.objects else "install"
     step = NextStep(action, target, has_install_values="--late" in chart.arguments)
-    note = "" if found.is_simple or not running.objects else "after the steps that come before the upgrade"
+    note = "" if result.is_simple or not running.objects else "after the steps that come before the upgrade"
     print_next_step(step, chart.name, output, note)
 
 
-def _print(
-    found: Difference,
-    first: State,
-    second: State,
+def _print_difference(
+    result: Difference,
+    old_state: State,
+    new_state: State,
     gaps: Sequence[Finding],
     output: Output,
     objects: Sequence[str],
     *,
     spelling: bool,
 ) -> None:
-    findings = tuple(dict.fromkeys((*gaps, *first.findings, *second.findings, *check_install_values(first, second))))
+    findings = tuple(
+        dict.fromkeys((*gaps, *old_state.findings, *new_state.findings, *check_install_values(old_state, new_state)))
+    )
     if output.format == "json":
-        output.data(findings, difference=difference.data(found), target=serialize_target(second.target))
+        output.data(findings, difference=difference.data(result), target=serialize_target(new_state.target))
         return
     output.warn(findings)
-    if used := describe_target(second.target):
-        output.info(f"target: {used}")
+    if description := describe_target(new_state.target):
+        output.info(f"target: {description}")
     if output.format == "markdown":
-        output.write(comment.markdown(found, spelling=spelling, findings=findings))
+        output.write(comment.markdown(result, spelling=spelling, findings=findings))
     else:
-        output.write(_format_text(output, objects, found, spelling=spelling))
+        output.write(_format_text(output, objects, result, spelling=spelling))
 
 
-def _format_text(output: Output, objects: Sequence[str], found: Difference, *, spelling: bool) -> str:
+def _format_text(output: Output, objects: Sequence[str], result: Difference, *, spelling: bool) -> str:
     colour, width = output.wants_colour(), output.columns()
-    return text(found, details=output.verbose, objects=objects, spelling=spelling, colour=colour, width=width)
+    return text(result, details=output.verbose, objects=objects, spelling=spelling, colour=colour, width=width)
 
 
-def _format_chart_details(output: Output, objects: Sequence[str], found: Difference, *, spelling: bool) -> Any:
+def _format_chart_details(output: Output, objects: Sequence[str], result: Difference, *, spelling: bool) -> Any:
     """Format the difference of one of many charts. Plain text has only the table, unless an option asks for more."""
     if output.format == "json":
-        return difference.data(found)
+        return difference.data(result)
     if output.format == "markdown":
-        return comment.markdown(found, spelling=spelling)
-    return _format_text(output, objects, found, spelling=spelling) if output.verbose or objects or spelling else None
+        return comment.markdown(result, spelling=spelling)
+    return _format_text(output, objects, result, spelling=spelling) if output.verbose or objects or spelling else None

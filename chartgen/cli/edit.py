@@ -1,4 +1,4 @@
-"""The commands `fix`, `migrate` and `tidy`, which rewrite files of values."""
+"""The commands `fix`, `migrate` and `tidy`, which rewrite values files."""
 
 import os
 from collections import Counter
@@ -30,11 +30,11 @@ from chartgen.values.inputs import Inputs, Read
 from chartgen.values.source import Source
 from chartgen.values.writing import write_file
 
-# the new text of a file, what was changed, and what is left to the user
+# a file's new text, the fixed findings and the remaining findings
 Edited: TypeAlias = tuple[str, Sequence[Finding], Sequence[Finding]]
-# from a file's text and name
+# takes a file's text and name
 Edit: TypeAlias = Callable[[str, str], Edited]
-# from a file's name: the paths at which other files change a default
+# takes a file's name and returns the key paths at which other files override a default
 ListOverrides: TypeAlias = Callable[[str], Sequence[KeyPath]]
 
 _FILES = click.argument(
@@ -68,7 +68,7 @@ _FROM = click.option(
 
 
 def _edit_options(*options: Callable[[Command], Command]) -> Callable[[Command], Command]:
-    """Adds the options of all commands that edit files, after these."""
+    """Return a decorator that adds `options`, followed by the options that all editing commands share."""
     return lambda command: with_options(
         command, *options, _FROM, _DIFF, CONSUL, SKIP_OTHERS, _FILES, output_options(())
     )
@@ -90,9 +90,9 @@ def fix(
       chartgen fix values.yaml
       chartgen fix .
     """
-    paths = _paths(files, output, skip_others=skip_others, only_diff=only_diff)
-    edit = partial(_beside, partial(fixing.fixed, since=since), others, _index_overrides(paths))
-    return _edit(paths, edit, output, only_diff=only_diff, alone=not others)
+    paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
+    edit = partial(_edit_with_other_files, partial(fixing.fixed, since=since), others, _index_overrides(paths))
+    return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
 @command()
@@ -112,11 +112,11 @@ def migrate(
       chartgen migrate --from 0.49.8 values.yaml
       chartgen migrate --from 1.4.10 -f base.yaml production.yaml
     """
-    paths = _paths(files, output, skip_others=skip_others, only_diff=only_diff)
+    paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
     if since is None:
         output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
-    edit = partial(_beside, partial(fixing.migrate, since=since), others, _index_overrides(paths))
-    return _edit(paths, edit, output, only_diff=only_diff, alone=not others)
+    edit = partial(_edit_with_other_files, partial(fixing.migrate, since=since), others, _index_overrides(paths))
+    return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
 @command()
@@ -147,78 +147,84 @@ def tidy(
       chartgen tidy --from 2.0.3 --sort values.yaml
       chartgen tidy -f base.yaml production.yaml
     """
-    sources, paths = _read(below), _paths(files, output, skip_others=skip_others, only_diff=only_diff)
+    sources, paths = _read(below), _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
     list_overrides = _index_overrides(() if below else paths)
 
     def tidied(text: str, name: str) -> Edited:
         return tidying.tidied(text, name, sources, ordered=ordered, set_elsewhere=list_overrides(name), since=since)
 
-    return _edit(paths, tidied, output, only_diff=only_diff, alone=not below)
+    return _edit_files(paths, tidied, output, only_diff=only_diff, alone=not below)
 
 
 def suggest_fix(findings: Sequence[Finding]) -> str:
-    """Return a sentence that says how many findings `chartgen fix` corrects, or "" for none. It tries the fixes to find out."""
+    """Return a sentence saying how many findings `chartgen fix` corrects, or "" for none, based on a dry run."""
     fixable = {
         (finding.spans[0].source, finding.code, finding.path)
         for finding in single(findings)
         if finding.fix and finding.spans
     }
     paths = sorted({file for file, _, _ in fixable if Path(file).is_file() and not owner.is_default(Path(file))})
-    edit = partial(_beside, fixing.fixed, (), _index_overrides(paths))
+    edit = partial(_edit_with_other_files, fixing.fixed, (), _index_overrides(paths))
     corrected = []
     for file in paths:
         with suppress(Rejected):
-            _, fixed, _ = _edited(fixing.read(file), file, edit, lambda _: None, alone=True)
+            _, fixed, _ = _edit_text(fixing.read(file), file, edit, lambda _: None, alone=True)
             corrected += [file for finding in fixed if (file, finding.code, finding.path) in fixable]
     return f"{on_files('fix', corrected)} corrects {len(corrected)} of them" if corrected else ""
 
 
 def _index_overrides(paths: Sequence[str]) -> ListOverrides:
     """Return a function that lists the defaults changed by the other files, which a given file may be merged over."""
-    changed = _changed_defaults(paths)
-    counts = Counter(path for of_file in changed.values() for path in of_file)
+    changed = _find_changed_defaults(paths)
+    counts = Counter(path for key_paths in changed.values() for path in key_paths)
 
     def list_overrides(file: str) -> list[KeyPath]:
-        own = changed.get(os.path.realpath(file), ())
-        return [path for path, count in counts.items() if count > (path in own)]
+        own_paths = changed.get(os.path.realpath(file), ())
+        return [path for path, count in counts.items() if count > (path in own_paths)]
 
     return list_overrides
 
 
-def _changed_defaults(paths: Sequence[str]) -> dict[str, frozenset[KeyPath]]:
-    """The defaults that each file changes, and each file with values for Consul beside one: they may be merged."""
-    named = [Path(path) for path in paths if path != "-"]
-    found = {}
-    for file in sorted({*named, *(beside for path in named for beside in path.parent.glob("*.y*ml"))}):
+def _find_changed_defaults(paths: Sequence[str]) -> dict[str, frozenset[KeyPath]]:
+    """Map each Consul values file among `paths` and their siblings to the key paths whose defaults it changes.
+
+    Siblings are included because they may be merged with these files.
+    """
+    files = [Path(path) for path in paths if path != "-"]
+    changed = {}
+    for file in sorted({*files, *(sibling for path in files for sibling in path.parent.glob("*.y*ml"))}):
         try:
-            read = source.read_file(str(file))
+            loaded = source.read_file(str(file))
         except Rejected:
             continue
-        if owner.of_file(file, read.data).verdict == "ours":
-            parts = [layer(each.sources) for each in parent_values.separated(Read((read,)))]
-            found[os.path.realpath(file)] = frozenset().union(*map(tidying.changed_defaults, parts))
-    return found
+        if owner.of_file(file, loaded.data).verdict == "ours":
+            layers = [layer(chart_values.sources) for chart_values in parent_values.separated(Read((loaded,)))]
+            changed[os.path.realpath(file)] = frozenset().union(*map(tidying.changed_defaults, layers))
+    return changed
 
 
-def _beside(
+def _edit_with_other_files(
     edit: Callable[..., Edited], others: Sequence[str], list_overrides: ListOverrides, text: str, file: str
 ) -> Edited:
-    """Edits the text of a file that belongs to a chart with other files of values. Without any, nobody knows the others."""
-    itself = os.path.realpath(file)
-    read = _read([other for other in others if os.path.realpath(other) != itself]) if others else None
-    elsewhere = list_overrides(file) if read is None else tidying.changed_defaults(layer(read))
-    return edit(text, file, others=read, set_elsewhere=elsewhere)
+    """Edit a file's text, taking the chart's other values files into account.
+
+    If `others` is empty, those files are unknown, and `list_overrides` supplies the defaults that they may change.
+    """
+    real_path = os.path.realpath(file)
+    sources = _read([other for other in others if os.path.realpath(other) != real_path]) if others else None
+    overrides = list_overrides(file) if sources is None else tidying.changed_defaults(layer(sources))
+    return edit(text, file, others=sources, set_elsewhere=overrides)
 
 
 def _read(files: Sequence[str]) -> Sequence[Source]:
-    read = Inputs(tuple(files)).read()
-    if read.findings:
-        raise Rejected(read.findings)
-    return read.sources
+    loaded = Inputs(tuple(files)).read()
+    if loaded.findings:
+        raise Rejected(loaded.findings)
+    return loaded.sources
 
 
-def _paths(files: Sequence[str], output: Output, *, skip_others: bool, only_diff: bool) -> Sequence[str]:
-    """The files to edit, with those in a folder in its place."""
+def _find_files(files: Sequence[str], output: Output, *, skip_others: bool, only_diff: bool) -> Sequence[str]:
+    """Return the files to edit, replacing each directory with the values files in it."""
     if "-" in files and len(files) > 1:
         raise click.UsageError("- is standard input, and must be the only file.")
     paths = folders.values_files(files, output, to_write=True, skip_others=skip_others).files
@@ -229,38 +235,38 @@ def _paths(files: Sequence[str], output: Output, *, skip_others: bool, only_diff
     return paths
 
 
-def _edit(paths: Sequence[str], edit: Edit, output: Output, *, only_diff: bool, alone: bool) -> int:
-    """Edits files, prints the changes and what is left to the user, and returns the exit code."""
+def _edit_files(paths: Sequence[str], edit: Edit, output: Output, *, only_diff: bool, alone: bool) -> int:
+    """Edit files, print the changes and the remaining findings, and return the exit code."""
     unreadable: list[Finding] = []
     all_fixed: list[Finding] = []
-    all_left: list[Finding] = []
+    all_remaining: list[Finding] = []
     for file in paths:
         try:
-            fixed, left = _edit_file(file, edit, output, only_diff=only_diff, alone=alone)
+            fixed, remaining = _edit_file(file, edit, output, only_diff=only_diff, alone=alone)
         except Rejected as rejected:
             unreadable += rejected.diagnostics
             continue
-        where = f"{file}: " if len(paths) > 1 else ""
+        prefix = f"{file}: " if len(paths) > 1 else ""
         for finding in fixed:
-            output.info(f"{where}{'would do' if only_diff else 'done'}: {finding.message}; {finding.hint}")
-        output.warn(left)
+            output.info(f"{prefix}{'would do' if only_diff else 'done'}: {finding.message}; {finding.hint}")
+        output.warn(remaining)
         all_fixed += fixed
-        all_left += left
+        all_remaining += remaining
     if len(paths) > len(unreadable):
         output.info(
-            f"{len(all_fixed)} to fix, {len(all_left)} would be left; nothing is written"
+            f"{len(all_fixed)} to fix, {len(all_remaining)} would be left; nothing is written"
             if only_diff
-            else f"{len(all_fixed)} fixed, {len(all_left)} left"
+            else f"{len(all_fixed)} fixed, {len(all_remaining)} left"
         )
     if unreadable:
         raise Rejected(unreadable)
-    return int(any_error(all_left) or (only_diff and bool(all_fixed)))
+    return int(any_error(all_remaining) or (only_diff and bool(all_fixed)))
 
 
 def _edit_file(
     file: str, edit: Edit, output: Output, *, only_diff: bool, alone: bool
 ) -> tuple[Sequence[Finding], Sequence[Finding]]:
-    """Edits a file, and returns what was fixed and what is left. Prints the difference, or the new text of standard input."""
+    """Edit a file and print the diff, or the new text for standard input. Return the fixed and remaining findings."""
     is_stdin = file == "-"
     before = fixing.read(file)
     if not is_stdin and owner.is_default(Path(file)):
@@ -269,37 +275,48 @@ def _edit_file(
             "Write your values into a file of your own."
         )
         return (), ()
-    after, fixed, left = _edited(before, file, edit, output.info, alone=alone)
+    after, fixed, remaining = _edit_text(before, file, edit, output.info, alone=alone)
     if is_stdin and not only_diff:
         output.write(after)
     else:
         output.write(fixing.unified_diff(before, after, file))
         if after != before and not only_diff:
             write_file(file, after.encode())
-    return fixed, left
+    return fixed, remaining
 
 
-def _edited(text: str, file: str, edit: Edit, inform: Callable[[str], object], *, alone: bool) -> Edited:
-    """The edited text, what was fixed, and what is left. `alone` means that the command line names no other values files."""
+def _edit_text(text: str, file: str, edit: Edit, inform: Callable[[str], object], *, alone: bool) -> Edited:
+    """Return the edited text, the fixed findings and the remaining findings.
+
+    `alone` means that no other values files were passed on the command line.
+    """
     name = display_name(file)
-    read = source.read_text(text, name)
-    if below := parent_values.keys([read]):
+    loaded = source.read_text(text, name)
+    if subchart_keys := parent_values.keys([loaded]):
         after = text
         fixed: list[Finding] = []
-        for key in below:
-            if not alone or parent_values.has_global(read.data):
-                why = "the parent's `global` counts too" if alone else "-f is for values at the top"
-                inform(f"{name}: the values below {key} stay as they are: {why}")
+        for key in subchart_keys:
+            if not alone or parent_values.has_global(loaded.data):
+                reason = "the parent's `global` counts too" if alone else "-f is for values at the top"
+                inform(f"{name}: the values below {key} stay as they are: {reason}")
                 continue
             try:
-                after, done = part.edited(after, key, lambda own: edit(own, name)[:2])
-                fixed += done
+                after, applied = part.edited(after, key, lambda subchart_text: edit(subchart_text, name)[:2])
+                fixed += applied
             except NotEditable:
                 inform(f"{name}: the values below {key} stay as they are: their YAML cannot be edited safely")
-        now = parent_values.separated(Read((source.read_text(after, name),)))
-        return after, fixed, [finding for each in now for finding in pipeline.check(each, Options()).findings]
-    after, done, left = edit(text, name)
-    if after != text and file != "-" and (whose := owner.of_file(Path(file), read.data)).verdict in ("other", "none"):
-        inform(f"{file} stays as it is: {whose.reason}")
+        subcharts = parent_values.separated(Read((source.read_text(after, name),)))
+        return (
+            after,
+            fixed,
+            [finding for subchart in subcharts for finding in pipeline.check(subchart, Options()).findings],
+        )
+    after, applied, remaining = edit(text, name)
+    if (
+        after != text
+        and file != "-"
+        and (ownership := owner.of_file(Path(file), loaded.data)).verdict in ("other", "none")
+    ):
+        inform(f"{file} stays as it is: {ownership.reason}")
         return text, (), fixing.findings(text, name)
-    return after, done, left
+    return after, applied, remaining

@@ -10,7 +10,7 @@ _FAILING = {"error": ("error",), "warning": ("error", "warning"), "never": ()}
 
 
 def exit_code(findings: Iterable[Finding], fail_on: str = "error") -> int:
-    """The exit code of a command with these findings."""
+    """Return the exit code for these findings. Setup errors give `UNUSABLE` regardless of `fail_on`."""
     code = FINE
     for finding in findings:
         if finding.about == "setup" and finding.severity == "error":

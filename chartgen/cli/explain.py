@@ -1,4 +1,4 @@
-"""The commands `explain` and `rules`, which describe settings and findings."""
+"""The commands `explain` and `rules`, which describe values and findings."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ from chartgen.editor import explain as explanations
 from chartgen.findings.kinds import severity
 from chartgen.rules import by_slug, kinds
 
-_WIDEST = 120
+_MAX_WIDTH = 120
 
 
 @command()
@@ -40,14 +40,14 @@ def explain(given: OneChart, output: Output, what: str, field: str) -> int:
       chartgen explain -f values.yaml StatefulSet/consul-server spec.replicas
       chartgen explain --chart consul-production server.replicas
     """
-    read, options = given.read(output)
-    # wrong values have an explanation, too
-    checked = pipeline.check(read, options._replace(strict=False, selection=Selection()))
-    with options.resolve_target(read.sources).use_consul():
+    loaded, options = given.read(output)
+    # invalid values can be explained too
+    checked = pipeline.check(loaded, options._replace(strict=False, selection=Selection()))
+    with options.resolve_target(loaded.sources).use_consul():
         if output.format == "json":
             output.data((), explained=explanations.data(what, checked, field))
         else:
-            width = min(output.columns(), _WIDEST)
+            width = min(output.columns(), _MAX_WIDTH)
             output.write(explanations.answer(what, checked, field, width=width, colour=output.wants_colour()))
     return 0
 
@@ -64,7 +64,7 @@ def rules(output: Output) -> int:
       chartgen rules
       chartgen rules --format json
     """
-    found: list[dict[str, Any]] = [
+    entries: list[dict[str, Any]] = [
         {
             "code": code,
             "severity": severity(kind.weight),
@@ -75,11 +75,11 @@ def rules(output: Output) -> int:
         for code, kind in kinds().items()
     ]
     if output.format == "json":
-        output.data((), rules=found)
+        output.data((), rules=entries)
         return 0
     rows = [
         (rule["code"], " / ".join(dict.fromkeys((rule["severity"], rule["lenient"]))), rule["meaning"])
-        for rule in found
+        for rule in entries
     ]
     output.write(table(("code", "severity", "meaning"), rows, output.columns()) + "\n")
     return 0

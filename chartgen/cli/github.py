@@ -1,4 +1,4 @@
-"""Talks to GitHub from a workflow: finds the base of a pull request, and writes the job summary and a comment with `gh`."""
+"""GitHub workflow support: fetches a pull request's base, and writes the job summary and a comment (using `gh`)."""
 
 import hashlib
 import json
@@ -32,7 +32,7 @@ def fetch_base(base: str, head: str) -> str:
 
 
 def can_have_write_access(head_repository: str) -> bool:
-    """Return whether a workflow can give its token write access. It cannot for pull requests from forks or Dependabot."""
+    """Return whether the workflow's token can have write access, which forks and Dependabot never get."""
     is_fork = head_repository not in ("", os.environ.get("GITHUB_REPOSITORY"))
     return not is_fork and os.environ.get("GITHUB_ACTOR") != "dependabot[bot]"
 
@@ -50,15 +50,17 @@ def append_to_summary(text: str) -> None:
 
 
 def publish_comment(number: str, text: str, key: Sequence[str]) -> None:
-    """Write a comment on a pull request, or update the one with the same key that an earlier run wrote. Raise ApiError on failure."""
-    # short enough to say nothing about a secret among the arguments
+    """Comment on a pull request, or update an earlier run's comment with the same key. Raise ApiError on failure."""
+    # short enough to reveal nothing about a secret among the arguments
     digest = hashlib.sha256(json.dumps(key).encode()).hexdigest()[:6]
     marker = f"{_MARKER}<!-- {digest} -->\n"
     issues = f"repos/{os.environ.get('GITHUB_REPOSITORY', '{owner}/{repo}')}/issues"
-    listed = _call_api("--paginate", f"{issues}/{number}/comments", "--jq", ".[] | {id, body, user} | @json")
-    comments = [json.loads(line) for line in listed.split("\n") if line]
-    own = next((comment for comment in comments if comment["body"].startswith(marker) and _is_own(comment)), None)
-    method, path = ("PATCH", f"{issues}/comments/{own['id']}") if own else ("POST", f"{issues}/{number}/comments")
+    response = _call_api("--paginate", f"{issues}/{number}/comments", "--jq", ".[] | {id, body, user} | @json")
+    comments = [json.loads(line) for line in response.split("\n") if line]
+    existing = next((comment for comment in comments if comment["body"].startswith(marker) and _is_own(comment)), None)
+    method, path = (
+        ("PATCH", f"{issues}/comments/{existing['id']}") if existing else ("POST", f"{issues}/{number}/comments")
+    )
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as body:
         body.write(marker + text)
         body.flush()

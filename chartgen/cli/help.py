@@ -35,10 +35,10 @@ def print_help(ctx: click.Context, command: Sequence[str]) -> int:
         if not isinstance(group, click.Group):
             path = context.command_path.partition(" ")[2]
             raise click.UsageError(f"{path} has no commands of its own.")
-        # raises UsageError with a suggestion for a wrong name
-        _, found, _ = group.resolve_command(context, [name])
-        assert found is not None
-        context = click.Context(found, info_name=name, parent=context)
+        # raises UsageError with a suggestion for an unknown name
+        _, subcommand, _ = group.resolve_command(context, [name])
+        assert subcommand is not None
+        context = click.Context(subcommand, info_name=name, parent=context)
     Output().write(context.get_help() + "\n")
     return 0
 
@@ -61,6 +61,6 @@ def print_version() -> int:
             f"--consul {release.name}  images of {release.version}, Kubernetes {oldest} to {newest}"
             + (" (default)\n" if release == releases.newest() else "\n")
         )
-    ended = " and ".join(bundle.table("versions")["end_of_life"])
-    Output().write(f"\nConsul {ended} are at their end of life: nobody closes holes in them any more.\n")
+    end_of_life = " and ".join(bundle.table("versions")["end_of_life"])
+    Output().write(f"\nConsul {end_of_life} are at their end of life: nobody closes holes in them any more.\n")
     return 0

@@ -41,37 +41,37 @@ def images(given: OneChart, output: Output, kube_version: str | None, strict: bo
     target = Target("RELEASE", "NAMESPACE")
     if given.chart_name is not None and chart is not None:
         raise click.UsageError("Name either a chart of chartgen.yaml with --chart, or CHART.")
-    read, options = given.read(output, expected=chart is None, strict=strict, kube_version=kube_version)
+    loaded, options = given.read(output, expected=chart is None, strict=strict, kube_version=kube_version)
     if chart is None:
-        state = comparison.of_values(options.name, read, options, target)
+        state = comparison.of_values(options.name, loaded, options, target)
     else:
         if is_empty_pipe(chart):
             # a scanner must not get the default images in place of those that run
             hint = "check the command before the pipe; for the defaults, pass `{}`"
             raise Rejected([Finding("nothing-checked", f"{display_name(chart)} is empty", hint=hint)])
         state = comparison.single(chart, given.inputs, options, target)
-    _print(state, chart_images.images(state.objects), output)
+    _print_images(state, chart_images.images(state.objects), output)
     return 0
 
 
-def _print(state: State, found: Sequence[Image], output: Output) -> None:
-    # a check of values has these findings already
+def _print_images(state: State, found: Sequence[Image], output: Output) -> None:
+    # for values, validation has already reported floating tags
     findings = state.findings
     if state.kind != "values":
-        findings = (*findings, *_without_version(state.name, found))
+        findings = (*findings, *_check_floating_tags(state.name, found))
     if output.format == "json":
         output.data(findings, images=[_data(image) for image in found])
         return
     output.warn(findings)
     if output.format == "cyclonedx":
-        output.write(_bill_of_materials(state, found))
+        output.write(_format_sbom(state, found))
     elif output.quiet:
         output.write("".join(f"{image.name}\n" for image in found))
     else:
         output.write("".join(map(_text, found)))
 
 
-def _bill_of_materials(state: State, found: Sequence[Image]) -> str:
+def _format_sbom(state: State, found: Sequence[Image]) -> str:
     try:
         from chartgen.chart import sbom
     except ModuleNotFoundError as error:
@@ -82,18 +82,20 @@ def _bill_of_materials(state: State, found: Sequence[Image]) -> str:
 
 
 def _text(image: Image) -> str:
-    """An image, and below it the objects that name it."""
+    """Format an image, followed by the objects that reference it."""
     by_object: dict[str, list[str]] = {}
     for use in image.uses:
         by_object.setdefault(use.object, []).append(use.by)
     width = max(map(len, by_object))
-    rows = [f"  {name:<{width}}  {', '.join(dict.fromkeys(ways))}" for name, ways in by_object.items()]
+    rows = [f"  {name:<{width}}  {', '.join(dict.fromkeys(references))}" for name, references in by_object.items()]
     return "\n".join([image.name, *rows]) + "\n"
 
 
 def _data(image: Image) -> dict[str, Any]:
-    parts = image.reference
-    registry, repository, tag, digest = (*parts.full, parts.tag, parts.digest) if parts is not None else ("",) * 4
+    reference = image.reference
+    registry, repository, tag, digest = (
+        (*reference.full, reference.tag, reference.digest) if reference is not None else ("",) * 4
+    )
     return {
         "image": image.name,
         "registry": registry,
@@ -106,8 +108,8 @@ def _data(image: Image) -> dict[str, Any]:
     }
 
 
-def _without_version(name: str, found: Iterable[Image]) -> Sequence[Finding]:
-    """A warning for each image that changes when its registry gets a new one."""
+def _check_floating_tags(name: str, found: Iterable[Image]) -> Sequence[Finding]:
+    """Return a warning for each image with a floating tag, which changes when a new image is pushed."""
     return [
         Finding(
             "image-without-version",

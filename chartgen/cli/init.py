@@ -1,4 +1,4 @@
-"""The commands `init` and `schema`, which write what a new project starts from."""
+"""The commands `init` and `schema`, which write the starter files for a new project."""
 
 import shlex
 from pathlib import Path
@@ -40,7 +40,7 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
     """
     output = Output()
     path = Path(file) if file else Path("values.yaml")
-    # the schema's line goes into an existing file, not into a new one
+    # whether to add the schema comment to an existing file instead of writing a new file
     adds_line = bool(file and location and path.exists() and not full)
     if file and path.exists() and not force and not adds_line:
         raise click.UsageError(
@@ -61,8 +61,8 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
             write_file(schema, starter.schema_of(kind))
             output.write(f"wrote {schema}, which editors read\n")
         location = starter.relative_path(schema, path)
-    elif location is None and (found := starter.nearest_schema(kind, path.parent)):
-        location = starter.relative_path(found, path)
+    elif location is None and (nearest_schema := starter.nearest_schema(kind, path.parent)):
+        location = starter.relative_path(nearest_schema, path)
     if adds_line and location:
         try:
             before = decoded(read(str(path)), str(path))
@@ -77,12 +77,12 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
         return 0
     write_file(path, text.encode())
     output.write(f"wrote {path}" + (f", with its schema at {location}" if location else "") + "\n")
-    output.write(_next_commands(path, kind, with_schema=location is not None))
+    output.write(_format_next_commands(path, kind, with_schema=location is not None))
     return 0
 
 
-def _next_commands(path: Path, kind: Kind, *, with_schema: bool) -> str:
-    """The commands to run after `init`, for the user to read."""
+def _format_next_commands(path: Path, kind: Kind, *, with_schema: bool) -> str:
+    """Format the commands to suggest after `init`."""
     file = shlex.quote(str(path))
     if kind is starter.BUILD_FILE:
         values = path.with_name("values.yaml")

@@ -1,4 +1,4 @@
-"""How `diff` learns the install-time values of a Helm release, or says that it does not know them."""
+"""Passes a Helm release's install-time values to `diff`, or warns that they are unknown."""
 
 import functools
 from typing import Any
@@ -19,12 +19,12 @@ def install_values_option(command: Command) -> Command:
     """Add --install-values, and pass its values to the command in `target_flags`."""
 
     @functools.wraps(command)
-    def with_install_values(install_values: str | None, target_flags: Candidate, **given: Any) -> int:
+    def with_install_values(install_values: str | None, target_flags: Candidate, **params: Any) -> int:
         if install_values is not None:
-            if given["new"] is None:
+            if params["new"] is None:
                 raise click.UsageError("--install-values needs OLD and NEW.")
             target_flags = target_flags._replace(install_values=layer([source.read_file(install_values)]))
-        return command(target_flags=target_flags, **given)
+        return command(target_flags=target_flags, **params)
 
     return click.option(
         "--install-values",

@@ -11,29 +11,29 @@ from chartgen.cli.output import Output
 from chartgen.values.inputs import Inputs
 
 
-def _may_have_values(file: Path) -> bool:
-    """Whether a line of a file begins with a key that Consul's values have at the top."""
+def _has_top_level_key(file: Path) -> bool:
+    """Return whether a YAML or JSON file has a line that starts with a top-level key of Consul's values."""
     if file.suffix not in (".yaml", ".yml", ".json") or not file.is_file():
         return False
     keys = "|".join(schema.defaults())
-    # Windows saves files in UTF-16, too
+    # files saved on Windows may be UTF-16
     text = file.read_bytes().replace(b"\0", b"").decode(errors="replace")
     return bool(re.search(rf"""^[\s{{]*["']?(?:{keys})["']?\s*:""", text, re.MULTILINE))
 
 
 def values_here() -> list[str]:
-    """The files in the current folder that contain values of Consul's chart."""
+    """Return the Consul values files directly in the current directory."""
     try:
-        if not any(map(_may_have_values, Path().iterdir())):
+        if not any(map(_has_top_level_key, Path().iterdir())):
             return []
-        # it reads the folders below, too, and few commands need it
+        # deferred until here: the search also reads subdirectories, and few commands need it
         from chartgen.cli import folders
 
-        found = folders.values_files(["."], Output(quiet=True)).files
+        files = folders.values_files(["."], Output(quiet=True)).files
     except OSError:
-        # something here cannot be read
+        # a file or directory is unreadable
         return []
-    return [name for name in found if Path(name).parent == Path()]
+    return [name for name in files if Path(name).parent == Path()]
 
 
 def warn_about_unused_values(inputs: Inputs, output: Output) -> None:
@@ -52,13 +52,13 @@ def reject_defaults_as_next_version(inputs: Inputs, output_directory: str, name:
     entries = released.released(Path(output_directory)).entries.get(name, ())
     annotations = (entries[0].get("annotations") or {}) if entries else {}
     flags = str(annotations.get(metadata.FLAGS) or "").split()
-    of_defaults = f"sha256:{metadata.inputs_digest(schema.defaults(), flags)}"
-    if annotations.get(metadata.INPUTS, of_defaults) == of_defaults:
+    defaults_digest = f"sha256:{metadata.inputs_digest(schema.defaults(), flags)}"
+    if annotations.get(metadata.INPUTS, defaults_digest) == defaults_digest:
         return
     if files := metadata.values_files_in(annotations) or values_here()[:1]:
-        with_values = typed(more=[argument for file in files for argument in ("-f", file)])
+        command = typed(more=[argument for file in files for argument in ("-f", file)])
         raise click.UsageError(
             f"No values were given, but {name} {entries[0]['version']} was built from values, and its next version "
-            f"would reset them all. Pass the values:\n\n  {with_values}\n\n"
+            f"would reset them all. Pass the values:\n\n  {command}\n\n"
             f"To publish the defaults, pass an empty map:\n\n  echo '{{}}' | {typed(more=('-f', '-'))}"
         )

@@ -1,4 +1,4 @@
-"""Options that several commands have, and how a command gets their values."""
+"""Options that several commands share, and the decorators that pass their values to a command."""
 
 import functools
 from collections.abc import Callable, Iterable, Sequence
@@ -26,16 +26,18 @@ Command: TypeAlias = Callable[..., int]
 
 
 def grouped(**groups: Any) -> Callable[[Command], Command]:
-    """Passes options to a command in groups: `grouped(choice=Choice)` passes those that are fields of the named tuple `Choice` as
-    one parameter `choice`."""
+    """Return a decorator that bundles a command's options into named tuples.
+
+    `grouped(choice=Choice)` passes the options that are fields of `Choice` as the single parameter `choice`.
+    """
 
     def decorate(command: Command) -> Command:
         @functools.wraps(command)
-        def with_groups(**given: Any) -> int:
+        def with_groups(**params: Any) -> int:
             values = {
-                name: group(**{field: given.pop(field) for field in group._fields}) for name, group in groups.items()
+                name: group(**{field: params.pop(field) for field in group._fields}) for name, group in groups.items()
             }
-            return command(**values, **given)
+            return command(**values, **params)
 
         return with_groups
 
@@ -43,13 +45,13 @@ def grouped(**groups: Any) -> Callable[[Command], Command]:
 
 
 def with_options(command: Command, *options: Callable[[Command], Command]) -> Command:
-    """The command with these options, which its help shows in this order."""
+    """Add options to a command, in the order in which its help lists them."""
     for option in reversed(options):
         command = option(command)
     return command
 
 
-def _use_release(context: click.Context, _: click.Parameter, release: str | None) -> None:
+def _use_consul_version(context: click.Context, _: click.Parameter, release: str | None) -> None:
     if release is not None and release not in releases.all_releases():
         choices = ", ".join(map(repr, releases.all_releases()))
         raise click.BadParameter(
@@ -59,7 +61,7 @@ def _use_release(context: click.Context, _: click.Parameter, release: str | None
 
 
 CONSUL = click.option(
-    "--consul", metavar=f"[{'|'.join(releases.all_releases())}]", expose_value=False, callback=_use_release,
+    "--consul", metavar=f"[{'|'.join(releases.all_releases())}]", expose_value=False, callback=_use_consul_version,
     shell_complete=lambda _, __, typed: [name for name in releases.all_releases() if name.startswith(typed)],
     help="The Consul version that the chart is for.  "
     f"[default: from chartgen.yaml, the input or the chart's previous version, otherwise {releases.newest().name}]",
@@ -67,17 +69,17 @@ CONSUL = click.option(
 
 
 def separated(_: click.Context, __: click.Parameter, given: tuple[str, ...]) -> tuple[str, ...]:
-    """The arguments of an option that takes several, separated by commas, as Helm's -f does. File names may contain commas."""
+    """Split an option's arguments at commas, as Helm's -f does. The path of an existing file is not split."""
     return tuple(part for text in given for part in ([text] if Path(text).exists() else text.split(",")))
 
 
 def values_options(command: Command) -> Command:
-    """Adds the options that name values, and the release of Consul that they are for. The command gets the values as `inputs`."""
+    """Add the options for values and their Consul version. The command receives the values as `inputs`."""
 
     @functools.wraps(command)
-    def with_inputs(files: tuple[str, ...], **given: Any) -> int:
-        flags = tuple((kind, text) for kind in FLAGS for text in given.pop(kind.replace("-", "_")))
-        return command(inputs=Inputs(files, flags), **given)
+    def with_inputs(files: tuple[str, ...], **params: Any) -> int:
+        flags = tuple((kind, text) for kind in FLAGS for text in params.pop(kind.replace("-", "_")))
+        return command(inputs=Inputs(files, flags), **params)
 
     return with_options(
         with_inputs,
@@ -85,21 +87,23 @@ def values_options(command: Command) -> Command:
             "-f", "--values", "files", multiple=True, metavar="FILE", type=click.Path(), callback=separated,
             help="A file of values; repeat it and the last wins; `-` is standard input.",
         ),
-        _set_option("set", "KEY=VALUE", "One value, in Helm's --set syntax."),
-        _set_option("set-string", "KEY=VALUE", "The same, always as text."),
-        _set_option("set-json", "KEY=JSON", "The same, as JSON."),
-        _set_option("set-file", "KEY=FILE", "The text of a file as a value."),
-        _set_option("set-literal", "KEY=TEXT", "Text in which nothing is special."),
+        _make_set_option("set", "KEY=VALUE", "One value, in Helm's --set syntax."),
+        _make_set_option("set-string", "KEY=VALUE", "The same, always as text."),
+        _make_set_option("set-json", "KEY=JSON", "The same, as JSON."),
+        _make_set_option("set-file", "KEY=FILE", "The text of a file as a value."),
+        _make_set_option("set-literal", "KEY=TEXT", "Text in which nothing is special."),
         CONSUL,
     )  # fmt: skip
 
 
-def _set_option(name: str, metavar: str, text: str) -> Callable[[Command], Command]:
-    return click.option(f"--{name}", multiple=True, metavar=metavar, help=text, shell_complete=_complete_assignment)
+def _make_set_option(name: str, metavar: str, help_text: str) -> Callable[[Command], Command]:
+    return click.option(
+        f"--{name}", multiple=True, metavar=metavar, help=help_text, shell_complete=_complete_assignment
+    )
 
 
 def _complete_assignment(_: click.Context, __: click.Parameter, incomplete: str) -> list[str]:
-    # only a shell that completes a command line needs the descriptions of all settings
+    # imported lazily: only shell completion needs the descriptions of all keys
     from chartgen.cli import complete
 
     return complete.assignments(incomplete)
@@ -112,21 +116,20 @@ def _complete_setting(context: click.Context, parameter: click.Parameter, incomp
 def output_options(
     formats: Sequence[str], *, to_file: bool = False, findings: bool = False
 ) -> Callable[[Command], Command]:
-    """Adds the options for what a command prints. The command gets them as `output`; if it raises Rejected, the findings are
-    printed.
+    """Return a decorator that adds the output options, which the command receives as `output`.
 
-    `formats` are the choices of --format; if there are none, there is no such option. With `findings`, the findings are what the
-    command is for.
+    If the command raises `Rejected`, its findings are printed. `formats` are the choices for --format, which is omitted
+    if there are none. `findings` means that the findings are the command's result.
     """
 
     def decorate(command: Command) -> Command:
         @functools.wraps(command)
-        def with_output(**given: Any) -> int:
-            asked = Output(**{field: given.pop(field) for field in Output._fields if field in given})
-            reject_input_as_output(asked.file)
-            with asked.saving_result() as output:
+        def with_output(**params: Any) -> int:
+            requested = Output(**{field: params.pop(field) for field in Output._fields if field in params})
+            reject_input_as_output(requested.file)
+            with requested.saving_result() as output:
                 try:
-                    return command(output=output, **given)
+                    return command(output=output, **params)
                 except Rejected as rejected:
                     if findings:
                         output.report(rejected.diagnostics)
@@ -143,11 +146,13 @@ def output_options(
             ),
         ]  # fmt: skip
         if to_file:
-            text = "Write the result to FILE."
-            options.insert(0, click.option("--output-file", "file", metavar="FILE", type=click.Path(), help=text))
+            help_text = "Write the result to FILE."
+            options.insert(0, click.option("--output-file", "file", metavar="FILE", type=click.Path(), help=help_text))
         if formats:
-            kinds, text = click.Choice(formats), "The format of the result."
-            options.insert(0, click.option("--format", type=kinds, default=formats[0], show_default=True, help=text))
+            choices, help_text = click.Choice(formats), "The format of the result."
+            options.insert(
+                0, click.option("--format", type=choices, default=formats[0], show_default=True, help=help_text)
+            )
         return with_options(with_output, *options)
 
     return decorate
@@ -172,7 +177,7 @@ SKIP_OTHERS = click.option(
 
 
 class Compiling(NamedTuple):
-    """The options that say how values are compiled. They have the names of the fields of `Options`."""
+    """The options that control compilation, named after the fields of `Options`."""
 
     late: tuple[str, ...]
     kube_version: str | None
@@ -180,21 +185,21 @@ class Compiling(NamedTuple):
 
 
 def compile_options(command: Command) -> Command:
-    """Adds the options. The command gets them as `compiling`."""
+    """Add --late, --kube-version and --strict/--lenient. The command receives them as `compiling`."""
     return with_options(grouped(compiling=Compiling)(command), LATE, KUBE_VERSION, STRICT)
 
 
 class Adjustments(NamedTuple):
-    """The options that change a chart beyond what values say, as they are on the command line."""
+    """The raw command-line options for post-render transforms."""
 
     mirror: str | None = None
     digests: str | None = None
     patches: tuple[str, ...] = ()
 
     def read(self) -> Alterations | None:
-        """What to change; None if there is nothing.
+        """Load the transforms, or return None if there are none.
 
-        Raises Rejected for a wrong file, and BadParameter for a wrong registry.
+        Raise `Rejected` for an invalid file, and BadParameter for an invalid registry.
         """
         if self == Adjustments():
             return None
@@ -209,7 +214,7 @@ class Adjustments(NamedTuple):
 
 
 def adjust_options(command: Command) -> Command:
-    """Adds the options. The command gets them as `adjustments`."""
+    """Add --mirror, --digests and --patches. The command receives them as `adjustments`."""
     return with_options(
         grouped(adjustments=Adjustments)(command),
         click.option(
@@ -232,7 +237,7 @@ PLAIN_HTTP = click.option(
 )
 
 
-def _validate_name(rule: NameRule) -> Callable[..., str | None]:
+def _make_name_validator(rule: NameRule) -> Callable[..., str | None]:
     """Return a callback that raises BadParameter for a name that Helm or Kubernetes rejects."""
 
     def validate(_: click.Context, __: click.Parameter, name: str | None) -> str | None:
@@ -243,37 +248,37 @@ def _validate_name(rule: NameRule) -> Callable[..., str | None]:
     return validate
 
 
-chart_name = _validate_name(names.CHART)
+chart_name = _make_name_validator(names.CHART)
 
 
 def target_options(command: Command) -> Command:
-    """Add the options that identify the Helm release. The command gets them as `target_flags`."""
+    """Add the options that identify the Helm release. The command receives them as `target_flags`."""
 
     @functools.wraps(command)
-    def with_target_flags(release: str | None, namespace: str | None, **given: Any) -> int:
-        return command(target_flags=Candidate(Origin.FLAG, release=release, namespace=namespace), **given)
+    def with_target_flags(release: str | None, namespace: str | None, **params: Any) -> int:
+        return command(target_flags=Candidate(Origin.FLAG, release=release, namespace=namespace), **params)
 
     return with_options(
         with_target_flags,
         click.option(
             "--release",
             metavar="NAME",
-            callback=_validate_name(names.RELEASE),
+            callback=_make_name_validator(names.RELEASE),
             help="The name of the Helm release.  [default: from chartgen.yaml or the input]",
         ),
         click.option(
             "-n",
             "--namespace",
             metavar="NAME",
-            callback=_validate_name(names.NAMESPACE),
+            callback=_make_name_validator(names.NAMESPACE),
             help="The namespace of the Helm release.  [default: from chartgen.yaml or the input]",
         ),
     )
 
 
 def _complete_code(_: click.Context, __: click.Parameter, incomplete: str) -> list[str]:
-    before, comma, begun = incomplete.rpartition(",")
-    return [f"{before}{comma}{code}" for code in rules.kinds() if code.startswith(begun)]
+    before, comma, prefix = incomplete.rpartition(",")
+    return [f"{before}{comma}{code}" for code in rules.kinds() if code.startswith(prefix)]
 
 
 _CODES = "codes separated by commas; `*` matches any part of a code."
@@ -288,29 +293,29 @@ IGNORE = click.option(
 
 
 def read_build_file(select: Iterable[str] = (), ignore: Iterable[str] = ()) -> BuildFile:
-    """The content of chartgen.yaml, if there is one, with --select and --ignore of the command line.
+    """Load chartgen.yaml, if it exists, and apply --select and --ignore to it.
 
-    Raises Rejected if the file is wrong, and BadParameter for codes that do not exist.
+    Raise `Rejected` if the file is invalid, and BadParameter for unknown codes.
     """
-    found = project.read() if project.there() else BuildFile()
-    selected, ignored = _codes(select, "--select"), _codes(ignore, "--ignore")
-    in_file = found.selection
-    selection = Selection(selected or in_file.select, (*in_file.ignore, *ignored), in_file.files)
-    return found._replace(selection=selection)
+    build_file = project.read() if project.there() else BuildFile()
+    selected, ignored = _parse_codes(select, "--select"), _parse_codes(ignore, "--ignore")
+    file_selection = build_file.selection
+    selection = Selection(selected or file_selection.select, (*file_selection.ignore, *ignored), file_selection.files)
+    return build_file._replace(selection=selection)
 
 
-def _codes(given: Iterable[str], option: str) -> tuple[str, ...]:
-    codes = [code.strip() for text in given for code in text.split(",") if code.strip()]
-    existing = [*rules.kinds()] if codes else []
+def _parse_codes(arguments: Iterable[str], option: str) -> tuple[str, ...]:
+    codes = [code.strip() for text in arguments for code in text.split(",") if code.strip()]
+    known_codes = [*rules.kinds()] if codes else []
     for code in [*codes]:
-        if matching(existing, code):
+        if matching(known_codes, code):
             continue
-        old = matching(OLD_CODES, code)
-        if not old:
-            near = suggest.closest(code, existing)
-            hint = f"did you mean {near}?" if near else "`chartgen rules` lists them."
+        old_codes = matching(OLD_CODES, code)
+        if not old_codes:
+            suggestion = suggest.closest(code, known_codes)
+            hint = f"did you mean {suggestion}?" if suggestion else "`chartgen rules` lists them."
             raise click.BadParameter(f"there is no finding {code}; {hint}", param_hint=option)
-        codes += [OLD_CODES[each] for each in old]
-        now = ", ".join(f"{each} is now {OLD_CODES[each]}" for each in old)
-        click.echo(f"note: {option}: {now}", err=True)
+        codes += [OLD_CODES[old_code] for old_code in old_codes]
+        renames = ", ".join(f"{old_code} is now {OLD_CODES[old_code]}" for old_code in old_codes)
+        click.echo(f"note: {option}: {renames}", err=True)
     return tuple(codes)

@@ -1,4 +1,4 @@
-"""What a command prints: its result to standard output or a file, messages to standard error."""
+"""Command output: the result goes to standard output or a file, and messages go to standard error."""
 
 import sys
 from collections.abc import Iterator, Mapping, Sequence
@@ -15,7 +15,7 @@ from chartgen.values.writing import write_file
 
 
 class Output(NamedTuple):
-    """The options of a command line for what is printed. `file` is the file for the result; None for standard output."""
+    """The output options of a command. `file` receives the result; None means standard output."""
 
     format: str = "text"
     file: str | None = None
@@ -53,46 +53,46 @@ class Output(NamedTuple):
             self.write("".join(parts))
 
     def info(self, message: str) -> None:
-        """Prints a message, unless --quiet is given."""
+        """Print a message to standard error unless --quiet is given."""
         if not self.quiet:
             print(message, file=sys.stderr)
 
     def detail(self, message: str) -> None:
-        """Prints a message if --verbose is given."""
+        """Print a message to standard error if --verbose is given."""
         if self.verbose:
             print(message, file=sys.stderr)
 
     def report(self, findings: Sequence[Finding]) -> None:
-        """Writes findings as the result. Without any, a file becomes empty, and standard output gets nothing."""
+        """Write findings as the result. In text format, no findings means an empty file or no output."""
         if self.format != "text":
             self.write(formats.written(self.format, findings))
         elif findings or self.file is not None:
             self.write(self._text(findings, None if self.file else sys.stdout))
 
     def warn(self, findings: Sequence[Finding]) -> None:
-        """Prints findings to standard error, or as the result in a format that contains only findings, such as sarif."""
+        """Print findings to standard error, or as the result if the format holds only findings, such as SARIF."""
         if self.format in formats.FORMATS and self.format not in ("text", "json"):
             self.report(findings)
         elif findings:
             sys.stderr.write(self._text(findings, sys.stderr))
 
     def refuse(self, findings: Sequence[Finding]) -> None:
-        """Prints findings if there is no result because of them."""
+        """Print the findings that prevented a result."""
         if self.format == "json":
             self.data(findings)
         else:
             self.warn(findings)
 
     def data(self, findings: Sequence[Finding], **result: Any) -> None:
-        """Writes the result as JSON, with the findings."""
+        """Write the result and the findings as JSON."""
         self.write(json.written(redact_findings(findings), **result))
 
     def wants_colour(self) -> bool:
-        """Whether the result is written in colour."""
+        """Return whether to write the result in color."""
         return self.file is None and terminal.wants_colour(sys.stdout, self.colour)
 
     def columns(self) -> int:
-        """The width of the terminal."""
+        """Return the width of the terminal."""
         return terminal.columns(sys.stdout)
 
     def _text(self, findings: Sequence[Finding], stream: TextIO | None) -> str:
@@ -101,23 +101,25 @@ class Output(NamedTuple):
 
 
 def table(head: Sequence[str], rows: Sequence[Sequence[str]], width: int = 0) -> str:
-    """Rows in columns below a heading. Lines are cut at `width`, if it is given.
+    """Format rows as aligned columns under a header. Lines are truncated to `width` if it is given.
 
-    The first column is at most 64 characters wide, the second 32, and so on. Longer cells are not cut.
+    Column N is padded to at most 64 / N characters. Longer cells are not truncated.
     """
     rows = [[visible(cell) for cell in row] for row in rows]
     columns = list(zip(head, *rows, strict=True))[:-1]
     widths = [max(len(cells[0]), min(max(map(len, cells)), 64 // number)) for number, cells in enumerate(columns, 1)]
     lines = []
     for row in (head, *rows):
-        line = "  ".join([*(f"{cell:<{wide}}" for cell, wide in zip(row, widths, strict=False)), row[-1]]).rstrip()
+        line = "  ".join(
+            [*(f"{cell:<{column_width}}" for cell, column_width in zip(row, widths, strict=False)), row[-1]]
+        ).rstrip()
         lines.append(line if not width or len(line) <= width else line[: width - 1].rstrip() + "…")
     return "\n".join(lines)
 
 
 def summary(counts: Mapping[str, int], rejected: Sequence[str]) -> str:
-    """How many charts there are, how many of each sort, and the names of the rejected ones."""
+    """Summarize the number of charts, in total and by status, and list the rejected charts."""
     total = sum(counts.values())
-    sorts = ", ".join(f"{number} {sort}" for sort, number in counts.items() if number)
-    line = f"{total} chart{'s' * (total != 1)}" + (f": {sorts}" if sorts else "")
+    breakdown = ", ".join(f"{number} {status}" for status, number in counts.items() if number)
+    line = f"{total} chart{'s' * (total != 1)}" + (f": {breakdown}" if breakdown else "")
     return line + (f"\nrejected: {', '.join(rejected)}" if rejected else "")

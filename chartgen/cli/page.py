@@ -43,17 +43,21 @@ def page(
       chartgen page -f values.yaml --from old.yaml --output-file change.html
       chartgen page -f values.yaml --format svg --output-file consul.svg
     """
-    read, options = given.read(output, expected=True, ignore=ignore, **compiling._asdict())
+    loaded, options = given.read(output, expected=True, ignore=ignore, **compiling._asdict())
     options = options.with_candidates(target_flags, *(comparison.inspect(old) if old is not None else ()))
-    target = options.resolve_target(read.sources)
+    target = options.resolve_target(loaded.sources)
     name = given.chart_name or ", ".join(given.inputs.files) or options.name
-    new = comparison.of_values(name, read, options, target)
-    before = None if old is None else comparison.single(old, given.inputs._replace(files=(), flags=()), options, target)
+    new = comparison.of_values(name, loaded, options, target)
+    old_state = (
+        None if old is None else comparison.single(old, given.inputs._replace(files=(), flags=()), options, target)
+    )
     if output.format == "svg":
-        was = parts.installation(before.objects) if before is not None else None
-        output.write(svg.svg(parts.installation(new.objects), was, name))
+        old_installation = parts.installation(old_state.objects) if old_state is not None else None
+        output.write(svg.svg(parts.installation(new.objects), old_installation, name))
         return 0
-    found = None if before is None else upgrade.decided(comparison.compared(before, new, target), before, new)
+    difference = (
+        None if old_state is None else upgrade.decided(comparison.compared(old_state, new, target), old_state, new)
+    )
     with target.use_consul():
-        output.write(pages.html(new, found, before))
+        output.write(pages.html(new, difference, old_state))
     return 0

@@ -1,4 +1,4 @@
-"""The commands `push`, `verify` and `index`, for charts that are built."""
+"""The commands `push`, `verify` and `index`, which operate on built charts."""
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
@@ -58,22 +58,24 @@ def push(
         raise click.UsageError("--sign needs --key and --keyring.")
     if not sign and (key or keyring or passphrase_file):
         raise click.UsageError("--key, --keyring and --passphrase-file belong to --sign.")
-    secret = Key(key, keyring, passphrase_file) if key and keyring else None
+    signing_key = Key(key, keyring, passphrase_file) if key and keyring else None
     if not named or choice != Choice():
         build_file = read_build_file()
         if names_charts(build_file, Inputs(), choice, files=bool(named)):
             charts = chosen(build_file, choice, output)
             uploads = {
-                build.name: partial(_push_build, build, secret, plain_http) for build in charts.builds if build.registry
+                build.name: partial(_push_build, build, signing_key, plain_http)
+                for build in charts.builds
+                if build.registry
             }
             return _push_all(uploads, output, charts.findings, without=len(charts.builds) - len(uploads))
     *archives, remote = named or ("",)
     if not archives:
         raise click.UsageError("Name a chart and a registry: `chartgen push CHART oci://HOST/NAME`")
     if len(archives) > 1:
-        push_one = partial(registry.push, remote=remote, plain_http=plain_http, key=secret)
+        push_one = partial(registry.push, remote=remote, plain_http=plain_http, key=signing_key)
         return _push_all({archive: partial(push_one, archive) for archive in archives}, output)
-    pushed = registry.push(archives[0], remote, plain_http=plain_http, key=secret)
+    pushed = registry.push(archives[0], remote, plain_http=plain_http, key=signing_key)
     if output.format == "json":
         output.data((), pushed=_data(pushed))
     elif not output.quiet:
@@ -87,43 +89,49 @@ def push(
 
 
 def _push_all(
-    uploads: Mapping[str, Callable[[], Pushed]], output: Output, found: Sequence[Finding] = (), without: int = 0
+    uploads: Mapping[str, Callable[[], Pushed]],
+    output: Output,
+    initial_findings: Sequence[Finding] = (),
+    without: int = 0,
 ) -> int:
-    """Pushes several charts. If one is refused, the others are pushed. `without` is the number of those without a registry."""
-    findings = [*found]
+    """Push several charts, continuing after a rejected one. `without` is the number of charts with no registry."""
+    findings = [*initial_findings]
     pushed: dict[str, Pushed] = {}
     rejected = []
     for name, upload in uploads.items():
         try:
             pushed[name] = upload()
-        except Rejected as refused:
-            findings += refused.diagnostics
+        except Rejected as error:
+            findings += error.diagnostics
             rejected.append(name)
     if output.format == "json":
         output.data(
-            findings, charts=[{"name": name, **_data(each)} for name, each in pushed.items()], rejected=rejected
+            findings, charts=[{"name": name, **_data(result)} for name, result in pushed.items()], rejected=rejected
         )
         return exit_code(findings)
     output.warn(findings)
-    rows = [(name, each.reference, each.manifest) for name, each in pushed.items() if each.written or output.verbose]
+    rows = [
+        (name, result.reference, result.manifest) for name, result in pushed.items() if result.written or output.verbose
+    ]
     if rows and not output.quiet:
         output.write(table(("chart", "reference", "manifest"), rows) + "\n\n")
-    written = sum(each.written for each in pushed.values())
+    written = sum(result.written for result in pushed.values())
     counts = {"pushed": written, "unchanged": len(pushed) - written, "rejected": len(rejected)}
     output.info(summary({**counts, "without a registry": without}, rejected))
     return exit_code(findings)
 
 
 def _push_build(build: Build, key: Key | None, plain_http: bool) -> Pushed:
-    """Pushes the newest version of a chart in chartgen.yaml."""
+    """Push the newest version of a chart in chartgen.yaml."""
     try:
         archive = registry.built(build.output, build.name, build.version)
         return registry.push(archive, str(build.registry), plain_http=plain_http, key=key)
-    except Rejected as refused:
+    except Rejected as error:
         command = f"chartgen build --chart {build.name}{' --plain-http' if plain_http else ''}"
         hints = {"version-published": f"`{command}` makes the next version after the newest one there; then push again"}
         findings = [
-            each._replace(charts=(build.name,), hint=hints.get(each.code, each.hint)) for each in refused.diagnostics
+            finding._replace(charts=(build.name,), hint=hints.get(finding.code, finding.hint))
+            for finding in error.diagnostics
         ]
         raise Rejected(findings) from None
 
@@ -145,16 +153,16 @@ def verify(output: Output, chart: str) -> int:
       chartgen verify charts/consul-0.1.0.tgz
       chartgen verify charts/consul/0.1.0 --format json
     """
-    found = rebuild.verified(chart)
+    verification = rebuild.verified(chart)
     if output.format == "json":
-        result = {field: getattr(found, field) for field in ("name", "version", "inputs", "flags", "same")}
-        output.data(found.findings, verified=result)
-    elif found.findings:
-        output.refuse(found.findings)
+        result = {field: getattr(verification, field) for field in ("name", "version", "inputs", "flags", "same")}
+        output.data(verification.findings, verified=result)
+    elif verification.findings:
+        output.refuse(verification.findings)
     elif not output.quiet:
-        flags = f" with {' '.join(found.flags)}" if found.flags else ""
-        output.write(f"{found.name} {found.version} is exactly what its values make{flags}\n")
-    return exit_code(found.findings)
+        flags = f" with {' '.join(verification.flags)}" if verification.flags else ""
+        output.write(f"{verification.name} {verification.version} is exactly what its values make{flags}\n")
+    return exit_code(verification.findings)
 
 
 @click.group()

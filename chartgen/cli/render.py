@@ -54,14 +54,14 @@ def render(
       chartgen render -f values.yaml --upgrade | kubectl diff -f -
       chartgen render --chart consul-production
     """
-    read, options = given.read(output, expected=True, **compiling._asdict())
-    chart = pipeline.compile_sources(read, options.with_candidates(target_flags))
+    loaded, options = given.read(output, expected=True, **compiling._asdict())
+    chart = pipeline.compile_sources(loaded, options.with_candidates(target_flags))
     release, namespace = chart.target.release, chart.target.namespace
-    longest = chart.release_name
-    if longest is not None and not longest.fits(release):
+    name_limit = chart.release_name
+    if name_limit is not None and not name_limit.fits(release):
         raise click.BadParameter(
-            f"a release of this chart has a name of at most {longest.most} characters, without dots, because the chart has a "
-            f"{longest.kind} named {release}-…{longest.ending}",
+            f"a release of this chart has a name of at most {name_limit.most} characters, without dots, because the chart has a "
+            f"{name_limit.kind} named {release}-…{name_limit.ending}",
             param_hint="--release",
         )
     manifests = chart.manifests_by_file(release, namespace, upgrade=upgrade, every_hook=every_hook)
@@ -72,41 +72,41 @@ def render(
     if output_dir is None:
         output.write("---\n" + "---\n".join(f"# {file}\n{text}" for file, text in manifests))
         return 0
-    folder = Path(output_dir) / chart.name / "templates"
-    written = _write(manifests, folder)
+    directory = Path(output_dir) / chart.name / "templates"
+    written = _write_manifests(manifests, directory)
     output.write("".join(f"wrote {path}\n" for path in written))
-    others = sorted({path.as_posix() for path in folder.rglob("*.yaml")} - {*written})
-    if others and not show_only:
-        output.info(f"not from these values: {', '.join(others)}")
+    leftovers = sorted({path.as_posix() for path in directory.rglob("*.yaml")} - {*written})
+    if leftovers and not show_only:
+        output.info(f"not from these values: {', '.join(leftovers)}")
     return 0
 
 
 def _files(names: Sequence[str], existing: set[str]) -> set[str]:
-    """The names as the chart writes them. Raises BadParameter for a file that does not exist."""
+    """Normalize --show-only arguments to template file names. Raise BadParameter for an unknown template."""
     files = {name.removeprefix("./").removeprefix("templates/") for name in names}
     for file in files - existing:
-        near = suggest.closest(file, sorted(existing))
-        hint = f"; did you mean templates/{near}?" if near else ""
+        suggestion = suggest.closest(file, sorted(existing))
+        hint = f"; did you mean templates/{suggestion}?" if suggestion else ""
         raise click.BadParameter(f"the chart has no templates/{file}{hint}", param_hint="--show-only")
     return files
 
 
-def _write(manifests: Sequence[tuple[str, str]], folder: Path) -> list[str]:
+def _write_manifests(manifests: Sequence[tuple[str, str]], directory: Path) -> list[str]:
     """Write manifests to files as `helm template --output-dir` does, and return the paths.
 
-    Raise FileExistsError, before writing anything, if a file is in the way that `render` did not write.
+    Raise FileExistsError, before writing anything, if that would overwrite a file that `render` did not write.
     """
     texts: dict[str, str] = {}
     for file, text in manifests:
         texts[file] = texts.get(file, "") + f"---\n# {file}\n{text}"
     for file in texts:
-        if (folder / file).is_file() and not _is_rendered(folder / file, file):
+        if (directory / file).is_file() and not _is_rendered(directory / file, file):
             problem = "was not replaced because `chartgen render` did not write it. Choose another --output-dir"
-            raise FileExistsError(errno.ENOTEMPTY, problem, str(folder / file))
+            raise FileExistsError(errno.ENOTEMPTY, problem, str(directory / file))
     for file, text in texts.items():
-        (folder / file).parent.mkdir(parents=True, exist_ok=True)
-        write_file(folder / file, text.encode())
-    return [(folder / file).as_posix() for file in texts]
+        (directory / file).parent.mkdir(parents=True, exist_ok=True)
+        write_file(directory / file, text.encode())
+    return [(directory / file).as_posix() for file in texts]
 
 
 def _is_rendered(path: Path, template: str) -> bool:

@@ -18,7 +18,7 @@ from chartgen.schema import suggest
 from chartgen.target import Candidate
 from chartgen.values import tree
 
-_WIDEST = 120
+_MAX_WIDTH = 120
 
 
 @command()
@@ -44,52 +44,52 @@ def runbook(given: OneChart, output: Output, target_flags: Candidate, late: tupl
     """
     names = runbooks.all_names()
     if task and task not in names:
-        near = suggest.closest(task, names)
-        hint = f"did you mean {near}?" if near else f"there are {', '.join(names)}"
+        suggestion = suggest.closest(task, names)
+        hint = f"did you mean {suggestion}?" if suggestion else f"there are {', '.join(names)}"
         raise click.BadParameter(f"there is no run-book {task}; {hint}", param_hint="TASK")
     if task and given.chart_name is None:
         warn_about_unused_values(given.inputs, output)
-    read, options = given.read(output)
+    loaded, options = given.read(output)
     options = options._replace(late=(*options.late, *late))
     baseline = baseline_file.with_baseline(given.inputs.files, options.alterations)
-    target = options._replace(alterations=baseline).with_candidates(target_flags).resolve_target(read.sources)
-    checked = pipeline.check(read, options)
+    target = options._replace(alterations=baseline).with_candidates(target_flags).resolve_target(loaded.sources)
+    checked = pipeline.check(loaded, options)
     if any_error(checked.findings):
         # the release runs with these values already, so they are checked as with --lenient
         errors, options = checked.findings, options._replace(strict=False)
-        checked = pipeline.check(read, options)
+        checked = pipeline.check(loaded, options)
         if any_error(checked.findings) or any(finding.about == "other file" for finding in errors):
             raise Rejected(errors)
         output.warn(checked.findings)
-    build_options = _build_options(given, options._replace(consul=target.consul), output)
+    build_options = _list_build_arguments(given, options._replace(consul=target.consul), output)
     if target.is_known("consul") and "--consul" not in build_options:
         # the steps build into an empty directory, where no previous version keeps the Consul version
         build_options += ["--consul", target.consul]
     if not task:
         rows = []
         for name in names:
-            found = runbooks.runbook(name, checked, target, build_options, options.late)
-            reasons = f" (not for these values: {'; '.join(found.unfit)})" if found.unfit else ""
-            rows.append((name, found.title + reasons))
+            guide = runbooks.runbook(name, checked, target, build_options, options.late)
+            reasons = f" (not for these values: {'; '.join(guide.unfit)})" if guide.unfit else ""
+            rows.append((name, guide.title + reasons))
         output.write(table(("run-book", "what it is for"), rows) + "\n")
         return 0
-    found = runbooks.runbook(task, checked, target, build_options, options.late)
-    if found.unfit:
-        reasons = "; ".join(found.unfit)
+    guide = runbooks.runbook(task, checked, target, build_options, options.late)
+    if guide.unfit:
+        reasons = "; ".join(guide.unfit)
         raise click.BadParameter(f"{task} is not for these values: {reasons}", param_hint="TASK")
     if output.format == "markdown":
-        output.write(found.text)
+        output.write(guide.text)
     else:
-        output.write(page(found.text, min(output.columns(), _WIDEST), output.wants_colour()))
+        output.write(page(guide.text, min(output.columns(), _MAX_WIDTH), output.wants_colour()))
     return 0
 
 
-def _build_options(given: OneChart, options: Options, output: Output) -> list[str]:
-    """The options with which `chartgen build` makes the same chart, such as `-f values.yaml --set server.replicas=5`."""
-    files, adjustments = given.inputs.files, given.adjustments
-    flags: list[tuple[str, str]] = [*given.inputs.flags]
-    if given.chart_name is not None:
-        build = single(read_build_file(), given.chart_name, given.inputs, given.adjustments, output)
+def _list_build_arguments(chart_input: OneChart, options: Options, output: Output) -> list[str]:
+    """Return the `chartgen build` arguments that reproduce the chart, such as `-f values.yaml --set a=5`."""
+    files, adjustments = chart_input.inputs.files, chart_input.adjustments
+    flags: list[tuple[str, str]] = [*chart_input.inputs.flags]
+    if chart_input.chart_name is not None:
+        build = single(read_build_file(), chart_input.chart_name, chart_input.inputs, chart_input.adjustments, output)
         files, adjustments = build.files, Adjustments(build.mirror, build.digests, build.patches)
         flags = [
             ("set-json", f"{dotted(path)}={scalar.json_text(tree.at(source.data, path))}")

@@ -1,4 +1,4 @@
-"""The command `completion`, and what shells need to complete command lines. Their scripts are in `completion/`."""
+"""The command `completion` and the shell completion classes. The scripts are in `completion/`."""
 
 import os
 import sys
@@ -19,16 +19,16 @@ from chartgen.cli.command import command
 _SCRIPTS = Path(__file__).parent / "completion"
 
 
-def _script(shell: ShellComplete) -> str:
-    """The script that makes a shell call chartgen. It replaces the one of click."""
+def _read_script(shell: ShellComplete) -> str:
+    """Return chartgen's completion script for a shell, which replaces Click's script."""
     return (_SCRIPTS / f"chartgen.{shell.name}").read_text(encoding="utf-8")
 
 
 class _Bash(ShellComplete):
-    """Completes the line that the script passes."""
+    """Bash completion, based on the command line that the script passes in COMP_LINE."""
 
     name = "bash"
-    source = _script
+    source = _read_script
 
     def get_completion_args(self) -> tuple[list[str], str]:
         line = os.environ.get("COMP_LINE", "")
@@ -40,18 +40,18 @@ class _Bash(ShellComplete):
 
 
 class _Zsh(ZshComplete):
-    source = _script
+    source = _read_script
 
 
 class _Fish(FishComplete):
-    source = _script
+    source = _read_script
 
 
 class _Powershell(ShellComplete):
-    """Completes through PowerShell's hook for native commands."""
+    """PowerShell completion, based on its argument completer for native commands."""
 
     name = "powershell"
-    source = _script
+    source = _read_script
 
     def get_completion_args(self) -> tuple[list[str], str]:
         words = os.environ.get("COMP_WORDS", "").split("\n")
@@ -60,7 +60,7 @@ class _Powershell(ShellComplete):
         return words[1:-1] if incomplete and words[-1:] == [incomplete] else words[1:], incomplete
 
     def format_completion(self, item: CompletionItem) -> str:
-        # PowerShell refuses an empty description
+        # PowerShell rejects an empty description
         return f"{item.type}\t{item.value}\t{item.help or item.value}"
 
 
@@ -68,7 +68,7 @@ SHELLS = {"bash": _Bash, "zsh": _Zsh, "fish": _Fish, "powershell": _Powershell}
 
 
 def register() -> None:
-    """Has click complete command lines for these shells, with these scripts."""
+    """Register the completion classes with Click."""
     for shell in SHELLS.values():
         add_completion_class(shell)
 

@@ -12,29 +12,29 @@ _MAX_NAMES = 3
 
 
 def report_target(target: Target, output: Output) -> None:
-    """Print what a build used that no flag specifies, and whether a newer Consul version exists."""
+    """Print the parts of the target that were inferred, and whether a newer Consul version exists."""
     # a chart does not depend on its release name and namespace, so their defaults are not used
     parts: list[Part] = ["consul"]
     parts += filter(target.is_known, ("release", "namespace"))
-    if used := describe_target(target, parts):
-        output.info(f"target: {used}")
+    if description := describe_target(target, parts):
+        output.info(f"target: {description}")
     if newer := describe_newer_consul(target):
         output.info(newer)
 
 
 def report_fleet_targets(targets: Mapping[str, Target], output: Output) -> None:
-    """Print the Consul version of each chart that no flag specifies, with one line for charts that have the same reason."""
+    """Print the inferred Consul version of each chart, grouping charts with the same version and reason."""
     if len(targets) == 1:
         report_target(next(iter(targets.values())), output)
         return
     names_by_text: dict[str, list[str]] = {}
     for name, target in targets.items():
-        if used := describe_target(target, ["consul"], with_locations=False):
-            text = ". ".join(filter(None, (used, describe_newer_consul(target))))
+        if description := describe_target(target, ["consul"], with_locations=False):
+            text = ". ".join(filter(None, (description, describe_newer_consul(target))))
             names_by_text.setdefault(text, []).append(name)
     for text, names in names_by_text.items():
-        more = f" and {len(names) - _MAX_NAMES} more" if len(names) > _MAX_NAMES else ""
-        output.info(f"target of {', '.join(names[:_MAX_NAMES])}{more}: {text}")
+        suffix = f" and {len(names) - _MAX_NAMES} more" if len(names) > _MAX_NAMES else ""
+        output.info(f"target of {', '.join(names[:_MAX_NAMES])}{suffix}: {text}")
 
 
 def print_next_step(step: NextStep, archive: str | Path, output: Output, comment: str = "") -> None:

@@ -35,11 +35,11 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
     """
     if given.chart_name is None and given.inputs == Inputs() and (files := values_here()):
         output.info(f"These are the defaults. With your values: {typed(more=('-f', files[0]))}")
-    read, options = given.read(output, strict=strict)
-    result = pipeline.check(read, options)
+    loaded, options = given.read(output, strict=strict)
+    result = pipeline.check(loaded, options)
     if any_error(result.findings):
         raise Rejected(result.findings)
-    with options.resolve_target(read.sources).use_consul():
+    with options.resolve_target(loaded.sources).use_consul():
         defaults = schema.defaults()
     effective = result.merged.effective if show_secrets else redact(result.merged.effective)
     if effective != result.merged.effective:
@@ -47,7 +47,7 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
     shown = tree.different(effective, defaults) if changed else effective
     rows = []
     if provenance:
-        # a path is shown if it, or a map that contains it, is
+        # a path is listed if it or one of its parent maps is shown
         paths = set(tree.leaves(shown)) if changed else {()}
         rows = [
             {"path": dotted(path), "value": value, "setBy": origin}

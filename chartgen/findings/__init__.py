@@ -1,4 +1,4 @@
-"""The findings of chartgen as data. `chartgen.report` formats them."""
+"""The data types for findings. `chartgen.report` formats them."""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
@@ -36,13 +36,13 @@ MAX_FINDINGS = 500
 
 _WEIGHTS: dict[Severity, Weight] = {"error": "refused", "warning": "unwise", "note": "note"}
 
-# lets `dataclasses.replace` and `dataclasses.asdict` take a named tuple
+# lets `dataclasses.replace` and `dataclasses.asdict` accept a named tuple
 with_fields = dataclass(init=False, repr=False, eq=False)
 
 
 @with_fields
 class Span(NamedTuple):
-    """A place in a source. `line` and `column` count from 1; line 0 means the whole source. `text` is the whole line."""
+    """A location in a source. `line` and `column` are 1-based; line 0 is the whole source. `text` is the full line."""
 
     source: str
     line: int
@@ -56,9 +56,9 @@ class Span(NamedTuple):
 
 @with_fields
 class Fix(NamedTuple):
-    """A change of the values that resolves a finding: rename the key at `path`, move it, replace its value or remove it.
+    """An edit that resolves a finding: rename the key at `path`, move it, replace its value or remove it.
 
-    `become` removes the entry and sets other values instead: `to` has pairs of path and value.
+    `become` removes the entry and sets other values instead; `to` then holds (path, value) pairs.
     """
 
     action: Literal["rename", "move", "replace", "remove", "become"]
@@ -91,26 +91,27 @@ class _Fields(NamedTuple):
 
 @with_fields
 class Finding(_Fields):
-    """One finding. `code` names its kind (`chartgen explain CODE` describes it), `path` is the value that it is about.
+    """One finding. `code` identifies its kind (see `chartgen explain CODE`), and `path` the value that it is about.
 
-    - `fix` is a change that resolves it. In the tuple, it has its name of chartgen 0.1, `mend`.
-    - `meant` is the path of the setting that the user most likely wanted.
+    - `fix` is a change that resolves it. The tuple field keeps its name from chartgen 0.1, `mend`.
+    - `meant` is the key path that the user most likely intended.
     - `parts` are findings that are reported together as this one. Their fixes are its fixes.
     - `charts` are the names of the affected charts when several charts are checked.
 
-    Its usual weight, `expected` and `hint` are in the table of findings. Programs may pass `severity` instead. The severity is that of strict mode until `in_mode` changes it.
+    `weight`, `expected` and `hint` default to the code's entry in `KINDS`. Callers may pass `severity` instead of
+    `weight`. The severity is that of strict mode until `in_mode` changes it.
     """
 
     __slots__ = ()
 
-    def __new__(cls, *fields: Any, severity: Severity | None = None, **named: Any) -> "Finding":
-        kind = _kind(str(fields[0] if fields else named.get("code")))
-        usual = {"weight": kind.weight, "expected": kind.expected, "hint": kind.hint}
+    def __new__(cls, *fields: Any, severity: Severity | None = None, **keywords: Any) -> "Finding":
+        kind = _get_kind(str(fields[0] if fields else keywords.get("code")))
+        defaults = {"weight": kind.weight, "expected": kind.expected, "hint": kind.hint}
         if severity is not None:
-            named["weight"] = _WEIGHTS[severity]
-        for name in usual.keys() - {*cls._fields[: len(fields)], *named}:
-            named[name] = usual[name]
-        return super().__new__(cls, *fields, **_with_mend(named))
+            keywords["weight"] = _WEIGHTS[severity]
+        for name in defaults.keys() - {*cls._fields[: len(fields)], *keywords}:
+            keywords[name] = defaults[name]
+        return super().__new__(cls, *fields, **_rename_fix_to_mend(keywords))
 
     @property
     def severity(self) -> Severity:
@@ -118,64 +119,64 @@ class Finding(_Fields):
 
     @property
     def about(self) -> About:
-        """What it is about, by the table of findings."""
-        return _kind(self.code).about
+        """The subject of the finding, according to its kind."""
+        return _get_kind(self.code).about
 
     @property
     def fix(self) -> Fix | None:
         return self.mend
 
     def _replace(self, **changes: Any) -> "Finding":
-        return super()._replace(**_with_mend(changes))
+        return super()._replace(**_rename_fix_to_mend(changes))
 
     def _asdict(self) -> dict[str, Any]:
         return {**super()._asdict(), "fix": self.fix}
 
 
-def _kind(code: str) -> Kind:
-    """The kind of a finding. Codes of rules and of other programs are not in the table."""
+def _get_kind(code: str) -> Kind:
+    """Return the kind for a code. Codes of rules and of other programs are not in `KINDS` and get a default kind."""
     return KINDS.get(code) or Kind(code)
 
 
-def _with_mend(named: dict[str, Any]) -> dict[str, Any]:
-    """Fields by their names in the tuple."""
-    if "fix" in named:
-        named["mend"] = named.pop("fix")
-    return named
+def _rename_fix_to_mend(fields: dict[str, Any]) -> dict[str, Any]:
+    """Rename the key `fix` to the tuple's field name, `mend`, in place, and return the dictionary."""
+    if "fix" in fields:
+        fields["mend"] = fields.pop("fix")
+    return fields
 
 
 def in_mode(findings: Iterable[Finding], *, strict: bool) -> tuple[Finding, ...]:
-    """The findings with their severities in strict or lenient mode."""
+    """Return the findings with their severities for strict or lenient mode."""
     if strict:
         return tuple(findings)
     return tuple(finding._replace(lenient=True, parts=in_mode(finding.parts, strict=False)) for finding in findings)
 
 
 def single(findings: Iterable[Finding]) -> Iterator[Finding]:
-    """Each finding; of findings that are reported together, each part."""
+    """Yield the findings, replacing each grouped finding with its parts."""
     for finding in findings:
         yield from single(finding.parts) if finding.parts else (finding,)
 
 
 def any_error(findings: Iterable[Finding]) -> bool:
-    """Whether one of the findings is an error."""
+    """Return whether any finding is an error."""
     return any(finding.severity == "error" for finding in findings)
 
 
 def bounded(findings: Iterable[Finding], most: int = MAX_FINDINGS) -> list[Finding]:
-    """At most `most` findings. If there are more, another finding says so. Reads no more findings than it needs."""
-    first = list(islice(findings, most + 1))
-    if len(first) > most:
-        first[-1] = Finding(
+    """Return the first `most` findings, followed by `too-many-findings` if there are more. Consume the input lazily."""
+    kept = list(islice(findings, most + 1))
+    if len(kept) > most:
+        kept[-1] = Finding(
             "too-many-findings",
             f"there are more than {most} findings; only the first {most} are shown",
-            min((each.weight for each in first), key=get_args(Weight).index),
+            min((finding.weight for finding in kept), key=get_args(Weight).index),
         )
-    return first
+    return kept
 
 
 class Rejected(Exception):
-    """The input cannot be compiled. `diagnostics` are all findings of the stage that refused it."""
+    """The input cannot be compiled. `diagnostics` holds all findings of the stage that rejected it."""
 
     def __init__(self, diagnostics: tuple[Finding, ...] | list[Finding]) -> None:
         self.diagnostics = tuple(diagnostics)
@@ -186,7 +187,7 @@ class Rejected(Exception):
 
 
 def remembered(cache: dict[str, T | Rejected], key: str, read: Callable[[], T]) -> T:
-    """Calls `read` once for each key and caches the result. A `Rejected` is cached too, and raised again."""
+    """Call `read` once per key and cache the result. A `Rejected` is also cached, and raised on every call."""
     if key not in cache:
         try:
             cache[key] = read()

@@ -1,9 +1,9 @@
-"""Hints: what to change or to run about a finding, as data. Their text is made from this data.
+"""Structured hints: the edits or the command that resolve a finding, from which the hint's text is generated.
 
     set_to("global.tls.enabled", True) | remove("server.serverCert")
     # "set global.tls.enabled: true, or remove server.serverCert"
 
-Tests follow each hint of each case, and check the values again.
+The tests apply every hint of every case and validate the values again.
 """
 
 import json
@@ -15,14 +15,14 @@ from typing import Any, Final, NamedTuple
 
 from chartgen.findings.paths import Path, dotted
 
-# the value of an edit that removes a setting
+# the value of an edit that removes a key
 REMOVED: Final = "\0removed"
 
 
 class Edit(NamedTuple):
-    """A change of the values: the setting at `path` gets a value, or is `REMOVED`.
+    """An edit that sets the key at `path` to `value`, or removes it if `value` is `REMOVED`.
 
-    If `is_example` is true, users choose the value themselves, and the text does not name it.
+    If `is_example` is true, the user must choose the value, and the hint's text omits it.
     """
 
     path: Path
@@ -30,7 +30,7 @@ class Edit(NamedTuple):
     is_example: bool = False
 
     def __str__(self) -> str:
-        """The edit without its verb."""
+        """Format the edit without its verb."""
         if self.value == REMOVED or self.is_example:
             return dotted(self.path)
         value = self.value if isinstance(self.value, str) and self.value else json.dumps(self.value, ensure_ascii=False)
@@ -42,10 +42,10 @@ class Edit(NamedTuple):
 
 
 class Hint(str):
-    """The text of a hint, with the data that it was made from.
+    """The text of a hint, with the data that it was generated from.
 
-    `ways` are alternatives, each with the edits that belong together. `command` is a command line that helps. A hint that is
-    only text has neither. The text is `verb` and `rest`; a hint in words of its own has no `verb`.
+    `ways` holds the alternatives, each a tuple of edits to apply together. `command` is a suggested command line. A
+    plain-text hint has neither. The text is `verb` followed by `rest`; a hint with custom wording has no `verb`.
     """
 
     ways: tuple[tuple[Edit, ...], ...]
@@ -61,71 +61,74 @@ class Hint(str):
         return hint
 
     def __or__(self, other: "Hint") -> "Hint":
-        """One of the two."""
-        return self._joined(", or ", other, (*self.ways, *other.ways))
+        """Combine two hints as alternatives."""
+        return self._join(", or ", other, (*self.ways, *other.ways))
 
     def __and__(self, other: "Hint") -> "Hint":
-        """Both of the two. Each of them has one way."""
-        (first,), (then,) = self.ways, other.ways
-        return self._joined(" and ", other, [(*first, *then)])
+        """Combine two hints that must both be applied. Each must have exactly one alternative."""
+        (first,), (second,) = self.ways, other.ways
+        return self._join(" and ", other, [(*first, *second)])
 
-    def _joined(self, word: str, other: "Hint", ways: Iterable[tuple[Edit, ...]]) -> "Hint":
-        """Both texts with a word between them. The verb of the last edit is not repeated."""
-        repeats = bool(self.ways) and other.verb == self.ways[-1][-1].verb
+    def _join(self, conjunction: str, other: "Hint", ways: Iterable[tuple[Edit, ...]]) -> "Hint":
+        """Join two hints with a conjunction, without repeating the verb of the last edit."""
+        has_same_verb = bool(self.ways) and other.verb == self.ways[-1][-1].verb
         return Hint(
-            f"{self.rest}{word}{other.rest if repeats else other}", ways, self.command or other.command, self.verb
+            f"{self.rest}{conjunction}{other.rest if has_same_verb else other}",
+            ways,
+            self.command or other.command,
+            self.verb,
         )
 
     def in_words(self, text: str) -> "Hint":
-        """The same hint with a text of its own, where that is easier to read."""
+        """Return the same hint with custom wording."""
         return Hint(text, self.ways, self.command)
 
     def but(self, text: str) -> "Hint":
-        """The same hint with more text after it, such as a reason."""
+        """Return the same hint with text appended, such as a reason."""
         return Hint(f"{self.rest}{text}", self.ways, self.command, self.verb)
 
 
 def set_to(path: str | Path, value: Any) -> Hint:
-    """Sets a setting to this value."""
-    return _edit(Edit(_path(path), value))
+    """Return a hint to set a key to `value`."""
+    return _make_edit_hint(Edit(_parse_path(path), value))
 
 
 def turn_on(*paths: str) -> Hint:
-    """Sets all of these switches to true."""
-    return Hint(f"{' and '.join(paths)}: true", [tuple(Edit(_path(path), True) for path in paths)], verb="set")
+    """Return a hint to set all of these keys to true."""
+    return Hint(f"{' and '.join(paths)}: true", [tuple(Edit(_parse_path(path), True) for path in paths)], verb="set")
 
 
 def choose(path: str | Path, example: Any) -> Hint:
-    """Sets a setting to a value that the user has to choose, such as `example`."""
-    return _edit(Edit(_path(path), example, is_example=True))
+    """Return a hint to set a key to a value of the user's choice, such as `example`."""
+    return _make_edit_hint(Edit(_parse_path(path), example, is_example=True))
 
 
 def remove(*paths: str | Path) -> Hint:
-    """Removes settings, so that their defaults apply."""
-    edits = tuple(Edit(_path(path), REMOVED) for path in paths)
+    """Return a hint to remove keys, so that their defaults apply."""
+    edits = tuple(Edit(_parse_path(path), REMOVED) for path in paths)
     return Hint(" and ".join(map(str, edits)), [edits], verb="remove")
 
 
 def together(first: Hint, *others: Hint) -> Hint:
-    """All of these. Each of them has one way."""
+    """Combine hints that must all be applied. Each must have exactly one alternative."""
     return reduce(and_, others, first)
 
 
 def run(command: str, before: str = "") -> Hint:
-    """Runs a command. `before` is the text before it, such as `to correct it, run `."""
+    """Return a hint to run a command. `before` is a prefix, such as `to correct it, run `."""
     return Hint(f"{before}`{command}`", command=command)
 
 
 def on_files(command: str, sources: Iterable[str]) -> str:
-    """The command line of `chartgen fix` or a similar command for the files among some sources."""
-    # the others are flags such as "--set a=b", and "<stdin>"
+    """Format a `chartgen` command for the sources that are files, skipping flags and standard input."""
+    # other sources look like "--set a=b" or "<stdin>"
     files = [name for name in dict.fromkeys(sources) if not name.startswith(("--", "<"))]
     return f"`chartgen {' '.join([command, *map(shlex.quote, files)])}`"
 
 
-def _edit(edit: Edit) -> Hint:
+def _make_edit_hint(edit: Edit) -> Hint:
     return Hint(str(edit), [(edit,)], verb=edit.verb)
 
 
-def _path(path: str | Path) -> Path:
+def _parse_path(path: str | Path) -> Path:
     return tuple(path.split(".")) if isinstance(path, str) else path

@@ -1,4 +1,4 @@
-"""The kinds of findings: what each code means, how bad it is, and what it is about."""
+"""The kinds of findings: the meaning, severity and subject of each code."""
 
 from collections.abc import Mapping
 from typing import Literal, NamedTuple
@@ -6,21 +6,21 @@ from typing import Literal, NamedTuple
 from chartgen import bundle
 
 Severity = Literal["error", "warning", "note"]
-# How bad a finding is.
+# The severity class of a finding; `severity` maps it to a severity for each mode.
 # refused: neither chartgen nor the official chart accepts it.
 # harmful: the official chart accepts it, but the installation does not work.
 # unwise: the installation works, but not as the user expects.
 # note: explains the other findings.
 Weight = Literal["refused", "harmful", "unwise", "note"]
-# What a finding is about.
+# The subject of a finding.
 # setup: the files, registries and options of a command.
-# whole text, text: a file that cannot be read as YAML, or a place in it.
-# other file: a file without values of this chart.
-# key: a key that is no setting, and everything below it. entry: a list entry without a key that it needs.
-# type: a value whose type templates cannot use. value: any other value that its setting does not accept.
+# whole text, text: a file that cannot be parsed as YAML, or a location in it.
+# other file: a file that has no values for this chart.
+# key: an unknown key, and everything under it. entry: a list entry that lacks a required key.
+# type: a value whose type templates cannot use. value: any other invalid value.
 # no effect: a line that changes nothing.
-# object: an object that was made from the values.
-# chart: values together, or a built chart.
+# object: a rendered object.
+# chart: a combination of values, or a built chart.
 About = Literal[
     "setup", "whole text", "text", "other file", "key", "entry", "type", "value", "no effect", "object", "chart"
 ]
@@ -38,9 +38,9 @@ _LENIENT: dict[str, Severity] = {**_STRICT, "harmful": "warning"}
 
 
 class Kind(NamedTuple):
-    """A kind of finding: its code, its usual weight, what it is about, and its explanation in a sentence or two.
+    """A kind of finding: its code, default weight, subject and a short explanation.
 
-    `expected` and `hint` are those of all findings that have none of their own.
+    `expected` and `hint` are the defaults for findings that do not specify their own.
     """
 
     code: str
@@ -52,12 +52,12 @@ class Kind(NamedTuple):
 
 
 def severity(weight: Weight, *, lenient: bool = False) -> Severity:
-    """How a finding of this weight is reported."""
+    """Return the severity for a weight in strict or lenient mode."""
     return (_LENIENT if lenient else _STRICT)[weight]
 
 
 # the findings in `schema/_findings.yaml`, by code; rules describe themselves (`chartgen.rules.kinds`)
 KINDS: Mapping[str, Kind] = {code: Kind(code, **row) for code, row in bundle.table("findings").items()}
 
-# codes of older versions of chartgen, each with the one that such findings have now
+# maps codes from older versions of chartgen to their replacements
 OLD_CODES = {"late-not-built": "install-value-decides"}

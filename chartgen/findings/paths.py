@@ -1,23 +1,23 @@
-"""Paths of values, and how people write them."""
+"""Key paths and their dotted notation."""
 
 Path = tuple[str | int, ...]
 
 
 def dotted(path: Path) -> str:
-    """A path as people write it: `("server", "ports", 0)` is `server.ports[0]`. Very long keys are cut."""
-    out = ""
+    """Format a key path: `("server", "ports", 0)` becomes `server.ports[0]`. Very long keys are truncated."""
+    text = ""
     for part in path:
         if isinstance(part, str):
             part = shortened(part)
         if isinstance(part, int):
-            out += f"[{part}]"
+            text += f"[{part}]"
         elif "." in part or not part:
-            out += f'["{part}"]'
+            text += f'["{part}"]'
         else:
-            out += f".{part}" if out else part
-    return out
+            text += f".{part}" if text else part
+    return text
 
 
 def shortened(text: str, most: int = 400) -> str:
-    """`text`, cut with an ellipsis if it is longer than `most` characters."""
+    """Truncate a string to `most` characters, ending with an ellipsis if it was longer."""
     return text if len(text) <= most else text[: most - 1] + "…"

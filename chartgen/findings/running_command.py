@@ -1,4 +1,4 @@
-"""The command that runs now, for hints that repeat it with other input. Python programs and editors run none."""
+"""The current command, for hints that repeat it with other input. The Python API and editors have none."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -7,31 +7,31 @@ from contextvars import ContextVar
 from chartgen.findings.hints import Hint, run
 
 _command: ContextVar[str] = ContextVar("command", default="build")
-# what commands with other arguments than `-f -` are called with to read standard input
-_ARGUMENTS = {"fix": "-", "migrate": "-", "tidy": "-", "explain": "SETTING -f -", "runbook": "NAME -f -"}
+# the arguments for reading standard input, for commands where they are not `-f -`
+_STDIN_ARGUMENTS = {"fix": "-", "migrate": "-", "tidy": "-", "explain": "SETTING -f -", "runbook": "NAME -f -"}
 
 
 @contextmanager
 def use(command: str) -> Iterator[None]:
-    """Inside the block, this command runs."""
-    before = _command.set(command)
+    """Set the current command for the duration of the block."""
+    token = _command.set(command)
     try:
         yield
     finally:
-        _command.reset(before)
+        _command.reset(token)
 
 
 def name() -> str:
-    """The name of the command; `build` if none runs."""
+    """Return the name of the current command, or `build` if there is none."""
     return _command.get()
 
 
-def piped(printing: str, file: str = "the file", before: str = "") -> Hint:
-    """The command that runs now, with what another command prints in place of a file, as in `yq … | chartgen build -f -`.
+def piped(producer: str, file: str = "the file", before: str = "") -> Hint:
+    """Return a hint to rerun the current command on the output of `producer`, as in `yq … | chartgen build -f -`.
 
-    `before` is the text before it.
+    `file` describes the file that the output replaces, and `before` is a prefix for the hint.
     """
     if name() == "diff":
-        # it takes two states, and the file may be either
-        return Hint(f"{before}in place of {file}, name `<({printing})`")
-    return run(f"{printing} | chartgen {name()} {_ARGUMENTS.get(name(), '-f -')}", before)
+        # diff takes two states, and the file may be either one
+        return Hint(f"{before}in place of {file}, name `<({producer})`")
+    return run(f"{producer} | chartgen {name()} {_STDIN_ARGUMENTS.get(name(), '-f -')}", before)

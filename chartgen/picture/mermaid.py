@@ -1,20 +1,20 @@
-"""Writes an installation as a Mermaid diagram, which GitHub and Artifact Hub draw, and which can be read as it is."""
+"""Renders an installation as a Mermaid diagram, which GitHub and Artifact Hub display and which is readable as text."""
 
 from collections.abc import Iterator
 
 from chartgen.picture.parts import Installation
 from chartgen.values.user_text import visible
 
-# characters that mean something to Mermaid or to Markdown, as Mermaid writes them
-_ESCAPED = {'"': "#quot;", "<": "#lt;", ">": "#gt;", "`": "#96;", "#": "#35;"}
+# Mermaid's entity codes for characters that are special in Mermaid or Markdown
+_ESCAPES = {'"': "#quot;", "<": "#lt;", ">": "#gt;", "`": "#96;", "#": "#35;"}
 
 
 def diagram(installation: Installation) -> str:
-    """The text of the diagram."""
-    return "flowchart TB\n" + "".join(f"  {line}\n" for line in _lines(installation))
+    """Return the Mermaid source for an installation."""
+    return "flowchart TB\n" + "".join(f"  {line}\n" for line in _iter_statements(installation))
 
 
-def _lines(installation: Installation) -> Iterator[str]:
+def _iter_statements(installation: Installation) -> Iterator[str]:
     for key, box in installation.boxes.items():
         yield f'{key}["{"<br>".join(map(_text, (box.title, *box.facts)))}"]'
     for line in installation.lines:
@@ -25,4 +25,4 @@ def _lines(installation: Installation) -> Iterator[str]:
 
 
 def _text(text: str) -> str:
-    return "".join(_ESCAPED.get(character, character) for character in visible(text))
+    return "".join(_ESCAPES.get(character, character) for character in visible(text))

@@ -1,6 +1,6 @@
-"""Draws an installation as SVG. Everything has a fixed place, so that two pictures can be compared.
+"""Renders an installation as SVG. Every box has a fixed position, so that two diagrams can be compared.
 
-The text is text, the colours follow the reader's light or dark mode, and nothing has to be loaded.
+Labels are text elements, the colors follow the reader's light or dark mode, and no external resources are loaded.
 """
 
 from collections.abc import Iterator, Sequence
@@ -11,12 +11,12 @@ from chartgen import bundle
 from chartgen.picture.parts import Box, Installation, Line
 from chartgen.values.user_text import visible
 
-_WIDTH, _HEIGHT, _BETWEEN, _ABOVE = 196, 66, 44, 44
+_WIDTH, _HEIGHT, _COLUMN_GAP, _ROW_GAP = 196, 66, 44, 44
 _MARGIN = 12
-_LEGEND = 44
+_LEGEND_HEIGHT = 44
 # characters that fit into a box
-_TITLE, _FACT = 20, 25
-_ARROW = 7
+_MAX_TITLE_LENGTH, _MAX_FACT_LENGTH = 20, 25
+_ARROW_SIZE = 7
 _SIGNS = {"added": "+", "removed": "−", "changed": "±"}
 
 _STYLE = """
@@ -43,7 +43,7 @@ _STYLE = """
 
 
 class Change(NamedTuple):
-    """A box with what happens to it: "added", "removed", "changed" or "". `before` are its old facts, if they differ."""
+    """A box and its status: "added", "removed", "changed" or "". `before` holds its old facts if they differ."""
 
     box: Box
     what: str = ""
@@ -51,45 +51,45 @@ class Change(NamedTuple):
 
 
 def compared(new: Installation, old: Installation | None) -> list[Change]:
-    """The boxes of both installations, with what is different."""
-    found = []
+    """Return the boxes of both installations, each with its change status."""
+    changes = []
     for key in bundle.table("picture")["boxes"]:
-        box, was = new.boxes.get(key), old.boxes.get(key) if old is not None else new.boxes.get(key)
+        box, old_box = new.boxes.get(key), old.boxes.get(key) if old is not None else new.boxes.get(key)
         if box is not None:
-            what = "added" if was is None else "changed" if was.facts != box.facts else ""
-            found.append(Change(box, what, was.facts if was is not None and what else ()))
-        elif was is not None:
-            found.append(Change(was, "removed"))
-    return found
+            status = "added" if old_box is None else "changed" if old_box.facts != box.facts else ""
+            changes.append(Change(box, status, old_box.facts if old_box is not None and status else ()))
+        elif old_box is not None:
+            changes.append(Change(old_box, "removed"))
+    return changes
 
 
 def svg(new: Installation, old: Installation | None = None, title: str = "What runs") -> str:
-    """The picture of an installation, or of the change from an old one."""
+    """Render an installation as SVG, highlighting the changes from `old` if it is given."""
     changes = compared(new, old)
-    # by their ends; the new ones replace the old ones
+    # lines are identified by their endpoints; a new line replaces the old one
     current = {line[:2] for line in new.lines}
     lines = [*new.lines, *(line for line in (old.lines if old else ()) if line[:2] not in current)]
-    columns, used = 3, [_at(change.box.key)[1] for change in changes]
-    top, rows = min(used), 1 + max(used)
-    width = 2 * _MARGIN + columns * _WIDTH + (columns - 1) * _BETWEEN
-    first = _corner(0, top)[1] - _MARGIN
-    height = 2 * _MARGIN + (rows - top) * (_HEIGHT + _ABOVE) - _ABOVE + _LEGEND
+    columns, used_rows = 3, [_get_cell(change.box.key)[1] for change in changes]
+    top, rows = min(used_rows), 1 + max(used_rows)
+    width = 2 * _MARGIN + columns * _WIDTH + (columns - 1) * _COLUMN_GAP
+    min_y = _locate_corner(0, top)[1] - _MARGIN
+    height = 2 * _MARGIN + (rows - top) * (_HEIGHT + _ROW_GAP) - _ROW_GAP + _LEGEND_HEIGHT
     body = [
-        *(shape for line in lines for shape in _line(line)),
-        *map(_box, changes),
-        *(_port(line) for line in lines if line.ports),
+        *(shape for line in lines for shape in _draw_arrow(line)),
+        *map(_draw_box, changes),
+        *(_draw_port_label(line) for line in lines if line.ports),
     ]
     return (
-        f'<svg class="picture" xmlns="http://www.w3.org/2000/svg" viewBox="0 {first} {width} {height}" role="img" '
+        f'<svg class="picture" xmlns="http://www.w3.org/2000/svg" viewBox="0 {min_y} {width} {height}" role="img" '
         f'aria-labelledby="picture-title picture-text">\n<title id="picture-title">{_text(title)}</title>\n'
         f'<desc id="picture-text">{_text(" ".join(described(changes, lines)))}</desc>\n<style>{_STYLE}</style>\n'
         + "\n".join(body)
-        + f"\n{_legend(first + height - _LEGEND + 10, changes)}\n</svg>\n"
+        + f"\n{_draw_legend(min_y + height - _LEGEND_HEIGHT + 10, changes)}\n</svg>\n"
     )
 
 
 def described(changes: Sequence[Change], lines: Sequence[Line]) -> Iterator[str]:
-    """The content of the picture as sentences."""
+    """Yield sentences that describe the diagram, as its text alternative."""
     titles = {change.box.key: change.box.title for change in changes}
     for change in changes:
         facts = f": {', '.join(change.box.facts)}" if change.box.facts else ""
@@ -100,27 +100,27 @@ def described(changes: Sequence[Change], lines: Sequence[Line]) -> Iterator[str]
         yield f"{titles[line.start]} to {titles[line.end]}{ports}{', with TLS' if line.encrypted else ''}."
 
 
-def _at(key: str) -> tuple[int, int]:
+def _get_cell(key: str) -> tuple[int, int]:
     column, row = bundle.table("picture")["boxes"][key]["at"]
     return column, row
 
 
-def _corner(column: int, row: int) -> tuple[int, int]:
-    return _MARGIN + column * (_WIDTH + _BETWEEN), _MARGIN + row * (_HEIGHT + _ABOVE)
+def _locate_corner(column: int, row: int) -> tuple[int, int]:
+    return _MARGIN + column * (_WIDTH + _COLUMN_GAP), _MARGIN + row * (_HEIGHT + _ROW_GAP)
 
 
-def _text(text: str, most: int = 0) -> str:
-    """A text for the file, cut to a number of characters."""
+def _text(text: str, limit: int = 0) -> str:
+    """Escape a string for XML, truncated to `limit` characters unless `limit` is 0."""
     text = visible(text)
-    return escape(text if not most or len(text) <= most else text[: most - 1] + "…")
+    return escape(text if not limit or len(text) <= limit else text[: limit - 1] + "…")
 
 
-def _box(change: Change) -> str:
-    x, y = _corner(*_at(change.box.key))
+def _draw_box(change: Change) -> str:
+    x, y = _locate_corner(*_get_cell(change.box.key))
     sign = f"{_SIGNS[change.what]} " if change.what else ""
-    texts = [f'<text class="title" x="{x + 10}" y="{y + 22}">{sign}{_text(change.box.title, _TITLE)}</text>']
+    texts = [f'<text class="title" x="{x + 10}" y="{y + 22}">{sign}{_text(change.box.title, _MAX_TITLE_LENGTH)}</text>']
     texts += [
-        f'<text class="fact" x="{x + 10}" y="{y + 40 + 16 * number}">{_text(fact, _FACT)}</text>'
+        f'<text class="fact" x="{x + 10}" y="{y + 40 + 16 * number}">{_text(fact, _MAX_FACT_LENGTH)}</text>'
         for number, fact in enumerate(change.box.facts[:2])
     ]
     return (
@@ -129,34 +129,34 @@ def _box(change: Change) -> str:
     )
 
 
-def _ends(line: Line) -> tuple[tuple[float, float], tuple[float, float]]:
-    """Where a line leaves one box and meets the other."""
-    (column, row), (other, below) = _at(line.start), _at(line.end)
-    (x, y), (to_x, to_y) = _corner(column, row), _corner(other, below)
-    if row == below:
+def _locate_endpoints(line: Line) -> tuple[tuple[float, float], tuple[float, float]]:
+    """Return the points where a line leaves one box and meets the other."""
+    (column, row), (to_column, to_row) = _get_cell(line.start), _get_cell(line.end)
+    (x, y), (to_x, to_y) = _locate_corner(column, row), _locate_corner(to_column, to_row)
+    if row == to_row:
         middle = y + _HEIGHT / 2
-        return ((x + _WIDTH, middle), (to_x, middle)) if column < other else ((x, middle), (to_x + _WIDTH, middle))
-    # lines to neighbours leave and arrive at different places of an edge
-    aside = (other - column) * _WIDTH * 0.3
-    start, end = x + _WIDTH / 2 + aside, to_x + _WIDTH / 2 - aside
-    return ((start, y + _HEIGHT), (end, to_y)) if row < below else ((start, y), (end, to_y + _HEIGHT))
+        return ((x + _WIDTH, middle), (to_x, middle)) if column < to_column else ((x, middle), (to_x + _WIDTH, middle))
+    # offset diagonal lines so that they attach at different points of an edge
+    offset = (to_column - column) * _WIDTH * 0.3
+    start, end = x + _WIDTH / 2 + offset, to_x + _WIDTH / 2 - offset
+    return ((start, y + _HEIGHT), (end, to_y)) if row < to_row else ((start, y), (end, to_y + _HEIGHT))
 
 
-def _line(line: Line) -> Iterator[str]:
-    (x, y), (to_x, to_y) = _ends(line)
+def _draw_arrow(line: Line) -> Iterator[str]:
+    (x, y), (to_x, to_y) = _locate_endpoints(line)
     length = ((to_x - x) ** 2 + (to_y - y) ** 2) ** 0.5
-    along, up = (to_x - x) / length, (to_y - y) / length
-    back_x, back_y = to_x - _ARROW * 1.4 * along, to_y - _ARROW * 1.4 * up
-    side_x, side_y = -up * _ARROW * 0.6, along * _ARROW * 0.6
+    unit_x, unit_y = (to_x - x) / length, (to_y - y) / length
+    back_x, back_y = to_x - _ARROW_SIZE * 1.4 * unit_x, to_y - _ARROW_SIZE * 1.4 * unit_y
+    side_x, side_y = -unit_y * _ARROW_SIZE * 0.6, unit_x * _ARROW_SIZE * 0.6
     tls = " tls" if line.encrypted else ""
     yield f'<path class="line{tls}" d="M{x:.0f} {y:.0f}L{back_x:.1f} {back_y:.1f}"/>'
     points = ((to_x, to_y), (back_x + side_x, back_y + side_y), (back_x - side_x, back_y - side_y))
     yield f'<path class="head{tls}" d="M{"L".join(f"{px:.1f} {py:.1f}" for px, py in points)}Z"/>'
 
 
-def _port(line: Line) -> str:
-    """The ports of a line: beside it if it is vertical, above it if it is level, otherwise on it."""
-    (x, y), (to_x, to_y) = _ends(line)
+def _draw_port_label(line: Line) -> str:
+    """Draw a line's ports: beside it if it is vertical, above it if it is horizontal, and otherwise on it."""
+    (x, y), (to_x, to_y) = _locate_endpoints(line)
     ports = [str(port) for port in line.ports]
     text = ", ".join(ports[:2]) + ("…" if len(ports) > 2 else "")
     middle, anchor = ((x + to_x) / 2, "middle") if x != to_x else (x + 7, "start")
@@ -164,8 +164,8 @@ def _port(line: Line) -> str:
     return f'<text class="port" x="{middle:.0f}" y="{height:.0f}" text-anchor="{anchor}">{text}</text>'
 
 
-def _legend(y: int, changes: Sequence[Change]) -> str:
-    signs = [f"{_SIGNS[what]} {what}" for what in _SIGNS if any(change.what == what for change in changes)]
+def _draw_legend(y: int, changes: Sequence[Change]) -> str:
+    signs = [f"{_SIGNS[status]} {status}" for status in _SIGNS if any(change.what == status for change in changes)]
     return (
         f'<path class="line tls" d="M{_MARGIN} {y + 8}h30"/><text class="fact" x="{_MARGIN + 38}" y="{y + 12}">with TLS</text>'
         f'<path class="line" d="M{_MARGIN + 110} {y + 8}h30"/><text class="fact" x="{_MARGIN + 148}" y="{y + 12}">without</text>'

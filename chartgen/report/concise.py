@@ -8,9 +8,9 @@ from chartgen.values.user_text import visible
 
 
 def written(findings: Sequence[Finding]) -> str:
-    """A line `file:line:column: severity[code] message; found: …; expected: …; hint: …` for each finding."""
+    """Format each finding as `file:line:column: severity[code] message; found: …; expected: …; hint: …`."""
     lines = []
     for finding in by_place(findings):
-        place = f"{finding.spans[0]}: " if finding.spans else ""
-        lines.append(visible(f"{place}{finding.severity}[{finding.code}] {sentence(finding)}"))
+        location = f"{finding.spans[0]}: " if finding.spans else ""
+        lines.append(visible(f"{location}{finding.severity}[{finding.code}] {sentence(finding)}"))
     return "".join(line + "\n" for line in lines)

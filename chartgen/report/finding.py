@@ -10,85 +10,85 @@ _MAX_CHARTS = 6
 
 
 def by_place(findings: Sequence[Finding]) -> list[Finding]:
-    """The findings sorted by file and line. Findings without a place come first, notes last."""
+    """Sort findings by file and line. Findings without a location come first, and notes last."""
 
-    def place(finding: Finding) -> tuple[bool, str, int, int, str]:
+    def sort_key(finding: Finding) -> tuple[bool, str, int, int, str]:
         span = finding.spans[0] if finding.spans else Span("", 0, 0)
         return finding.severity == "note", span.source, span.line, span.column, finding.code
 
-    return sorted(findings, key=place)
+    return sorted(findings, key=sort_key)
 
 
 def sentence(finding: Finding) -> str:
-    """A finding without its place, in one line of text."""
+    """Format a finding as one line, without its location."""
     details = [*labelled_details(finding), *parts(finding), *charts(finding)]
     return finding.message + "".join(f"; {label}: {detail}" for label, detail in details)
 
 
 def labelled_details(finding: Finding) -> list[tuple[str, str]]:
-    """(label, text) of what was found, what was expected and the hint, as far as the finding has them."""
+    """Return (label, text) pairs for the finding's non-empty `found`, `expected` and `hint`."""
     details = (("found", finding.found), ("expected", finding.expected), ("hint", finding.hint))
     return [(label, detail) for label, detail in details if detail]
 
 
 def parts(finding: Finding) -> list[tuple[str, str]]:
-    """(path and line, hint) of the first parts of a finding. Parts that can simply be removed are left out."""
-    needing_work = [part for part in finding.parts if part.weight != "unwise"]
+    """Return (path and line, hint) pairs for a finding's first parts, omitting those that can simply be removed."""
+    serious_parts = [part for part in finding.parts if part.weight != "unwise"]
     rows = [
         (dotted(part.path) + (f" (line {part.spans[0].line})" if part.spans else ""), part.hint)
-        for part in needing_work[:_MAX_PARTS]
+        for part in serious_parts[:_MAX_PARTS]
     ]
-    more = len(needing_work) - _MAX_PARTS
-    return [*rows, (f"{more} more", "the JSON report has them")] if more > 0 else rows
+    omitted = len(serious_parts) - _MAX_PARTS
+    return [*rows, (f"{omitted} more", "the JSON report has them")] if omitted > 0 else rows
 
 
 def charts(finding: Finding) -> list[tuple[str, str]]:
-    """(label, names) of the charts that a finding affects, if several charts are checked."""
+    """Return a (label, names) pair for the affected charts, or an empty list if the finding lists none."""
     names = finding.charts
     if len(names) < 2:
         return [("chart", name) for name in names]
-    shown = ", ".join(names[:_MAX_CHARTS]) + (", …" if len(names) > _MAX_CHARTS else "")
-    return [("affects", f"{len(names)} charts: {shown}")]
+    listing = ", ".join(names[:_MAX_CHARTS]) + (", …" if len(names) > _MAX_CHARTS else "")
+    return [("affects", f"{len(names)} charts: {listing}")]
 
 
 def is_file(span: Span) -> bool:
-    """Whether a place is in a file, and not in a flag, standard input or a Python mapping."""
+    """Return whether a span is in a file rather than a flag, standard input or a Python mapping."""
     return not span.source.startswith(("--", "<"))
 
 
-class _Shown(Finding):
-    """A finding with the line of a file at which reports show it."""
+class _LocatedFinding(Finding):
+    """A finding with the file location at which reports show it."""
 
     shown_at: Span | None = None
 
 
 def with_lines(findings: Iterable[Finding], files: Sequence[str]) -> list[Finding]:
-    """Gives each finding that is in no file a line in one, because some report formats need it.
+    """Attach a fallback file location to each finding, because some report formats require one.
 
-    A finding about `--set`, for example, is shown at the first line of the first file. A note is shown at the first error of its
-    chart.
+    A finding about `--set`, for example, is shown at the first line of the first file. A note is shown at the first
+    error of its chart.
     """
-    all_findings, shown = [*findings], list[Finding]()
+    all_findings, located = [*findings], list[Finding]()
     first_line = next((Span(file, 1, 1) for file in files if file != "-"), None)
     errors = [finding for finding in all_findings if finding.severity == "error"]
     for finding in all_findings:
-        noted = errors if finding.severity == "note" else ()
-        causes = (error for error in noted if not finding.charts or finding.charts[0] in error.charts)
-        spans = (span for each in (finding, *causes) for span in each.spans if is_file(span))
-        one = _Shown(*finding)
-        one.shown_at = next(spans, first_line)
-        shown.append(one)
-    return shown
+        candidates = errors if finding.severity == "note" else ()
+        causes = (error for error in candidates if not finding.charts or finding.charts[0] in error.charts)
+        spans = (span for related in (finding, *causes) for span in related.spans if is_file(span))
+        copy = _LocatedFinding(*finding)
+        copy.shown_at = next(spans, first_line)
+        located.append(copy)
+    return located
 
 
 def line(finding: Finding) -> Span:
-    """The line at which a report shows a finding. If there is no file at all, the report names a file `values`."""
-    shown_at = finding.shown_at if isinstance(finding, _Shown) else None
+    """Return the location at which reports show a finding. Without any file, use the placeholder name `values`."""
+    shown_at = finding.shown_at if isinstance(finding, _LocatedFinding) else None
     return next(filter(is_file, finding.spans), None) or shown_at or Span("values", 1, 1)
 
 
 def sentence_with_flag(finding: Finding) -> str:
-    """The sentence of a finding with the flag that it is about, for reports in which only a file can be the place."""
+    """Format a finding as one line that includes its flag, if any, for formats whose locations must be files."""
     text = sentence(finding)
     if not finding.spans or is_file(finding.spans[0]):
         return text
@@ -96,7 +96,7 @@ def sentence_with_flag(finding: Finding) -> str:
 
 
 def relative(source: str) -> str:
-    """The path of a file with forward slashes, relative to the current folder if it is below it."""
+    """Return a path with forward slashes, relative to the current directory if it is inside it."""
     path = Path(source)
     if path.is_absolute() and path.is_relative_to(Path.cwd()):
         path = path.relative_to(Path.cwd())

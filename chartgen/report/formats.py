@@ -9,6 +9,6 @@ from chartgen.secrets.findings import redact_findings
 FORMATS = ("text", "concise", "json", "github", "gitlab", "sarif", "junit", "rdjson")
 
 
-def written(form: str, findings: Sequence[Finding]) -> str:
-    """The findings in a format."""
-    return str(import_module(f"chartgen.report.{form}").written(redact_findings(findings)))
+def written(format_name: str, findings: Sequence[Finding]) -> str:
+    """Format findings in one of `FORMATS`, with secrets redacted."""
+    return str(import_module(f"chartgen.report.{format_name}").written(redact_findings(findings)))

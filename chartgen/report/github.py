@@ -8,23 +8,25 @@ from chartgen.values.user_text import visible
 
 
 def written(findings: Sequence[Finding]) -> str:
-    """A workflow command for each finding."""
+    """Format each finding as a workflow command."""
 
-    def data(value: str) -> str:
+    def escape_data(value: str) -> str:
         return value.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A")
 
-    def attribute(value: str) -> str:
-        return data(value).replace(":", "%3A").replace(",", "%2C")
+    def escape_property(value: str) -> str:
+        return escape_data(value).replace(":", "%3A").replace(",", "%2C")
 
     lines = []
     for finding in by_place(findings):
-        place = ""
+        location = ""
         for span in filter(is_file, finding.spans[:1]):
-            place = f"file={attribute(relative(span.source))},line={max(1, span.line)},col={max(1, span.column)},"
+            location = (
+                f"file={escape_property(relative(span.source))},line={max(1, span.line)},col={max(1, span.column)},"
+            )
             if span.end_column > span.column:
                 # GitHub includes the last column
-                place += f"endColumn={span.end_column - 1},"
+                location += f"endColumn={span.end_column - 1},"
         command = "notice" if finding.severity == "note" else finding.severity
-        title = f"title={attribute(finding.code)}"
-        lines.append(visible(f"::{command} {place}{title}::{data(sentence(finding))}"))
+        title = f"title={escape_property(finding.code)}"
+        lines.append(visible(f"::{command} {location}{title}::{escape_data(sentence(finding))}"))
     return "".join(line + "\n" for line in lines)

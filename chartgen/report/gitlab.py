@@ -12,7 +12,7 @@ _SEVERITIES = {"error": "critical", "warning": "minor", "note": "info"}
 
 
 def written(findings: Sequence[Finding]) -> str:
-    """An array with an entry for each finding. GitLab needs a line of a file for each."""
+    """Format findings as a JSON array. GitLab requires a file and line for each entry."""
     ordered = by_place(findings)
     entries = [
         {

@@ -12,26 +12,26 @@ from chartgen.version import __version__
 VERSION = 1
 
 
-def written(findings: Sequence[Finding], **product: Any) -> str:
-    """The report: findings, how many errors and warnings there are, and further results of the command (`product`)."""
+def written(findings: Sequence[Finding], **results: Any) -> str:
+    """Format the JSON report: the findings, the error and warning counts, and the command's other `results`."""
     report = {
         "version": VERSION,
         "tool": f"chartgen {__version__}",
         "errors": sum(finding.severity == "error" for finding in findings),
         "warnings": sum(finding.severity == "warning" for finding in findings),
         "diagnostics": [as_data(finding) for finding in by_place(findings)],
-        **product,
+        **results,
     }
     return as_text(report)
 
 
 def as_text(data: Any) -> str:
-    """Data as JSON text. Characters that UTF-8 cannot encode, such as a Latin-1 byte in a file name, become U+FFFD."""
+    """Serialize data as JSON. Characters that UTF-8 cannot encode, such as a Latin-1 byte in a path, become U+FFFD."""
     return re.sub("[\ud800-\udfff]", "\ufffd", json.dumps(data, indent=2, ensure_ascii=False)) + "\n"
 
 
 def as_data(finding: Finding) -> dict[str, Any]:
-    """One finding as JSON data (the shape of schema/report.schema.json)."""
+    """Convert a finding to JSON data as specified by schema/report.schema.json."""
     return {
         "code": finding.code,
         "severity": finding.severity,
@@ -49,7 +49,7 @@ def as_data(finding: Finding) -> dict[str, Any]:
         "found": finding.found,
         "expected": finding.expected,
         "hint": finding.hint,
-        "fixable": any(each.fix for each in single([finding])),
+        "fixable": any(leaf.fix for leaf in single([finding])),
         "parts": [as_data(part) for part in finding.parts],
         "charts": list(finding.charts),
     }

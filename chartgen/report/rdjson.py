@@ -12,33 +12,33 @@ _SEVERITIES = {"error": "ERROR", "warning": "WARNING", "note": "INFO"}
 
 
 def written(findings: Sequence[Finding]) -> str:
-    """A DiagnosticResult (reviewdog's proto/rdf) with a diagnostic for each finding."""
-    found = [_diagnostic(finding) for finding in by_place(findings)]
-    return as_text({"source": {"name": "chartgen"}, "diagnostics": found})
+    """Format findings as a DiagnosticResult (reviewdog's proto/rdf)."""
+    diagnostics = [_build_diagnostic(finding) for finding in by_place(findings)]
+    return as_text({"source": {"name": "chartgen"}, "diagnostics": diagnostics})
 
 
-def _diagnostic(finding: Finding) -> dict[str, Any]:
+def _build_diagnostic(finding: Finding) -> dict[str, Any]:
     data: dict[str, Any] = {
         "message": sentence_with_flag(finding),
         "severity": _SEVERITIES[finding.severity],
         "code": {"value": finding.code},
-        "location": _location(line(finding)),
+        "location": _build_location(line(finding)),
     }
-    if others := [span for span in finding.spans if is_file(span)][1:]:
-        data["relatedLocations"] = [{"location": _location(span)} for span in others]
+    if related_spans := [span for span in finding.spans if is_file(span)][1:]:
+        data["relatedLocations"] = [{"location": _build_location(span)} for span in related_spans]
     return data
 
 
-def _location(span: Span) -> dict[str, Any]:
-    place: dict[str, Any] = {"path": relative(span.source)}
+def _build_location(span: Span) -> dict[str, Any]:
+    location: dict[str, Any] = {"path": relative(span.source)}
     if span.line:
-        place["range"] = {"start": _position(span, span.column)}
+        location["range"] = {"start": _build_position(span, span.column)}
         if span.end_column > span.column:
-            place["range"]["end"] = _position(span, span.end_column)
-    return place
+            location["range"]["end"] = _build_position(span, span.end_column)
+    return location
 
 
-def _position(span: Span, column: int) -> dict[str, int]:
-    """reviewdog counts columns in UTF-8 bytes."""
-    before = span.text[: column - 1].replace(MASK, "*")
-    return {"line": span.line, "column": column + len(before.encode(errors="surrogatepass")) - len(before)}
+def _build_position(span: Span, column: int) -> dict[str, int]:
+    """Return a position with its column in UTF-8 bytes, as reviewdog expects."""
+    prefix = span.text[: column - 1].replace(MASK, "*")
+    return {"line": span.line, "column": column + len(prefix.encode(errors="surrogatepass")) - len(prefix)}

@@ -15,12 +15,12 @@ from chartgen.version import __version__
 
 
 def written(findings: Sequence[Finding]) -> str:
-    """A SARIF log of one run. Each finding has a line in a file, because GitHub refuses the whole log otherwise."""
+    """Format findings as a SARIF log of one run. Every result has a file location, or GitHub would reject the log."""
     ordered = by_place(findings)
     codes = sorted({finding.code for finding in ordered})
-    # programs compare the newest version that both reports have
+    # consumers compare the newest fingerprint version that both reports have
     ids = {version: fingerprints(ordered, version) for version in VERSIONS}
-    driver = {"name": "chartgen", "semanticVersion": __version__, "rules": [_rule(code) for code in codes]}
+    driver = {"name": "chartgen", "semanticVersion": __version__, "rules": [_build_rule(code) for code in codes]}
     log = {
         "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
         "version": "2.1.0",
@@ -29,7 +29,9 @@ def written(findings: Sequence[Finding]) -> str:
                 "tool": {"driver": driver},
                 "columnKind": "unicodeCodePoints",
                 "results": [
-                    _result(finding, codes.index(finding.code), {version: ids[version][number] for version in ids})
+                    _build_result(
+                        finding, codes.index(finding.code), {version: ids[version][number] for version in ids}
+                    )
                     for number, finding in enumerate(ordered)
                 ],
             }
@@ -38,35 +40,35 @@ def written(findings: Sequence[Finding]) -> str:
     return as_text(log)
 
 
-def _rule(code: str) -> dict[str, Any]:
-    meaning = rules.kinds()[code].text if code in rules.kinds() else code.replace("-", " ")
+def _build_rule(code: str) -> dict[str, Any]:
+    description = rules.kinds()[code].text if code in rules.kinds() else code.replace("-", " ")
     return {
         "id": code,
-        "shortDescription": {"text": meaning},
-        "fullDescription": {"text": meaning},
-        "help": {"text": f"{meaning} See `chartgen explain {code}`.", "markdown": rules.page(code)},
+        "shortDescription": {"text": description},
+        "fullDescription": {"text": description},
+        "help": {"text": f"{description} See `chartgen explain {code}`.", "markdown": rules.page(code)},
     }
 
 
-def _result(finding: Finding, rule: int, ids: dict[str, str]) -> dict[str, Any]:
+def _build_result(finding: Finding, rule_index: int, ids: dict[str, str]) -> dict[str, Any]:
     name = dotted(finding.path)
-    place: dict[str, Any] = {"physicalLocation": _place(line(finding))}
+    location: dict[str, Any] = {"physicalLocation": _build_physical_location(line(finding))}
     if name:
-        place["logicalLocations"] = [{"fullyQualifiedName": name, "kind": "member"}]
-    others = [span for span in finding.spans if is_file(span)][1:]
-    others += [span for part in finding.parts for span in part.spans[:1] if is_file(span)]
+        location["logicalLocations"] = [{"fullyQualifiedName": name, "kind": "member"}]
+    related_spans = [span for span in finding.spans if is_file(span)][1:]
+    related_spans += [span for part in finding.parts for span in part.spans[:1] if is_file(span)]
     return {
         "ruleId": finding.code,
-        "ruleIndex": rule,
+        "ruleIndex": rule_index,
         "level": finding.severity,
         "message": {"text": sentence_with_flag(finding)},
-        "locations": [place],
-        "relatedLocations": [{"physicalLocation": _place(span)} for span in others],
+        "locations": [location],
+        "relatedLocations": [{"physicalLocation": _build_physical_location(span)} for span in related_spans],
         "partialFingerprints": ids,
     }
 
 
-def _place(span: Span) -> dict[str, Any]:
+def _build_physical_location(span: Span) -> dict[str, Any]:
     path = Path(relative(span.source))
     # a file name may not be valid UTF-8
     uri = path.as_uri() if path.is_absolute() else quote(os.fsencode(path.as_posix()))

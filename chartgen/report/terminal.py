@@ -4,19 +4,19 @@ import os
 from collections.abc import Callable
 from typing import Any
 
-# adds an ANSI colour such as "31;1" to a text, or does not
+# applies an ANSI color code such as "31;1" to a string, if color is enabled
 Paint = Callable[[str, str], str]
 
 
 def painter(colour: bool) -> Paint:
-    """A function that colours text if `colour` is true."""
+    """Return a function that colors a string, or leaves it unchanged if `colour` is false."""
     return lambda text, code: f"\x1b[{code}m{text}\x1b[0m" if colour else text
 
 
 def wants_colour(stream: Any, when: str = "auto") -> bool:
-    """Whether to write colours to a stream. `when` is `always`, `never` or `auto`.
+    """Return whether to use color on a stream. `when` is `always`, `never` or `auto`.
 
-    With `auto`, NO_COLOR switches colours off, FORCE_COLOR switches them on, and otherwise a terminal gets colours.
+    With `auto`, NO_COLOR disables color, FORCE_COLOR enables it, and otherwise only terminals get color.
     """
     if when != "auto":
         return when == "always"
@@ -28,7 +28,7 @@ def wants_colour(stream: Any, when: str = "auto") -> bool:
 
 
 def columns(stream: Any) -> int:
-    """The width of the stream's terminal. If it is not a terminal, the value of COLUMNS, or 120."""
+    """Return the width of the stream's terminal, falling back to the COLUMNS variable and then to 120."""
     try:
         width = os.get_terminal_size(stream.fileno()).columns
     except (OSError, ValueError, AttributeError):

@@ -10,68 +10,68 @@ from chartgen.secrets.findings import collapse_masks
 from chartgen.values.user_text import visible
 
 # ANSI codes
-_COLOURS = {"error": "31;1", "warning": "33;1", "note": "36;1"}
+_COLORS = {"error": "31;1", "warning": "33;1", "note": "36;1"}
 
 
 def written(findings: Sequence[Finding], *, colour: bool = False, width: int = 120) -> str:
-    """The findings for a terminal with `width` columns."""
+    """Format findings for a terminal with `width` columns."""
     if not findings:
         return ""
     paint = painter(colour)
-    blocks = ["\n".join(_block(finding, width, paint)) for finding in by_place(findings)]
+    blocks = ["\n".join(_format_finding(finding, width, paint)) for finding in by_place(findings)]
     return "\n\n".join([*blocks, count(findings)]) + "\n"
 
 
-def _block(finding: Finding, width: int, paint: Paint) -> list[str]:
-    """The lines of one finding."""
-    tone = _COLOURS[finding.severity]
-    lines = [f"{paint(finding.severity, tone)}[{finding.code}]: {paint(visible(finding.message), '1')}"]
+def _format_finding(finding: Finding, width: int, paint: Paint) -> list[str]:
+    """Return the output lines for one finding."""
+    color = _COLORS[finding.severity]
+    lines = [f"{paint(finding.severity, color)}[{finding.code}]: {paint(visible(finding.message), '1')}"]
     gutter = max((len(str(span.line)) for span in finding.spans), default=1)
     margin = " " * gutter
     for span in finding.spans:
         lines.append(f"{margin}{paint('-->', '34')} {visible(str(span))}")
         if span.text:
-            lines.extend(_excerpt(collapse_masks(span), gutter, width, tone, paint))
+            lines.extend(_format_excerpt(collapse_masks(span), gutter, width, color, paint))
     for label, detail in (*labelled_details(finding), *charts(finding)):
         lines.append(f"{margin} {paint('= ' + label, '36')}: {visible(detail)}")
-    for place, hint in parts(finding):
-        lines.append(f"{margin} {paint('=', '36')} {visible(place)}: {visible(hint)}")
+    for location, hint in parts(finding):
+        lines.append(f"{margin} {paint('=', '36')} {visible(location)}: {visible(hint)}")
     if not finding.spans and finding.path:
         lines.append(f"{margin} {paint('= at', '36')}: {visible(dotted(finding.path))}")
     return lines
 
 
-def _excerpt(span: Span, gutter: int, width: int, tone: str, paint: Paint) -> list[str]:
-    """The source line with the place underlined. A long line is cut so that the place is visible."""
-    room = max(20, width - gutter - 3)
-    first = span.column - 1
+def _format_excerpt(span: Span, gutter: int, width: int, color: str, paint: Paint) -> list[str]:
+    """Return the source line with the span underlined. A long line is cropped so that the span stays visible."""
+    available = max(20, width - gutter - 3)
+    start = span.column - 1
     length = max(1, span.end_column - span.column)
-    # the text before the place gets the rest of the room, at most two thirds
-    marked = _fitting(visible(span.text[first : first + min(length, room)]), room)
-    before = room - min(_cells(marked), 2 * room // 3)
-    lead = visible(span.text[max(0, first - before) : first])
-    while _cells(lead) > before:
+    # the span reserves at most two thirds of the width; the text before it gets the rest
+    marked = _truncate(visible(span.text[start : start + min(length, available)]), available)
+    lead_width = available - min(_measure_width(marked), 2 * available // 3)
+    lead = visible(span.text[max(0, start - lead_width) : start])
+    while _measure_width(lead) > lead_width:
         lead = lead[1:]
-    shown = _fitting(lead + visible(span.text[first : first + room]), room)
-    marks = max(1, min(_cells(marked), room - _cells(lead)))
+    excerpt = _truncate(lead + visible(span.text[start : start + available]), available)
+    caret_count = max(1, min(_measure_width(marked), available - _measure_width(lead)))
     bar = paint("|", "34")
     return [
         f"{' ' * gutter} {bar}",
-        f"{paint(str(span.line).rjust(gutter), '34')} {bar} {shown}".rstrip(),
-        f"{' ' * gutter} {bar} {' ' * _cells(lead)}{paint('^' * marks, tone)}",
+        f"{paint(str(span.line).rjust(gutter), '34')} {bar} {excerpt}".rstrip(),
+        f"{' ' * gutter} {bar} {' ' * _measure_width(lead)}{paint('^' * caret_count, color)}",
     ]
 
 
-def _fitting(text: str, room: int) -> str:
-    """The beginning of the text that fits into `room` columns."""
-    end = min(len(text), room)
-    while _cells(text[:end]) > room:
+def _truncate(text: str, width: int) -> str:
+    """Return the longest prefix of a string that fits in `width` columns."""
+    end = min(len(text), width)
+    while _measure_width(text[:end]) > width:
         end -= 1
     return text[:end]
 
 
-def _cells(text: str) -> int:
-    """The columns of a terminal that a text takes."""
+def _measure_width(text: str) -> int:
+    """Return the number of terminal columns that a string occupies."""
     if text.isascii():
         return len(text)
     return sum(
@@ -80,6 +80,6 @@ def _cells(text: str) -> int:
 
 
 def count(findings: Sequence[Finding]) -> str:
-    """How many findings there are of each severity, such as "2 errors, 1 warning"."""
-    counted = [(sum(finding.severity == word for finding in findings), word) for word in _COLOURS]
-    return ", ".join(f"{number} {word}{'s' * (number != 1)}" for number, word in counted if number)
+    """Summarize the number of findings by severity, such as "2 errors, 1 warning"."""
+    counts = [(sum(finding.severity == severity for finding in findings), severity) for severity in _COLORS]
+    return ", ".join(f"{number} {severity}{'s' * (number != 1)}" for number, severity in counts if number)
