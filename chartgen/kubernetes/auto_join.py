@@ -1,4 +1,4 @@
-"""Texts by which agents find servers with cloud auto-join: `provider=k8s namespace=consul label_selector="app=consul"`."""
+"""Parse cloud auto-join strings, such as `provider=k8s namespace=consul label_selector="app=consul"`."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -7,41 +7,41 @@ from typing import Any
 
 from chartgen.kubernetes import formats
 
-# a word of such a text; one with a space, an equals sign or a quotation mark is in double quotes
+# a key or value; double-quoted if it contains a space, an equals sign or a quotation mark
 _WORD = r'("(?:[^"\\]|\\.)*+"|[^ ="][^ =]*+)'
 _ENTRY = re.compile(f" *{_WORD} *= *{_WORD}(?!=)")
-# the agent's options that take such texts and search the release's own network
+# the agent options that accept auto-join strings and search the release's own network
 _OPTIONS = ("retry_join", "retry_join_wan")
 
 
 class Unreadable(ValueError):
-    """The agent cannot read a text. The error names the entry at which it stops."""
+    """An auto-join string that the agent cannot parse. The message starts at the offending entry."""
 
 
 def entries(text: str) -> dict[str, str]:
-    """The entries of a text, as the agent reads them; none if it is an address. Raises Unreadable."""
-    # the agent looks for this word, wherever it is
+    """Parse an auto-join string as the agent does; return {} for a plain address. Raise `Unreadable` if invalid."""
+    # the agent looks for this substring at any position
     if "provider=" not in text:
         return {}
-    found: dict[str, str] = {}
+    pairs: dict[str, str] = {}
     position, text = 0, text.strip()
     while position < len(text):
         entry = _ENTRY.match(text, position)
-        if entry is None or _unquoted(entry[1]) in found:
+        if entry is None or _unquote(entry[1]) in pairs:
             raise Unreadable(text[position:].strip())
-        found[_unquoted(entry[1])] = _unquoted(entry[2])
+        pairs[_unquote(entry[1])] = _unquote(entry[2])
         position = entry.end()
-    return found
+    return pairs
 
 
-def _unquoted(word: str) -> str:
+def _unquote(word: str) -> str:
     return re.sub(r"\\(.)", r"\1", word[1:-1]) if word.startswith('"') else word
 
 
 def texts(config: Any) -> Iterator[tuple[tuple[str, int], str]]:
-    """(option and position, text) of each text in the configuration of an agent."""
+    """Yield ((option, index), string) for each join string in an agent configuration."""
     for option in _OPTIONS if isinstance(config, Mapping) else ():
-        for position, text in enumerate(_listed(config.get(option))):
+        for position, text in enumerate(_list_strings(config.get(option))):
             yield (option, position), text
 
 
@@ -54,28 +54,29 @@ def has_wan_pod_discovery(config: Any) -> bool:
     return False
 
 
-def _listed(given: Any) -> list[str]:
-    """The texts of a list, which may be a single text."""
-    items = given if isinstance(given, list) else [given]
+def _list_strings(value: Any) -> list[str]:
+    """Return the strings in a list, treating a single string as a list of one."""
+    items = value if isinstance(value, list) else [value]
     return [item for item in items if isinstance(item, str)]
 
 
 def searched_namespace(given: Mapping[str, str]) -> str:
-    """The namespace whose pods an agent lists, for the entries of a text; "" if it lists none."""
+    """Return the namespace in which a parsed auto-join string searches for pods; "" for other providers."""
     return (given.get("namespace") or "default") if given.get("provider") == "k8s" else ""
 
 
 def searched_namespaces(join: Any, config: Any) -> list[str]:
-    """The namespaces in which agents list pods with the rights of their own pod.
+    """Return the namespaces in which agents list pods using their own service account.
 
-    `join` are the addresses that they join, and `config` is their further configuration. With a kubeconfig, they have other rights.
+    `join` holds the join addresses and `config` the extra agent configuration. Strings that specify a kubeconfig are
+    skipped, because they use other credentials.
     """
-    found: dict[str, None] = {}
-    for text in (*_listed(join), *(text for _, text in texts(config))):
+    namespaces: dict[str, None] = {}
+    for text in (*_list_strings(join), *(text for _, text in texts(config))):
         with suppress(Unreadable):
-            given = entries(text)
-            namespace = searched_namespace(given)
+            pairs = entries(text)
+            namespace = searched_namespace(pairs)
             is_valid = formats.unknown(namespace) or formats.dns_label(namespace) is None
-            if namespace and not given.get("kubeconfig") and is_valid:
-                found[namespace] = None
-    return list(found)
+            if namespace and not pairs.get("kubeconfig") and is_valid:
+                namespaces[namespace] = None
+    return list(namespaces)

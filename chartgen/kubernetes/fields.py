@@ -1,7 +1,7 @@
-"""Finds wrong fields in Kubernetes' own objects, and in the metadata of all others.
+"""Validate the fields of built-in Kubernetes objects, and the metadata of all other objects.
 
-The types of all fields are in `schema/kubernetes_fields.json`. `types` says what else the API server wants of them, and
-`relations` what it wants of several fields together.
+Field types are in `schema/kubernetes_fields.json`. `types` holds the API server's additional constraints on single
+fields, and `relations` its cross-field validation.
 """
 
 import re
@@ -21,7 +21,7 @@ from chartgen.schema.kube_version import MAINTAINED
 from chartgen.values.placeholders import expressions, is_entries
 
 Version = tuple[int, int]
-# the Python types of a value, and what it is called
+# for each scalar type: the accepted Python types, and its description in messages
 _SCALARS: Mapping[str, tuple[tuple[type, ...], str]] = {
     "string": ((str,), "text"),
     "integer": ((int,), "a whole number"),
@@ -32,56 +32,58 @@ _SCALARS: Mapping[str, tuple[tuple[type, ...], str]] = {
 
 @cache
 def kinds() -> Mapping[str, tuple[str, ...]]:
-    """The kinds in each stable version of Kubernetes' own groups, such as `batch/v1`."""
-    found: dict[str, tuple[str, ...]] = {}
+    """Return the kinds in each stable built-in API version, such as `batch/v1`."""
+    kinds_by_version: dict[str, tuple[str, ...]] = {}
     groups = {group.partition(".")[0] or "core": group for group in GROUPS}
     for name, fields in bundle.table("kubernetes_fields").items():
         group, version, kind = name.split(".")
         if group in groups and "apiVersion" in fields and "metadata" in fields:
             api_version = f"{groups[group]}/{version}".lstrip("/")
-            found[api_version] = (*found.get(api_version, ()), kind)
-    return found
+            kinds_by_version[api_version] = (*kinds_by_version.get(api_version, ()), kind)
+    return kinds_by_version
 
 
 def findings(data: Mapping[str, Any], version: Version | None = None) -> Iterator[ObjectFinding]:
-    """What is wrong with the fields of an object. Without a `version`, the oldest maintained version counts."""
+    """Validate the fields of an object. `version` defaults to the oldest maintained Kubernetes version."""
     api_version = str(data.get("apiVersion"))
     group, _, number = api_version.rpartition("/")
     # `rbac.v1.Role` for rbac.authorization.k8s.io/v1
     type = f"{group.partition('.')[0] or 'core'}.{number}.{data.get('kind')}"
     if is_built_in(api_version) and type in bundle.table("kubernetes_fields"):
-        return _in_value(data, type, (), version or MAINTAINED)
-    return _in_value(data.get("metadata"), "meta.v1.ObjectMeta", ("metadata",), version or MAINTAINED)
+        return _check_value(data, type, (), version or MAINTAINED)
+    return _check_value(data.get("metadata"), "meta.v1.ObjectMeta", ("metadata",), version or MAINTAINED)
 
 
-def _in_value(node: Any, type: str, path: Path, version: Version) -> Iterator[ObjectFinding]:
-    """`type` is as in the table of fields, such as `[core.v1.Container]` for a list."""
+def _check_value(node: Any, type: str, path: Path, version: Version) -> Iterator[ObjectFinding]:
+    """Validate a value against a type from the field table, such as `[core.v1.Container]` for a list."""
     if node is None or not type:
         return
-    # Helm replaces some placeholders with a map or list, and all others with text
-    if unknown(node) and (type in _SCALARS or is_entries(node) or any(each.plain for each in expressions(node))):
+    # Helm replaces some placeholders with a map or list, and all others with a string
+    if unknown(node) and (
+        type in _SCALARS or is_entries(node) or any(expression.plain for expression in expressions(node))
+    ):
         return
     python_types, expected = _SCALARS.get(type) or (((list,), "a list") if type[0] == "[" else ((dict,), "a map"))
-    # in Python, true is a number
+    # bool is a subclass of int
     if not isinstance(node, python_types) or (isinstance(node, bool) and type != "boolean"):
         name = next(key for key in reversed(path) if isinstance(key, str))
         yield ObjectFinding(path, f"{name} is not {expected}", expected, is_malformed=True)
     elif isinstance(node, list):
-        for number, item in enumerate(node):
+        for index, item in enumerate(node):
             if item is None and type[1:-1] not in _SCALARS:
-                yield ObjectFinding((*path, number), f"an item of {path[-1]} is null", "a map", is_malformed=True)
-            yield from _in_value(item, type[1:-1], (*path, number), version)
+                yield ObjectFinding((*path, index), f"an item of {path[-1]} is null", "a map", is_malformed=True)
+            yield from _check_value(item, type[1:-1], (*path, index), version)
     elif isinstance(node, dict):
         fields = bundle.table("kubernetes_fields").get(type)
         if fields is not None:
-            yield from _in_map(node, fields, type.rpartition(".")[2], path, version)
+            yield from _check_map(node, fields, type.rpartition(".")[2], path, version)
             return
-        # a map in which users choose the keys
+        # a map with user-defined keys
         for key, item in node.items():
-            yield from _in_value(item, type[1:-1], (*path, key), version)
+            yield from _check_value(item, type[1:-1], (*path, key), version)
 
 
-def _in_map(
+def _check_map(
     node: dict[str, Any], fields: Mapping[str, str], name: str, path: Path, version: Version
 ) -> Iterator[ObjectFinding]:
     type = types.named(name)
@@ -92,41 +94,41 @@ def _in_map(
             )
     for key, value in node.items():
         if key in fields:
-            # most fields are text
+            # most fields are strings
             if not isinstance(value, str) or fields[key] != "string":
-                yield from _in_value(value, fields[key], (*path, key), version)
-            yield from _in_field(key, value, type, (*path, key), version)
+                yield from _check_value(value, fields[key], (*path, key), version)
+            yield from _check_field(key, value, type, (*path, key), version)
         elif not unknown(key):
-            near = suggest.closest(str(key), [*fields])
+            suggestion = suggest.closest(str(key), [*fields])
             if path:
-                yield ObjectFinding((*path, key), f"there is no field {key}", near, code="no-such-field")
+                yield ObjectFinding((*path, key), f"there is no field {key}", suggestion, code="no-such-field")
             else:
-                # a patch without `spec` around its fields
-                yield ObjectFinding((key,), f"{key} is not a field at its top", near or f"spec.{key}")
-    for found in type.relations(node):
-        yield found._replace(path=(*path, *found.path), compares=type.compares)
+                # probably a patch whose fields are not nested under `spec`
+                yield ObjectFinding((key,), f"{key} is not a field at its top", suggestion or f"spec.{key}")
+    for finding in type.relations(node):
+        yield finding._replace(path=(*path, *finding.path), compares=type.compares)
     for keys in type.unique:
-        yield from _duplicates(node.get(keys[0]), keys[1:], (*path, keys[0]))
+        yield from _check_duplicates(node.get(keys[0]), keys[1:], (*path, keys[0]))
 
 
-def _in_field(key: str, value: Any, type: Type, path: Path, version: Version) -> Iterator[ObjectFinding]:
-    """What is wrong with the value of a field that has the right type."""
+def _check_field(key: str, value: Any, type: Type, path: Path, version: Version) -> Iterator[ObjectFinding]:
+    """Validate a field's value against its enum, range, format and minimum Kubernetes version."""
     if isinstance(value, str):
         choices = type.choices.get(key) or CHOICES.get(key)
         if choices and value and value not in choices and not unknown(value):
             yield ObjectFinding(path, f"{key} is {value}", f"one of {', '.join(choices)}")
     elif isinstance(value, dict):
-        of_keys, of_values = types.formats_of_entries(key)
-        for name, text in value.items() if of_keys or of_values else ():
-            yield from _in_wrong_format(name, of_keys, (*path, name))
-            yield from _in_wrong_format(text, of_values, (*path, name))
+        key_format, value_format = types.formats_of_entries(key)
+        for name, text in value.items() if key_format or value_format else ():
+            yield from _check_format(name, key_format, (*path, name))
+            yield from _check_format(text, value_format, (*path, name))
     elif isinstance(value, int) and not isinstance(value, bool):
-        least, most = type.numbers.get(key) or NUMBERS.get(key) or (value, value)
-        if not least <= value <= most:
-            expected = f"{least} or more" if most >= 2**31 - 1 else f"{least} to {most}"
+        minimum, maximum = type.numbers.get(key) or NUMBERS.get(key) or (value, value)
+        if not minimum <= value <= maximum:
+            expected = f"{minimum} or more" if maximum >= 2**31 - 1 else f"{minimum} to {maximum}"
             yield ObjectFinding(path, f"{key} is {value}", expected)
     if key in type.formats:
-        yield from _in_wrong_format(value, type.formats[key], path)
+        yield from _check_format(value, type.formats[key], path)
     for since, minor in type.since[key].items() if key in type.since else ():
         if version < (1, minor) and since in ("", value):
             expected = f"no such value, or --kube-version 1.{minor} if none of your clusters is older"
@@ -136,31 +138,31 @@ def _in_field(key: str, value: Any, type: Type, path: Path, version: Version) ->
         yield ObjectFinding(path, message, f"no {key}", code="dropped-by-kubernetes")
 
 
-def _in_wrong_format(value: Any, format: Format | None, path: Path) -> Iterator[ObjectFinding]:
-    """A finding about a text, or about each text in a list, that has the wrong format. Empty text counts as missing."""
+def _check_format(value: Any, format: Format | None, path: Path) -> Iterator[ObjectFinding]:
+    """Validate the format of a string, or of each string in a list. An empty string counts as unset."""
     if format is None or unknown(value):
         return
     if isinstance(value, list):
-        for number, item in enumerate(value):
-            yield from _in_wrong_format(item, format, (*path, number))
+        for index, item in enumerate(value):
+            yield from _check_format(item, format, (*path, index))
     elif isinstance(value, str) and value and (expected := format(value)):
         yield ObjectFinding(path, f"invalid value: {value}", expected)
 
 
-def _duplicates(node: Any, keys: Sequence[str], path: Path) -> Iterator[ObjectFinding]:
-    """The entries of a list with the same `keys` as an earlier entry.
+def _check_duplicates(node: Any, keys: Sequence[str], path: Path) -> Iterator[ObjectFinding]:
+    """Report list entries that have the same `keys` as an earlier entry.
 
-    Server-side apply, which Helm 4 uses, refuses them. Other ways to create an object silently keep only one of them.
+    Server-side apply, which Helm 4 uses, rejects duplicates. Other ways of creating an object silently keep only one.
     """
     seen: set[tuple[Any, ...]] = set()
-    for number, entry in enumerate(node if isinstance(node, list) else ()):
-        given = entry if isinstance(entry, dict) else {}
-        values = tuple(given.get(key) or ("TCP" if key == "protocol" else None) for key in keys)
+    for index, entry in enumerate(node if isinstance(node, list) else ()):
+        fields = entry if isinstance(entry, dict) else {}
+        values = tuple(fields.get(key) or ("TCP" if key == "protocol" else None) for key in keys)
         if not all(isinstance(value, (str, int)) and not unknown(value) for value in values):
             continue
         if values in seen:
             # `port` for containerPort
             word = re.findall("[A-Z]?[a-z]+", keys[0])[-1].lower()
             message = f"the {word} {values[0]} occurs twice"
-            yield ObjectFinding((*path, number, keys[0]), message, "each of them once", compares=True)
+            yield ObjectFinding((*path, index, keys[0]), message, "each of them once", compares=True)
         seen.add(values)

@@ -1,6 +1,7 @@
-"""Formats of names, labels, amounts and addresses.
+"""Validate the formats of names, labels, quantities and addresses.
 
-Each function returns None for valid text, and otherwise what Kubernetes expects. It is not for text that is `unknown`.
+A `Format` returns None for a valid string, and otherwise describes what Kubernetes expects. Do not pass it a string for
+which `unknown` is true.
 """
 
 import ipaddress
@@ -16,7 +17,7 @@ from chartgen.values.placeholders import OPEN
 Format = Callable[[str], "str | None"]
 
 LABEL_LENGTH, SUBDOMAIN_LENGTH = 63, 253
-# replaces template actions in text (a private character of Unicode)
+# stands in for template actions in a string (a Unicode private-use character)
 _ACTION = "\ue000"
 _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 _NAME_PART = r"([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]"
@@ -28,79 +29,79 @@ _FACTORS = {
 
 
 def unknown(value: Any) -> bool:
-    """True for text that contains a placeholder or a template action, so that its final form is not known yet."""
+    """Return whether a value is a string with a placeholder or template action, so its final form is unknown."""
     return isinstance(value, str) and (OPEN in value or _ACTION in value)
 
 
-def _matching(pattern: str, expected: str, most: float = math.inf) -> Format:
-    """The format of text that matches a pattern and has at most `most` characters."""
-    return lambda text: None if re.fullmatch(pattern, text) and len(text) <= most else expected
+def _make_format(pattern: str, expected: str, max_length: float = math.inf) -> Format:
+    """Return a format that accepts strings of at most `max_length` characters that match a pattern."""
+    return lambda text: None if re.fullmatch(pattern, text) and len(text) <= max_length else expected
 
 
 # a DNS label (RFC 1123), such as the name of a namespace, container or volume
-dns_label = _matching(
+dns_label = _make_format(
     _LABEL,
     "at most 63 lower-case letters, digits and hyphens, with a letter or digit at both ends",
     LABEL_LENGTH,
 )
 # a DNS label that starts with a letter (RFC 1035), such as the name of a Service before Kubernetes 1.36
-service_name = _matching(
+service_name = _make_format(
     r"[a-z]([-a-z0-9]*[a-z0-9])?",
     "at most 63 lower-case letters, digits and hyphens, starting with a letter",
     LABEL_LENGTH,
 )
 # DNS labels separated by dots, such as the names of most objects
-dns_subdomain = _matching(
+dns_subdomain = _make_format(
     rf"{_LABEL}(\.{_LABEL})*",
     "at most 253 lower-case letters, digits, hyphens and dots, with a letter or digit at both ends of each part",
     SUBDOMAIN_LENGTH,
 )
 # the value of a label, which may be empty
-label_value = _matching(
+label_value = _make_format(
     f"({_NAME_PART})?",
     'at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends',
     LABEL_LENGTH,
 )
 # the name of an environment variable in Kubernetes 1.32 and later
-environment_name = _matching("[ -<>-~]+", 'printable ASCII without "="')
+environment_name = _make_format("[ -<>-~]+", 'printable ASCII without "="')
 # a key of a ConfigMap or Secret
-config_key = _matching(
+config_key = _make_format(
     r"(?!\.\.|\.\Z)[-._a-zA-Z0-9]+",
     'letters, digits, "-", "_" and ".", not starting with ".."',
     SUBDOMAIN_LENGTH,
 )
 # the name of a container's port (RFC 6335)
-port_name = _matching(
+port_name = _make_format(
     "(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*",
     "at most 15 lower-case letters, digits and single hyphens, with at least one letter",
     15,
 )
 # the name of an HTTP header
-header_name = _matching("[-A-Za-z0-9]+", 'letters, digits and "-"')
+header_name = _make_format("[-A-Za-z0-9]+", 'letters, digits and "-"')
 # the name of a kernel parameter
-sysctl_name = _matching(
+sysctl_name = _make_format(
     r"([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?",
     "a name such as net.core.somaxconn",
     SUBDOMAIN_LENGTH,
 )
 
 
-# numbers of pods as a share of all of them
-pods_or_percentage = _matching("[0-9]+%", "a number, or a percentage such as 25%")
-share_of_pods = _matching("[0-9]{1,2}%|100%", "a number, or a percentage of at most 100%")
-# when a CronJob runs
-schedule = _matching(r"@.+|(CRON_)?TZ=.+|(\S+\s+){4}\S+", 'five fields, such as "0 3 * * *"')
+# a number of pods as a percentage
+pods_or_percentage = _make_format("[0-9]+%", "a number, or a percentage such as 25%")
+share_of_pods = _make_format("[0-9]{1,2}%|100%", "a number, or a percentage of at most 100%")
+# the schedule of a CronJob
+schedule = _make_format(r"@.+|(CRON_)?TZ=.+|(\S+\s+){4}\S+", 'five fields, such as "0 3 * * *"')
 # the path of an Ingress
-url_path = _matching("/.*", "a path that starts with /")
-# a field that variables and files can have as their content
-field_of_pod = _matching(
+url_path = _make_format("/.*", "a path that starts with /")
+# a pod field that the downward API exposes to environment variables and files
+field_of_pod = _make_format(
     r"metadata\.(name|namespace|uid|(labels|annotations)(\['.+'\])?)|spec\.(nodeName|serviceAccountName)|status\.(host|pod)IPs?",
     "a field such as status.podIP",
 )
 
 
 def qualified_name(text: str) -> str | None:
-    """A name of at most 63 characters that may follow a domain and a slash, such as the key of a label."""
+    """Validate a qualified name, such as a label key: an optional domain and slash, then at most 63 characters."""
     domain, slash, name = text.rpartition("/")
     if slash and (dns_subdomain(domain) or "/" in domain):
         return "a key such as team or example.com/team"
@@ -110,24 +111,24 @@ def qualified_name(text: str) -> str | None:
 
 
 def annotation_key(text: str) -> str | None:
-    """Like `qualified_name`, but capitals are allowed everywhere."""
+    """Validate an annotation key: a qualified name that may also have uppercase letters in its domain."""
     return qualified_name(text.lower())
 
 
 def local_path(text: str) -> str | None:
-    """A relative path without `..`."""
+    """Validate a relative path without `..` segments."""
     if text.startswith("/"):
         return "a relative path, without / at the start"
     return "a path without .." if ".." in text.split("/") else None
 
 
 def local_unreserved_path(text: str) -> str | None:
-    """A relative path that does not start with `..`, as files of the kubelet do."""
+    """Validate a local path that does not start with `..`, a prefix reserved for the kubelet's files."""
     return "a path that does not start with .." if text.startswith("..") else local_path(text)
 
 
 def ip_address(text: str) -> str | None:
-    """An IPv4 or IPv6 address without leading zeros. IPv4 addresses inside IPv6 are refused."""
+    """Validate an IPv4 or IPv6 address. Leading zeros, zones and IPv4-mapped IPv6 addresses are rejected."""
     with suppress(ValueError):
         address = ipaddress.ip_address(text)
         if "%" not in text and not (isinstance(address, ipaddress.IPv6Address) and address.ipv4_mapped):
@@ -136,28 +137,28 @@ def ip_address(text: str) -> str | None:
 
 
 def address_or_none(text: str) -> str | None:
-    """The address of a Service, which may have none."""
+    """Validate the cluster IP of a Service, which is `None` for a headless Service."""
     return None if text == "None" else ip_address(text)
 
 
 def ingress_host(text: str) -> str | None:
-    """A DNS name that may start with `*.`."""
+    """Validate a DNS name that may start with `*.` and is not an IP address."""
     is_valid = ip_address(text) and not dns_subdomain(text.removeprefix("*."))
     return None if is_valid else "a host name such as consul.example.com or *.example.com"
 
 
 def cidr(text: str) -> str | None:
-    """A block of addresses in Kubernetes 1.36 and later: the bits after the prefix are 0."""
+    """Validate a CIDR block as Kubernetes 1.36 and later do: the bits after the prefix must be 0."""
     with suppress(ValueError):
         block = ipaddress.ip_network(text.strip(), strict=False)
         if "/" in text and not (isinstance(block, ipaddress.IPv6Network) and block.network_address.ipv4_mapped):
-            written = ipaddress.ip_address(text.strip().partition("/")[0])
-            return None if written == block.network_address else f"{block}, the start of the block"
+            address = ipaddress.ip_address(text.strip().partition("/")[0])
+            return None if address == block.network_address else f"{block}, the start of the block"
     return "a block of addresses such as 10.0.0.0/8"
 
 
 def amount(quantity: Any) -> float | None:
-    """A Kubernetes quantity as a number of cores or bytes; None for an invalid quantity."""
+    """Parse a Kubernetes quantity into a number of cores or bytes; return None if it is invalid."""
     match = None if isinstance(quantity, bool) else re.fullmatch(_QUANTITY, str(quantity))
     if match is None:
         return None

@@ -1,6 +1,6 @@
-"""Splits names of container images into their parts.
+"""Parse container image references.
 
-The grammar is that of the distribution project's package "reference". Names without a registry belong to Docker
+The grammar is that of the distribution project's "reference" package. References without a registry belong to Docker
 Hub.
 """
 
@@ -15,7 +15,7 @@ _PATH = rf"{_COMPONENT}(?:/{_COMPONENT})*"
 _TAG = r"\w[\w.-]{0,127}"
 _DIGEST = r"[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}"
 _REFERENCE = re.compile(rf"(?:({_HOST})/)?({_PATH})(?::({_TAG}))?(?:@({_DIGEST}))?", re.ASCII)
-# no image name is longer
+# upper bound on the length of an image reference
 _MAX_LENGTH = 1000
 # tags that are moved to newer images
 _MOVING_TAGS = frozenset(
@@ -27,7 +27,7 @@ _MOVING_TAGS = frozenset(
 
 
 class Reference(NamedTuple):
-    """The parts of an image's name as written; "" for a part that is missing."""
+    """An image reference as written; missing parts are ""."""
 
     registry: str
     repository: str
@@ -36,16 +36,16 @@ class Reference(NamedTuple):
 
     @property
     def full(self) -> tuple[str, str]:
-        """(registry, repository) with Docker's defaults for missing parts."""
+        """The (registry, repository) pair, with Docker's defaults for missing parts."""
         registry = self.registry or DOCKER_HUB
         if registry in (DOCKER_HUB, "index.docker.io"):
-            short = "/" not in self.repository
-            return DOCKER_HUB, f"library/{self.repository}" if short else self.repository
+            is_official = "/" not in self.repository
+            return DOCKER_HUB, f"library/{self.repository}" if is_official else self.repository
         return registry, self.repository
 
     @property
     def floating(self) -> bool:
-        """True if the name may mean a different image tomorrow: no digest, and a tag such as `latest` or none."""
+        """Whether the reference can move to another image: it has no digest, and no tag or one such as `latest`."""
         if self.digest:
             return False
         tag = self.tag.lower()
@@ -57,31 +57,31 @@ class Reference(NamedTuple):
 
 
 def short(image: str) -> str:
-    """The last part of an image's name, such as `consul`. The name may contain placeholders."""
-    return _last_part(image).partition(":")[0]
+    """Return the last segment of an image's repository, such as `consul`. The image may contain placeholders."""
+    return _get_last_segment(image).partition(":")[0]
 
 
 def tag(image: str) -> str:
-    """The tag in an image's name; "" if there is none. The name may contain placeholders."""
-    return _last_part(image).partition(":")[2]
+    """Return an image's tag, or "" if it has none. The image may contain placeholders."""
+    return _get_last_segment(image).partition(":")[2]
 
 
-def _last_part(image: str) -> str:
+def _get_last_segment(image: str) -> str:
     return image.partition("@")[0].rpartition("/")[2]
 
 
 def name_at(text: str, start: int) -> str:
-    """The name of an image that begins at a position in a longer text; "" if there is none."""
-    found = _REFERENCE.match(text, start)
-    return found[0] if found is not None else ""
+    """Return the image reference that begins at `start` in a longer string, or "" if there is none."""
+    match = _REFERENCE.match(text, start)
+    return match[0] if match is not None else ""
 
 
 def reference(image: str) -> Reference | None:
-    """The parts of an image's name; None if the name is invalid."""
-    found = _REFERENCE.fullmatch(image) if len(image) <= _MAX_LENGTH else None
-    if found is None:
+    """Parse an image reference; return None if it is invalid."""
+    match = _REFERENCE.fullmatch(image) if len(image) <= _MAX_LENGTH else None
+    if match is None:
         return None
-    registry, repository, tag, digest = (part or "" for part in found.groups())
+    registry, repository, tag, digest = (part or "" for part in match.groups())
     # as in Docker, the first part is a registry only if it looks like a host name
     is_host = "." in registry or ":" in registry or registry == "localhost" or registry.lower() != registry
     if registry and not is_host:

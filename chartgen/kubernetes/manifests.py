@@ -1,4 +1,4 @@
-"""Reads manifests, and removes from objects what a cluster has added."""
+"""Parse manifests, and strip the fields that a cluster adds to objects."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -32,9 +32,9 @@ _ADDED_TO_SERVICES = ("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy",
 
 
 def if_any(name: str, data: bytes) -> list[Mapping[str, Any]]:
-    """The objects in a file; an empty list if it does not look like manifests. Raises Rejected as `objects` does."""
+    """Parse a file with `objects` if it looks like manifests; otherwise return an empty list."""
     text = data.decode(encoding_of(data), errors="replace").removeprefix("\ufeff")
-    return objects(name, text) if _looks_like_manifests(text) else []
+    return objects(name, text) if _is_likely_manifest(text) else []
 
 
 def objects(name: str, text: str) -> list[Mapping[str, Any]]:
@@ -47,7 +47,7 @@ def objects(name: str, text: str) -> list[Mapping[str, Any]]:
     for line_offset, document in documents:
         data, value_count = _parse_document(name, document, line_offset, values_left)
         values_left -= value_count
-        parsed += _flattened(name, data)
+        parsed += _flatten_lists(name, data)
         if len(parsed) > MAX_OBJECTS:
             raise _make_limit_error(name, f"{MAX_OBJECTS:,} objects")
     return parsed
@@ -76,7 +76,7 @@ def _make_limit_error(name: str, limit: str) -> Rejected:
     return Rejected([Finding("too-many-values", message, spans=(Span(name, 0, 0),), hint=hint)])
 
 
-def _looks_like_manifests(text: str) -> bool:
+def _is_likely_manifest(text: str) -> bool:
     start = text[:1_000_000]
     # JSON documents can be manifests too
     if start.lstrip()[:1] == "{" or re.search(r"^\{", start, re.MULTILINE):
@@ -93,14 +93,14 @@ def _split_documents(text: str) -> Iterator[tuple[int, str]]:
         line_offset += document.count("\n")
 
 
-def _flattened(name: str, data: Any) -> Iterator[Mapping[str, Any]]:
-    """The object, or the items of a list of objects."""
+def _flatten_lists(name: str, data: Any) -> Iterator[Mapping[str, Any]]:
+    """Yield an object, or the items of a List object. Raise `Rejected` if the data is not a Kubernetes object."""
     if data is None:
         return
     is_list = isinstance(data, Mapping) and str(data.get("kind", "")).endswith("List")
     if is_list and isinstance(data.get("items"), list):
         for object_ in data["items"]:
-            yield from _flattened(name, object_)
+            yield from _flatten_lists(name, object_)
         return
     if not isinstance(data, Mapping) or not data.get("kind") or not part(data, "metadata").get("name"):
         message = "the manifests contain a document that is not a Kubernetes object"
@@ -109,31 +109,31 @@ def _flattened(name: str, data: Any) -> Iterator[Mapping[str, Any]]:
 
 
 def without_additions_if_live(data: Mapping[str, Any]) -> Mapping[str, Any]:
-    """The object without what a cluster has added, if it comes from a cluster."""
+    """Strip cluster-added fields from a live object; return any other object unchanged."""
     return without_additions(data) if _is_live(data) else data
 
 
 def _is_live(data: Mapping[str, Any]) -> bool:
-    """True if the object comes from a cluster."""
+    """Return whether an object was read from a cluster."""
     return not part(data, "metadata").keys().isdisjoint(("uid", "resourceVersion"))
 
 
 def without_additions(data: Mapping[str, Any]) -> Mapping[str, Any]:
-    """An object from `kubectl get -o yaml` without what the cluster has added."""
+    """Return an object from `kubectl get -o yaml` without the fields that the cluster added."""
     metadata = part(data, "metadata")
-    by_helm = ("app.kubernetes.io/managed-by", "Helm")
-    labels = dict(label for label in part(metadata, "labels").items() if label != by_helm)
+    helm_label = ("app.kubernetes.io/managed-by", "Helm")
+    labels = dict(label for label in part(metadata, "labels").items() if label != helm_label)
     annotations = {key: value for key, value in part(metadata, "annotations").items() if key not in _ADDED_ANNOTATIONS}
     kept = {key: value for key, value in metadata.items() if key not in _ADDED_METADATA}
-    for key, left in (("labels", labels), ("annotations", annotations)):
+    for key, remaining in (("labels", labels), ("annotations", annotations)):
         kept.pop(key, None)
-        if left:
-            kept[key] = left
-    out = {key: value for key, value in data.items() if key != "status"} | {"metadata": kept}
+        if remaining:
+            kept[key] = remaining
+    stripped = {key: value for key, value in data.items() if key != "status"} | {"metadata": kept}
     if _is_live(data) and data.get("kind") == "Service":
-        out["spec"] = {
+        stripped["spec"] = {
             key: value
             for key, value in part(data, "spec").items()
             if key not in _ADDED_TO_SERVICES or (key, value) == ("clusterIP", "None")
         }
-    return out
+    return stripped

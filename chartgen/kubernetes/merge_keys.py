@@ -9,22 +9,22 @@ from collections.abc import Mapping, Sequence
 from chartgen import bundle
 from chartgen.findings import Path
 
-# the key that identifies the items of a list, by the name of the field
-_KEYS: Mapping[str, str] = bundle.table("kubernetes_types")["merge_keys"]
+# the merge key of each list, by field name
+_MERGE_KEYS: Mapping[str, str] = bundle.table("kubernetes_types")["merge_keys"]
 _CONTAINERS = ("containers", "initContainers", "ephemeralContainers")
-# lists to which a patch adds its items
+# lists of scalars that a patch adds to instead of replacing
 _JOINED = (("metadata", "finalizers"),)
-# the groups of Kubernetes' own kinds; lists in custom resources are replaced
+# the built-in API groups; a patch replaces lists in custom resources
 GROUPS: Sequence[str] = bundle.table("kubernetes_types")["groups"]
 
 
 def is_built_in(api_version: str) -> bool:
-    """True for Kubernetes' own kinds. The API server merges lists in their objects, but not in custom resources."""
+    """Return whether an API version is built in. The API server does not merge lists in custom resources."""
     return (api_version.rpartition("/")[0] if "/" in api_version else "") in GROUPS
 
 
 def key(kind: str, path: Path) -> str | None:
-    """The key that identifies the items of the list at a path; None if a patch replaces the list."""
+    """Return the merge key of the list at a path, or None if it has none."""
     field = path[-1]
     if field == "ports":
         if kind == "Service":
@@ -33,14 +33,14 @@ def key(kind: str, path: Path) -> str | None:
         return "containerPort" if len(path) > 2 and path[-3] in _CONTAINERS else None
     if field == "imagePullSecrets" and kind == "ServiceAccount":
         return None
-    return _KEYS.get(str(field))
+    return _MERGE_KEYS.get(str(field))
 
 
 def is_joined(path: Path) -> bool:
-    """True if a patch adds its items to the list."""
+    """Return whether a patch adds its items to the list of scalars at a path."""
     return path[-2:] in _JOINED
 
 
 def is_replaced(kind: str, path: Path) -> bool:
-    """True if a patch replaces the map at a path instead of merging it."""
+    """Return whether a patch replaces the map at a path instead of merging it."""
     return kind == "PodDisruptionBudget" and path == ("spec", "selector")

@@ -1,8 +1,8 @@
-"""How long the names of objects may be, and which characters they may have.
+"""Length limits and formats of object names.
 
-Most names are DNS subdomains of at most 253 characters. The name of a Service is a DNS label, and the name of a Job
-becomes a label of its pods: at most 63 characters. A StatefulSet adds a hash of eleven characters to its name for
-the label `controller-revision-hash`, and creates no pods if that is too long.
+Most names are DNS subdomains of at most 253 characters. A Service name is a DNS label, and a Job name becomes a label
+on its pods, so both are limited to 63 characters. A StatefulSet appends an 11-character hash suffix to its name for the
+`controller-revision-hash` label, and creates no pods if the result is too long.
 """
 
 from collections.abc import Iterator, Mapping
@@ -21,22 +21,22 @@ _MAX_LENGTHS = {
 _WITHOUT_DOTS = ("Service", "StatefulSet")
 # the first version in which names of Services may start with a digit (RelaxedServiceNameValidation)
 _RELAXED_NAMES = (1, 36)
-# Kubernetes' own roles have names with colons, such as `system:node`
+# built-in roles have colons in their names, such as `system:node`
 _ANY_CHARACTERS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
 
 
 def lengths(data: Mapping[str, Any]) -> Iterator[tuple[str, int]]:
-    """(text, maximum length) of the object's name, of its labels, and of the labels of its pods."""
+    """Yield (string, maximum length) for an object's name, its label values and those of its pod template."""
     name = str(part(data, "metadata").get("name"))
     yield name, _MAX_LENGTHS.get(str(data.get("kind")), SUBDOMAIN_LENGTH)
-    for labelled in (data, part(part(data, "spec"), "template")):
-        for value in part(part(labelled, "metadata"), "labels").values():
+    for owner in (data, part(part(data, "spec"), "template")):
+        for value in part(part(owner, "metadata"), "labels").values():
             if isinstance(value, str):
                 yield value, LABEL_LENGTH
 
 
 def name_format(data: Mapping[str, Any], version: tuple[int, int]) -> Format | None:
-    """The format of the object's name in a version of Kubernetes; None if it may have nearly any characters."""
+    """Return the format of an object's name in a Kubernetes version; None if nearly any character is allowed."""
     kind = str(data.get("kind"))
     if kind in _ANY_CHARACTERS:
         return None

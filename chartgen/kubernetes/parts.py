@@ -1,4 +1,4 @@
-"""Reads parts of objects whose form may be wrong."""
+"""Accessors that tolerate malformed objects."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -7,19 +7,19 @@ from chartgen.findings import Path
 
 
 def items(node: Any, *keys: str) -> Iterator[tuple[Path, Any]]:
-    """(path, item) of each item of the list at `keys` below a node; nothing if there is no list."""
+    """Yield (path, item) for each item of the list at `keys`; yield nothing if there is no list."""
     for key in keys:
         node = mapped(node).get(key)
     if isinstance(node, list):
-        for number, item in enumerate(node):
-            yield (*keys, number), item
+        for index, item in enumerate(node):
+            yield (*keys, index), item
 
 
 def mapped(node: Any) -> Mapping[str, Any]:
-    """The node if it is a map, otherwise an empty map."""
+    """Return the node if it is a map, otherwise an empty map."""
     return node if isinstance(node, dict) else {}
 
 
 def part(node: Any, key: str) -> Mapping[str, Any]:
-    """The map at `key`, or an empty map."""
+    """Return the map at `key`, or an empty map."""
     return mapped(mapped(node).get(key))

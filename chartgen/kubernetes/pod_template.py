@@ -1,4 +1,4 @@
-"""Finds the pods that an object makes."""
+"""Locate the pod template of an object."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -8,7 +8,7 @@ from chartgen.values import tree
 
 
 def template_path(data: Mapping[str, Any]) -> Path | None:
-    """The path of the pod template in an object: () for a pod, None if the object makes no pods."""
+    """Return the path of an object's pod template: () for a Pod, None if the object creates no pods."""
     if data.get("kind") == "Pod":
         return ()
     path = ("spec", "jobTemplate", "spec", "template") if data.get("kind") == "CronJob" else ("spec", "template")
@@ -16,7 +16,7 @@ def template_path(data: Mapping[str, Any]) -> Path | None:
 
 
 def pod_spec(data: Mapping[str, Any]) -> Mapping[str, Any]:
-    """The specification of the pods that an object makes; an empty map if it makes none."""
+    """Return the PodSpec of an object, or an empty map if it creates no pods."""
     path = template_path(data)
     spec = tree.at(data, (*path, "spec")) if path is not None else None
     return spec if isinstance(spec, Mapping) else {}

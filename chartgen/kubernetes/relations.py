@@ -1,4 +1,4 @@
-"""What the API server wants of several fields together. Each function checks a map of one type."""
+"""The API server's cross-field validation. Each function validates one Kubernetes type."""
 
 import base64
 from collections.abc import Collection, Iterator, Mapping
@@ -9,7 +9,7 @@ from chartgen.kubernetes.formats import amount, unknown
 from chartgen.kubernetes.parts import items, mapped, part
 
 Node = Mapping[str, Any]
-# the limit for ConfigMaps and Secrets
+# the size limit of ConfigMaps and Secrets, in bytes
 MAX_DATA = 1024 * 1024
 _RESOURCES = ("cpu", "memory", "ephemeral-storage")
 _EXTERNAL_TYPES = ("NodePort", "LoadBalancer")
@@ -17,11 +17,11 @@ _CONTAINERS = ("containers", "initContainers")
 
 
 class ObjectFinding(NamedTuple):
-    """Something in an object that Kubernetes refuses: the path, what is wrong, and what is expected there.
+    """A validation error in an object: its path, the problem, and what is expected there.
 
-    The API server silently removes a field with one of the other codes. `compares` is true if it is about several
-    settings, so that another value could be the wrong one. `is_malformed` is true if a field has the wrong type or a required
-    field is missing, so that other checks cannot read the object.
+    With a code other than `refused-by-kubernetes`, the API server silently drops the field. `compares` is true if the
+    error involves several fields, so another value may be the wrong one. `is_malformed` is true if a field has the
+    wrong type or a required field is missing, so other checks cannot read the object.
     """
 
     path: Path
@@ -32,26 +32,26 @@ class ObjectFinding(NamedTuple):
     is_malformed: bool = False
 
 
-def _given(node: Node, names: Collection[str]) -> list[str]:
-    """Those of the fields that have a value."""
+def _list_set_fields(node: Node, names: Collection[str]) -> list[str]:
+    """Return the fields among `names` that are set."""
     return [name for name in names if node.get(name) is not None]
 
 
 # ---------------------------------------------------------------- workloads
 
 
-def _workload(spec: Node, *policies: str) -> Iterator[ObjectFinding]:
-    """The specification of a Deployment, StatefulSet, DaemonSet or Job, with what its pods need of it."""
+def _check_workload(spec: Node, *policies: str) -> Iterator[ObjectFinding]:
+    """Validate a workload's volume mounts, selector and restart policy, which must be one of `policies`."""
     template = part(spec, "template")
     claims = {part(claim, "metadata").get("name") for _, claim in items(spec, "volumeClaimTemplates")}
     volumes = claims | {mapped(volume).get("name") for _, volume in items(template, "spec", "volumes")}
     for group in _CONTAINERS:
         for path, container in items(template, "spec", group):
-            for place, mount in items(container, "volumeMounts"):
+            for mount_path, mount in items(container, "volumeMounts"):
                 name = mapped(mount).get("name")
                 if name not in volumes and not unknown(name):
-                    here = ("template", *path, *place, "name")
-                    yield ObjectFinding(here, f"the pod has no volume {name}", "the name of a volume")
+                    name_path = ("template", *path, *mount_path, "name")
+                    yield ObjectFinding(name_path, f"the pod has no volume {name}", "the name of a volume")
     labels = part(part(template, "metadata"), "labels")
     for key, value in part(part(spec, "selector"), "matchLabels").items():
         if labels.get(key) != value:
@@ -64,17 +64,17 @@ def _workload(spec: Node, *policies: str) -> Iterator[ObjectFinding]:
 
 
 def long_running(spec: Node) -> Iterator[ObjectFinding]:
-    """A workload whose pods always start again."""
-    return _workload(spec, "Always")
+    """Validate the spec of a workload whose pods always restart."""
+    return _check_workload(spec, "Always")
 
 
 def job(spec: Node) -> Iterator[ObjectFinding]:
-    """A workload that ends."""
-    return _workload(spec, "Never", "OnFailure")
+    """Validate a JobSpec."""
+    return _check_workload(spec, "Never", "OnFailure")
 
 
 def update(strategy: Node) -> Iterator[ObjectFinding]:
-    """How the pods of a Deployment or DaemonSet are replaced."""
+    """Validate the update strategy of a Deployment or DaemonSet."""
     rolling, kind = part(strategy, "rollingUpdate"), strategy.get("type")
     if kind == "Recreate" and rolling:
         expected = "type: RollingUpdate, or rollingUpdate: null"
@@ -86,7 +86,7 @@ def update(strategy: Node) -> Iterator[ObjectFinding]:
 
 
 def update_of_daemons(strategy: Node) -> Iterator[ObjectFinding]:
-    """How the pods of a DaemonSet are replaced."""
+    """Validate a DaemonSetUpdateStrategy."""
     yield from update(strategy)
     rolling = part(strategy, "rollingUpdate")
     if rolling.get("maxSurge") not in (0, "0%", None) and rolling.get("maxUnavailable", 1) not in (0, "0%"):
@@ -96,87 +96,91 @@ def update_of_daemons(strategy: Node) -> Iterator[ObjectFinding]:
 
 
 def budget(spec: Node) -> Iterator[ObjectFinding]:
-    """A PodDisruptionBudget."""
-    if len(_given(spec, ("minAvailable", "maxUnavailable"))) == 2:
+    """Validate a PodDisruptionBudgetSpec."""
+    if len(_list_set_fields(spec, ("minAvailable", "maxUnavailable"))) == 2:
         message = "minAvailable and maxUnavailable exclude each other"
         yield ObjectFinding(("maxUnavailable",), message, "one of the two")
 
 
 def autoscaler(spec: Node) -> Iterator[ObjectFinding]:
-    """A HorizontalPodAutoscaler."""
-    least, most = spec.get("minReplicas", 1), spec.get("maxReplicas")
-    if isinstance(least, int) and isinstance(most, int) and least > most:
-        yield ObjectFinding(("maxReplicas",), f"the maximum of {most} pods is below the minimum", f"{least} or more")
+    """Validate a HorizontalPodAutoscalerSpec."""
+    minimum, maximum = spec.get("minReplicas", 1), spec.get("maxReplicas")
+    if isinstance(minimum, int) and isinstance(maximum, int) and minimum > maximum:
+        yield ObjectFinding(
+            ("maxReplicas",), f"the maximum of {maximum} pods is below the minimum", f"{minimum} or more"
+        )
 
 
 # ---------------------------------------------------------------- pods
 
 
 def pod(spec: Node) -> Iterator[ObjectFinding]:
-    """The names of containers, and the ports of the node that they use."""
+    """Validate the container names and host ports of a PodSpec."""
     names: set[Any] = set()
-    taken: set[tuple[Any, ...]] = set()
+    used_ports: set[tuple[Any, ...]] = set()
     for group in _CONTAINERS:
         for path, container in items(spec, group):
             name = mapped(container).get("name")
             if name in names:
                 yield ObjectFinding((*path, "name"), f"two containers have the name {name}", "a different name")
             names.add(name)
-            for place, port in items(container, "ports"):
-                number, here = mapped(port).get("hostPort"), (*path, *place, "hostPort")
-                if not number:
+            for port_path, port in items(container, "ports"):
+                host_port, host_port_path = mapped(port).get("hostPort"), (*path, *port_path, "hostPort")
+                if not host_port:
                     continue
-                if spec.get("hostNetwork") and number != port.get("containerPort"):
+                if spec.get("hostNetwork") and host_port != port.get("containerPort"):
                     message = "with hostNetwork, hostPort has to equal containerPort"
-                    yield ObjectFinding(here, message, str(port.get("containerPort")))
-                key = (port.get("protocol") or "TCP", port.get("hostIP") or "", number)
-                if key in taken:
-                    yield ObjectFinding(here, f"two containers use port {number} of the node", "a different port")
-                taken.add(key)
+                    yield ObjectFinding(host_port_path, message, str(port.get("containerPort")))
+                key = (port.get("protocol") or "TCP", port.get("hostIP") or "", host_port)
+                if key in used_ports:
+                    yield ObjectFinding(
+                        host_port_path, f"two containers use port {host_port} of the node", "a different port"
+                    )
+                used_ports.add(key)
 
 
 def volume(node: Node) -> Iterator[ObjectFinding]:
-    """A volume of a pod. One without a type is an emptyDir."""
-    kinds = _given(node, [key for key in node if key != "name"])
+    """Validate a Volume. A volume without a type is an emptyDir."""
+    kinds = _list_set_fields(node, [key for key in node if key != "name"])
     if len(kinds) > 1:
         message = f"a volume has only one type, and this one has {' and '.join(kinds)}"
         yield ObjectFinding((kinds[-1],), message, "one of configMap, secret, emptyDir, …")
 
 
 def container(node: Node) -> Iterator[ObjectFinding]:
-    """The probes of a container that decide whether it starts again."""
+    """Validate the liveness and startup probes of a Container."""
     for kind in ("livenessProbe", "startupProbe"):
         if part(node, kind).get("successThreshold") not in (None, 0, 1):
             yield ObjectFinding((kind, "successThreshold"), f"the successThreshold of a {kind} has to be 1", "1")
 
 
 def action(node: Node) -> Iterator[ObjectFinding]:
-    """A probe or lifecycle hook."""
-    given = _given(node, ("exec", "httpGet", "tcpSocket", "grpc", "sleep"))
-    if not given:
+    """Validate that a probe or lifecycle hook has exactly one handler."""
+    handlers = _list_set_fields(node, ("exec", "httpGet", "tcpSocket", "grpc", "sleep"))
+    if not handlers:
         yield ObjectFinding((), "there is no action", "one of exec, httpGet, tcpSocket, grpc")
-    for name in given[1:]:
-        yield ObjectFinding((name,), f"{given[0]} and {name} exclude each other", "one action")
+    for name in handlers[1:]:
+        yield ObjectFinding((name,), f"{handlers[0]} and {name} exclude each other", "one action")
 
 
 def variable(node: Node) -> Iterator[ObjectFinding]:
-    """An environment variable."""
+    """Validate an EnvVar."""
     if node.get("value") and part(node, "valueFrom"):
         yield ObjectFinding(("valueFrom",), "value and valueFrom exclude each other", "one of the two")
 
 
 def variable_source(node: Node) -> Iterator[ObjectFinding]:
-    """The source of one or all variables."""
-    given = _given(node, [key for key in node if key != "prefix"])
-    if len(given) != 1:
-        yield ObjectFinding((), f"there are {len(given)} sources", "exactly one source")
+    """Validate an EnvVarSource or EnvFromSource."""
+    sources = _list_set_fields(node, [key for key in node if key != "prefix"])
+    if len(sources) != 1:
+        yield ObjectFinding((), f"there are {len(sources)} sources", "exactly one source")
 
 
 def resources(node: Node) -> Iterator[ObjectFinding]:
-    """The amounts that a container or volume requests, and their limits."""
+    """Validate the resource requests and limits of a container or volume."""
     limits, requests = part(node, "limits"), part(node, "requests")
-    for kind, amounts in (("limits", limits), ("requests", requests)):
-        for name, quantity in amounts.items():
+    for kind, quantities in (("limits", limits), ("requests", requests)):
+        for name, quantity in quantities.items():
             size = amount(quantity)
             if quantity is not None and not unknown(quantity) and (size is None or size < 0):
                 yield ObjectFinding(
@@ -194,14 +198,14 @@ def resources(node: Node) -> Iterator[ObjectFinding]:
 
 
 def size(node: Node) -> Iterator[ObjectFinding]:
-    """The size of a volume."""
+    """Validate the resources of a PVC, whose storage request must not be zero."""
     yield from resources(node)
     if amount(part(node, "requests").get("storage")) == 0:
         yield ObjectFinding(("requests", "storage"), "the volume has no size", "an amount such as 10Gi")
 
 
 def container_resources(node: Node) -> Iterator[ObjectFinding]:
-    """The amounts of a container, and their names."""
+    """Validate the resource quantities, names and claims of a container."""
     yield from resources(node)
     if node.get("claims"):
         yield ObjectFinding(("claims",), "the pod has no resource claims", "no claims")
@@ -213,14 +217,14 @@ def container_resources(node: Node) -> Iterator[ObjectFinding]:
 
 
 def security(node: Node) -> Iterator[ObjectFinding]:
-    """The privileges of a container."""
+    """Validate the SecurityContext of a container."""
     if node.get("allowPrivilegeEscalation") is False and node.get("privileged") is True:
         message = "a privileged container can always escalate privileges"
         yield ObjectFinding(("privileged",), message, "privileged: false, or allowPrivilegeEscalation: true")
 
 
 def profile(node: Node) -> Iterator[ObjectFinding]:
-    """A profile for seccomp or AppArmor."""
+    """Validate a SeccompProfile or AppArmorProfile."""
     kind, name = node.get("type"), node.get("localhostProfile")
     if kind == "Localhost" and not name:
         yield ObjectFinding(("localhostProfile",), "the type Localhost needs the name of a profile", "localhostProfile")
@@ -232,7 +236,7 @@ def profile(node: Node) -> Iterator[ObjectFinding]:
 
 
 def toleration(node: Node) -> Iterator[ObjectFinding]:
-    """A toleration."""
+    """Validate a Toleration."""
     operator = node.get("operator")
     if not node.get("key") and operator != "Exists" and not unknown(operator):
         message = "a toleration without a key cannot compare values"
@@ -246,7 +250,7 @@ def toleration(node: Node) -> Iterator[ObjectFinding]:
 
 
 def requirement(node: Node) -> Iterator[ObjectFinding]:
-    """A condition for labels."""
+    """Validate a selector requirement."""
     operator, values = node.get("operator"), node.get("values")
     if operator in ("In", "NotIn") and not values:
         yield ObjectFinding(("values",), f"the operator {operator} needs values", "at least one value")
@@ -255,9 +259,9 @@ def requirement(node: Node) -> Iterator[ObjectFinding]:
 
 
 def spread(node: Node) -> Iterator[ObjectFinding]:
-    """A constraint for the spread of pods."""
-    otherwise = node.get("whenUnsatisfiable")
-    if node.get("minDomains") is not None and otherwise != "DoNotSchedule" and not unknown(otherwise):
+    """Validate a TopologySpreadConstraint."""
+    when_unsatisfiable = node.get("whenUnsatisfiable")
+    if node.get("minDomains") is not None and when_unsatisfiable != "DoNotSchedule" and not unknown(when_unsatisfiable):
         message = "minDomains only works with whenUnsatisfiable: DoNotSchedule"
         yield ObjectFinding(("minDomains",), message, "no minDomains")
 
@@ -266,7 +270,7 @@ def spread(node: Node) -> Iterator[ObjectFinding]:
 
 
 def service(spec: Node) -> Iterator[ObjectFinding]:
-    """The fields that only some types of Services have."""
+    """Validate the fields of a ServiceSpec that depend on its type."""
     kind, policy, ports = spec.get("type") or "ClusterIP", spec.get("externalTrafficPolicy"), spec.get("ports") or []
     if unknown(kind):
         return
@@ -296,7 +300,7 @@ def service(spec: Node) -> Iterator[ObjectFinding]:
 
 
 def ingress(spec: Node) -> Iterator[ObjectFinding]:
-    """An Ingress."""
+    """Validate an IngressSpec."""
     if not spec.get("rules") and not spec.get("defaultBackend"):
         message = "the Ingress has neither rules nor a default backend"
         yield ObjectFinding(("rules",), message, "at least one host")
@@ -306,28 +310,28 @@ def ingress(spec: Node) -> Iterator[ObjectFinding]:
 
 
 def rule(node: Node) -> Iterator[ObjectFinding]:
-    """A rule of a role."""
+    """Validate a PolicyRule of a Role or ClusterRole."""
     for name in ("apiGroups", "resources"):
         if not node.get("nonResourceURLs") and not node.get(name):
             yield ObjectFinding((name,), f"the rule has no {name}", "at least one")
 
 
 def content(data: Node) -> Iterator[ObjectFinding]:
-    """The content of a ConfigMap or Secret."""
-    texts = {
+    """Validate the encoding and total size of the data in a ConfigMap or Secret."""
+    entries = {
         (group, key): text
         for group in ("data", "binaryData", "stringData")
         for key, text in part(data, group).items()
         if isinstance(text, str)
     }
-    for path, text in texts.items():
+    for path, text in entries.items():
         is_encoded = path[0] == "binaryData" or (path[0] == "data" and data.get("kind") == "Secret")
         if is_encoded and not unknown(text) and not _is_base64(text):
             message = f"the content of {path[1]} is not base64"
             yield ObjectFinding(path, message, "base64; stringData contains plain text")
-    size = sum(len(text.encode(errors="replace")) for text in texts.values())
+    size = sum(len(text.encode(errors="replace")) for text in entries.values())
     if size > MAX_DATA:
-        largest = max(texts, key=lambda path: len(texts[path]))
+        largest = max(entries, key=lambda path: len(entries[path]))
         yield ObjectFinding(largest, f"the object has {size} bytes", f"at most {MAX_DATA} bytes in total")
 
 

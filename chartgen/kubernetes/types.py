@@ -1,6 +1,6 @@
-"""What the API server wants of the fields in each type of Kubernetes' objects, beyond their own types.
+"""The API server's constraints on the fields of each Kubernetes type, beyond the field types.
 
-The facts are in `schema/_kubernetes_types.yaml`, which explains them.
+The constraints are defined and documented in `schema/_kubernetes_types.yaml`.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -13,13 +13,13 @@ from chartgen.kubernetes.formats import Format
 from chartgen.kubernetes.relations import ObjectFinding
 
 _TABLE = bundle.table("kubernetes_types")
-# for all types: the smallest and the largest number in a field, and the choices for one
+# ranges and enums that apply to a field name in every type
 NUMBERS: Mapping[str, Sequence[int]] = _TABLE["numbers"]
 CHOICES: Mapping[str, Sequence[str]] = _TABLE["choices"]
 
 
 class Type(NamedTuple):
-    """What the API server wants of the fields of a type."""
+    """The API server's constraints on the fields of one Kubernetes type."""
 
     required: Sequence[str] = ()
     formats: Mapping[str, Format] = {}
@@ -34,7 +34,7 @@ class Type(NamedTuple):
 
 @cache
 def named(name: str) -> Type:
-    """The type with this name, such as `Container`."""
+    """Return the constraints of a type, such as `Container`."""
     row = _TABLE["types"].get(name, {})
     functions: dict[str, Any] = {
         "formats": {field: getattr(formats, format) for field, format in row.get("formats", {}).items()}
@@ -46,6 +46,6 @@ def named(name: str) -> Type:
 
 @cache
 def formats_of_entries(field: str) -> tuple[Format | None, Format | None]:
-    """The formats of the keys and of the values in a map whose keys users choose; None for any text."""
+    """Return the key and value formats of a map with user-defined keys; None accepts any string."""
     keys, values = (getattr(formats, name) if name else None for name in _TABLE["user_keys"].get(field, (None, None)))
     return keys, values

@@ -1,4 +1,4 @@
-"""Rules about values that contradict each other. Each rule reads all values and returns what it finds."""
+"""Rules that detect contradictory values. Each rule can read all values, and yields findings."""
 
 from collections.abc import Mapping, Sequence
 from functools import cache, partial
@@ -28,24 +28,24 @@ from chartgen.schema.facts import Facts
 from chartgen.values.reads import Section, SetAside
 from chartgen.values.source import Source
 
-_AREAS = (
+_RULE_MODULES = (
     keys, servers, agents, security, datacenters, mesh, monitoring, autoscaling, kubernetes, images, releases, proxies, unused,
 )  # fmt: skip
 
 
 @cache
 def kinds() -> Mapping[str, Kind]:
-    """Every kind of finding by its code, sorted: those of the table, and one for each rule."""
-    without_effect = rules_in(unused)
-    ours = [
-        Kind(code, weight, "no effect" if code in without_effect else "chart", " ".join((rule.__doc__ or "").split()))
+    """Return every kind of finding, sorted by code: those in `KINDS`, plus one for each rule."""
+    no_effect_rules = rules_in(unused)
+    rule_kinds = [
+        Kind(code, weight, "no effect" if code in no_effect_rules else "chart", " ".join((rule.__doc__ or "").split()))
         for code, (weight, rule) in by_slug().items()
     ]
-    return {kind.code: kind for kind in sorted((*KINDS.values(), *ours))}
+    return {kind.code: kind for kind in sorted((*KINDS.values(), *rule_kinds))}
 
 
 def page(code: str) -> str:
-    """A page about a code, as Markdown. Rules have a page with an example."""
+    """Return the Markdown documentation of a finding code. The page of a rule includes an example."""
     if code in by_slug():
         return (paths.RULE_PAGES / f"{code}.md").read_text(encoding="utf-8")
     return f"# {code}\n\n{kinds()[code].text}\n"
@@ -53,12 +53,12 @@ def page(code: str) -> str:
 
 @cache
 def by_slug() -> dict[str, tuple[Weight, Rule]]:
-    """All rules by their slug, each with its weight."""
-    return {code: row for area in _AREAS for code, row in rules_in(area).items()}
+    """Return the (severity, rule) pair of every rule, by finding code."""
+    return {code: entry for module in _RULE_MODULES for code, entry in rules_in(module).items()}
 
 
 class Result(NamedTuple):
-    """The findings, what each rule read (by slug), and the wrong values that other rules wait for."""
+    """The findings, the paths that each rule read (by code), and the invalid values that caused rules to be skipped."""
 
     findings: tuple[Finding, ...]
     reads: Mapping[str, frozenset[Path]]
@@ -66,41 +66,41 @@ class Result(NamedTuple):
 
 
 def check(values: Section, facts: Facts, sources: Sequence[Source]) -> Result:
-    """Runs all rules on the effective `values`.
+    """Run all rules on the effective `values`.
 
-    A rule that reads a wrong value does not run, because its result would depend on that value.
+    A rule that reads an invalid value is skipped, because its result would depend on that value.
     """
     findings: list[Finding] = []
     reads: dict[str, frozenset[Path]] = {}
     waiting: set[Path] = set()
     for code in by_slug():
         try:
-            found, reads[code] = values.reads.of(partial(run, code, values, facts, sources))
-            findings += found
-        except SetAside as stopped:
-            waiting.add(stopped.path)
+            rule_findings, reads[code] = values.reads.of(partial(run, code, values, facts, sources))
+            findings += rule_findings
+        except SetAside as skipped:
+            waiting.add(skipped.path)
     return Result(tuple(bounded(findings)), reads, frozenset(waiting))
 
 
 def run(code: str, values: Section, facts: Facts, sources: Sequence[Source]) -> list[Finding]:
-    """The findings of one rule. Raises SetAside if the rule reads a value that is set aside."""
+    """Run one rule and return its findings. Raise `SetAside` if it reads a value that is marked invalid."""
     weight, rule = by_slug()[code]
-    return [_finding(code, found, weight, sources) for found in rule(values, facts)]
+    return [_make_finding(code, rule_finding, weight, sources) for rule_finding in rule(values, facts)]
 
 
-def _finding(code: str, found: RuleFinding, weight: Weight, sources: Sequence[Source]) -> Finding:
-    paths = [tuple(path.split(".")) if isinstance(path, str) else path for path in found.paths]
+def _make_finding(code: str, rule_finding: RuleFinding, weight: Weight, sources: Sequence[Source]) -> Finding:
+    paths = [tuple(path.split(".")) if isinstance(path, str) else path for path in rule_finding.paths]
     spans = tuple(dict.fromkeys(span for path in paths for span in values.spans_of(path, sources, exact=True)))
     if not spans:
-        spans = next((above for path in paths if (above := values.spans_of(path, sources))), ())
-    if found.inside is not None:
-        spans = text_values.at_offset(paths[0], found.inside, sources) or spans
+        spans = next((ancestor_spans for path in paths if (ancestor_spans := values.spans_of(path, sources))), ())
+    if rule_finding.inside is not None:
+        spans = text_values.at_offset(paths[0], rule_finding.inside, sources) or spans
     return Finding(
         code,
-        found.message,
-        "unwise" if found.doubtful and weight == "harmful" else weight,
+        rule_finding.message,
+        "unwise" if rule_finding.doubtful and weight == "harmful" else weight,
         paths[0],
         spans,
-        expected=found.expected,
-        hint=found.hint,
+        expected=rule_finding.expected,
+        hint=rule_finding.hint,
     )

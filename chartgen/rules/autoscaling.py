@@ -1,4 +1,4 @@
-"""Rules about the autoscalers of gateways."""
+"""Rules about gateway autoscaling."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -10,54 +10,56 @@ from chartgen.rules.settings import Values, gateways, whole_number
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
-# the settings of a gateway that matter to its autoscaler
+# the gateway values that affect its autoscaler
 _SETTINGS: tuple[tuple[str, ...], ...] = (
     ("replicas",), ("resources",), ("autoscaling", "enabled"), ("autoscaling", "minReplicas"),
     ("autoscaling", "maxReplicas"), ("autoscaling", "metrics"),
 )  # fmt: skip
 
 
-def _autoscaled(v: Values, s: Facts) -> Iterator[tuple[Mapping[str, Any], Mapping[str, Path]]]:
-    """For each gateway with an autoscaler: its settings, and where each of them is set."""
-    mesh: Path = ("meshGateway",)
-    found = [(mesh, mesh)] if s.mesh_gateway else []
+def _iter_autoscaled_gateways(values: Values, facts: Facts) -> Iterator[tuple[Mapping[str, Any], Mapping[str, Path]]]:
+    """Yield the effective values of each autoscaled gateway, and the path at which each value is set."""
+    mesh_path: Path = ("meshGateway",)
+    gateway_paths = [(mesh_path, mesh_path)] if facts.mesh_gateway else []
     for key in ("ingressGateways", "terminatingGateways"):
-        found += [(path, (key, "defaults")) for path, _ in gateways(v, key)] if s.on(key) else []
-    for own, defaults in found:
+        gateway_paths += [(path, (key, "defaults")) for path, _ in gateways(values, key)] if facts.on(key) else []
+    for gateway_path, defaults_path in gateway_paths:
         paths: dict[str, Path] = {}
         for setting in _SETTINGS:
-            value = tree.at(v, (*own, *setting))
-            # empty text, and 0 replicas, count as missing
-            is_own = bool(value) if len(setting) == 1 else value is not None
-            paths[setting[-1]] = (*(own if is_own else defaults), *setting)
-        settings = {key: tree.at(v, path) for key, path in paths.items()}
+            value = tree.at(values, (*gateway_path, *setting))
+            # an empty string and 0 replicas count as unset
+            is_overridden = bool(value) if len(setting) == 1 else value is not None
+            paths[setting[-1]] = (*(gateway_path if is_overridden else defaults_path), *setting)
+        settings = {key: tree.at(values, path) for key, path in paths.items()}
         if settings["enabled"]:
             yield settings, paths
 
 
-def autoscaling_min_above_max(v: Values, s: Facts) -> Harmful:
+def autoscaling_min_above_max(values: Values, facts: Facts) -> Harmful:
     """Kubernetes refuses such an autoscaler."""
-    for settings, paths in _autoscaled(v, s):
+    for settings, paths in _iter_autoscaled_gateways(values, facts):
         key = "minReplicas" if settings["minReplicas"] else "replicas"
-        least, most = whole_number(settings[key]), whole_number(settings["maxReplicas"])
-        if least > most:
-            message = f"the autoscaler has a minimum of {least} pods and a maximum of {most}"
-            hint = choose(paths["maxReplicas"], least).in_words(f"set maxReplicas to {least} or more")
+        minimum, maximum = whole_number(settings[key]), whole_number(settings["maxReplicas"])
+        if minimum > maximum:
+            message = f"the autoscaler has a minimum of {minimum} pods and a maximum of {maximum}"
+            hint = choose(paths["maxReplicas"], minimum).in_words(f"set maxReplicas to {minimum} or more")
             yield RuleFinding(message, (paths[key], paths["maxReplicas"]), hint)
 
 
-def autoscaling_without_request(v: Values, s: Facts) -> Unwise:
+def autoscaling_without_request(values: Values, facts: Facts) -> Unwise:
     """The use of CPU or memory in per cent is a share of what the pods request. Without a request, the number of pods stays."""
-    for settings, paths in _autoscaled(v, s):
+    for settings, paths in _iter_autoscaled_gateways(values, facts):
         resources = settings["resources"]
         if isinstance(resources, str):
             continue
-        given = [(resources or {}).get(key) or {} for key in ("requests", "limits")]
+        requests_and_limits = [(resources or {}).get(key) or {} for key in ("requests", "limits")]
         for metric in settings["metrics"] or []:
             resource = (metric or {}).get("resource") or {}
             name, target = str(resource.get("name")), resource.get("target") or {}
-            # Kubernetes takes a missing request from the limit
-            if target.get("type") == "Utilization" and not any(amounts.get(name) for amounts in given):
+            # Kubernetes defaults a missing request to the limit
+            if target.get("type") == "Utilization" and not any(
+                quantities.get(name) for quantities in requests_and_limits
+            ):
                 message = f"the autoscaler cannot work: the pods request no {name}"
                 example = "128Mi" if name == "memory" else "100m"
                 hint = choose((*paths["resources"], "requests", name), example).in_words(

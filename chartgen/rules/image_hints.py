@@ -34,8 +34,8 @@ def suggest_images(values: Values, settings: Sequence[str]) -> Hint:
     if running in releases.all_releases():
         return Hint(stay if servers > line(chart) else f"{stay}. {_describe_upgrade(values, servers, chart)}")
     if servers > line(releases.newest().name):
-        fresh = _describe_new_installation(values)
-        return Hint(f"chartgen has no chart for Consul {running} yet, and a downgrade is not safe. {fresh}")
+        new_installation = _describe_new_installation(values)
+        return Hint(f"chartgen has no chart for Consul {running} yet, and a downgrade is not safe. {new_installation}")
     return Hint(f"chartgen has no chart for Consul {running}. {_describe_upgrade(values, servers, chart)}")
 
 
@@ -117,6 +117,6 @@ def _set_images(values: Values, settings: Sequence[str], release: str) -> Hint:
 
 def _set_to_versions(images: Mapping[str, str]) -> Hint:
     edits = tuple(Edit(tuple(setting.split(".")), image) for setting, image in images.items())
-    # for images of other publishers only the version is known, which is no value to set
-    ways = [edits] if all(map(image_name.reference, images.values())) else []
-    return Hint(f"set {', '.join(map(str, edits))}", ways)
+    # for images of other publishers only the version is known, so there is no value to set
+    alternatives = [edits] if all(map(image_name.reference, images.values())) else []
+    return Hint(f"set {', '.join(map(str, edits))}", alternatives)

@@ -1,4 +1,4 @@
-"""What the version in an image's name says: its known security holes, and which image to take instead."""
+"""Interpret the version in an image tag: its known vulnerabilities, and which image to use instead."""
 
 import math
 import re
@@ -11,11 +11,11 @@ from chartgen.kubernetes import image_name
 from chartgen.rules.settings import at
 from chartgen.schema import releases
 
-# a (major, minor) version, and a complete one
+# a (major, minor) version and a (major, minor, patch) version
 Line: TypeAlias = tuple[int, int]
 Version: TypeAlias = tuple[int, int, float]
 UNKNOWN: Line = (0, 0)
-# the values that name an image; those of components come after the global ones that they override
+# the values that specify an image; component values come after the global ones that they override
 IMAGE_SETTINGS = (
     "global.image",
     "global.imageK8S",
@@ -27,7 +27,7 @@ IMAGE_SETTINGS = (
     "connectInject.imageConsul",
     "telemetryCollector.image",
 )
-# what HashiCorp's tags have after the version, behind the name of a release candidate
+# a HashiCorp tag; the group captures the variant suffix after the version and any prerelease label
 _VARIANT = re.compile(r"v?\d+\.\d+(?:\.\d+)?(?:-(?:alpha|beta|rc)\d*)?((?:[-.+_](?:ent|fips\d*|ubi\d*))*)")
 
 
@@ -38,19 +38,19 @@ def find_kind_name(image: str) -> str | None:
 
 
 def kind_of(image: str) -> Mapping[str, Any] | None:
-    """The facts in `schema/_versions.yaml` about an image; None if it is not one of Consul's."""
+    """Return an image's entry in `schema/_versions.yaml`; None if it is not one of Consul's images."""
     kind: Mapping[str, Any] | None = bundle.table("versions")["images"].get(find_kind_name(image))
     return kind
 
 
 def line(version: str) -> tuple[int, int]:
-    """The (major, minor) version in a tag; (0, 0) if there is none."""
+    """Parse the (major, minor) version of a tag; return (0, 0) if there is none."""
     match = re.match(r"v?(\d+)\.(\d+)(?:\.\d+)?(?:[-_+.].*)?$", version)
     return (int(match[1]), int(match[2])) if match else (0, 0)
 
 
 def number(version: str) -> tuple[int, int, float]:
-    """The version in a tag or table. `2.0` means the last release of its line."""
+    """Parse a (major, minor, patch) version. A missing patch number is infinity, so `2.0` means the latest 2.0.x."""
     patch = re.match(r"v?\d+\.\d+\.(\d+)", version)
     return *line(version), int(patch[1]) if patch else math.inf
 
@@ -79,53 +79,62 @@ def find_consul_line(image: str) -> Line:
     return line(table.get(format_line(version), "")) if version >= (1, 0) else line(table["0"])
 
 
-def find_first_version(firsts: Sequence[str], version: Version) -> Version:
-    """Return the first release with a change for users of `version`: the backport to their minor version, or the last."""
-    numbers = [number(first) for first in firsts]
+def find_first_version(first_versions: Sequence[str], version: Version) -> Version:
+    """Return the first version with a change: the backport to the same minor version, or else the last listed."""
+    numbers = [number(first) for first in first_versions]
     return next((first for first in numbers if first[:2] == version[:2]), numbers[-1])
 
 
 def is_enterprise(image: str) -> bool:
-    """Whether the name says that an image has Consul Enterprise."""
+    """Return whether an image's name or tag identifies it as Consul Enterprise."""
     return "ent" in re.split(r"[-+.]", image_name.tag(image)) or image_name.short(image) == "consul-enterprise"
 
 
 @cache
 def holes(image: str) -> Mapping[str, Mapping[str, Any]]:
-    """The known security holes of an image by the number of the CVE, the worst one first."""
+    """Return the known vulnerabilities of an image by CVE ID, most severe first."""
     kind, version = kind_of(image), number(image_name.tag(image))
     if kind is None or version[:2] == (0, 0):
         return {}
-    found = {
-        cve: hole
-        for cve, hole in bundle.table("holes").items()
-        if bundle.table("versions")["images"][hole["image"]] is kind
-        and number(hole["from"]) <= version < _closed(hole["fixed"], version, is_enterprise(image))
+    vulnerabilities = {
+        cve: vulnerability
+        for cve, vulnerability in bundle.table("holes").items()
+        if bundle.table("versions")["images"][vulnerability["image"]] is kind
+        and number(vulnerability["from"])
+        <= version
+        < _find_fixed_version(vulnerability["fixed"], version, is_enterprise(image))
     }
-    return dict(sorted(found.items(), key=lambda row: -row[1].get("cvss", 0)))
+    return dict(sorted(vulnerabilities.items(), key=lambda row: -row[1].get("cvss", 0)))
 
 
-def _closed(fixed: Iterable[str], version: tuple[int, int, float], enterprise: bool) -> tuple[int, int, float]:
-    """The release that closes a hole for users of a version: one of the same line, or else the last one."""
+def _find_fixed_version(
+    fixed: Iterable[str], version: tuple[int, int, float], enterprise: bool
+) -> tuple[int, int, float]:
+    """Return the version that fixes a vulnerability: the one with the same minor version, or else the last listed."""
     return find_first_version([release for release in fixed if enterprise or not release.endswith("-ent")], version)
 
 
 def own(kind: Mapping[str, Any]) -> str:
-    """The image of a kind that a chart gets by itself."""
+    """Return the chart's default image of a kind."""
     return str(at(schema.defaults(), kind["setting"]))
 
 
 def find_newest_patch(image: str) -> str:
     """Return HashiCorp's image with the newest known patch release of an image's minor version and edition."""
     kind, tag = find_kind_name(image), image_name.tag(image)
-    facts, release = bundle.table("versions")["images"][kind], format_line(find_consul_line(image))
-    known = [fix for hole in bundle.table("holes").values() if hole["image"] == kind for fix in hole["fixed"]]
+    kind_entry, release = bundle.table("versions")["images"][kind], format_line(find_consul_line(image))
+    known = [
+        fix
+        for vulnerability in bundle.table("holes").values()
+        if vulnerability["image"] == kind
+        for fix in vulnerability["fixed"]
+    ]
     known = [fix for fix in known if is_enterprise(image) or not fix.endswith("-ent")]
     if release in releases.all_releases():
         with releases.use(release):
-            known.append(image_name.tag(own(facts)))
+            known.append(image_name.tag(own(kind_entry)))
     newest = max((tag, *(version for version in known if line(version) == line(tag))), key=number)
-    name = "consul-enterprise" if is_enterprise(image) else facts["names"][0]
+    name = "consul-enterprise" if is_enterprise(image) else kind_entry["names"][0]
     return f"hashicorp/{name}:{re.split('[-+_]', newest.removeprefix('v'))[0]}"
 
 
@@ -159,8 +168,8 @@ def replace_version(image: str, version: str) -> str:
     variant = _VARIANT.fullmatch(version if tag in ("", "latest") else tag)
     if variant is None:
         return f"an image with {kind['what']} {version}"
-    name = _today(image.partition("@")[0].removesuffix(f":{tag}"))
-    # on Docker Hub, this image has only tags with `-ent`, and the other one has none
+    name = _resolve_repository(image.partition("@")[0].removesuffix(f":{tag}"))
+    # on Docker Hub, consul-enterprise has only `-ent` tags, and consul has none
     if name.endswith("hashicorp/consul") and "ent" in variant[1]:
         name += "-enterprise"
     enterprise = "-ent" if name.endswith("hashicorp/consul-enterprise") and "ent" not in variant[1] else ""
@@ -169,12 +178,12 @@ def replace_version(image: str, version: str) -> str:
 
 def rename_image(image: str) -> str:
     """Return an image under the name that its repository has today, with the same tag and digest."""
-    above = image.partition("@")[0].removesuffix(f":{image_name.tag(image)}")
-    return _today(above) + image.removeprefix(above)
+    repository = image.partition("@")[0].removesuffix(f":{image_name.tag(image)}")
+    return _resolve_repository(repository) + image.removeprefix(repository)
 
 
-def _today(name: str) -> str:
-    """The name under which new versions of an image appear. Two of them have moved."""
+def _resolve_repository(name: str) -> str:
+    """Return the repository in which new versions of an image are published. `consul` and `consul-k8s` have moved."""
     if re.fullmatch(r"((index\.)?docker\.io/)?(library/)?consul", name):
         return "hashicorp/consul"
     if re.fullmatch(r"((index\.)?docker\.io/)?(library/)?consul-k8s", name):

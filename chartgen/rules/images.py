@@ -1,4 +1,4 @@
-"""Rules about container images, and about the versions of Consul in them."""
+"""Rules about container images and the Consul versions in them."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -20,45 +20,45 @@ from chartgen.schema.facts import Facts
 _ENTERPRISE = "hashicorp/consul-enterprise"
 
 
-def image_without_version(v: Values, s: Facts) -> Unwise:
+def image_without_version(values: Values, facts: Facts) -> Unwise:
     """The image behind such a name changes, so that pods of one release run different versions, and a rollback does
     not help.
     """
-    named: list[tuple[str | Path, Any]] = [(path, at(v, path)) for path in IMAGE_SETTINGS]
-    for path, image in (*named, *_containers(v)):
-        known = isinstance(path, str) and image == at(schema.defaults(), path)
-        parts = image_name.reference(image) if isinstance(image, str) and not known else None
-        if parts is None or parts.digest:
+    images: list[tuple[str | Path, Any]] = [(path, at(values, path)) for path in IMAGE_SETTINGS]
+    for path, image in (*images, *_iter_extra_container_images(values)):
+        is_default = isinstance(path, str) and image == at(schema.defaults(), path)
+        reference = image_name.reference(image) if isinstance(image, str) and not is_default else None
+        if reference is None or reference.digest:
             continue
-        place = path if isinstance(path, str) else dotted(path)
-        exact = choose(path, f"{image.removesuffix(f':{parts.tag}')}:{releases.current().version}")
-        if parts.tag in ("", "latest"):
+        dotted_path = path if isinstance(path, str) else dotted(path)
+        pin_hint = choose(path, f"{image.removesuffix(f':{reference.tag}')}:{releases.current().version}")
+        if reference.tag in ("", "latest"):
             yield RuleFinding(
-                f"{place} has no version", (path,), exact.in_words("add the version as a tag, or a digest")
+                f"{dotted_path} has no version", (path,), pin_hint.in_words("add the version as a tag, or a digest")
             )
-        elif parts.floating or (
-            image_versions.kind_of(image) is not None and re.fullmatch(r"v?\d+\.\d+(-[a-z]+)?", parts.tag)
+        elif reference.floating or (
+            image_versions.kind_of(image) is not None and re.fullmatch(r"v?\d+\.\d+(-[a-z]+)?", reference.tag)
         ):
-            message = f"{place} has no exact version: the tag {parts.tag} moves to newer images"
-            yield RuleFinding(message, (path,), exact.in_words("write the complete version, or add a digest"))
+            message = f"{dotted_path} has no exact version: the tag {reference.tag} moves to newer images"
+            yield RuleFinding(message, (path,), pin_hint.in_words("write the complete version, or add a digest"))
 
 
-def _containers(v: Values) -> Iterator[tuple[Path, Any]]:
-    """(path, image) of each container that the user has added."""
+def _iter_extra_container_images(values: Values) -> Iterator[tuple[Path, Any]]:
+    """Yield (path, image) for each container in `extraContainers`."""
     for section in ("server", "client"):
-        given = v[section]["extraContainers"]
-        for number, container in enumerate(given if isinstance(given, list) else ()):
-            yield (section, "extraContainers", number, "image"), mapped(container).get("image")
+        containers = values[section]["extraContainers"]
+        for index, container in enumerate(containers if isinstance(containers, list) else ()):
+            yield (section, "extraContainers", index, "image"), mapped(container).get("image")
 
 
-def _find_mismatched_images(v: Values) -> dict[str, str]:
+def _find_mismatched_images(values: Values) -> dict[str, str]:
     """Return each pinned image of another Consul version than the chart's, by the value that sets it.
 
     A newer image is accepted if the chart's default has a known vulnerability.
     """
     chart, mismatched = line(releases.current().name), {}
     for path in IMAGE_SETTINGS:
-        image = str(at(v, path))
+        image = str(at(values, path))
         kind, version = image_versions.kind_of(image), find_consul_line(image)
         if kind is None or version in (image_versions.UNKNOWN, chart):
             continue
@@ -67,7 +67,7 @@ def _find_mismatched_images(v: Values) -> dict[str, str]:
     return mismatched
 
 
-def _predates_rename(image: str) -> bool:
+def _is_before_rename(image: str) -> bool:
     """Return whether a control plane image is older than 0.33, which renamed the image and its program."""
     if re.match(r"((index\.)?docker\.io/)?hashicorp/consul-k8s([:@]|$)", image):
         # this repository has no newer image, whatever the tag says
@@ -76,19 +76,19 @@ def _predates_rename(image: str) -> bool:
     return is_control_plane and image_versions.UNKNOWN < line(image_name.tag(image)) < (0, 33)
 
 
-def control_plane_without_commands(v: Values, s: Facts) -> Harmful:
+def control_plane_without_commands(values: Values, facts: Facts) -> Harmful:
     """The chart's pods run the program consul-k8s-control-plane. Images before 0.33, which were named consul-k8s, do not
     contain it.
 
     A newer tag with the old name in your own registry is only a warning, because a mirror can have any name.
     """
     for path in IMAGE_SETTINGS:
-        image = str(at(v, path))
-        if _predates_rename(image):
+        image = str(at(values, path))
+        if _is_before_rename(image):
             message = (
                 f"{image} does not contain the program consul-k8s-control-plane, which replaced consul-k8s in 0.33"
             )
-            yield RuleFinding(message, (path,), suggest_images(v, [path]))
+            yield RuleFinding(message, (path,), suggest_images(values, [path]))
         elif image_name.short(image) == "consul-k8s":
             renamed = image_versions.rename_image(image)
             message = f"{image} may not exist: the image was renamed to consul-k8s-control-plane in 0.33"
@@ -96,10 +96,10 @@ def control_plane_without_commands(v: Values, s: Facts) -> Harmful:
             yield RuleFinding(message, (path,), hint, doubtful=True)
 
 
-def images_of_other_releases(v: Values, s: Facts) -> Unwise:
+def images_of_other_releases(values: Values, facts: Facts) -> Unwise:
     """A chart is made for and tested with one release line of Consul, its control plane and the dataplane."""
     # control-plane-without-commands reports the oldest images
-    images = {path: image for path, image in _find_mismatched_images(v).items() if not _predates_rename(image)}
+    images = {path: image for path, image in _find_mismatched_images(values).items() if not _is_before_rename(image)}
     if not images:
         return
     versions = bundle.table("versions")
@@ -109,108 +109,117 @@ def images_of_other_releases(v: Values, s: Facts) -> Unwise:
     )
     message = f"the chart is made for Consul {releases.current().name}, but these images are of other releases: "
     message += ", ".join(dict.fromkeys(described))
-    first = versions["dataplanes_since"]
+    first_dataplane_version = versions["dataplanes_since"]
     agents = (image for image in images.values() if image_versions.find_kind_name(image) == "consul")
-    if s.connect_inject and any(find_consul_line(image) < line(first) for image in agents):
-        message += f"; servers before {first} do not work with its sidecars"
-    yield RuleFinding(message, tuple(images), suggest_images(v, [*images]))
+    if facts.connect_inject and any(find_consul_line(image) < line(first_dataplane_version) for image in agents):
+        message += f"; servers before {first_dataplane_version} do not work with its sidecars"
+    yield RuleFinding(message, tuple(images), suggest_images(values, [*images]))
 
 
-def known_hole(v: Values, s: Facts) -> Unwise:
+def known_hole(values: Values, facts: Facts) -> Unwise:
     """The image has security holes that these values leave open. A newer release closes them.
 
     The message names the worst one. The hint names the patch release that fixes them, or the next upgrade step.
     """
-    sections = [*filter(s.on, ("server", "client"))]
-    agents = [f"{section}.image" if v[section]["image"] else "global.image" for section in sections]
+    sections = [*filter(facts.on, ("server", "client"))]
+    agents = [f"{section}.image" if values[section]["image"] else "global.image" for section in sections]
     # the ACL job runs the vulnerable part of the control plane
-    control_plane = ["global.imageK8S"] if s.acl_init else []
-    dataplane = ["global.imageConsulDataplane"] if s.connect_inject else []
-    ended = _at_end_of_life(v, agents)
+    control_plane = ["global.imageK8S"] if facts.acl_init else []
+    dataplane = ["global.imageConsulDataplane"] if facts.connect_inject else []
+    eol_version = _find_eol_version(values, agents)
     for path in dict.fromkeys([*agents, *control_plane, *dataplane]):
-        image = str(at(v, path))
-        found = [
-            (cve, hole)
-            for cve, hole in image_versions.holes(image).items()
-            if all(_is_on(v, s, setting) for setting in hole.get("when", ()))
+        image = str(at(values, path))
+        vulnerabilities = [
+            (cve, vulnerability)
+            for cve, vulnerability in image_versions.holes(image).items()
+            if all(_is_enabled(values, facts, setting) for setting in vulnerability.get("when", ()))
         ]
-        if not found:
+        if not vulnerabilities:
             continue
-        (cve, worst), more = found[0], len(found) - 1
+        (cve, worst), other_count = vulnerabilities[0], len(vulnerabilities) - 1
         yield RuleFinding(
             f"{image} {worst['what']} ({cve})"
-            + (f", and has {more} more known hole{'s' if more > 1 else ''}" if more else "")
-            + (f"; Consul {ended} is at its end of life" if ended else ""),
+            + (f", and has {other_count} more known hole{'s' if other_count > 1 else ''}" if other_count else "")
+            + (f"; Consul {eol_version} is at its end of life" if eol_version else ""),
             (path, *worst.get("when", ())),
-            suggest_fix(v, path, [cve for cve, _ in found]),
+            suggest_fix(values, path, [cve for cve, _ in vulnerabilities]),
         )
-        ended = ""
+        eol_version = ""
 
 
-def _is_on(v: Values, s: Facts, setting: str) -> bool:
-    """The state of a switch, such as `connectInject.enabled`."""
+def _is_enabled(values: Values, facts: Facts, setting: str) -> bool:
+    """Return whether a boolean value, such as `connectInject.enabled`, is in effect."""
     section, _, _ = setting.rpartition(".")
-    return bool(at(v, setting)) if "." in section else s.on(section)
+    return bool(at(values, setting)) if "." in section else facts.on(section)
 
 
-def _at_end_of_life(v: Values, agents: Sequence[str]) -> str:
-    """The release of Consul that the user has chosen, for the chart or with an image, if nobody closes holes in it any more."""
-    chosen = [releases.current().name]
-    images = [str(at(v, path)) for path in agents]
-    chosen += [".".join(map(str, line(image_name.tag(image)))) for image in images if image_versions.kind_of(image)]
-    return next((release for release in chosen if release in bundle.table("versions")["end_of_life"]), "")
+def _find_eol_version(values: Values, agents: Sequence[str]) -> str:
+    """Return the first end-of-life Consul version among the chart's and those of the agent images; "" if none is."""
+    versions = [releases.current().name]
+    images = [str(at(values, path)) for path in agents]
+    versions += [".".join(map(str, line(image_name.tag(image)))) for image in images if image_versions.kind_of(image)]
+    return next((release for release in versions if release in bundle.table("versions")["end_of_life"]), "")
 
 
-def injector_of_newer_release(v: Values, s: Facts) -> Unwise:
+def injector_of_newer_release(values: Values, facts: Facts) -> Unwise:
     """A newer injector needs custom resources and permissions that this chart does not install, and stops."""
-    path = "connectInject.image" if v["connectInject"]["image"] else "global.imageK8S"
-    image = str(at(v, path))
+    path = "connectInject.image" if values["connectInject"]["image"] else "global.imageK8S"
+    image = str(at(values, path))
     is_control_plane = image_versions.find_kind_name(image) == "control_plane"
-    if s.connect_inject and is_control_plane and find_consul_line(image) > line(releases.current().name):
+    if facts.connect_inject and is_control_plane and find_consul_line(image) > line(releases.current().name):
         needed = "custom resources and permissions that this chart does not install"
         message = f"the injector of {image_name.tag(image)} needs {needed}"
-        yield RuleFinding(message, (path,), suggest_images(v, [path]))
+        yield RuleFinding(message, (path,), suggest_images(values, [path]))
 
 
-def _enterprise(v: Values) -> bool | None:
-    """Whether the servers run Consul Enterprise; None if the image's name does not show it."""
-    image = str(v["server"]["image"] or v["global"]["image"])
+def _is_enterprise_server(values: Values) -> bool | None:
+    """Return whether the servers run Consul Enterprise; None if the image name does not tell."""
+    image = str(values["server"]["image"] or values["global"]["image"])
     if image_versions.is_enterprise(image):
         return True
     official = ("consul", "hashicorp/consul", "docker.io/hashicorp/consul")
     return False if image.partition("@")[0].partition(":")[0] in official and image_name.tag(image) else None
 
 
-def enterprise_setting_with_community_image(v: Values, s: Facts) -> Unwise:
+def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Unwise:
     """The community edition of Consul does not have these features. Components that need them fail or wait."""
-    if not s.server or _enterprise(v) is not False:
+    if not facts.server or _is_enterprise_server(values) is not False:
         return
-    image = "server.image" if v["server"]["image"] else "global.image"
-    # the same minor version: changing the edition must not be an upgrade, too
-    tag = image_name.tag(at(v, image))
+    image_path = "server.image" if values["server"]["image"] else "global.image"
+    # keep the minor version: changing the edition must not also be an upgrade
+    tag = image_name.tag(at(values, image_path))
     version = tag if line(tag) != image_versions.UNKNOWN else releases.current().version
-    enterprise = f"{image_versions.find_newest_patch(f'{_ENTERPRISE}:{version}')}-ent"
-    for on, path, what in (
-        (s.namespaces, "global.enableConsulNamespaces", "namespaces need"),
-        (s.partitions, "global.adminPartitions.enabled", "admin partitions need"),
-        (v["server"]["snapshotAgent"]["enabled"], "server.snapshotAgent.enabled", "the snapshot agent needs"),
-        (v["server"]["auditLogs"]["enabled"], "server.auditLogs.enabled", "audit logs need"),
-        (at(v, "global.globalRegistry.enabled"), "global.globalRegistry.enabled", "the global registry needs"),
-        (v["global"]["enterpriseLicense"]["secretName"], "global.enterpriseLicense.secretName", "the licence is for"),
+    enterprise_image = f"{image_versions.find_newest_patch(f'{_ENTERPRISE}:{version}')}-ent"
+    for is_enabled, path, subject in (
+        (facts.namespaces, "global.enableConsulNamespaces", "namespaces need"),
+        (facts.partitions, "global.adminPartitions.enabled", "admin partitions need"),
+        (values["server"]["snapshotAgent"]["enabled"], "server.snapshotAgent.enabled", "the snapshot agent needs"),
+        (values["server"]["auditLogs"]["enabled"], "server.auditLogs.enabled", "audit logs need"),
+        (at(values, "global.globalRegistry.enabled"), "global.globalRegistry.enabled", "the global registry needs"),
+        (
+            values["global"]["enterpriseLicense"]["secretName"],
+            "global.enterpriseLicense.secretName",
+            "the licence is for",
+        ),
     ):
-        if on:
-            message = f"{what} Consul Enterprise, but the servers run the community edition"
-            hint = choose(image, enterprise).but(f" to an Enterprise image, such as {enterprise}")
-            yield RuleFinding(message, (path, image), hint)
+        if is_enabled:
+            message = f"{subject} Consul Enterprise, but the servers run the community edition"
+            hint = choose(image_path, enterprise_image).but(f" to an Enterprise image, such as {enterprise_image}")
+            yield RuleFinding(message, (path, image_path), hint)
 
 
-def enterprise_image_without_license(v: Values, s: Facts) -> Unwise:
+def enterprise_image_without_license(values: Values, facts: Facts) -> Unwise:
     """Consul Enterprise does not start without a licence."""
-    given = v["global"]["enterpriseLicense"]["secretName"] or any(
-        name in ("CONSUL_LICENSE", "CONSUL_LICENSE_PATH") for name in v["server"]["extraEnvironmentVars"] or {}
+    has_license = values["global"]["enterpriseLicense"]["secretName"] or any(
+        name in ("CONSUL_LICENSE", "CONSUL_LICENSE_PATH") for name in values["server"]["extraEnvironmentVars"] or {}
     )
-    if s.server and _enterprise(v) and not given and "license_path" not in str(v["server"]["extraConfig"]):
+    if (
+        facts.server
+        and _is_enterprise_server(values)
+        and not has_license
+        and "license_path" not in str(values["server"]["extraConfig"])
+    ):
         name, key = "global.enterpriseLicense.secretName", "global.enterpriseLicense.secretKey"
-        image = "server.image" if v["server"]["image"] else "global.image"
+        image_path = "server.image" if values["server"]["image"] else "global.image"
         hint = (choose(name, "consul-license") & choose(key, "key")).in_words(f"set {name} and secretKey")
-        yield RuleFinding("the servers run Consul Enterprise, but there is no licence", (image, name), hint)
+        yield RuleFinding("the servers run Consul Enterprise, but there is no licence", (image_path, name), hint)

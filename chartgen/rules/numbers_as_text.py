@@ -1,4 +1,4 @@
-"""Finds numbers and booleans that change when they become text: Helm reads `1.10` as 1.1 and `yes` as true."""
+"""Report numbers and booleans that change when converted to strings: Helm reads `1.10` as 1.1 and `yes` as true."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,19 +10,19 @@ from chartgen.schema import nodes
 from chartgen.values import helm_scalar, tree
 from chartgen.values.source import Source
 
-# maps whose values the chart converts to text; in others, the schema and Kubernetes require text
-_TEXTS = ("extraEnvironmentVars", "nodeMeta")
+# maps whose values the chart converts to strings; elsewhere, the schema and Kubernetes require strings
+_STRING_MAPS = ("extraEnvironmentVars", "nodeMeta")
 
 
 def check(user: Mapping[str, Any], sources: Sequence[Source]) -> Iterator[Finding]:
-    """A warning for each value in such a map whose text differs from the file."""
+    """Warn about each number or boolean in a string map whose converted form differs from what the file says."""
     for path, value in _texts(user):
         spans = values.value_spans_of(path, sources)
-        found = re.match(r"[\w.+-]+", spans[0].text[spans[0].column - 1 :]) if spans and spans[0].text else None
-        written, becomes = found[0] if found else "", helm_scalar.go_text(value)
-        # only if the file has the value itself at this place, not an anchor or alias
-        if written and written != becomes and helm_scalar.plain(written) == value:
-            message = f"{dotted(path)} is text, and Helm changes {written} to {becomes}"
+        match = re.match(r"[\w.+-]+", spans[0].text[spans[0].column - 1 :]) if spans and spans[0].text else None
+        written, converted = match[0] if match else "", helm_scalar.go_text(value)
+        # only if the file has the literal value at this location, not an anchor or alias
+        if written and written != converted and helm_scalar.plain(written) == value:
+            message = f"{dotted(path)} is text, and Helm changes {written} to {converted}"
             hint = f'quote it: "{written}"'
             yield Finding("text-respelt", message, path=path, spans=spans, hint=hint, fix=Fix("replace", path, written))
 
@@ -30,5 +30,5 @@ def check(user: Mapping[str, Any], sources: Sequence[Source]) -> Iterator[Findin
 def _texts(user: Mapping[str, Any]) -> Iterator[tuple[Path, Any]]:
     for path, value in tree.walk(user, into_lists=False):
         is_number = isinstance(value, (bool, int, float))
-        if is_number and len(path) > 1 and path[-2] in _TEXTS and nodes.at(path[:-1]) is not None:
+        if is_number and len(path) > 1 and path[-2] in _STRING_MAPS and nodes.at(path[:-1]) is not None:
             yield path, value

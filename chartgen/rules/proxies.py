@@ -1,4 +1,4 @@
-"""Rules about proxies, which containers get as environment variables."""
+"""Rules about HTTP proxy environment variables."""
 
 from collections.abc import Iterator, Mapping
 from ipaddress import ip_address, ip_network
@@ -11,85 +11,94 @@ from chartgen.rules.settings import Values
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
-_EXCEPTIONS = "127.0.0.1,10.0.0.0/8,.svc"
+_EXAMPLE_NO_PROXY = "127.0.0.1,10.0.0.0/8,.svc"
 
 
 class _Variable(NamedTuple):
-    """An environment variable. `text` is None if its value is in a Secret, a ConfigMap or the pod."""
+    """An environment variable. `text` is None if the value comes from `valueFrom`."""
 
     path: Path
     name: str
     text: str | None
 
 
-def proxy_without_exceptions(v: Values, s: Facts) -> Unwise:
+def proxy_without_exceptions(values: Values, facts: Facts) -> Unwise:
     """Programs send calls inside the cluster to the proxy too, except to what `NO_PROXY` names.
 
     Consul's components call the servers and Kubernetes by IP address, so `NO_PROXY` needs the networks of pods and services, not
     only names. With TLS, the readiness probe of servers and client agents calls the agent itself through curl.
     """
     reported = set()
-    for workload, variables in _environments(v, s):
-        proxies = (each for each in variables if each.name in ("HTTPS_PROXY", "HTTP_PROXY") and each.text != "")
-        proxy, given = next(proxies, None), [each for each in variables if each.name == "NO_PROXY"]
-        exceptions = [each.text for each in given]
+    for workload, variables in _iter_environments(values, facts):
+        proxies = (
+            variable for variable in variables if variable.name in ("HTTPS_PROXY", "HTTP_PROXY") and variable.text != ""
+        )
+        proxy, no_proxy_variables = (
+            next(proxies, None),
+            [variable for variable in variables if variable.name == "NO_PROXY"],
+        )
+        exceptions = [variable.text for variable in no_proxy_variables]
         if proxy is None or None in exceptions or proxy.path in reported:
             continue
-        missing = [*_missing(v, s, workload, proxy, ",".join(filter(None, exceptions)))]
+        missing = [*_find_missing_exceptions(values, facts, workload, proxy, ",".join(filter(None, exceptions)))]
         if missing:
             reported.add(proxy.path)
-            unnamed = " and ".join(missing)
-            message = f"{proxy.name} is set, but NO_PROXY does not name {unnamed}: these calls go to the proxy too"
-            hint = _with_exceptions(v, proxy.path, [each.path for each in given]).in_words(
-                f'set NO_PROXY as well, such as "{_EXCEPTIONS}" with the networks of your cluster'
+            destinations = " and ".join(missing)
+            message = f"{proxy.name} is set, but NO_PROXY does not name {destinations}: these calls go to the proxy too"
+            hint = _suggest_no_proxy(values, proxy.path, [variable.path for variable in no_proxy_variables]).in_words(
+                f'set NO_PROXY as well, such as "{_EXAMPLE_NO_PROXY}" with the networks of your cluster'
             )
             yield RuleFinding(message, (proxy.path,), hint)
 
 
-def _with_exceptions(v: Values, proxy: Path, given: list[Path]) -> Hint:
-    """Sets `NO_PROXY` where it is, or else beside the proxy."""
-    path = given[-1] if given else (*proxy[:-1], "NO_PROXY")
+def _suggest_no_proxy(values: Values, proxy_path: Path, no_proxy_paths: list[Path]) -> Hint:
+    """Return a hint to update the existing `NO_PROXY`, or else to add it next to the proxy variable."""
+    path = no_proxy_paths[-1] if no_proxy_paths else (*proxy_path[:-1], "NO_PROXY")
     if path[0] != "pods":
-        return choose(path, _EXCEPTIONS)
-    if given:
-        return choose((*path, "value"), _EXCEPTIONS)
-    return choose(path[:-1], [*tree.at(v, path[:-1]), {"name": "NO_PROXY", "value": _EXCEPTIONS}])
+        return choose(path, _EXAMPLE_NO_PROXY)
+    if no_proxy_paths:
+        return choose((*path, "value"), _EXAMPLE_NO_PROXY)
+    return choose(path[:-1], [*tree.at(values, path[:-1]), {"name": "NO_PROXY", "value": _EXAMPLE_NO_PROXY}])
 
 
-def _missing(v: Values, s: Facts, workload: str, proxy: _Variable, exceptions: str) -> Iterator[str]:
-    """What the containers call that `NO_PROXY` should name, and does not."""
-    named = [part.strip() for part in exceptions.split(",")]
-    if "*" in named:
+def _find_missing_exceptions(
+    values: Values, facts: Facts, workload: str, proxy: _Variable, exceptions: str
+) -> Iterator[str]:
+    """Yield the destinations that a workload calls and that `NO_PROXY` should list but does not."""
+    entries = [entry.strip() for entry in exceptions.split(",")]
+    if "*" in entries:
         return
-    networks = [network for network in map(_network, named) if network]
-    itself = ip_address("::1" if s.dual_stack else "127.0.0.1")
-    if s.tls and workload in ("server", "client") and not any(itself in network for network in networks):
-        yield str(itself)
-    # of their own accord, servers ask Kubernetes about logins, and client agents about servers to join
-    calls_kubernetes = {"server": s.acls, "client": "provider=k8s" in str(v["client"]["join"])}
+    networks = [network for network in map(_network, entries) if network]
+    loopback = ip_address("::1" if facts.dual_stack else "127.0.0.1")
+    if facts.tls and workload in ("server", "client") and not any(loopback in network for network in networks):
+        yield str(loopback)
+    # servers call Kubernetes to verify logins, and client agents call it to discover servers
+    calls_kubernetes = {"server": facts.acls, "client": "provider=k8s" in str(values["client"]["join"])}
     if (proxy.path[0] == "pods" or calls_kubernetes[workload]) and all(network.is_loopback for network in networks):
         yield "the networks of pods and services"
 
 
 def _network(text: str) -> Any:
-    """The network of an entry of `NO_PROXY`; None for a name."""
+    """Parse a `NO_PROXY` entry as an IP network; return None for a host name."""
     try:
         return ip_network(text, strict=False)
     except ValueError:
         return None
 
 
-def _environments(v: Values, s: Facts) -> Iterator[tuple[str, list[_Variable]]]:
-    """The variables that the values give to the containers of each workload, which has its name in `pods`."""
-    pods = v.get("pods") or {}
+def _iter_environments(values: Values, facts: Facts) -> Iterator[tuple[str, list[_Variable]]]:
+    """Yield each workload's key in `pods`, with the environment variables that the values set for it."""
+    pods = values.get("pods") or {}
     for workload in dict.fromkeys(("server", "client", *pods)):
-        place = (workload, "extraEnvironmentVars")
-        own = v[workload][place[1]] if workload in ("server", "client") and s.on(workload) else None
-        texts = own.items() if isinstance(own, Mapping) else ()
-        variables = [_Variable((*place, name), name.upper(), str(text or "")) for name, text in texts]
+        extra_path = (workload, "extraEnvironmentVars")
+        extra_variables = (
+            values[workload][extra_path[1]] if workload in ("server", "client") and facts.on(workload) else None
+        )
+        pairs = extra_variables.items() if isinstance(extra_variables, Mapping) else ()
+        variables = [_Variable((*extra_path, name), name.upper(), str(text or "")) for name, text in pairs]
         for section in dict.fromkeys((workload, "defaults")):
-            for position, one in enumerate(tree.at(pods, (section, "env")) or ()):
-                text = None if one.get("valueFrom") else str(one.get("value") or "")
+            for position, env_var in enumerate(tree.at(pods, (section, "env")) or ()):
+                text = None if env_var.get("valueFrom") else str(env_var.get("value") or "")
                 path = ("pods", section, "env", position)
-                variables.append(_Variable(path, str(one.get("name")).upper(), text))
+                variables.append(_Variable(path, str(env_var.get("name")).upper(), text))
         yield workload, variables

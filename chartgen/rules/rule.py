@@ -1,4 +1,4 @@
-"""What a rule is and finds, and what several rules find."""
+"""The types that define a rule, and helpers for findings that several rules share."""
 
 from collections.abc import Callable, Iterator, Mapping
 from types import FunctionType, ModuleType
@@ -12,11 +12,11 @@ from chartgen.schema.facts import Facts
 
 
 class RuleFinding(NamedTuple):
-    """Values that contradict each other.
+    """A problem that a rule found in the values.
 
-    `paths` are shown in this order, `hint` says what to write instead. `inside` is an offset in the text at the
-    first path. A `doubtful` finding is only a warning in strict mode too, because the values may be right; if
-    the official chart refuses them, it stays an error.
+    `paths` are shown in order, and `hint` says what to write instead. `inside` is an offset into the string at the
+    first path. A `doubtful` finding is only a warning, even in strict mode, because the values may be correct; it stays
+    an error if the official chart rejects them.
     """
 
     message: str
@@ -28,35 +28,38 @@ class RuleFinding(NamedTuple):
 
 
 Rule = Callable[[Values, Facts], Iterator[RuleFinding]]
-# The return type of a rule says how bad its findings are (`Weight` explains these words). Functions with another one are no rules.
+# A rule's return annotation sets its severity (see `Weight`). Functions with any other annotation are not rules.
 Refused: TypeAlias = Annotated[Iterator[RuleFinding], "refused"]
 Harmful: TypeAlias = Annotated[Iterator[RuleFinding], "harmful"]
 Unwise: TypeAlias = Annotated[Iterator[RuleFinding], "unwise"]
-_WEIGHTS: Mapping[Any, Weight] = {Refused: "refused", Harmful: "harmful", Unwise: "unwise"}
+_SEVERITIES: Mapping[Any, Weight] = {Refused: "refused", Harmful: "harmful", Unwise: "unwise"}
 
 
 def rules_in(module: ModuleType) -> dict[str, tuple[Weight, Rule]]:
-    """The rules in a module, each with its weight, by their slugs: their names with hyphens."""
-    found: dict[str, tuple[Weight, Rule]] = {}
+    """Return the (severity, rule) pairs of a module, by finding code: the function name with hyphens."""
+    rules: dict[str, tuple[Weight, Rule]] = {}
     for name, value in vars(module).items():
-        returned = value.__annotations__.get("return") if isinstance(value, FunctionType) else None
-        if returned in _WEIGHTS:
-            found[name.replace("_", "-")] = _WEIGHTS[returned], value
-    return found
+        annotation = value.__annotations__.get("return") if isinstance(value, FunctionType) else None
+        if annotation in _SEVERITIES:
+            rules[name.replace("_", "-")] = _SEVERITIES[annotation], value
+    return rules
 
 
-def needs(path: str, missing: str, message: str, *also: Hint) -> RuleFinding:
-    """A setting that is on needs one that is off. That one needs what `also` says."""
-    return RuleFinding(message, (path, missing), together(set_to(missing, True), *also) | set_to(path, False))
+def needs(path: str, missing: str, message: str, *prerequisites: Hint) -> RuleFinding:
+    """Report that the enabled value at `path` requires the disabled value at `missing`.
+
+    `prerequisites` are the further changes that enabling `missing` requires.
+    """
+    return RuleFinding(message, (path, missing), together(set_to(missing, True), *prerequisites) | set_to(path, False))
 
 
 def turned_on(values: Values, *paths: str) -> list[Hint]:
-    """Turns on those of the settings that are off."""
+    """Return a hint to enable each of the given values that is disabled."""
     return [set_to(path, True) for path in off(values, *paths)]
 
 
 def needed_by_tls(values: Values, facts: Facts) -> list[Hint]:
-    """Sets what TLS needs and is not set, if no job creates it: with Vault, or with external servers."""
+    """Return hints for the unset values that TLS requires when no job creates a CA (Vault or external servers)."""
     needed = {}
     if facts.vault:
         needed = {
@@ -71,7 +74,7 @@ def needed_by_tls(values: Values, facts: Facts) -> list[Hint]:
 
 
 def half_given(values: Values, section: str, what: str) -> Iterator[RuleFinding]:
-    """A finding if only one of `secretName` and `secretKey` is set in a section."""
+    """Report a Secret reference that sets only one of `secretName` and `secretKey`."""
     paths = (f"{section}.secretName", f"{section}.secretKey")
     missing = [path for path in paths if not at(values, path)]
     if len(missing) == 1:

@@ -1,4 +1,4 @@
-"""Reads settings for rules."""
+"""Helpers that rules use to read values."""
 
 import json
 from collections.abc import Iterator, Mapping
@@ -11,12 +11,12 @@ Values: TypeAlias = Mapping[str, Any]
 
 
 def at(values: Values, path: str) -> Any:
-    """The value at a dotted path; None if there is none."""
+    """Return the value at a dotted path, or None if there is none."""
     return tree.at(values, path.split("."))
 
 
 def gateways(values: Values, section: str) -> Iterator[tuple[Path, Values]]:
-    """(path, own settings) of each gateway in a section."""
+    """Yield (path, values) for each gateway in a section, without the inherited defaults."""
     for position, gateway in enumerate(values[section]["gateways"] or ()):
         if isinstance(gateway, Mapping):
             yield (section, "gateways", position), gateway
@@ -36,28 +36,29 @@ class IngressService(NamedTuple):
 def list_ingress_services(values: Values) -> Iterator[IngressService]:
     """Yield the effective Service of each ingress gateway."""
     for path, gateway in gateways(values, "ingressGateways"):
-        own = gateway.get("service") or {}
+        service = gateway.get("service") or {}
         type_path, ports_path = (
-            (*(path if own.get(key) else ("ingressGateways", "defaults")), "service", key) for key in ("type", "ports")
+            (*(path if service.get(key) else ("ingressGateways", "defaults")), "service", key)
+            for key in ("type", "ports")
         )
-        kind, ports = tree.at(values, type_path), tree.at(values, ports_path) or []
-        yield IngressService(path, gateway.get("name"), kind, type_path, ports, ports_path)
+        service_type, ports = tree.at(values, type_path), tree.at(values, ports_path) or []
+        yield IngressService(path, gateway.get("name"), service_type, type_path, ports, ports_path)
 
 
 def off(values: Values, *paths: str) -> list[str]:
-    """Those of the settings that are off."""
+    """Return the paths whose values are disabled or unset."""
     return [path for path in paths if not at(values, path)]
 
 
 def names_option(values: Values, component: str, *options: str) -> bool:
-    """True if the component's extraConfig contains one of these options of the agent."""
+    """Return whether a component's `extraConfig` mentions any of the given agent options."""
     config = values[component]["extraConfig"]
     text = config if isinstance(config, str) else json.dumps(config, default=str)
     return any(f'"{option}"' in text for option in options)
 
 
 def loads_files(values: Values, component: str) -> bool:
-    """True if the agents load a Secret or ConfigMap as configuration. Its content is not known here."""
+    """Return whether the agents load configuration from a Secret or ConfigMap, whose content chartgen cannot see."""
     volumes = values[component]["extraVolumes"]
     return any(
         isinstance(volume, Mapping) and bool(volume.get("load"))
@@ -66,7 +67,7 @@ def loads_files(values: Values, component: str) -> bool:
 
 
 def whole_number(value: Any) -> int:
-    """`value` as Helm's function `int` converts it: 0 if it is not a number."""
+    """Convert a value to an integer as Helm's `int` function does; return 0 if it is not a number."""
     try:
         return int(float(value)) if value is not None else 0
     except (TypeError, ValueError, OverflowError):

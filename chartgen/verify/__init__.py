@@ -1,4 +1,4 @@
-"""Checks the rendered objects of a chart: their references to each other, and what Kubernetes refuses."""
+"""Validate a chart's rendered objects: their references to each other, and whether Kubernetes accepts them."""
 
 from collections.abc import Mapping
 
@@ -16,23 +16,23 @@ def check(
     *,
     schemas: bool = False,
 ) -> list[Finding]:
-    """Everything that is wrong with the objects of a chart.
+    """Run all checks on the rendered objects of a chart.
 
-    `merged` has the user's values, where text with YAML is replaced by its content. `removed` has the places of the patches that
-    removed objects, by the objects' names. With `schemas`, this includes what the strict schemas of that version of Kubernetes
-    refuse (without a version: the newest).
+    `merged` holds the user's values, with embedded YAML strings parsed. `removed` maps the name of each object that a
+    patch removed to the location of that patch. With `schemas`, also validate against the strict schemas of the
+    Kubernetes `version` (default: the newest).
     """
     if refused.has_malformed_object(rendered.documents, version):
         # the other checks rely on the types of fields
         return refused.check(rendered.documents, merged, version)
     broken = refused.broken(rendered.documents, version)
     readable = [document for document in rendered.documents if document not in broken]
-    found = references.check(rendered.documents, merged, rendered.secrets, broken, removed)
-    found += network.check(readable)
-    found += refused.check(rendered.documents, merged, version)
-    found += images.check(readable, merged)
-    found += clusters.in_restricted_namespace(readable, merged)
-    found += clusters.on_openshift(rendered.documents, merged, version)
+    findings = references.check(rendered.documents, merged, rendered.secrets, broken, removed)
+    findings += network.check(readable)
+    findings += refused.check(rendered.documents, merged, version)
+    findings += images.check(readable, merged)
+    findings += clusters.in_restricted_namespace(readable, merged)
+    findings += clusters.on_openshift(rendered.documents, merged, version)
     if schemas:
-        found += admission.check(rendered.documents, version, merged)
-    return found
+        findings += admission.check(rendered.documents, version, merged)
+    return findings

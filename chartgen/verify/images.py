@@ -17,7 +17,7 @@ from chartgen.values import Merged, tree
 from chartgen.verify import origin
 from chartgen.verify.needs import readable
 
-# a message names at most this many features
+# the maximum number of features listed in a message
 _MAX_NAMED = 3
 _MISMATCHES = ("control-plane-without-commands", "images-of-other-releases", "incompatible-image")
 

@@ -1,4 +1,4 @@
-"""What a Kubernetes object refers to."""
+"""Extract the references that a Kubernetes object makes."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -14,13 +14,13 @@ _POLICIES = {"podsecuritypolicies": "PodSecurityPolicy", "securitycontextconstra
 _REFERENCES = {
     "secretKeyRef": "Secret", "configMapKeyRef": "ConfigMap", "secretRef": "Secret", "configMapRef": "ConfigMap",
 }  # fmt: skip
-_OF_RELEASE = placeholder(".Release.Namespace")
+_RELEASE_NAMESPACE = placeholder(".Release.Namespace")
 # $(NAME), which Kubernetes replaces; scripts contain $(command) in lower case. $$ escapes a dollar sign
 _VARIABLE = r"\$\$|\$\(([A-Z_][A-Z0-9_]*)\)"
 
 
 class Need(NamedTuple):
-    """Something that an object refers to: another object, or with `is_object` false something in its own pods."""
+    """A reference to another object or, if `is_object` is false, to something within the same pod."""
 
     kind: str
     name: Any
@@ -28,8 +28,11 @@ class Need(NamedTuple):
 
 
 class Pod(NamedTuple):
-    """The pods of an object: their labels, the names of their ports, what they refer to, and the variables that they use but do not
-    define."""
+    """A summary of a pod template.
+
+    `ports` holds the port names, `needs` the references, and `undefined` the environment variables that are used but
+    not defined.
+    """
 
     namespace: str
     labels: Mapping[str, Any]
@@ -40,12 +43,12 @@ class Pod(NamedTuple):
 
 
 def of_object(document: Document) -> Iterator[Need]:
-    """What an object refers to, except for its pods."""
+    """Yield the references of an object, except those in its pod template."""
     match document.kind:
         case "RoleBinding" | "ClusterRoleBinding":
-            yield from _binding(document)
+            yield from _find_binding_needs(document)
         case "Role" | "ClusterRole":
-            yield from _role(document)
+            yield from _find_role_needs(document)
         case "Secret":
             annotations = document.data["metadata"].get("annotations") or {}
             if account := annotations.get("kubernetes.io/service-account.name"):
@@ -56,12 +59,12 @@ def of_object(document: Document) -> Iterator[Need]:
 
 
 def pod(document: Document) -> Pod | None:
-    """The pods that an object creates; None for other objects."""
-    # documents with a ready text are definitions of custom resources, which create none; it takes long to parse them
-    place = None if document.text else template_path(document.data)
-    if place is None:
+    """Summarize the pod template of an object; return None if the object creates no pods."""
+    # pre-rendered documents are CRDs, which create no pods and are slow to parse
+    path = None if document.text else template_path(document.data)
+    if path is None:
         return None
-    template = tree.at(document.data, place)
+    template = tree.at(document.data, path)
     spec = template["spec"]
     containers = [*(spec.get("initContainers") or ()), *(spec.get("containers") or ())]
     ports = [port.get("name") for container in containers for port in container.get("ports") or ()]
@@ -70,62 +73,62 @@ def pod(document: Document) -> Pod | None:
         labels=template.get("metadata", {}).get("labels") or {},
         containers=containers,
         ports=frozenset(filter(None, ports)),
-        needs=[*_of_pod(spec, containers)],
-        undefined=[need for container in containers for need in _undefined_variables(container)],
+        needs=[*_find_pod_needs(spec, containers)],
+        undefined=[need for container in containers for need in _find_undefined_variables(container)],
     )
 
 
 def namespace(document: Document) -> str:
-    """The namespace of an object; "" if it is that of the release."""
-    given = str(document.head["metadata"].get("namespace") or "")
-    return "" if given == _OF_RELEASE else given
+    """Return the namespace of an object, or "" for the release namespace."""
+    name = str(document.head["metadata"].get("namespace") or "")
+    return "" if name == _RELEASE_NAMESPACE else name
 
 
 def readable(text: str) -> str:
-    """The text for people, who call each placeholder the release."""
+    """Format a string for messages by replacing each placeholder with `RELEASE`."""
     return PLACEHOLDER.sub("RELEASE", text)
 
 
 def readable_labels(selector: Mapping[str, Any]) -> str:
-    """The labels of a selector for people, without those that all pods of the release have."""
-    own = {key: value for key, value in selector.items() if not PLACEHOLDER.fullmatch(str(value))}
-    return ", ".join(f"{key}={value}" for key, value in (own or selector).items())
+    """Format a selector for messages, omitting placeholder labels (shared by all pods) if it has any others."""
+    distinctive = {key: value for key, value in selector.items() if not PLACEHOLDER.fullmatch(str(value))}
+    return ", ".join(f"{key}={value}" for key, value in (distinctive or selector).items())
 
 
 def variables(text: Any) -> list[str]:
-    """The variables that Kubernetes replaces in a text."""
+    """Return the names of the `$(NAME)` variables that Kubernetes expands in a string."""
     return [name for name in re.findall(_VARIABLE, text) if name] if isinstance(text, str) else []
 
 
-def _undefined_variables(container: Mapping[str, Any]) -> Iterator[Need]:
-    """Variables that the container uses, but does not define before."""
+def _find_undefined_variables(container: Mapping[str, Any]) -> Iterator[Need]:
+    """Yield the variables that a container uses without defining them first."""
     if container.get("envFrom"):
         return
-    names: set[Any] = set()
+    defined: set[Any] = set()
     for variable in container.get("env") or ():
         for name in variables(variable.get("value")):
-            if name not in names:
+            if name not in defined:
                 yield Need(f"variable for {variable['name']}", name, is_object=False)
-        names.add(variable.get("name"))
+        defined.add(variable.get("name"))
     for text in (*(container.get("command") or ()), *(container.get("args") or ())):
         for name in variables(text):
-            if name not in names:
+            if name not in defined:
                 yield Need("variable", name, is_object=False)
 
 
-def _binding(document: Document) -> Iterator[Need]:
+def _find_binding_needs(document: Document) -> Iterator[Need]:
     role = document.data["roleRef"]
-    # roles of Kubernetes itself start with system:
+    # the names of built-in roles start with `system:`
     if not role["name"].startswith("system:"):
         yield Need(role["kind"], role["name"])
     for subject in document.data.get("subjects") or ():
-        # accounts in other namespaces do not belong to the release
-        here = not subject.get("namespace") or PLACEHOLDER.fullmatch(subject["namespace"])
-        if subject["kind"] == "ServiceAccount" and here:
+        # service accounts in other namespaces do not belong to the release
+        is_in_release_namespace = not subject.get("namespace") or PLACEHOLDER.fullmatch(subject["namespace"])
+        if subject["kind"] == "ServiceAccount" and is_in_release_namespace:
             yield Need("ServiceAccount", subject["name"])
 
 
-def _role(document: Document) -> Iterator[Need]:
+def _find_role_needs(document: Document) -> Iterator[Need]:
     for rule in document.data.get("rules") or ():
         for resource in rule.get("resources") or ():
             kind = _POLICIES.get(resource)
@@ -133,20 +136,20 @@ def _role(document: Document) -> Iterator[Need]:
                 yield Need(str(kind), name)
 
 
-def _of_pod(spec: Mapping[str, Any], containers: Sequence[Mapping[str, Any]]) -> Iterator[Need]:
+def _find_pod_needs(spec: Mapping[str, Any], containers: Sequence[Mapping[str, Any]]) -> Iterator[Need]:
     if account := spec.get("serviceAccountName"):
         yield Need("ServiceAccount", account)
-    yield from _objects_of(spec.get("volumes") or ())
+    yield from _find_volume_needs(spec.get("volumes") or ())
     for container in containers:
-        yield from _from_environment(container)
-        own = {port.get("name") for port in container.get("ports") or ()}
-        for port in _probe_ports(container):
-            if port not in own:
+        yield from _find_environment_needs(container)
+        port_names = {port.get("name") for port in container.get("ports") or ()}
+        for port in _list_probe_ports(container):
+            if port not in port_names:
                 yield Need("port of its container", port, is_object=False)
 
 
-def _objects_of(volumes: Iterable[Mapping[str, Any]]) -> Iterator[Need]:
-    """The objects in volumes without which the pod cannot start."""
+def _find_volume_needs(volumes: Iterable[Mapping[str, Any]]) -> Iterator[Need]:
+    """Yield the objects that volumes require for the pod to start."""
     for volume in volumes:
         projected = volume.get("projected") or {}
         for source in (volume, *(projected.get("sources") or ())):
@@ -160,7 +163,7 @@ def _objects_of(volumes: Iterable[Mapping[str, Any]]) -> Iterator[Need]:
                 yield Need("PersistentVolumeClaim", claim.get("claimName"))
 
 
-def _from_environment(container: Mapping[str, Any]) -> Iterator[Need]:
+def _find_environment_needs(container: Mapping[str, Any]) -> Iterator[Need]:
     variables = [variable.get("valueFrom") or {} for variable in container.get("env") or ()]
     for source in (*variables, *(container.get("envFrom") or ())):
         for key, kind in _REFERENCES.items():
@@ -168,10 +171,10 @@ def _from_environment(container: Mapping[str, Any]) -> Iterator[Need]:
                 yield Need(kind, source[key].get("name"))
 
 
-def _probe_ports(container: Mapping[str, Any]) -> Iterator[str]:
-    """The names of ports that a container's probes use."""
+def _list_probe_ports(container: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the named ports that a container's probes use."""
     for probe in ("startupProbe", "livenessProbe", "readinessProbe"):
-        for way in ("httpGet", "tcpSocket", "grpc"):
-            port = ((container.get(probe) or {}).get(way) or {}).get("port")
+        for handler in ("httpGet", "tcpSocket", "grpc"):
+            port = ((container.get(probe) or {}).get(handler) or {}).get("port")
             if isinstance(port, str):
                 yield port

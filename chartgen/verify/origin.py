@@ -1,4 +1,4 @@
-"""Finds the user's value from which a part of an object comes."""
+"""Trace part of a rendered object back to the user's value that produced it."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -14,86 +14,101 @@ from chartgen.values import Merged, tree
 
 
 def value_path(document: Document, path: Path, part: Any, user: Mapping[str, Any]) -> Path:
-    """The path of the user's value that most likely became `part` of an object at `path`; () if there is none.
+    """Return the path of the user's value that most likely produced `part` at `path`; () if there is none.
 
-    Among the values that the object's template read and that contain the part, the one whose path has the most names in common
-    with `path` is chosen, and the last of several.
+    Candidates are the values that the object's template read and that contain the part. The one whose path shares the
+    most keys with `path` wins. Ties go to the longest common suffix, then the shortest path, then the last candidate.
     """
     field = path[-1] if path else ""
     names = {name for name in path if isinstance(name, str)}
-    nearest: tuple[int, int, int, Path] = (-1, 0, 0, ())
-    above = {read[:length] for read in document.reads for length in range(len(read))}
-    for value_at, value in tree.walk(user):
-        was_read = value_at in above or any(value_at[:length] in document.reads for length in range(len(value_at) + 1))
-        if not value_at or not was_read:
+    best: tuple[int, int, int, Path] = (-1, 0, 0, ())
+    read_ancestors = {read[:length] for read in document.reads for length in range(len(read))}
+    for candidate_path, value in tree.walk(user):
+        was_read = candidate_path in read_ancestors or any(
+            candidate_path[:length] in document.reads for length in range(len(candidate_path) + 1)
+        )
+        if not candidate_path or not was_read:
             continue
         # names are keys in some values, and the chart adds a prefix to those of volumes
-        named = field == "name" and (
-            value_at[-1] == part or (value_at[-1] == field and str(part).endswith(f"-{value}"))
+        is_name_match = field == "name" and (
+            candidate_path[-1] == part or (candidate_path[-1] == field and str(part).endswith(f"-{value}"))
         )
-        if named or (_is_named_after(value_at[-1], field) and value == part) or _contains(value, field, part):
-            component = re.sub(r"[A-Z]", lambda match: "-" + match[0].lower(), str(value_at[0]))
-            common = 2 * len(names.intersection(value_at)) + document.template.startswith(component)
-            common += (
-                sum(word.lower() in str(part) for word in re.findall("[A-Z]?[a-z]+", str(value_at[1:-1])))
-                if named
+        if (
+            is_name_match
+            or (_is_named_after(candidate_path[-1], field) and value == part)
+            or _has_part(value, field, part)
+        ):
+            component = re.sub(r"[A-Z]", lambda match: "-" + match[0].lower(), str(candidate_path[0]))
+            score = 2 * len(names.intersection(candidate_path)) + document.template.startswith(component)
+            score += (
+                sum(word.lower() in str(part) for word in re.findall("[A-Z]?[a-z]+", str(candidate_path[1:-1])))
+                if is_name_match
                 else 0
             )
-            found = (common, _shared(path[::-1], value_at[::-1]), -len(value_at), value_at)
-            nearest = max(found, nearest, key=lambda each: each[:3])
-    return nearest[3]
+            candidate = (
+                score,
+                _count_common_prefix(path[::-1], candidate_path[::-1]),
+                -len(candidate_path),
+                candidate_path,
+            )
+            best = max(candidate, best, key=lambda ranked: ranked[:3])
+    return best[3]
 
 
 def _is_named_after(key: str | int, field: str | int) -> bool:
-    """True if the field has the value's name, or ends with it, as `containerPort` does with `port`."""
+    """Return whether a field name equals or ends with a value's key, as `containerPort` ends with `port`."""
     return key == field or (isinstance(key, str) and str(field).lower().endswith(key.lower()))
 
 
 def find(document: Document, path: Path, part: Any, merged: Merged) -> tuple[Path, tuple[Span, ...]]:
-    """The path of the user's value from which a part of an object comes, and its place in a file.
+    """Return the path and source location of the user's value that produced part of an object.
 
-    If a patch has changed the part, or the object is from a file of patches, this is the place there, and the path is ().
+    If a patch changed the part, or the object is an extra manifest, return () and the location in that file.
     """
     patches = [(mark.path, mark.span) for mark in document.marks if mark.span is not None]
-    near = [each for each in patches if _shared(path, each[0]) == min(len(path), len(each[0]))]
-    if document.written and not any(place for place, _ in near):
+    overlapping = [patch for patch in patches if _count_common_prefix(path, patch[0]) == min(len(path), len(patch[0]))]
+    if document.written and not any(source_path for source_path, _ in overlapping):
         return (), (written_at(document.written, path),)
-    place = () if near else value_path(document, path, part, merged.user)
-    if patches and not place:
+    source_path = () if overlapping else value_path(document, path, part, merged.user)
+    if patches and not source_path:
         # only patches can cause errors in a patched object
-        return (), (max(near or patches, key=lambda each: (_shared(path, each[0]), len(each[0])))[1],)
-    # a part that is missing is missing in the value, too
-    existing = next(length for length in range(len(path), -1, -1) if tree.at(document.data, path[:length]) is not None)
-    if place and tree.at(merged.user, place) == tree.at(document.data, path[:existing]):
-        place = (*place, *path[existing:])
-    return place, values.value_spans_of(place, merged.sources)
+        return (), (
+            max(overlapping or patches, key=lambda patch: (_count_common_prefix(path, patch[0]), len(patch[0])))[1],
+        )
+    # a field that is missing from the object is also missing from the value
+    existing_depth = next(
+        length for length in range(len(path), -1, -1) if tree.at(document.data, path[:length]) is not None
+    )
+    if source_path and tree.at(merged.user, source_path) == tree.at(document.data, path[:existing_depth]):
+        source_path = (*source_path, *path[existing_depth:])
+    return source_path, values.value_spans_of(source_path, merged.sources)
 
 
-def hint(document: Document, place: Path, spans: Sequence[Span]) -> str:
-    """What to do about an error in an object; "" if `find` has found its cause."""
-    return "" if place or spans else f"{document.template} creates it; please report this with your values"
+def hint(document: Document, source_path: Path, spans: Sequence[Span]) -> str:
+    """Return a hint to report the error as a bug, or "" if `find` traced it to the user's input."""
+    return "" if source_path or spans else f"{document.template} creates it; please report this with your values"
 
 
 def written_at(spans: Mapping[Path, Span], path: Path) -> Span:
-    """The place of a field of the user's object, or of the nearest part above it."""
+    """Return the location of a field in an extra manifest, or that of its nearest ancestor."""
     return next(spans[path[:length]] for length in range(len(path), -1, -1) if path[:length] in spans)
 
 
 def spans_of_text(document: Document, text: str) -> tuple[Span, ...]:
-    """The place of a text in an object that the user wrote; () for other objects."""
+    """Return the location of a string in an extra manifest; () for other objects."""
     if not document.written:
         return ()
     path = next((path for path, value in tree.walk(document.data) if value == text), ())
     return (written_at(document.written, path),)
 
 
-def _shared(path: Path, other: Path) -> int:
-    """With how many equal steps both paths begin."""
+def _count_common_prefix(path: Path, other: Path) -> int:
+    """Return the length of the common prefix of two paths."""
     return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(path, other, strict=False)))
 
 
-def _contains(value: Any, field: str | int, part: Any) -> bool:
-    """True if a value is the part, or is text that contains it as YAML or in a template."""
+def _has_part(value: Any, field: str | int, part: Any) -> bool:
+    """Return whether a value equals the part, or is a string that contains it literally, as YAML or in a template."""
     if not isinstance(value, str):
         return isinstance(value, (dict, list)) and value == part
     if value == part or (isinstance(part, str) and len(part) > 3 and part.strip() in value):
