@@ -1,4 +1,4 @@
-"""The schema of the values, as data: defaults, sections, types, descriptions."""
+"""The values schema as data: defaults, sections, types and descriptions."""
 
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -12,64 +12,64 @@ from chartgen.values.reads import Section
 
 # the first word of `errorMessage` and `patternErrorMessage` in the schema
 EXPECTED = "Expected "
-# the key of a part that is only for editors; it contains what replaces this part for everybody else
+# marks an editor-only subschema; its value holds the keywords that replace the subschema everywhere else
 FOR_EDITORS = "x-for-editors"
 
 
 def of_release(name: str) -> bytes:
-    """A generated file of the release of Consul that applies; files of older releases are in a folder with its name."""
+    """Read a generated schema file for the current Consul version. Older versions have their own subdirectories."""
     release = releases.current()
-    folder = "" if release == releases.newest() else f"{release.name}/"
-    return bundle.read(f"schema/{folder}{name}")
+    directory = "" if release == releases.newest() else f"{release.name}/"
+    return bundle.read(f"schema/{directory}{name}")
 
 
 @releases.cached
-def _table(name: str) -> dict[str, Any]:
-    """The data of a generated file of the release that applies. Do not change it: all callers share it."""
-    loaded: dict[str, Any] = json.loads(of_release(f"{name}.json"))
-    return loaded
+def _load_table(name: str) -> dict[str, Any]:
+    """Load a generated JSON file for the current Consul version. The result is shared; do not mutate it."""
+    table: dict[str, Any] = json.loads(of_release(f"{name}.json"))
+    return table
 
 
 def defaults() -> dict[str, Any]:
-    """The default of every value, nested."""
-    return _table("defaults")
+    """Return the default values as a nested map."""
+    return _load_table("defaults")
 
 
 def sections() -> dict[str, Any]:
-    """All sections, nested. Everything else is a setting."""
-    return _table("sections")
+    """Return the tree of sections. Every key that is not in it holds a value."""
+    return _load_table("sections")
 
 
 def shape() -> dict[str, Any]:
-    """The schema without descriptions."""
-    return _table("shapes")
+    """Return the JSON Schema without descriptions."""
+    return _load_table("shapes")
 
 
 def texts() -> dict[str, str]:
-    """The format of the text, `yaml` or `json`, in each setting where text may replace a map or list."""
-    return _table("texts")
+    """Return the format, `yaml` or `json`, of each value that accepts a string instead of a map or list."""
+    return _load_table("texts")
 
 
 @releases.cached
 def document() -> dict[str, Any]:
-    """The JSON Schema of the values (draft-07) with descriptions, but without the parts that are only for editors."""
-    loaded: dict[str, Any] = json.loads(of_release("values.schema.json"), object_hook=_plain)
-    return loaded
+    """Return the JSON Schema (draft-07) of the values, with descriptions but without editor-only subschemas."""
+    json_schema: dict[str, Any] = json.loads(of_release("values.schema.json"), object_hook=_strip_editor_schemas)
+    return json_schema
 
 
-def _plain(node: dict[str, Any]) -> dict[str, Any]:
+def _strip_editor_schemas(node: dict[str, Any]) -> dict[str, Any]:
     for keyword in ("allOf", "anyOf"):
-        parts = node.get(keyword)
-        if isinstance(parts, list) and FOR_EDITORS in parts[-1]:
-            node.update(parts.pop()[FOR_EDITORS])
-            if not parts:
+        subschemas = node.get(keyword)
+        if isinstance(subschemas, list) and FOR_EDITORS in subschemas[-1]:
+            node.update(subschemas.pop()[FOR_EDITORS])
+            if not subschemas:
                 del node[keyword]
     return node
 
 
 @releases.cached
 def not_built() -> tuple[str, ...]:
-    """The dotted paths of the settings that chartgen accepts at their default only."""
+    """Return the dotted paths of the values that chartgen accepts only at their defaults."""
     return tuple(json.loads(of_release("not_built.json")))
 
 
@@ -80,93 +80,96 @@ def find_not_built(path: Path) -> str | None:
 
 @releases.cached
 def texts_of(kind: str) -> tuple[str, ...]:
-    """The dotted paths of the settings whose text has this format, `yaml` or `json`."""
-    return tuple(path for path, holds in texts().items() if holds == kind)
+    """Return the dotted paths of the values that accept a string in the format `kind`, `yaml` or `json`."""
+    return tuple(path for path, embedded_format in texts().items() if embedded_format == kind)
 
 
 @releases.cached
 def below(section: str) -> tuple[str, ...]:
-    """The dotted paths of the settings in a section and its subsections."""
+    """Return the dotted paths of the values in a section and its subsections."""
     path = tuple(section.split("."))
     return tuple(map(dotted, tree.leaves(tree.at(defaults(), path), path)))
 
 
 @releases.cached
 def referring(definition: str) -> tuple[str, ...]:
-    """The dotted paths of the settings that use a shared definition of `schema/_defs.yaml`."""
+    """Return the dotted paths of the values that reference a shared definition in `schema/_defs.yaml`."""
     reference = {"$ref": f"#/$defs/{definition}"}
 
     def walk(node: Mapping[str, Any], path: Path) -> Iterator[str]:
         if reference in (node, *node.get("allOf", ())):
             yield dotted(path)
-        for key, below in node.get("properties", {}).items():
-            yield from walk(below, (*path, key))
+        for key, child in node.get("properties", {}).items():
+            yield from walk(child, (*path, key))
 
     return tuple(walk(shape(), ()))
 
 
 def complete(effective: Mapping[str, Any]) -> dict[str, Any]:
-    """Effective values in which a default that a null removed is None, so that templates can read it."""
-    return _filled(effective, defaults(), removed=True)
+    """Return the effective values with None for each default that a null removed, so templates can read the key."""
+    return _fill_missing(effective, defaults(), removed=True)
 
 
 def settled(effective: Mapping[str, Any]) -> dict[str, Any]:
-    """Effective values in the order of the defaults, with None for all settings without a value.
+    """Return the effective values in the order of the defaults, with None for each omitted key that defaults to null.
 
-    Whether such a setting is missing or null makes no difference to templates.
+    Templates treat such a key the same whether it is missing or null.
     """
-    return _filled(effective, defaults(), removed=False)
+    return _fill_missing(effective, defaults(), removed=False)
 
 
-def _filled(given: Mapping[str, Any], standard: Mapping[str, Any], *, removed: bool) -> dict[str, Any]:
-    """The values in the order of `standard`, with None where it has None, and with `removed` for all missing keys."""
-    whole: dict[str, Any] = {}
-    for key, default in standard.items():
-        if key in given:
-            value = given[key]
+def _fill_missing(values: Mapping[str, Any], default_values: Mapping[str, Any], *, removed: bool) -> dict[str, Any]:
+    """Order values like their defaults, adding None for missing keys that default to None.
+
+    With `removed`, add None for all other missing keys too.
+    """
+    filled: dict[str, Any] = {}
+    for key, default in default_values.items():
+        if key in values:
+            value = values[key]
         elif default is None or removed:
-            # a section without defaults is there even if it was removed
+            # a section without defaults exists even if a null removed it
             value = {} if unset(default) else None
         else:
             continue
         is_section = isinstance(default, dict) and isinstance(value, dict)
-        # a section that is the default is complete; settled values are copied, as programs may change them
+        # a default section is already complete; `settled` still copies it, because callers may mutate the result
         is_complete = removed and value is default
-        whole[key] = _filled(value, default, removed=removed) if is_section and not is_complete else value
-    return {**whole, **{key: value for key, value in given.items() if key not in whole}}
+        filled[key] = _fill_missing(value, default, removed=removed) if is_section and not is_complete else value
+    return {**filled, **{key: value for key, value in values.items() if key not in filled}}
 
 
 def without(effective: Mapping[str, Any], wrong: Iterable[Path]) -> dict[str, Any]:
-    """The effective values, with the defaults in place of the wrong ones. What has no default is left out."""
-    whole: dict[str, Any] = dict(effective)
-    # later items of a list first, as removing one moves those after it
+    """Reset the values at the `wrong` paths to their defaults, dropping any value that has no default."""
+    repaired: dict[str, Any] = dict(effective)
+    # later list items first, because removing an item shifts the following ones
     for path in sorted(wrong, key=str, reverse=True):
         if tree.has(defaults(), path):
-            whole = tree.replaced(whole, path, tree.at(defaults(), path))
-        elif tree.at(whole, path[:-1]) is not None:
-            whole = tree.removed(whole, path)
-    return whole
+            repaired = tree.replaced(repaired, path, tree.at(defaults(), path))
+        elif tree.at(repaired, path[:-1]) is not None:
+            repaired = tree.removed(repaired, path)
+    return repaired
 
 
 def unset(default: Any) -> bool:
-    """True for a section in which no value has a default."""
+    """Return whether `default` is a section in which every value defaults to null."""
     return isinstance(default, dict) and bool(default) and all(value is None for value in default.values())
 
 
 def view(complete: Mapping[str, Any], aside: Collection[Path] = (), shared: reads.Reads | None = None) -> Section:
-    """Complete values as rules and templates get them.
+    """Wrap complete values in the access-tracking view that rules and templates read.
 
-    Reading a value in `aside`, or a section with one, raises SetAside.
+    Reading a value in `aside`, or a section that contains such a value, raises `SetAside`.
     """
     return reads.view(complete, sections(), aside, shared)
 
 
 @releases.cached
 def leaves() -> dict[Path, Any]:
-    """The default of every setting and section, by path."""
+    """Return the default of every value and section, by path."""
     return {path: default for path, default in tree.walk(defaults(), into_lists=False) if path}
 
 
 def removed_defaults(user: Mapping[str, Any]) -> list[Path]:
-    """The settings whose default the user removes with null."""
+    """Return the paths whose defaults the user removes with null."""
     return [path for path, value in tree.walk(user) if value is None and tree.at(defaults(), path) is not None]

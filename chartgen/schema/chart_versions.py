@@ -1,7 +1,7 @@
 """The keys and defaults of every version of the official chart.
 
-`tools/chart_versions.py` writes the table, `schema/chart_versions.json`, and describes its format. The table is loaded by the
-first query.
+`tools/chart_versions.py` writes the table, `schema/chart_versions.json`, and describes its format. The table is loaded
+by the first query.
 """
 
 import re
@@ -22,7 +22,7 @@ def list_versions() -> tuple[str, ...]:
 
 
 def find_version(text: str) -> str | None:
-    """Return the recorded version that stands for a version such as `1.6.3`, or None if no chart has that minor version.
+    """Return the recorded version for a version such as `1.6.3`, or None if no chart has that minor version.
 
     A patch version that is not recorded resolves to the one before it, or else to the first of its minor version.
     """
@@ -76,7 +76,7 @@ def list_affected_versions(path: Path, value: Any, key: Path, since: str | None 
     return [
         version
         for version in versions
-        if not all(tree.same(leaf, _load_history(place).get(version)) for place, leaf in leaves.items())
+        if not all(tree.same(leaf, _load_history(leaf_path).get(version)) for leaf_path, leaf in leaves.items())
     ]
 
 

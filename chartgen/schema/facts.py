@@ -1,4 +1,4 @@
-"""Facts that follow from the values, such as which components are on. Rules and templates read them."""
+"""Facts derived from the values for rules and templates, such as which components are enabled."""
 
 import re
 from collections.abc import Callable, Iterable, Mapping
@@ -15,87 +15,87 @@ T = TypeVar("T")
 
 
 def switched_on(value: Any, parent: Any) -> bool:
-    """The state of a switch. `"-"` means the value of `parent`; other values count as in Go templates."""
+    """Resolve a boolean value: `"-"` inherits from `parent`; any other value has Go template truthiness."""
     return bool(parent) if value == "-" else bool(value)
 
 
-def _is_set(*paths: str) -> bool:
-    """A fact: whether the values at these paths are on, or are not empty."""
-    return cast(bool, fact(lambda settings: all(_at(settings, path) for path in paths)))
+def _make_truthy_fact(*paths: str) -> bool:
+    """Create a fact that is true if all values at the dotted paths are true or non-empty."""
+    return cast(bool, fact(lambda facts: all(_get_value(facts, path) for path in paths)))
 
 
-def _is_on(switch: str, parent: str) -> bool:
-    """A fact: the state of the switch at a path. `"-"` means the value at the path `parent`."""
-    return cast(bool, fact(lambda settings: switched_on(_at(settings, switch), _at(settings, parent))))
+def _make_enabled_fact(path: str, parent_path: str) -> bool:
+    """Create a fact for the boolean at a dotted path, where `"-"` inherits the value at `parent_path`."""
+    return cast(bool, fact(lambda facts: switched_on(_get_value(facts, path), _get_value(facts, parent_path))))
 
 
-def _is_secret(path: str) -> bool:
-    """A fact: whether the section at a path names a Secret, or path in Vault, and the key in it."""
-    return _is_set(f"{path}.secretName", f"{path}.secretKey")
+def _make_secret_fact(path: str) -> bool:
+    """Create a fact that is true if the section at a path specifies both a Secret (or Vault path) and a key."""
+    return _make_truthy_fact(f"{path}.secretName", f"{path}.secretKey")
 
 
-def _at(settings: "Facts", path: str) -> Any:
-    return reduce(getitem, path.split("."), settings.values)
+def _get_value(facts: "Facts", path: str) -> Any:
+    return reduce(getitem, path.split("."), facts.values)
 
 
-# the end of the names of its definitions
+# the name suffix of Gateway API CRDs
 _GATEWAY_API = ".gateway.networking.k8s.io"
 
 
 class Facts:
-    """The components that are on, and other facts that several rules or templates need.
+    """The enabled components, and other derived facts that several rules or templates need.
 
-    Each fact is computed when it is first read, from effective values in which every setting exists.
+    Each fact is computed on first access, from effective values in which every key exists.
     """
 
     def __init__(self, values: Section, written: Section | None = None) -> None:
         self.values = values
-        # rules get YAML strings in `values` as data; these are the same values with the strings as the user wrote them
+        # rules see YAML strings parsed in `values`; `written` keeps the strings as the user wrote them
         self.written = values if written is None else written
-        # by the function that computes it: the value of a fact, and the paths of the values from which it was computed
+        # each fact's result and the paths that it read, keyed by the function that computes it
         self._facts: dict[Callable[[Facts], Any], tuple[Any, frozenset[Path]]] = {}
 
     def once(self, function: Callable[["Facts"], T]) -> T:
-        """The result of a function, which is called once. Each caller counts as reading the values that the function read."""
+        """Return the cached result of `function`, and record the values that it read as read by the caller too."""
         if function not in self._facts:
             self._facts[function] = self.values.reads.of(lambda: function(self))
         value: T
-        value, read = self._facts[function]
-        self.values.reads.paths |= read
+        value, read_paths = self._facts[function]
+        self.values.reads.paths |= read_paths
         return value
 
     def on(self, section: str) -> bool:
-        """True if the component of this section is on, or has no switch."""
+        """Return whether a section's component is enabled. A section without an `enabled` key counts as enabled."""
         name = re.sub("[A-Z]", lambda capital: "_" + capital[0].lower(), section)
         has_fact = isinstance(vars(Facts).get(name), fact)
         return bool(getattr(self, name) if has_fact else self.values[section].get("enabled", True))
 
-    server = _is_on("server.enabled", "global.enabled")
-    client = _is_on("client.enabled", "global.enabled")
-    connect_inject = _is_on("connectInject.enabled", "global.enabled")
-    sync_catalog = _is_on("syncCatalog.enabled", "global.enabled")
-    ui = _is_on("ui.enabled", "global.enabled")
-    ui_metrics = _is_on("ui.metrics.enabled", "global.metrics.enabled")
-    dns = _is_on("dns.enabled", "connectInject.transparentProxy.defaultEnabled")
-    dns_redirection = _is_on("dns.enableRedirection", "connectInject.transparentProxy.defaultEnabled")
-    dns_proxy = _is_on("dns.proxy.enabled", "global.enabled")
-    mesh_gateway = _is_set("meshGateway.enabled")
-    ingress_gateways = _is_set("ingressGateways.enabled")
-    terminating_gateways = _is_set("terminatingGateways.enabled")
-    telemetry_collector = _is_set("telemetryCollector.enabled")
-    external_servers = _is_set("externalServers.enabled")
-    cni = _is_set("connectInject.cni.enabled")
-    tls = _is_set("global.tls.enabled")
-    acls = _is_set("global.acls.manageSystemACLs")
-    vault = _is_set("global.secretsBackend.vault.enabled")
-    namespaces = _is_set("global.enableConsulNamespaces")
-    partitions = _is_set("global.adminPartitions.enabled")
-    openshift = _is_set("global.openshift.enabled")
-    pod_security_policies = _is_set("global.enablePodSecurityPolicies")
+    server = _make_enabled_fact("server.enabled", "global.enabled")
+    client = _make_enabled_fact("client.enabled", "global.enabled")
+    connect_inject = _make_enabled_fact("connectInject.enabled", "global.enabled")
+    sync_catalog = _make_enabled_fact("syncCatalog.enabled", "global.enabled")
+    ui = _make_enabled_fact("ui.enabled", "global.enabled")
+    ui_metrics = _make_enabled_fact("ui.metrics.enabled", "global.metrics.enabled")
+    dns = _make_enabled_fact("dns.enabled", "connectInject.transparentProxy.defaultEnabled")
+    dns_redirection = _make_enabled_fact("dns.enableRedirection", "connectInject.transparentProxy.defaultEnabled")
+    dns_proxy = _make_enabled_fact("dns.proxy.enabled", "global.enabled")
+    mesh_gateway = _make_truthy_fact("meshGateway.enabled")
+    ingress_gateways = _make_truthy_fact("ingressGateways.enabled")
+    terminating_gateways = _make_truthy_fact("terminatingGateways.enabled")
+    telemetry_collector = _make_truthy_fact("telemetryCollector.enabled")
+    external_servers = _make_truthy_fact("externalServers.enabled")
+    cni = _make_truthy_fact("connectInject.cni.enabled")
+    tls = _make_truthy_fact("global.tls.enabled")
+    acls = _make_truthy_fact("global.acls.manageSystemACLs")
+    vault = _make_truthy_fact("global.secretsBackend.vault.enabled")
+    namespaces = _make_truthy_fact("global.enableConsulNamespaces")
+    partitions = _make_truthy_fact("global.adminPartitions.enabled")
+    openshift = _make_truthy_fact("global.openshift.enabled")
+    pod_security_policies = _make_truthy_fact("global.enablePodSecurityPolicies")
 
     @fact
     def dual_stack(self) -> Any:
-        """Pods also listen on IPv6 addresses, which releases before 2.0 cannot. It can be an install-time value."""
+        """Whether pods also listen on IPv6, which requires Consul 2.0. May be an install-time value."""
         return releases.at_least("2.0") and self.values["global"]["dualStack"]["enabled"]
 
     @fact
@@ -105,43 +105,43 @@ class Facts:
 
     @fact
     def acl_init(self) -> bool:
-        """The ACL job runs if the release has the servers, or manages the ACLs of external ones."""
+        """Whether the ACL Job runs: the chart manages ACLs, for its own servers or for external servers."""
         return self.acls and (self.server or self.external_servers)
 
     @fact
     def tls_init(self) -> bool:
-        """A job of the release creates certificates, unless they come from Vault or the user."""
-        own = self.server and self.tls and not self.vault
-        return own and not self.values["server"]["serverCert"]["secretName"]
+        """Whether a Job creates the server certificates, because neither Vault nor the user provides them."""
+        needs_certificates = self.server and self.tls and not self.vault
+        return needs_certificates and not self.values["server"]["serverCert"]["secretName"]
 
-    # the user has set a CA certificate and its key, with which the jobs sign certificates
-    own_ca = _is_set("global.tls.caCert.secretName", "global.tls.caKey.secretName")
+    # the user provides the CA certificate and key with which the Jobs sign certificates
+    own_ca = _make_truthy_fact("global.tls.caCert.secretName", "global.tls.caKey.secretName")
     # the certificates of external servers are from a public CA
-    system_roots = _is_set("externalServers.enabled", "externalServers.useSystemRoots")
+    system_roots = _make_truthy_fact("externalServers.enabled", "externalServers.useSystemRoots")
 
     @fact
     def ca_mounted(self) -> bool:
-        """Pods get the CA from a Secret, not from Vault or the system."""
+        """Whether pods mount the CA from a Secret, rather than using Vault or the system roots."""
         return self.tls and not self.vault and not self.system_roots
 
     @fact
     def ca_path(self) -> str:
-        """The path of the servers' CA in pods: written by Vault's agent, or mounted."""
+        """The path of the server CA certificate in pods, either written by Vault Agent or mounted."""
         return "/vault/secrets/serverca.crt" if self.vault else "/consul/tls/ca/tls.crt"
 
     @fact
     def ca_file(self) -> str | None:
-        """The file with the CA in pods; None without TLS, or with a public CA."""
+        """The CA file in pods, or None without TLS or with a public CA."""
         return self.ca_path if self.tls and not self.system_roots else None
 
     @fact
     def plain_http(self) -> bool:
-        """Agents accept HTTP without TLS."""
+        """Whether agents accept HTTP without TLS."""
         return not (self.tls and self.values["global"]["tls"]["httpsOnly"])
 
     @fact
     def outside_host(self) -> str | None:
-        """The address of external servers; None if the release has the servers."""
+        """The first external server host, or None if external servers are disabled."""
         hosts = self.values["externalServers"]["hosts"] if self.external_servers else None
         return (hosts or [""])[0] if self.external_servers else None
 
@@ -151,26 +151,26 @@ class Facts:
 
     @fact
     def api_port(self) -> Any:
-        """The port of the servers' HTTP API, or of HTTPS if TLS is on."""
+        """The port of the servers' HTTP API, or of the HTTPS API if TLS is enabled."""
         if self.external_servers:
             return self.values["externalServers"]["httpsPort"]
         return 8501 if self.tls else 8500
 
-    bootstrap_token_given = _is_secret("global.acls.bootstrapToken")
-    replication_token_given = _is_secret("global.acls.replicationToken")
-    snapshot_config_given = _is_secret("server.snapshotAgent.configSecret")
+    bootstrap_token_given = _make_secret_fact("global.acls.bootstrapToken")
+    replication_token_given = _make_secret_fact("global.acls.replicationToken")
+    snapshot_config_given = _make_secret_fact("server.snapshotAgent.configSecret")
     # the CA of Vault itself is in a Secret
-    vault_ca_given = _is_secret("global.secretsBackend.vault.ca")
-    gossip_key_given = _is_secret("global.gossipEncryption")
+    vault_ca_given = _make_secret_fact("global.secretsBackend.vault.ca")
+    gossip_key_given = _make_secret_fact("global.gossipEncryption")
 
     @fact
     def gossip_encrypted(self) -> bool:
         return bool(self.values["global"]["gossipEncryption"]["autoGenerate"]) or self.gossip_key_given
 
-    license_given = _is_secret("global.enterpriseLicense")
+    license_given = _make_secret_fact("global.enterpriseLicense")
 
-    # servers read the licence when they start; otherwise a job applies it
-    license_loaded = _is_set(
+    # servers load the license at startup; otherwise a Job applies it
+    license_loaded = _make_truthy_fact(
         "global.enterpriseLicense.secretName",
         "global.enterpriseLicense.secretKey",
         "global.enterpriseLicense.enableLicenseAutoload",
@@ -178,40 +178,41 @@ class Facts:
 
     @fact
     def license_beside_servers(self) -> bool:
-        """Client agents and the snapshot agent read the licence too. With ACLs on, they get it from the servers."""
+        """Whether client and snapshot agents also load the license. With ACLs, they get it from the servers."""
         return self.license_loaded and not self.acls
 
-    agent_metrics = _is_set("global.metrics.enabled", "global.metrics.enableAgentMetrics")
-    gateway_metrics = _is_set("global.metrics.enabled", "global.metrics.enableGatewayMetrics")
+    agent_metrics = _make_truthy_fact("global.metrics.enabled", "global.metrics.enableAgentMetrics")
+    gateway_metrics = _make_truthy_fact("global.metrics.enabled", "global.metrics.enableGatewayMetrics")
 
     @fact
     def monitored_gateways(self) -> bool:
-        """Gateways have PodMonitors. Their proxies have metrics only if the injector turns metrics on by default."""
+        """Whether gateways get PodMonitors. Their proxies expose metrics only if the injector's default is on."""
         metrics = self.values["global"]["metrics"]
         by_default = switched_on(self.values["connectInject"]["metrics"]["defaultEnabled"], metrics["enabled"])
         return bool(metrics["podMonitors"]["enabled"] and self.gateway_metrics and by_default)
 
     @fact
     def partition_cluster(self) -> bool:
-        """The cluster is a partition of its own, and its servers are external."""
-        named = self.partitions and self.values["global"]["adminPartitions"]["name"] != "default"
-        return named and not self.server
+        """Whether the cluster is a non-default admin partition that runs no servers."""
+        is_non_default = self.partitions and self.values["global"]["adminPartitions"]["name"] != "default"
+        return is_non_default and not self.server
 
     @fact
     def primary(self) -> str | None:
-        """The primary datacenter of the federation; None without federation, or if it is not set."""
+        """The primary datacenter, or None if it is not set or federation is disabled."""
         federation = self.values["global"]["federation"]
         return (federation["primaryDatacenter"] or None) if federation["enabled"] else None
 
     @fact
     def auth_method(self) -> str:
-        """The end of the name of the auth method with which components log in to this datacenter."""
+        """The name suffix of the auth method with which components log in to this datacenter."""
         return "k8s-component-auth-method"
 
     @fact
     def global_auth_method(self) -> str:
-        """The same for components that write data for all datacenters: they log in to the primary, which has a
-        method for each datacenter.
+        """The name suffix of the auth method for components that write data for all datacenters.
+
+        These components log in to the primary datacenter, which has one auth method per datacenter.
         """
         if not self.primary:
             return self.auth_method
@@ -222,7 +223,7 @@ class Facts:
         """The datacenter of `global_auth_method`."""
         return self.primary or self.values["global"]["datacenter"]
 
-    vault_webhook_certs = _is_set(
+    vault_webhook_certs = _make_truthy_fact(
         "global.secretsBackend.vault.enabled",
         "global.secretsBackend.vault.connectInjectRole",
         "global.secretsBackend.vault.connectInject.tlsCert.secretName",
@@ -235,66 +236,70 @@ class Facts:
 
     @fact
     def gateway_api_managed(self) -> bool:
-        """The chart installs custom resources for gateways and routes."""
+        """Whether the chart manages the CRDs for gateways and routes."""
         gateway = self.values["connectInject"]["apiGateway"]
         return bool(gateway["manageExternalCRDs"] or gateway["manageNonStandardCRDs"])
 
     @fact
     def existing_definitions(self) -> frozenset[str]:
-        """The definitions of the Gateway API that the cluster has from somebody else."""
+        """The Gateway API CRDs that are already in the cluster and managed outside the chart."""
         names = str(self.values["global"]["crds"]["existing"] or "").split()
         return frozenset(name.rpartition("/")[2] for name in names if name.endswith(_GATEWAY_API))
 
     @fact
     def tcp_route_there(self) -> bool:
-        """The cluster has TCPRoute, or gets it from the chart. Without a list of its definitions, only the chart counts."""
+        """Whether the chart installs the TCPRoute CRD or `global.crds.existing` lists it."""
         installed = self.gateway_api_managed and self.values["global"]["installK8sNetworkingCRDs"]
         return bool(installed) or f"tcproutes{_GATEWAY_API}" in self.existing_definitions
 
     @fact
     def watches_tcp_routes(self) -> bool:
-        """The injector watches TCPRoute. It stops if the cluster does not have that kind."""
-        world = self.values["global"]
-        newer = self.openshift and world["openshift"]["isOcpGreaterthan4_18"]
-        requested = (world["openshift"] if self.openshift else world)["crds"]["enableTcpRoute"] and not newer
+        """Whether the injector watches TCPRoute. It exits if the cluster lacks that CRD."""
+        global_values = self.values["global"]
+        is_newer_openshift = self.openshift and global_values["openshift"]["isOcpGreaterthan4_18"]
+        requested = (global_values["openshift"] if self.openshift else global_values)["crds"][
+            "enableTcpRoute"
+        ] and not is_newer_openshift
         return bool(requested) and (self.tcp_route_there or not self.existing_definitions)
 
     @fact
     def _gateway_api_on_openshift(self) -> bool:
-        """Consul's own API group is on for OpenShift.
+        """Whether Consul's own Gateway API group is enabled for OpenShift.
 
-        OpenShift 4.19 and later have the Gateway API, but without TCPRoute. Consul's own group has it.
+        OpenShift 4.19 and later ship the Gateway API without TCPRoute, which Consul's own group provides.
         """
         openshift = self.values["global"]["openshift"]
-        newer = openshift["upgradeTo419From418"] or openshift["isOcpGreaterthan4_18"]
-        requested = openshift["crds"]["consulapi"]["enabled"] or (newer and openshift["crds"]["enableTcpRoute"])
+        is_newer_openshift = openshift["upgradeTo419From418"] or openshift["isOcpGreaterthan4_18"]
+        requested = openshift["crds"]["consulapi"]["enabled"] or (
+            is_newer_openshift and openshift["crds"]["enableTcpRoute"]
+        )
         return bool(self.openshift and requested)
 
     @fact
     def consul_gateway_api(self) -> bool:
-        """The Gateway API in Consul's own API group is on: its controllers and its gateway class."""
+        """Whether the controllers and GatewayClass for Consul's own Gateway API group are enabled."""
         return bool(self.values["global"]["crds"]["consulapi"]["enabled"]) or self._gateway_api_on_openshift
 
     @fact
     def consul_gateway_definitions(self) -> bool:
-        """The chart installs the custom resources of that group.
+        """Whether the chart installs the CRDs of Consul's own Gateway API group.
 
-        On OpenShift, only OpenShift's own settings decide about that, as in the official chart. So the controllers
-        may run without them, which a rule reports.
+        On OpenShift, only the OpenShift values decide this, as in the official chart. The controllers can therefore run
+        without their CRDs, which a rule reports.
         """
         requested = self._gateway_api_on_openshift if self.openshift else self.consul_gateway_api
         return self.gateway_api_managed and requested
 
     @fact
     def several_ports(self) -> bool:
-        """The values decide what becomes of services with several ports."""
+        """Whether multiport registration or a conversion strategy is configured."""
         multiport = self.values["connectInject"]["multiportServiceRegistration"]
         return bool(multiport["enabled"]) or multiport["conversionStrategy"] not in (None, "NONE")
 
     @fact
     def resources(self) -> "_Resources":
-        """Each `resources` in the values that is a map, with its path, also in gateways."""
-        return _resources(self.values, ())
+        """The path and content of every `resources` map in the values, including those of gateways."""
+        return _collect_resources(self.values, ())
 
 
 _Resources: TypeAlias = tuple[tuple[Path, Mapping[str, Any]], ...]
@@ -302,17 +307,17 @@ _Resources: TypeAlias = tuple[tuple[Path, Mapping[str, Any]], ...]
 _WITH_RESOURCES = frozenset(("extraContainers", "gateways", "initContainer", "pods", "resources"))
 
 
-def _resources(node: Any, path: Path) -> _Resources:
-    found: list[tuple[Path, Mapping[str, Any]]] = []
-    keys: Iterable[tuple[Any, Any]]
+def _collect_resources(node: Any, path: Path) -> _Resources:
+    resources: list[tuple[Path, Mapping[str, Any]]] = []
+    entries: Iterable[tuple[Any, Any]]
     if isinstance(node, Section):
-        keys = node.only(_WITH_RESOURCES)
+        entries = node.only(_WITH_RESOURCES)
     else:
-        keys = node.items() if isinstance(node, dict) else enumerate(node)
-    for key, item in keys:
-        here = (*path, key)
+        entries = node.items() if isinstance(node, dict) else enumerate(node)
+    for key, item in entries:
+        item_path = (*path, key)
         if key == "resources" and isinstance(item, (Section, dict)):
-            found.append((here, item))
+            resources.append((item_path, item))
         elif isinstance(item, (Section, dict, list)):
-            found += _resources(item, here)
-    return tuple(found)
+            resources += _collect_resources(item, item_path)
+    return tuple(resources)

@@ -1,7 +1,7 @@
-"""Decides whether values fit a JSON Schema. `schema_errors` explains why they do not.
+"""A fast JSON Schema validator that only decides validity; `schema_errors` explains the failures.
 
 It supports the keywords that `schema/` uses. Importing a general validator takes longer than everything else that
-`chartgen check` does, and is only necessary if there is an error. Tests compare the decisions with jsonschema's.
+`chartgen check` does, and is only necessary if there is an error. Tests compare the results with jsonschema's.
 """
 
 import re
@@ -15,19 +15,20 @@ Definitions: TypeAlias = Mapping[str, Shape]
 
 
 def fits(value: Any, shape: Shape, definitions: Definitions) -> bool:
-    """True if the value fits the schema. `definitions` are the schemas to which `$ref` refers."""
+    """Return whether a value is valid under a schema. `$ref` is resolved in `definitions`."""
     if isinstance(shape, bool):
         return shape
     if "$ref" in shape:
         # in draft-07, keywords beside a reference have no effect
         return fits(value, definitions[str(shape["$ref"]).removeprefix("#/$defs/")], definitions)
-    return all(KEYWORDS[keyword](value, wanted, shape, definitions) for keyword, wanted in shape.items())
+    return all(KEYWORDS[keyword](value, constraint, shape, definitions) for keyword, constraint in shape.items())
 
 
 def matches(pattern: str, text: str) -> bool:
-    """True if the pattern occurs in the text. As in Helm and editors, `$` does not match before a line break.
+    """Return whether a pattern occurs in a string. As in Helm and editors, `$` does not match before a newline.
 
-    Patterns are for names and amounts. Very long text never matches, because Python would need too much memory for it.
+    Patterns are meant for names and quantities. A very long string never matches, because matching would use too much
+    memory.
     """
     if len(text) > MAX_LENGTH:
         return False
@@ -51,50 +52,54 @@ _TYPES: Mapping[str, Callable[[Any], bool]] = {
 }
 
 
-def has_type(value: Any, wanted: str | Sequence[str], *_: Any) -> bool:
-    """True if the value has the type, or one of the types, that a schema names."""
-    return any(_TYPES[kind](value) for kind in ([wanted] if isinstance(wanted, str) else wanted))
+def has_type(value: Any, type_names: str | Sequence[str], *_: Any) -> bool:
+    """Return whether a value has the JSON Schema type, or one of the types, in `type_names`."""
+    return any(_TYPES[type_name](value) for type_name in ([type_names] if isinstance(type_names, str) else type_names))
 
 
-def _properties(value: Any, wanted: Mapping[str, Shape], _: Any, definitions: Definitions) -> bool:
-    known = value.keys() & wanted.keys() if isinstance(value, dict) else ()
-    return all(fits(value[key], wanted[key], definitions) for key in known)
+def _check_properties(value: Any, properties: Mapping[str, Shape], _: Any, definitions: Definitions) -> bool:
+    known_keys = value.keys() & properties.keys() if isinstance(value, dict) else ()
+    return all(fits(value[key], properties[key], definitions) for key in known_keys)
 
 
-def _pattern_properties(value: Any, wanted: Mapping[str, Shape], _: Any, definitions: Definitions) -> bool:
+def _check_pattern_properties(
+    value: Any, shapes_by_pattern: Mapping[str, Shape], _: Any, definitions: Definitions
+) -> bool:
     return not isinstance(value, dict) or all(
         fits(item, shape, definitions)
-        for pattern, shape in wanted.items()
+        for pattern, shape in shapes_by_pattern.items()
         for key, item in value.items()
         if matches(pattern, key)
     )
 
 
-def _additional_properties(value: Any, wanted: Shape, shape: Mapping[str, Any], definitions: Definitions) -> bool:
-    named, patterns = shape.get("properties", {}), shape.get("patternProperties", {})
+def _check_additional_properties(
+    value: Any, additional_shape: Shape, shape: Mapping[str, Any], definitions: Definitions
+) -> bool:
+    properties, patterns = shape.get("properties", {}), shape.get("patternProperties", {})
     return not isinstance(value, dict) or all(
-        fits(item, wanted, definitions)
+        fits(item, additional_shape, definitions)
         for key, item in value.items()
-        if key not in named and not any(matches(pattern, key) for pattern in patterns)
+        if key not in properties and not any(matches(pattern, key) for pattern in patterns)
     )
 
 
-def _each(kind: type[Any], value: Any, wanted: Shape, definitions: Definitions) -> bool:
-    """True if each item of a list, or each key of a map, fits. Values of another type than `kind` do."""
-    return not isinstance(value, kind) or all(fits(item, wanted, definitions) for item in value)
+def _check_members(container_type: type[Any], value: Any, shape: Shape, definitions: Definitions) -> bool:
+    """Return whether all list items or map keys are valid. A value that is not a `container_type` always passes."""
+    return not isinstance(value, container_type) or all(fits(item, shape, definitions) for item in value)
 
 
-def _no_check(*_: Any) -> bool:
-    """For keywords that belong to another one."""
+def _skip_keyword(*_: Any) -> bool:
+    """Accept any value, for keywords that are metadata or are handled elsewhere."""
     return True
 
 
 KEYWORDS: Mapping[str, Callable[[Any, Any, Mapping[str, Any], Definitions], bool]] = {
-    "$defs": _no_check,
-    "$ref": _no_check,
-    "$schema": _no_check,
+    "$defs": _skip_keyword,
+    "$ref": _skip_keyword,
+    "$schema": _skip_keyword,
     "type": has_type,
-    # they are text, booleans and null: true is not 1
+    # the options are strings, booleans and null; compare types so that true does not equal 1
     "enum": lambda value, wanted, *_: any(type(value) is type(option) and value == option for option in wanted),
     "const": lambda value, wanted, *_: type(value) is type(wanted) and value == wanted,
     "minItems": lambda value, wanted, *_: not isinstance(value, list) or len(value) >= wanted,
@@ -102,12 +107,12 @@ KEYWORDS: Mapping[str, Callable[[Any, Any, Mapping[str, Any], Definitions], bool
     "allOf": lambda value, wanted, _, definitions: all(fits(value, shape, definitions) for shape in wanted),
     "anyOf": lambda value, wanted, _, definitions: any(fits(value, shape, definitions) for shape in wanted),
     "not": lambda value, wanted, _, definitions: not fits(value, wanted, definitions),
-    "properties": _properties,
-    "patternProperties": _pattern_properties,
-    "additionalProperties": _additional_properties,
-    "propertyNames": lambda value, wanted, _, definitions: _each(dict, value, wanted, definitions),
+    "properties": _check_properties,
+    "patternProperties": _check_pattern_properties,
+    "additionalProperties": _check_additional_properties,
+    "propertyNames": lambda value, wanted, _, definitions: _check_members(dict, value, wanted, definitions),
     "required": lambda value, wanted, *_: not isinstance(value, dict) or all(key in value for key in wanted),
-    "items": lambda value, wanted, _, definitions: _each(list, value, wanted, definitions),
+    "items": lambda value, wanted, _, definitions: _check_members(list, value, wanted, definitions),
     "pattern": lambda value, wanted, *_: not isinstance(value, str) or matches(wanted, value),
     "minLength": lambda value, wanted, *_: not isinstance(value, str) or len(value) >= wanted,
     "maxLength": lambda value, wanted, *_: not isinstance(value, str) or len(value) <= wanted,

@@ -1,6 +1,7 @@
-"""Guesses how a wrong value was meant: what another tool did not replace, quotes too many or too few, words of other charts.
+"""Hints that guess the intent of an invalid value.
 
-Each hint has the value to write as data, if there is one.
+They cover unexpanded placeholders, extra or missing quotes, and conventions of other charts. A hint carries the
+suggested value as data, if there is one.
 """
 
 import json
@@ -20,155 +21,159 @@ from chartgen.values.source import Source
 
 # placeholders of helmfile, Jinja and others
 _ACTION = r"\{\{.*\}\}|\{%.*%\}|<%.*%>"
-# longer text is not a word
+# longer strings are not looked up as words
 _MAX_LENGTH = 200
 # keys that contain the value itself in other charts
 _VALUE_KEYS = ("size", "value", "enabled", "name")
 NONE = Hint()
 
 
-def write(path: Path, *meant: Any, text: str = "") -> Hint:
-    """Sets the value at the path to one of those that may be meant. `text` says so if it is not `write …`.
+def write(path: Path, *candidates: Any, text: str = "") -> Hint:
+    """Build a hint that sets `path` to one of the candidates. `text` overrides the default `write …` message.
 
-    A value with further mistakes is only named: the next check reports them.
+    A candidate that is itself invalid is mentioned but gets no edit; the next check reports its errors.
     """
-    text = text or "write " + " or ".join(map(shown, meant))
-    return Hint(text, [(Edit(path, value),) for value in meant if _is_right(path, value)]) if meant else NONE
+    text = text or "write " + " or ".join(map(shown, candidates))
+    return Hint(text, [(Edit(path, value),) for value in candidates if _is_valid(path, value)]) if candidates else NONE
 
 
-def _is_right(path: Path, value: Any) -> bool:
-    """True if the setting accepts the value. The build file has other settings, whose values users see next."""
+def _is_valid(path: Path, value: Any) -> bool:
+    """Return whether the schema accepts the value. Paths outside the schema, such as build file keys, always pass."""
     return nodes.at(path) is None or nodes.accepts(path, value)
 
 
 def how_it_happened(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
-    """The hint for a value that another tool or YAML has changed; empty for other values."""
+    """Return a hint for a value that another tool left unexpanded or that YAML misread; otherwise an empty hint."""
     types = types_of(node)
     if isinstance(value, str) and re.search(unfilled.VARIABLE, value):
         return unfilled.HINT
     if isinstance(value, str) and re.search(_ACTION, value):
         return Hint("another tool has to replace {{ … }}: Helm does not expand templates here")
     if isinstance(value, str) and "\n" in value and "object" in types and "string" not in types:
-        content = _content(value)
+        content = _parse_yaml(value)
         text = "remove the | after the key: these lines are a map, not text"
         return write(path, content, text=text) if isinstance(content, dict) else NONE
     if isinstance(value, dict) and list(value.values()) == [None] and "string" in types:
         name = f"{{{next(iter(value))}}}"
-        if _is_right(path, name):
+        if _is_valid(path, name):
             return write(path, name, text=f"quote it: YAML reads {name} as a map")
         return Hint(f"another tool has to replace {name}: check the file that it writes")
     return NONE
 
 
 def without_quotes(path: Path, value: Any, types: str | Sequence[str]) -> Fix | None:
-    """Removes the quotes around a number or boolean."""
+    """Return a fix that unquotes a number or boolean, if `types` allows the result."""
     if not isinstance(value, str):
         return None
-    wanted = {types} if isinstance(types, str) else {*types}
-    if wanted & {"integer", "number"} and re.fullmatch("-?[0-9]{1,18}", value):
+    accepted_types = {types} if isinstance(types, str) else {*types}
+    if accepted_types & {"integer", "number"} and re.fullmatch("-?[0-9]{1,18}", value):
         return Fix("replace", path, int(value))
-    if "boolean" in wanted and value in ("true", "false"):
+    if "boolean" in accepted_types and value in ("true", "false"):
         return Fix("replace", path, value == "true")
     return None
 
 
 def with_quotes(path: Path, value: Any, node: Mapping[str, Any], sources: Sequence[Source]) -> Fix | None:
-    """Adds quotes around a number or boolean that fits as text. The text is the one in the file, such as 1.20."""
+    """Return a fix that quotes a number or boolean that is valid as a string, keeping its spelling, such as 1.20."""
     if not isinstance(value, (bool, int, float)) or "string" not in types_of(node):
         return None
     # Helm reads 2.0 as 2
     if not any(fit.matches(node.get("pattern", ""), text) for text in (shown(value), f"{value}.0")):
         return None
-    return Fix("replace", path, _as_written(path, sources) or shown(value))
+    return Fix("replace", path, _get_source_literal(path, sources) or shown(value))
 
 
-def _as_written(path: Path, sources: Sequence[Source]) -> str:
-    """The number or boolean as it is in the file; "" if it is not there."""
+def _get_source_literal(path: Path, sources: Sequence[Source]) -> str:
+    """Return a number or boolean as it is written in the file, or "" if it is not found."""
     spans = values.value_spans_of(path, sources)
     match = re.match(r"[\w.+-]+", spans[0].text[spans[0].column - 1 :]) if spans else None
     return match[0] if match and helm_scalar.plain(match[0]) != match[0] else ""
 
 
 def of_fix(fix: Fix) -> Hint:
-    """The hint for the result of `without_quotes` or `with_quotes`."""
+    """Build the hint for a fix from `without_quotes` or `with_quotes`."""
     text = "quote it" if isinstance(fix.to, str) else "write it without quotes"
     return write(fix.path, fix.to, text=f"{text}: {shown(fix.to)}")
 
 
 def usual_words(value: Any, node: Mapping[str, Any]) -> list[Any]:
-    """What a word that people often use, such as `on` or `10 GB`, means in this chart."""
-    return [meaning for meaning in _meanings(value) if _fits(meaning, node)]
+    """Return the valid values that a common spelling, such as `on` or `10 GB`, may stand for."""
+    return [meaning for meaning in _guess_meanings(value) if _is_valid_under(meaning, node)]
 
 
-def _meanings(value: Any) -> list[Any]:
-    """What a wrong text may mean, by words and units that people use."""
+def _guess_meanings(value: Any) -> list[Any]:
+    """Return the values that an invalid string may stand for, based on common words and units."""
     if not isinstance(value, str) or len(value) > _MAX_LENGTH:
         return []
-    text, known = value.strip(), bundle.table("words")
-    meant: list[Any] = [word for word in (known["values"].get(text.lower()),) if isinstance(word, str)]
-    meant += [state == "true" for state in ("true", "false") if text.lower() in (state, *known["values"][state])]
-    if amount := re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)\s*([A-Za-z]*)", text):
-        number, unit = amount.groups()
-        meant += [number + other for other in known["units"].get(unit, [unit] if " " in text else [])]
-    return [word for word in (*meant, text) if word != value]
+    text, vocabulary = value.strip(), bundle.table("words")
+    candidates: list[Any] = [word for word in (vocabulary["values"].get(text.lower()),) if isinstance(word, str)]
+    candidates += [
+        state == "true" for state in ("true", "false") if text.lower() in (state, *vocabulary["values"][state])
+    ]
+    if quantity := re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)\s*([A-Za-z]*)", text):
+        number, unit = quantity.groups()
+        candidates += [
+            number + valid_unit for valid_unit in vocabulary["units"].get(unit, [unit] if " " in text else [])
+        ]
+    return [word for word in (*candidates, text) if word != value]
 
 
 def as_usual(path: Path, meanings: Sequence[Any]) -> Hint:
-    """The hint for the result of `usual_words`."""
+    """Build a hint that suggests the likely intended values from `usual_words`."""
     return write(path, *meanings, text="write " + " or ".join(shown(meaning).strip('"') for meaning in meanings))
 
 
-def _fits(value: Any, node: Mapping[str, Any]) -> bool:
+def _is_valid_under(value: Any, node: Mapping[str, Any]) -> bool:
     import jsonschema
 
     return bool(jsonschema.Draft7Validator({**node, "$defs": document()["$defs"]}).is_valid(value))
 
 
 def of_slip(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
-    """The hint for a value that another tool or YAML has changed, or for a word that means another one here."""
+    """Return a hint for an unexpanded or misread value, or for a common spelling of a valid value."""
     return how_it_happened(path, value, node) or as_usual(path, usual_words(value, node))
 
 
 def list_or_map(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
-    """The hint for a list without `-`, a map with `-`, or an item that is only a name."""
+    """Return a hint for a list without `-`, a map with `-`, or a bare name where a map is expected."""
     types, items = types_of(node), resolved(node).get("items", {})
     if isinstance(value, Mapping) and value and "array" in types:
         if types_of(items) == ["string"]:
-            return _names_only(path, [*value], node)
-        if {"name", "value"} <= _parts(items).keys() and "name" not in value:
+            return _suggest_names_only(path, [*value], node)
+        if {"name", "value"} <= _get_properties(items).keys() and "name" not in value:
             return write(path, [{"name": name, "value": item} for name, item in value.items()])
         return write(path, [value], text="it is a list: write a - before the first key, and indent the others")
     if isinstance(value, list) and value and "object" in types and all(isinstance(item, Mapping) for item in value):
         if all(item.keys() == {"name", "value"} for item in value):
             return write(path, {str(item["name"]): item["value"] for item in value})
-        whole = {key: part for item in value for key, part in item.items()}
-        return write(path, whole, text="it is a map, not a list: remove the -")
-    return write(path, item) if "object" in types and (item := _as_item(value, node)) != value else NONE
+        merged = {key: part for item in value for key, part in item.items()}
+        return write(path, merged, text="it is a map, not a list: remove the -")
+    return write(path, item) if "object" in types and (item := _wrap_scalar(value, node)) != value else NONE
 
 
-def _names_only(path: Path, names: Any, node: Mapping[str, Any]) -> Hint:
-    """The hint for names with values, where only the names are accepted."""
-    if not _fits(names, node):
+def _suggest_names_only(path: Path, names: Any, node: Mapping[str, Any]) -> Hint:
+    """Return a hint for name-value pairs where only names are accepted."""
+    if not _is_valid_under(names, node):
         return NONE
-    above = tuple(part for part in path if isinstance(part, str))
-    why = bundle.table("words")["names_only"].get(dotted(above), "")
+    key_path = tuple(part for part in path if isinstance(part, str))
+    reason = bundle.table("words")["names_only"].get(dotted(key_path), "")
     text = f"write only the name{'s' * isinstance(names, list)}: {shown(names)}"
-    return write(path, names, text=f"{text}; {why}" if why else text)
+    return write(path, names, text=f"{text}; {reason}" if reason else text)
 
 
 def single_value(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
-    """The hint for a map where this chart has one value, such as the parts of an image's name."""
+    """Return a hint for a map where the chart expects a scalar, such as an image split into repository and tag."""
     if not isinstance(value, Mapping):
         return NONE
     is_item = len(path) > 1 and isinstance(path[-1], int)
-    # an item of `paths` that has the value below `path`
+    # for example, an item of `paths` may hold its value under the key `path`
     keys = (*([str(path[-2]).removesuffix("s")] if is_item else []), *_VALUE_KEYS)
-    start = "write " if is_item else f"it is a single value: write {path[-1]}: "
+    prefix = "write " if is_item else f"it is a single value: write {path[-1]}: "
     for key in keys:
-        if key in value and _fits(value[key], node):
-            return write(path, value[key], text=start + shown(value[key]))
+        if key in value and _is_valid_under(value[key], node):
+            return write(path, value[key], text=prefix + shown(value[key]))
     if is_item and len(value) == 1:
-        return _names_only(path, next(iter(value)), node)
+        return _suggest_names_only(path, next(iter(value)), node)
     if isinstance(value.get("repository"), str) and "tag" in value:
         image = f"{value['repository']}:{value['tag']}"
         return write(path, image, text=f"it is a single text: write {path[-1]}: {shown(image)}")
@@ -178,45 +183,45 @@ def single_value(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
 
 
 def inside_section(path: Path, value: Any) -> Hint:
-    """The hint for a value that replaces a section but belongs to a setting in it."""
+    """Return a hint for a scalar that replaces a section but belongs to a key inside it."""
     if not isinstance(value, (bool, int, str)):
         return NONE
-    # a word such as `on` is a switch
-    value = next((meaning for meaning in _meanings(value) if isinstance(meaning, bool)), value)
-    edits = [Edit(setting, value) for setting in _settings_for(path, value)]
+    # treat a word such as `on` as a boolean
+    value = next((meaning for meaning in _guess_meanings(value) if isinstance(meaning, bool)), value)
+    edits = [Edit(target, value) for target in _find_candidate_keys(path, value)]
     text = " or ".join(f"{dotted(edit.path)}: {shown(value)}" for edit in edits)
     return Hint(f"did you mean {text}?", [(edit,) for edit in edits]) if edits else NONE
 
 
-def _settings_for(section: Path, value: Any) -> list[Path]:
-    """The settings in a section that the value may be for; nothing if there are more than two."""
-    known = {name: resolved(child) for name, child in _parts(nodes.known(section) or {}).items()}
+def _find_candidate_keys(section: Path, value: Any) -> list[Path]:
+    """Return the paths in a section that the value may be meant for, or none if there are more than two."""
+    properties = {name: resolved(child) for name, child in _get_properties(nodes.known(section) or {}).items()}
     names: list[str]
     if isinstance(value, bool):
-        names = [name for name in ("enabled", "defaultEnabled", "manageSystemACLs") if name in known]
+        names = [name for name in ("enabled", "defaultEnabled", "manageSystemACLs") if name in properties]
     else:
-        names = [name for name, child in known.items() if value in child.get("enum", ())]
+        names = [name for name, child in properties.items() if value in child.get("enum", ())]
         names = names or [
             name
-            for name, child in known.items()
+            for name, child in properties.items()
             if nodes.how_well_fits(child, value) == Fit.RIGHT and not {"object", "array"} & {*types_of(child)}
         ]
     return [(*section, name) for name in names] if len(names) <= 2 else []
 
 
 def is_single_item(value: Any, types: Iterable[str]) -> bool:
-    """True for a text or number where only a list is accepted."""
+    """Return whether a non-empty scalar was given where only a list is accepted."""
     return bool(value) and not isinstance(value, (dict, list)) and {*types} - {"null"} == {"array"}
 
 
 def items_in(text: Any) -> list[Any] | None:
-    """The list in a text such as `[a, b]`; None for other values."""
-    data = _content(text) if isinstance(text, str) and text.strip().startswith("[") else None
+    """Parse a string such as `[a, b]` as a list; return None for any other value."""
+    data = _parse_yaml(text) if isinstance(text, str) and text.strip().startswith("[") else None
     return data if isinstance(data, list) else None
 
 
-def _content(text: str) -> Any:
-    """The data of a text that contains YAML; None if it does not."""
+def _parse_yaml(text: str) -> Any:
+    """Parse a string as YAML; return None on failure."""
     try:
         return source.read_text(text, "text", any_shape=True).data
     except Rejected:
@@ -224,41 +229,46 @@ def _content(text: str) -> Any:
 
 
 def as_items(value: Any, node: Mapping[str, Any]) -> list[Any]:
-    """The value as a list for a node of the schema. Text such as `a, b` becomes several items."""
+    """Convert a value to a list for a schema node, splitting a string such as `a, b` into items."""
     words = re.split(r"\s*,\s*", value) if isinstance(value, str) else []
-    several = words and all(re.fullmatch(r"[\w.:/*-]+", word) for word in words)
-    return [_as_item(item, node.get("items", {})) for item in (words if several else [value])]
+    is_word_list = words and all(re.fullmatch(r"[\w.:/*-]+", word) for word in words)
+    return [_wrap_scalar(item, node.get("items", {})) for item in (words if is_word_list else [value])]
 
 
-def _as_item(value: Any, node: Mapping[str, Any]) -> Any:
-    """The value as an item of a list: in a map, below the first key that accepts it."""
-    simple = not isinstance(value, (Mapping, list))
-    return next(({key: value} for key, part in _parts(node).items() if simple and _fits(value, part)), value)
+def _wrap_scalar(value: Any, node: Mapping[str, Any]) -> Any:
+    """Wrap a scalar in a map under the first property that accepts it; otherwise return the value unchanged."""
+    is_scalar = not isinstance(value, (Mapping, list))
+    return next(
+        ({key: value} for key, child in _get_properties(node).items() if is_scalar and _is_valid_under(value, child)),
+        value,
+    )
 
 
-def _parts(node: Mapping[str, Any]) -> Mapping[str, Any]:
-    """The settings in a node of the schema."""
-    parts: Mapping[str, Any] = resolved(node).get("properties", {})
-    return parts
+def _get_properties(node: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the properties of a schema node."""
+    properties: Mapping[str, Any] = resolved(node).get("properties", {})
+    return properties
 
 
 # ---------------------------------------------------------------- flags
 
 
 def in_flag(hint: str, path: Path, written: str) -> Hint | str:
-    """The hint for a value that is `written` in a `--set` flag: the flag that sets the right value."""
+    """Adapt a hint to a value `written` in a `--set` flag, suggesting the corrected flag where possible."""
     if path == ("consul",):
         return Hint("leave out consul: only the values of a parent chart have it")
     if not hint and written.startswith("{"):
         return Hint("braces are a list in this flag: use --set-json")
     # no flag removes a value
-    ways = [way for way in hint.ways if all(edit.value != REMOVED for edit in way)] if isinstance(hint, Hint) else []
-    if ways and all(len(way) == 1 and way[0].path == path for way in ways):
-        return Hint("write " + " or ".join(_flag(way[0]) for way in ways), ways)
+    alternatives = (
+        [edits for edits in hint.ways if all(edit.value != REMOVED for edit in edits)] if isinstance(hint, Hint) else []
+    )
+    if alternatives and all(len(edits) == 1 and edits[0].path == path for edits in alternatives):
+        return Hint("write " + " or ".join(_format_set_flag(edits[0]) for edits in alternatives), alternatives)
     return hint
 
 
-def _flag(edit: Edit) -> str:
+def _format_set_flag(edit: Edit) -> str:
     name = "".join(f"[{part}]" if isinstance(part, int) else "." + part.replace(".", "\\.") for part in edit.path)[1:]
     if isinstance(edit.value, str):
         text = edit.value.replace("\\", "\\\\").replace(",", "\\,")

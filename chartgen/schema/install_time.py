@@ -1,4 +1,4 @@
-"""Finds the settings that are to be install-time values by their names."""
+"""Validation of the names of install-time values."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
@@ -13,12 +13,12 @@ _MAX_SUGGESTED = 3
 
 @releases.cached
 def settings() -> tuple[Path, ...]:
-    """The paths of all settings, without the sections."""
+    """Return the paths of all values, excluding sections."""
     return tuple(path for path in schema.leaves() if not tree.has(schema.sections(), path))
 
 
 def unknown(names: Iterable[str]) -> Iterator[Finding]:
-    """A finding for each name that is not the name of a setting."""
+    """Yield a finding for each dotted name that is unknown or refers to a section."""
     for name in names:
         path = tuple(name.split("."))
         if path in settings():
@@ -32,18 +32,18 @@ def unknown(names: Iterable[str]) -> Iterator[Finding]:
 
 def _suggest_values(section: Path) -> str:
     """Return a hint with the values in a section that can be set at install time."""
-    below = sorted((path for path in settings() if path[: len(section)] == section), key=len)
-    names = [name for name in map(dotted, below) if _can_be_install_time(name)]
+    paths = sorted((path for path in settings() if path[: len(section)] == section), key=len)
+    names = [name for name in map(dotted, paths) if _can_be_install_time(name)]
     if not names:
         return "none of its values can be set at install time"
     return f"specify a value in it, such as {', '.join(names[:_MAX_SUGGESTED])}"
 
 
 def _suggest_spelling(name: str) -> str:
-    near = suggest.closest(name, [*map(dotted, settings())])
-    if near and not _can_be_install_time(near):
-        return f"the closest value is {near}, which must be known at build time"
-    return f"did you mean {near}?" if near else ""
+    suggestion = suggest.closest(name, [*map(dotted, settings())])
+    if suggestion and not _can_be_install_time(suggestion):
+        return f"the closest value is {suggestion}, which must be known at build time"
+    return f"did you mean {suggestion}?" if suggestion else ""
 
 
 def _can_be_install_time(name: str) -> bool:
@@ -53,13 +53,13 @@ def _can_be_install_time(name: str) -> bool:
 
 
 def definitions(node: Any) -> dict[str, Any]:
-    """The definitions to which the schemas in `node` refer, directly or not."""
-    found: dict[str, Any] = {}
-    waiting = [node]
-    while waiting:
-        for _, each in tree.walk(waiting.pop()):
-            name = str(each.get("$ref", "")).removeprefix("#/$defs/") if isinstance(each, Mapping) else ""
-            if name and name not in found:
-                found[name] = schema.shape()["$defs"][name]
-                waiting.append(found[name])
-    return found
+    """Return the `$defs` entries that the schemas in `node` reference, directly or indirectly."""
+    referenced: dict[str, Any] = {}
+    pending = [node]
+    while pending:
+        for _, child in tree.walk(pending.pop()):
+            name = str(child.get("$ref", "")).removeprefix("#/$defs/") if isinstance(child, Mapping) else ""
+            if name and name not in referenced:
+                referenced[name] = schema.shape()["$defs"][name]
+                pending.append(referenced[name])
+    return referenced

@@ -1,4 +1,4 @@
-"""Finds the values in objects of Argo CD, Flux and k3s and in helmfiles that install a chart, and the command to pass them on."""
+"""Hints that extract values from Argo CD, Flux and k3s objects, helmfiles and kustomizations for chartgen."""
 
 import shlex
 from collections.abc import Mapping, Sequence
@@ -14,47 +14,47 @@ from chartgen.values import tree
 _WITHOUT_FLAGS = ("diff", "fix", "migrate", "tidy")
 
 
-class _Input(NamedTuple):
+class _ValuesInput(NamedTuple):
     """A file in a repository, or a command that prints values."""
 
     file: str = ""
     command: str = ""
 
 
-class _Values(NamedTuple):
-    """The values of an object: files and commands, then flags, each in Helm's order."""
+class _InstallerValues(NamedTuple):
+    """The values that an installer passes to Helm: files and commands, then flags, each in Helm's order."""
 
-    inputs: Sequence[_Input] = ()
+    inputs: Sequence[_ValuesInput] = ()
     flags: Sequence[str] = ()
 
 
 def hint(installer: Mapping[str, Any], file: str) -> Hint:
-    """How to run the command with the values of the object in a file; empty for objects that install nothing."""
+    """Return a hint that reruns the command with an object's values; empty if the object installs no chart."""
     kind = installer.get("kind")
     if kind == "Application":
-        found = _argo_cd(installer, ("spec",), file)
+        values = _extract_argo_cd_values(installer, ("spec",), file)
     elif kind == "ApplicationSet":
-        found = _argo_cd(installer, ("spec", "template", "spec"), file)
+        values = _extract_argo_cd_values(installer, ("spec", "template", "spec"), file)
     elif kind == "HelmRelease":
-        found = _flux(installer, file)
+        values = _extract_flux_values(installer, file)
     elif kind in ("HelmChart", "HelmChartConfig"):
-        found = _Values(_printed(installer, ("spec", "valuesContent"), file))
+        values = _InstallerValues(_build_yq_inputs(installer, ("spec", "valuesContent"), file))
     else:
         return Hint()
-    if not any(found):
+    if not any(values):
         return Hint("the object has no values: it installs the chart with its defaults")
-    return _command(found, "pass the values of the object: ")
+    return _command(values, "pass the values of the object: ")
 
 
 def helmfile_hint(helmfile: Mapping[str, Any], file: str) -> Hint:
-    """How to get the values of Consul's release from a helmfile. `helmfile write-values` leaves out what `set` has."""
-    releases = [_map(release) for release in _list(helmfile.get("releases"))]
+    """Return a hint for extracting the Consul release's values. `helmfile write-values` omits the `set` entries."""
+    releases = [_as_map(release) for release in _as_list(helmfile.get("releases"))]
     release = next((release for release in releases if "consul" in str(release.get("chart"))), {})
-    flags = [_set_flag(_map(item)) for item in _list(release.get("set"))]
+    flags = [_format_set_flag(_as_map(item)) for item in _as_list(release.get("set"))]
     if flags and not release.get("values") and not release.get("secrets"):
-        return _command(_Values(flags=flags), "pass the values of the release: ")
-    also = f", except for {' '.join(flags)}" if flags else ""
-    return run(f"helmfile --file {file} write-values", "name the values of the release: ").but(f" writes them{also}")
+        return _command(_InstallerValues(flags=flags), "pass the values of the release: ")
+    caveat = f", except for {' '.join(flags)}" if flags else ""
+    return run(f"helmfile --file {file} write-values", "name the values of the release: ").but(f" writes them{caveat}")
 
 
 def is_kustomization(data: Mapping[str, Any], file: str) -> bool:
@@ -66,23 +66,27 @@ def is_kustomization(data: Mapping[str, Any], file: str) -> bool:
 def suggest_kustomization_values(kustomization: Mapping[str, Any], file: str) -> Hint:
     """Return the command that passes on the values of the Consul chart in a kustomization's `helmCharts`."""
     directory = "/".join(PurePath(file).as_posix().split("/")[:-1])
-    for number, chart in enumerate(map(_map, _list(kustomization.get("helmCharts")))):
-        first, more = (
-            [_in_repository(str(name), directory) for name in names if name]
-            for names in ([chart.get("valuesFile")], _list(chart.get("additionalValuesFiles")))
+    for number, chart in enumerate(map(_as_map, _as_list(kustomization.get("helmCharts")))):
+        main_files, additional_files = (
+            [_resolve_values_file(str(name), directory) for name in names if name]
+            for names in ([chart.get("valuesFile")], _as_list(chart.get("additionalValuesFiles")))
         )
-        inputs = [*first, *_printed(kustomization, ("helmCharts", number, "valuesInline"), shlex.quote(file)), *more]
+        inputs = [
+            *main_files,
+            *_build_yq_inputs(kustomization, ("helmCharts", number, "valuesInline"), shlex.quote(file)),
+            *additional_files,
+        ]
         if inputs and chart.get("name") == "consul":
-            return _command(_Values(inputs), "pass the values of its Consul chart: ")
+            return _command(_InstallerValues(inputs), "pass the values of its Consul chart: ")
     return Hint("Consul's values go in valuesFile or valuesInline under helmCharts; this kustomization has none")
 
 
-def _set_flag(item: Mapping[str, Any]) -> str:
+def _format_set_flag(item: Mapping[str, Any]) -> str:
     flag, value = "--set", _text(item.get("value"))
     if "file" in item:
         flag, value = "--set-file", str(item["file"])
     elif "values" in item:
-        value = f"{{{','.join(map(_text, _list(item['values'])))}}}"
+        value = f"{{{','.join(map(_text, _as_list(item['values'])))}}}"
     assignment = f"{item.get('name')}={value}"
     return f"{flag} {shlex.quote(assignment if flag == '--set-file' else redact_text(assignment))}"
 
@@ -91,82 +95,87 @@ def _text(value: Any) -> str:
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def _command(found: _Values, before: str) -> Hint:
-    """The command line, for a shell such as bash, after some text."""
-    commands = [given.command for given in found.inputs if given.command]
+def _command(values: _InstallerValues, before: str) -> Hint:
+    """Build a hint with a bash command line that passes the values, preceded by the text `before`."""
+    commands = [values_input.command for values_input in values.inputs if values_input.command]
     name = running_command.name()
     if name in _WITHOUT_FLAGS:
         if commands:
             return running_command.piped(commands[-1], before=before)
-        if found.inputs:
-            return run(f"chartgen {name} {shlex.join(given.file for given in found.inputs)}", before)
+        if values.inputs:
+            return run(f"chartgen {name} {shlex.join(values_input.file for values_input in values.inputs)}", before)
         name = "check"
     is_piped = len(commands) == 1
     words = ["chartgen", name]
-    for given in found.inputs:
-        words += ["-f", shlex.quote(given.file) if given.file else "-" if is_piped else f"<({given.command})"]
-    return run((f"{commands[0]} | " if is_piped else "") + " ".join([*words, *found.flags]), before)
+    for values_input in values.inputs:
+        words += [
+            "-f",
+            shlex.quote(values_input.file) if values_input.file else "-" if is_piped else f"<({values_input.command})",
+        ]
+    return run((f"{commands[0]} | " if is_piped else "") + " ".join([*words, *values.flags]), before)
 
 
-def _argo_cd(installer: Mapping[str, Any], spec: tuple[str, ...], file: str) -> _Values:
-    """The values of an Application. Among several sources, the one with Consul's chart counts."""
-    sources = _list(tree.at(installer, (*spec, "sources")))
-    places: list[tuple[str | int, ...]] = [(*spec, "sources", number) for number in range(len(sources))]
+def _extract_argo_cd_values(installer: Mapping[str, Any], spec: tuple[str, ...], file: str) -> _InstallerValues:
+    """Return an Application's values. With multiple sources, prefer the source of the Consul chart."""
+    sources = _as_list(tree.at(installer, (*spec, "sources")))
+    source_paths: list[tuple[str | int, ...]] = [(*spec, "sources", number) for number in range(len(sources))]
 
-    def priority(place: Sequence[str | int]) -> tuple[bool, bool]:
-        source = _map(tree.at(installer, place))
+    def priority(source_path: Sequence[str | int]) -> tuple[bool, bool]:
+        source = _as_map(tree.at(installer, source_path))
         return "consul" in f"{source.get('chart')} {source.get('path')}", bool(source.get("helm"))
 
-    place = max(places, key=priority, default=(*spec, "source"))
-    helm = _map(tree.at(installer, (*place, "helm")))
-    folder = str(tree.at(installer, (*place, "path")) or "")
-    files = [_in_repository(str(name), folder) for name in _list(helm.get("valueFiles"))]
-    # Argo CD ignores the text if there is an object
-    own = "valuesObject" if helm.get("valuesObject") else "values"
+    source_path = max(source_paths, key=priority, default=(*spec, "source"))
+    helm = _as_map(tree.at(installer, (*source_path, "helm")))
+    directory = str(tree.at(installer, (*source_path, "path")) or "")
+    files = [_resolve_values_file(str(name), directory) for name in _as_list(helm.get("valueFiles"))]
+    # Argo CD ignores `values` if `valuesObject` is set
+    inline_key = "valuesObject" if helm.get("valuesObject") else "values"
     flags = []
-    for parameter in map(_map, _list(helm.get("parameters"))):
+    for parameter in map(_as_map, _as_list(helm.get("parameters"))):
         assignment = shlex.quote(f"{parameter.get('name')}={parameter.get('value', '')}")
         flags.append(f"--set{'-string' if parameter.get('forceString') else ''} {assignment}")
-    return _Values([*files, *_printed(installer, (*place, "helm", own), file)], flags)
+    return _InstallerValues([*files, *_build_yq_inputs(installer, (*source_path, "helm", inline_key), file)], flags)
 
 
-def _in_repository(name: str, folder: str) -> _Input:
-    """The path of a values file in its repository, or the download of an address.
+def _resolve_values_file(name: str, directory: str) -> _ValuesInput:
+    """Return a values file's path in its repository, or the command that downloads it if it is a URL.
 
-    `$name/` is the top of the repository of another source.
+    `$name/` refers to the repository root of another source.
     """
     if "://" in name:
-        return _Input(command=f"curl -fsSL {shlex.quote(name)}")
+        return _ValuesInput(command=f"curl -fsSL {shlex.quote(name)}")
     if name.startswith("$"):
-        return _Input(name.partition("/")[2])
-    return _Input(name if not folder or name.startswith("/") else f"{folder}/{name}")
+        return _ValuesInput(name.partition("/")[2])
+    return _ValuesInput(name if not directory or name.startswith("/") else f"{directory}/{name}")
 
 
-def _flux(installer: Mapping[str, Any], file: str) -> _Values:
-    """The values of a HelmRelease: those from objects in the cluster, then its own."""
+def _extract_flux_values(installer: Mapping[str, Any], file: str) -> _InstallerValues:
+    """Return a HelmRelease's `valuesFrom` entries, followed by its inline `values`."""
     namespace = tree.at(installer, ("metadata", "namespace"))
-    where = f" --namespace {shlex.quote(str(namespace))}" if namespace else ""
+    namespace_flag = f" --namespace {shlex.quote(str(namespace))}" if namespace else ""
     commands = []
-    for origin in map(_map, _list(tree.at(installer, ("spec", "valuesFrom")))):
-        kind, decoded = ("secret", " | base64 --decode") if origin.get("kind") == "Secret" else ("configmap", "")
+    for origin in map(_as_map, _as_list(tree.at(installer, ("spec", "valuesFrom")))):
+        kind, decode_pipe = ("secret", " | base64 --decode") if origin.get("kind") == "Secret" else ("configmap", "")
         key = str(origin.get("valuesKey", "values.yaml")).replace(".", "\\.")
         name, field = shlex.quote(str(origin.get("name"))), shlex.quote(f"{{.data.{key}}}")
-        commands.append(_Input(command=f"kubectl get {kind} {name}{where} -o jsonpath={field}{decoded}"))
-    return _Values([*commands, *_printed(installer, ("spec", "values"), file)])
+        commands.append(
+            _ValuesInput(command=f"kubectl get {kind} {name}{namespace_flag} -o jsonpath={field}{decode_pipe}")
+        )
+    return _InstallerValues([*commands, *_build_yq_inputs(installer, ("spec", "values"), file)])
 
 
-def _printed(installer: Mapping[str, Any], path: Sequence[str | int], file: str) -> list[_Input]:
-    """The command that prints the values at a path; nothing if there are none."""
+def _build_yq_inputs(installer: Mapping[str, Any], path: Sequence[str | int], file: str) -> list[_ValuesInput]:
+    """Return a list with the yq command that prints the values at a path, or an empty list if there are none."""
     if not tree.at(installer, path):
         return []
     name = "".join(f"[{part}]" if isinstance(part, int) else f".{part}" for part in path)
-    # there are two programs called yq, and one of them needs -r to print text without quotes
-    return [_Input(command=f"yq -r '{name}' {file}")]
+    # there are two programs called yq, and one of them needs -r to print strings without quotes
+    return [_ValuesInput(command=f"yq -r '{name}' {file}")]
 
 
-def _map(node: Any) -> Mapping[str, Any]:
+def _as_map(node: Any) -> Mapping[str, Any]:
     return node if isinstance(node, Mapping) else {}
 
 
-def _list(value: Any) -> list[Any]:
+def _as_list(value: Any) -> list[Any]:
     return value if isinstance(value, list) else []

@@ -1,23 +1,22 @@
-"""Versions of Kubernetes as people write them."""
+"""Parsing and validation of Kubernetes versions."""
 
 import re
 
 from chartgen.findings import Finding, Rejected
 
 OLDEST = (1, 22)
-# the oldest series that is still maintained (kubernetes.io/releases): where no version is named, objects suit it and those
-# after it
+# the oldest maintained minor version (kubernetes.io/releases); by default, objects target it and later versions
 MAINTAINED = (1, 35)
-# the newest release that is known here; a chart made for it is one for those after it, as far as can be told
+# the newest known version; a chart built for it is assumed to work on later versions
 NEWEST = (1, 38)
 # the newest version with strict schemas and a tested API server
 NEWEST_TESTED = (1, 37)
 
 
 def parsed(text: str | None) -> tuple[int, int] | None:
-    """(major, minor) of a version such as `1.30`, `v1.30.4` or `1.30.4-gke.1`; None for none.
+    """Parse a version such as `1.30`, `v1.30.4` or `1.30.4-gke.1` into (major, minor); pass None through.
 
-    Raises Rejected for text that is no version.
+    Raise `Rejected` if the string is not a version.
     """
     if text is None:
         return None
@@ -29,16 +28,16 @@ def parsed(text: str | None) -> tuple[int, int] | None:
 
 
 def findings(text: str | None) -> list[Finding]:
-    """The finding that the cluster is older than what the objects need, if it is."""
-    pair = parsed(text)
-    if pair is None or OLDEST <= pair <= NEWEST:
+    """Return a finding if the Kubernetes version is too old for the objects or newer than any known version."""
+    version = parsed(text)
+    if version is None or OLDEST <= version <= NEWEST:
         return []
-    if pair < OLDEST:
+    if version < OLDEST:
         message = "Consul's objects use APIs that this Kubernetes does not have"
         return [Finding("kubernetes-too-old", message, found=text or "")]
     newest, message = "{}.{}".format(*NEWEST), "nothing is known about this version of Kubernetes"
     found, expected = text or "", f"1.22 to {newest}"
-    if pair[0] > NEWEST[0]:
+    if version[0] > NEWEST[0]:
         return [Finding("kubernetes-unknown", message, found=found, expected=expected, hint="")]
     hint = f"objects are as for {newest}"
     return [Finding("kubernetes-unknown", message, "unwise", found=found, expected=expected, hint=hint)]

@@ -1,4 +1,4 @@
-"""What the names of a chart's objects are made of, from the values alone."""
+"""Object names and name prefixes, derived from the values alone."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -6,34 +6,34 @@ from typing import Any
 from chartgen.values.helm_scalar import go_text
 from chartgen.values.placeholders import OPEN
 
-# the chart's own name, unless it is a part of another chart under an alias
+# the chart's name, unless it is an aliased subchart
 CHART = "consul"
 
 
 def short(text: object) -> str:
-    """A name as Kubernetes takes it: 63 characters, no hyphen at the end."""
+    """Truncate a name to the Kubernetes limit of 63 characters and remove a trailing hyphen."""
     return go_text(text)[:63].removesuffix("-")
 
 
 def app(values: Mapping[str, Any]) -> str:
-    """The `app` label of every object where the values give one; "" where it is the chart's own name."""
-    return _fixed(values.get("nameOverride"))
+    """Return the `app` label that the values specify, or "" if it is the chart's name or is set at install time."""
+    return _pick_static_name(values.get("nameOverride"))
 
 
 def given(values: Mapping[str, Any]) -> str:
-    """The prefix of all names where the values give one; "" where it is made from the release's name."""
+    """Return the name prefix that the values specify, or "" if it is only known at install time."""
     section = values.get("global")
     # a null in a values file has removed the default
     name = section.get("name") if isinstance(section, Mapping) else None
-    return _fixed(values.get("fullnameOverride"), name)
+    return _pick_static_name(values.get("fullnameOverride"), name)
 
 
-def _fixed(*settings: Any) -> str:
-    """The name in the first of the settings that has one; "" if one of them is set at the installation."""
-    texts = [go_text(setting or "") for setting in settings]
-    return "" if any(OPEN in text for text in texts) else short(next(filter(None, texts), ""))
+def _pick_static_name(*candidates: Any) -> str:
+    """Return the first non-empty name, truncated, or "" if any candidate is an install-time value."""
+    names = [go_text(candidate or "") for candidate in candidates]
+    return "" if any(OPEN in name for name in names) else short(next(filter(None, names), ""))
 
 
 def full(values: Mapping[str, Any], release: str) -> str:
-    """The prefix of all names for a release of that name, of a chart under its own name."""
+    """Return the name prefix for a Helm release of the chart, assuming that the chart has no alias."""
     return given(values) or short(f"{release}-{go_text(values.get('nameOverride') or CHART)}")

@@ -1,4 +1,4 @@
-"""Recognizes files without values of this chart: values of other charts, Kubernetes objects, encrypted values."""
+"""Detection of inputs that are not Consul values: other charts' values, Kubernetes objects and encrypted files."""
 
 import shlex
 from collections.abc import Mapping, Sequence
@@ -15,42 +15,44 @@ from chartgen.values.source import Source
 _TABLE = bundle.table("other_charts")
 # keys that every chart has
 _COMMON = frozenset(("global", "nameOverride", "fullnameOverride"))
-# they read no chartgen.yaml and take no patches
+# these commands read no chartgen.yaml and take no patches
 _EDITING_COMMANDS = ("fix", "migrate", "tidy")
 
 
 def summarized(found: Sequence[Finding], user: Mapping[str, Any], sources: Sequence[Source] = ()) -> list[Finding]:
-    """The findings about names and types. Findings with a common cause are replaced by one.
+    """Replace schema findings that share a root cause with a finding about that cause.
 
-    The cause may be that the values belong to a different chart or a parent chart. The commands in hints contain
-    the name of the file if there is only one.
+    For example, the values may belong to another chart or to a parent chart. Commands in hints include the file name if
+    there is only one file.
     """
     files = [source.name for source in sources if not source.name.startswith(("--", "<"))]
     name = files[0] if len(files) == 1 else "FILE"
     file = shlex.quote(name)
-    if (wrapped := _find_kustomization(user, name) or _wrapped(user, name)) is not None:
+    if (wrapped := _find_kustomization(user, name) or _find_non_values_file(user, name)) is not None:
         return [wrapped]
     if below := owner.of_data(user).below:
         # in a file, the other keys belong to other charts; flags are all for this one
-        others = [each for each in found if not files and each.path and each.path[0] not in below]
-        return [*(_below(key, user[key], user.get("global"), file) for key in below), *others]
-    unknown = [str(each.path[0]) for each in found if each.code == "unknown-key" and len(each.path) == 1]
-    ours = [key for key in user if key in _sections() or removed.removed((key,))]
-    for key in unknown:
+        other_findings = [finding for finding in found if not files and finding.path and finding.path[0] not in below]
+        return [*(_report_parent_chart(key, user[key], user.get("global"), file) for key in below), *other_findings]
+    unknown_keys = [
+        str(finding.path[0]) for finding in found if finding.code == "unknown-key" and len(finding.path) == 1
+    ]
+    consul_keys = [key for key in user if key in _get_consul_keys() or removed.removed((key,))]
+    for key in unknown_keys:
         below = user[key] if isinstance(user[key], Mapping) else {}
-        known = [name for name in below if name in _sections() | _COMMON]
-        chart = _chart([name for name in below if name not in known], known)
-        if chart and not ours and "consul" in key.lower():
-            return [_of_another_chart(*chart, below=(key,))]
-    chart = _chart(unknown, ours)
-    if chart is None and len(unknown) > 2 and owner.of_data(user, chosen=True).verdict == "other":
-        chart = ("another chart", unknown)
-    return [_of_another_chart(*chart)] if chart else list(found)
+        known_keys = [name for name in below if name in _get_consul_keys() | _COMMON]
+        chart = _identify_chart([name for name in below if name not in known_keys], known_keys)
+        if chart and not consul_keys and "consul" in key.lower():
+            return [_report_other_chart(*chart, below=(key,))]
+    chart = _identify_chart(unknown_keys, consul_keys)
+    if chart is None and len(unknown_keys) > 2 and owner.of_data(user, chosen=True).verdict == "other":
+        chart = ("another chart", unknown_keys)
+    return [_report_other_chart(*chart)] if chart else list(found)
 
 
 def _find_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
     """Return the finding for a kustomization that was passed as a values file."""
-    if not user or user.keys() & _sections() or not installers.is_kustomization(user, name):
+    if not user or user.keys() & _get_consul_keys() or not installers.is_kustomization(user, name):
         return None
     code = "object-as-values" if "kind" in user and "apiVersion" in user else "file-without-values"
     path = ("helmCharts" if "helmCharts" in user else next(iter(user)),)
@@ -58,8 +60,8 @@ def _find_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
     return Finding(code, "this is a kustomization, not a values file", path=path, hint=hint)
 
 
-def _wrapped(user: Mapping[str, Any], name: str) -> Finding | None:
-    """The finding for a file of another program, a Kubernetes object, or values that are encrypted with SOPS."""
+def _find_non_values_file(user: Mapping[str, Any], name: str) -> Finding | None:
+    """Return the finding for another program's file, a Kubernetes object, or SOPS-encrypted values."""
     file = shlex.quote(name)
     kind = str(user.get("kind", ""))
     if kind and "apiVersion" in user:
@@ -81,39 +83,41 @@ def _wrapped(user: Mapping[str, Any], name: str) -> Finding | None:
     return None
 
 
-def _sections() -> set[str]:
+def _get_consul_keys() -> set[str]:
     return set(schema.defaults()) - _COMMON
 
 
-def _chart(unknown: Sequence[str], ours: Sequence[str]) -> tuple[str, list[str]] | None:
-    """(name of the chart to which the keys belong, these keys); None if that is not clear."""
-    known = {chart: [key for key in unknown if key in keys] for chart, keys in _TABLE["charts"].items()}
-    chart = max(known, key=lambda chart: len(known[chart]))
-    keys = known[chart] + [key for key in unknown if key in _TABLE["common"]]
-    if len(keys) <= max(1, len(ours)):
+def _identify_chart(unknown_keys: Sequence[str], consul_keys: Sequence[str]) -> tuple[str, list[str]] | None:
+    """Return the chart that the unknown keys belong to and the matching keys, or None if that is unclear."""
+    keys_by_chart = {chart: [key for key in unknown_keys if key in keys] for chart, keys in _TABLE["charts"].items()}
+    chart = max(keys_by_chart, key=lambda chart: len(keys_by_chart[chart]))
+    keys = keys_by_chart[chart] + [key for key in unknown_keys if key in _TABLE["common"]]
+    if len(keys) <= max(1, len(consul_keys)):
         return None
-    return (chart if known[chart] else "another chart", keys)
+    return (chart if keys_by_chart[chart] else "another chart", keys)
 
 
-def _of_another_chart(chart: str, keys: Sequence[str], below: tuple[str, ...] = ()) -> Finding:
+def _report_other_chart(chart: str, keys: Sequence[str], below: tuple[str, ...] = ()) -> Finding:
     message, found = f"these look like values for {chart}, not for HashiCorp's chart", ", ".join(keys[:6])
     return Finding("values-of-another-chart", message, path=(*below, keys[0]), found=found + ", …" * (len(keys) > 6))
 
 
-def _below(key: str, values: Mapping[str, Any], parents_global: Any, file: str) -> Finding:
-    part = f'.["{key}"]'
+def _report_parent_chart(key: str, values: Mapping[str, Any], parents_global: Any, file: str) -> Finding:
+    yq_expression = f'.["{key}"]'
     if "enabled" in values:
-        # it switches the dependency on
-        part = f"{part} | del(.enabled)"
-    if also := known_globals(parents_global):
-        # Helm passes them on, and they win
-        part = f'({part}) * {{"global": {{{", ".join(f"{name}: .global.{name}" for name in also)}}}}}'
+        # `enabled` is the parent chart's condition for the dependency
+        yq_expression = f"{yq_expression} | del(.enabled)"
+    if inherited := known_globals(parents_global):
+        # Helm passes globals to subcharts, and the parent's take precedence
+        yq_expression = (
+            f'({yq_expression}) * {{"global": {{{", ".join(f"{name}: .global.{name}" for name in inherited)}}}}}'
+        )
     message, found = f"the values are below {key}, as in the values of a parent chart", ", ".join([*values][:6])
-    hint = running_command.piped(f"yq {shlex.quote(part)} {file}", file, "pass only that part: ")
+    hint = running_command.piped(f"yq {shlex.quote(yq_expression)} {file}", file, "pass only that part: ")
     return Finding("values-of-a-parent-chart", message, path=(key,), found=f"{found} below {key}", hint=hint)
 
 
 def known_globals(parents_global: Any) -> dict[str, Any]:
-    """The settings in a parent chart's `global` that this chart reads, too."""
-    given = parents_global if isinstance(parents_global, Mapping) else {}
-    return {key: value for key, value in given.items() if key in schema.defaults()["global"]}
+    """Return the entries of a parent chart's `global` that the Consul chart also reads."""
+    global_values = parents_global if isinstance(parents_global, Mapping) else {}
+    return {key: value for key, value in global_values.items() if key in schema.defaults()["global"]}

@@ -1,6 +1,7 @@
-"""Decides whose values a file has: this chart's, those of another program, or nobody can tell.
+"""Classification of files as Consul values, another chart's values, not values at all, or uncertain.
 
-Everything that looks for files asks here: commands with a folder, commands that write, hooks, and the language server.
+All file discovery goes through this module: commands that take a directory, commands that write files, hooks, and the
+language server.
 """
 
 import re
@@ -16,25 +17,25 @@ from chartgen.values import source, tree
 
 # what many charts and files have in common (`schema/_other_charts.yaml`)
 _TABLE = bundle.table("other_charts")
-# the sections of small files for this chart; other charts have the same ones, but most of their files have more
-_MAIN = frozenset(("global", "server", "client", "ui", "dns"))
-# charts with several of them
-_SAME_SECTIONS = ("argo", "boundary", "nomad", "prometheus", "vault", "waypoint")
-# only values for this chart name its schema, beside them or on the web, or begin with the line that `init` writes
-_SIGNS = ("consul-values.schema.json", "chartgen-consul-values.json", "# Values for Consul. `chartgen check")
-# how many keys a reason names
-_NAMED = 3
+# the sections of a minimal Consul values file; other charts have them too, but usually along with more sections
+_MAIN_SECTIONS = frozenset(("global", "server", "client", "ui", "dns"))
+# other charts that have several of those sections
+_SIMILAR_CHARTS = ("argo", "boundary", "nomad", "prometheus", "vault", "waypoint")
+# only Consul values files reference the schema, locally or by URL, or begin with the line that `init` writes
+_CONSUL_MARKERS = ("consul-values.schema.json", "chartgen-consul-values.json", "# Values for Consul. `chartgen check")
+# the maximum number of keys listed in a reason
+_MAX_LISTED_KEYS = 3
 
 
 class Owner(NamedTuple):
-    """Whose values a file has, and why.
+    """The classification of a file, and the reason for it.
 
-    - `ours`: certainly this chart's. Only these files are written.
-    - `uncertain`: perhaps this chart's.
-    - `other`: another chart's.
-    - `none`: it has no values of any chart.
+    - `ours`: certainly Consul values. Only these files are modified.
+    - `uncertain`: possibly Consul values.
+    - `other`: another chart's values.
+    - `none`: not a values file.
 
-    `below` are the keys below which the values are, as in the values of a parent chart. Without any, they are at the top.
+    `below` lists the keys under which a parent chart nests the values. It is empty if they are at the top level.
     """
 
     verdict: Literal["ours", "uncertain", "other", "none"]
@@ -42,15 +43,15 @@ class Owner(NamedTuple):
     below: tuple[str, ...] = ()
 
 
-# a file such as `server: {replicas: 3}`: the files around it may tell
+# a file such as `server: {replicas: 3}`: neighboring files may decide it
 SHARED_SETTINGS = Owner("uncertain", "other charts have the same settings")
 
 
 class Keys(NamedTuple):
-    """The keys of some data, each without those below it.
+    """The keys of a file, grouped by what they indicate. Descendants of a listed key are omitted.
 
-    `telling` are settings that only this chart has, `shared` those that many charts have, and `foreign` what this chart does not
-    have.
+    `telling` keys are unique to the Consul chart, `shared` keys are common to many charts, and `foreign` keys are not
+    in the Consul chart.
     """
 
     telling: tuple[Path, ...] = ()
@@ -67,11 +68,12 @@ def of_file(
     listed: bool = False,
     chosen: bool = False,
 ) -> Owner:
-    """Whose values a file has. `data` are its values, or the outline of a text that cannot be read.
+    """Classify a file. `data` holds its values, or the `outline` of a file that cannot be parsed.
 
-    `top` is the folder in which files are looked for: the names of files and folders below it may say which chart they are for.
-    Without it, the user named or opened the file, so less has to be certain. `chosen` means that a hook names the file: the user
-    decided that it runs there, but not that the file is for this chart. `listed` means that a build file names the file.
+    `top` is the directory being searched; file and directory names below it may identify the chart. Without `top`, the
+    user specified or opened the file, so less evidence is required. `chosen` means that a hook passed the file: the
+    user chose to run the hook on it, but did not say that it holds Consul values. `listed` means that a build file
+    lists the file.
     """
     chosen = chosen or top is None
     if file.name in _TABLE["files"] or file.name.endswith(".schema.json"):
@@ -82,66 +84,70 @@ def of_file(
         return Owner("uncertain", "encrypted with SOPS")
     chart = Chart.beside(file)
     if chart.dependencies:
-        below = tuple(key for key in chart.dependencies if _is_part(data.get(key)))
-        other = Owner("other", "a parent chart's values, without any for Consul")
-        return Owner("ours", below=below) if below else other
+        subchart_keys = tuple(key for key in chart.dependencies if _is_consul_subchart(data.get(key)))
+        other_owner = Owner("other", "a parent chart's values, without any for Consul")
+        return Owner("ours", below=subchart_keys) if subchart_keys else other_owner
     if is_default(file):
         return Owner("other", "the defaults of the chart in its folder, which its templates need")
-    if listed or any(sign in text for sign in _SIGNS):
+    if listed or any(marker in text for marker in _CONSUL_MARKERS):
         return Owner("ours")
     if chart.has_templates:
-        # a copy of Consul's chart, or a chart whose own settings may be called `consul`
-        found = of_data(data, chart.name, chosen=chosen)
-        return Owner("other", f"values of the chart {chart.name}") if found.below else found
+        # a copy of Consul's chart, or a chart whose own values may be called `consul`
+        owner = of_data(data, chart.name, chosen=chosen)
+        return Owner("other", f"values of the chart {chart.name}") if owner.below else owner
     return of_data(data, _named(file, top) if top is not None else "", chosen=chosen)
 
 
 def no_values(data: Mapping[str, Any]) -> str:
-    """Why the data has no values of any chart; "" if it has some."""
+    """Return why the data cannot be any chart's values, or "" if it can."""
     if not data:
         return "empty"
     return f"a Kubernetes object ({data['kind']})" if "apiVersion" in data and "kind" in data else ""
 
 
 def is_default(file: File) -> bool:
-    """Whether a file has the defaults of a chart, which its templates need. They are nobody's values."""
+    """Return whether a file is a chart's own values.yaml, which holds template defaults rather than user values."""
     chart = Chart.beside(file)
     return chart.has_templates and not chart.dependencies and file.name == "values.yaml"
 
 
 def of_data(data: Mapping[str, Any], named: str = "", *, chosen: bool = False) -> Owner:
-    """Whose values some data are.
+    """Classify parsed values.
 
-    `named` is the part of the file's path that says which chart they are for; "" if none does. `chosen` means that the user named
-    the file, so that one key that this chart does not have is a slip.
+    `named` is the part of the file's path that identifies a chart, or "" if there is none. `chosen` means that the user
+    specified the file, so a single unknown key counts as a typo.
     """
-    found = keys(data)
-    below = tuple(key for key in data if (key,) in found.foreign and _is_part(data[key], named=key))
+    classified = keys(data)
+    subchart_keys = tuple(
+        key for key in data if (key,) in classified.foreign and _is_consul_subchart(data[key], named=key)
+    )
     # a parent chart's `global` is for all its dependencies
-    if below and {path[0] for path in found.telling} <= {"global"}:
-        return Owner("ours", below=below)
-    # the name of the file or its folder makes up for settings that many charts have
-    signs = len(found.telling) + (len(found.shared) if "consul" in named else 0)
+    if subchart_keys and {path[0] for path in classified.telling} <= {"global"}:
+        return Owner("ours", below=subchart_keys)
+    # shared keys count as evidence if the file or directory name mentions Consul
+    evidence = len(classified.telling) + (len(classified.shared) if "consul" in named else 0)
     # no other chart has a section such as connectInject
-    if any(len(path) == 1 for path in found.telling) or signs >= max(1, len(found.foreign)):
+    if any(len(path) == 1 for path in classified.telling) or evidence >= max(1, len(classified.foreign)):
         return Owner("ours")
-    foreign = ", ".join(map(dotted, found.foreign[:_NAMED])) + ", …" * (len(found.foreign) > _NAMED)
-    if not found.telling and not found.shared:
+    foreign = ", ".join(map(dotted, classified.foreign[:_MAX_LISTED_KEYS])) + ", …" * (
+        len(classified.foreign) > _MAX_LISTED_KEYS
+    )
+    if not classified.telling and not classified.shared:
         return Owner("other", "Consul's chart has none of its keys")
-    if found.telling:
-        return Owner("uncertain", f"Consul's chart has {dotted(found.telling[0])}, but not {foreign}")
-    if len(found.foreign) > chosen:
+    if classified.telling:
+        return Owner("uncertain", f"Consul's chart has {dotted(classified.telling[0])}, but not {foreign}")
+    if len(classified.foreign) > chosen:
         return Owner("other", f"Consul's chart does not have {foreign}")
-    if not named and {path[0] for path in found.shared} <= _MAIN:
+    if not named and {path[0] for path in classified.shared} <= _MAIN_SECTIONS:
         return Owner("ours")
     return SHARED_SETTINGS
 
 
 def is_plausible(file: File, data: Mapping[str, Any], top: File) -> bool:
-    """Return whether an uncertain file below `top` is likely enough to be Consul's to be checked, though not to be written."""
-    known = keys(data)
-    matching = (*known.telling, *known.shared)
-    fits = len(matching) >= len(known.foreign) and any(path[0] in _MAIN for path in matching)
+    """Return whether an uncertain file below `top` is likely enough to be Consul's to check, though not to modify."""
+    classified = keys(data)
+    matching = (*classified.telling, *classified.shared)
+    fits = len(matching) >= len(classified.foreign) and any(path[0] in _MAIN_SECTIONS for path in matching)
     return fits and "sops" not in data and not has_other_chart_nearby(file, top)
 
 
@@ -156,40 +162,42 @@ def has_other_chart_nearby(file: File, top: File) -> bool:
 
 
 def _named(file: File, top: File) -> str:
-    """The nearest name on the way from a file up to a folder that says which chart the values are for; "" if none does."""
+    """Return the nearest file or directory name up to `top` that identifies a chart, or "" if there is none."""
     name = file.name.partition(".")[0]
     if name.startswith("values") and name != "values" and (file.parent / "values.yaml").is_file():
-        # in Helm's world, values-staging.yaml is merged over the values.yaml beside it
+        # by Helm convention, values-staging.yaml is merged over the values.yaml beside it
         base = file.parent / "values.yaml"
         return "consul" if of_file(base, _read(base), top) == Owner("ours") else name
     path = file.resolve()
-    folders = path.parent.relative_to(top.resolve()).parts if path.is_relative_to(top.resolve()) else path.parts[:-1]
-    if name.startswith("values") and folders and "consul" in folders[-1].lower():
+    directories = (
+        path.parent.relative_to(top.resolve()).parts if path.is_relative_to(top.resolve()) else path.parts[:-1]
+    )
+    if name.startswith("values") and directories and "consul" in directories[-1].lower():
         # consul/values-dc2.yaml: the rest of the name is that of a cluster
         return "consul"
-    for part in (name, *reversed(folders)):
+    for part in (name, *reversed(directories)):
         if set(re.split(r"[^a-z]+", part.lower())) - {*_TABLE["silent"]} - {""}:
             return part.lower()
-    return next((chart for chart in ("consul", *_SAME_SECTIONS) if chart in top.resolve().name.lower()), "")
+    return next((chart for chart in ("consul", *_SIMILAR_CHARTS) if chart in top.resolve().name.lower()), "")
 
 
-def _is_part(values: Any, named: str = "consul") -> bool:
-    """Whether the values below a key of a parent chart's are this chart's."""
+def _is_consul_subchart(values: Any, named: str = "consul") -> bool:
+    """Return whether the values under a key of a parent chart are Consul values."""
     if not isinstance(values, Mapping) or not any(isinstance(values.get(key), Mapping) for key in schema.sections()):
         # many programs have a section `consul` with the address of a server
         return False
-    found = keys(part(values))
-    known = len(found.telling) + (len(found.shared) if "consul" in named.lower() else 0)
-    return known >= max(1, len(found.foreign))
+    classified = keys(part(values))
+    evidence = len(classified.telling) + (len(classified.shared) if "consul" in named.lower() else 0)
+    return evidence >= max(1, len(classified.foreign))
 
 
 def part(values: Mapping[str, Any]) -> dict[str, Any]:
-    """The values for a dependency without `enabled`, with which parent charts usually switch it on."""
+    """Return a subchart's values without `enabled`, which parent charts usually use as the dependency's condition."""
     return {key: value for key, value in values.items() if key != "enabled"}
 
 
 class Chart(NamedTuple):
-    """The chart in a folder: its name, whether it has templates, and the keys of the values for Consul's chart below it."""
+    """A chart on disk: its name, whether it has templates, and the values keys of its Consul dependencies."""
 
     name: str = ""
     has_templates: bool = False
@@ -197,20 +205,20 @@ class Chart(NamedTuple):
 
     @classmethod
     def beside(cls, file: File) -> "Chart":
-        """The chart in the folder of a file, or of the file that a link points to."""
-        folder = file.resolve().parent
-        if not (folder / "Chart.yaml").is_file():
+        """Return the chart in a file's directory, following symlinks."""
+        directory = file.resolve().parent
+        if not (directory / "Chart.yaml").is_file():
             return cls()
         # before Helm 3, the dependencies had a file of their own
-        about, older = (_read(folder / name) for name in ("Chart.yaml", "requirements.yaml"))
-        listed = [*_maps(about.get("dependencies")), *_maps(older.get("dependencies"))]
-        consul = [each for each in listed if each.get("name") == "consul"]
-        ours = [each for each in consul if "bitnami" not in str(each.get("repository"))]
-        keys = tuple(dict.fromkeys(str(each.get("alias") or "consul") for each in ours))
-        if not listed and any((folder / "charts").glob("consul*")):
-            # Helm also installs what is only in this folder
+        metadata, requirements = (_read(directory / name) for name in ("Chart.yaml", "requirements.yaml"))
+        dependencies = [*_filter_maps(metadata.get("dependencies")), *_filter_maps(requirements.get("dependencies"))]
+        named_consul = [dependency for dependency in dependencies if dependency.get("name") == "consul"]
+        official = [dependency for dependency in named_consul if "bitnami" not in str(dependency.get("repository"))]
+        keys = tuple(dict.fromkeys(str(dependency.get("alias") or "consul") for dependency in official))
+        if not dependencies and any((directory / "charts").glob("consul*")):
+            # Helm also installs subcharts that are in charts/ without being declared
             keys = ("consul",)
-        return cls(str(about.get("name", "")), (folder / "templates").is_dir(), keys)
+        return cls(str(metadata.get("name", "")), (directory / "templates").is_dir(), keys)
 
 
 def _read(file: File) -> Mapping[str, Any]:
@@ -220,45 +228,54 @@ def _read(file: File) -> Mapping[str, Any]:
         return {}
 
 
-def _maps(value: Any) -> list[Mapping[str, Any]]:
-    return [each for each in value if isinstance(each, Mapping)] if isinstance(value, list) else []
+def _filter_maps(value: Any) -> list[Mapping[str, Any]]:
+    return [item for item in value if isinstance(item, Mapping)] if isinstance(value, list) else []
 
 
 def keys(data: Mapping[str, Any]) -> Keys:
-    """The keys of values, sorted by what they tell."""
-    found: dict[str, list[Path]] = {name: [] for name in Keys._fields}
+    """Group the keys of values by how strongly they indicate the Consul chart."""
+    paths_by_kind: dict[str, list[Path]] = {name: [] for name in Keys._fields}
     for path, kind in _kinds(data, ()):
-        found[kind].append(path)
-    return Keys(*map(tuple, found.values()))
+        paths_by_kind[kind].append(path)
+    return Keys(*map(tuple, paths_by_kind.values()))
 
 
 def _kinds(data: Mapping[str, Any], path: Path) -> Iterator[tuple[Path, str]]:
     for key, value in data.items():
-        here = (*path, key)
+        key_path = (*path, key)
         if not path and key.startswith("x-"):
             continue
         first, dot, rest = key.partition(".")
         if dot and nodes.at((*path, first)) is not None:
-            # a dotted key, as in --set, tells as much as the nested keys
+            # a dotted key, as in --set, is classified like the nested keys
             yield from _kinds({first: {rest: value}}, path)
-        elif nodes.at(here) is None and removed.removed(here) is None:
-            # one letter is like many names
-            near = suggest.closest(key, [*nodes.keywords(path).get("properties", ())]) if len(key) > 2 else ""
-            # a setting of another section or release tells little
-            known = "shared" if near in _TABLE["shared"] or key in _names() else "telling" if near else "foreign"
-            yield here, known
+        elif nodes.at(key_path) is None and removed.removed(key_path) is None:
+            # a very short key is similar to too many names
+            similar_key = suggest.closest(key, [*nodes.keywords(path).get("properties", ())]) if len(key) > 2 else ""
+            # a key from another section or Consul version is weak evidence
+            kind = (
+                "shared"
+                if similar_key in _TABLE["shared"] or key in _collect_distinctive_keys()
+                else "telling"
+                if similar_key
+                else "foreign"
+            )
+            yield key_path, kind
         elif key not in _TABLE["shared"]:
-            yield here, "telling"
-        elif isinstance(value, Mapping) and tree.at(schema.sections(), here) is not None:
-            yield from _kinds(value, here)
+            yield key_path, "telling"
+        elif isinstance(value, Mapping) and tree.at(schema.sections(), key_path) is not None:
+            yield from _kinds(value, key_path)
         else:
             is_map = isinstance(value, Mapping)
-            yield here, "foreign" if is_map and "object" not in nodes.keywords(here).get("type", "object") else "shared"
+            yield (
+                key_path,
+                "foreign" if is_map and "object" not in nodes.keywords(key_path).get("type", "object") else "shared",
+            )
 
 
 @cache
-def _names() -> frozenset[str]:
-    """The names that only this chart's settings have, in any release of Consul."""
+def _collect_distinctive_keys() -> frozenset[str]:
+    """Return the key names that are unique to the Consul chart, across all Consul versions."""
     names: set[str] = set()
     for release in releases.all_releases():
         with releases.use(release):
@@ -267,16 +284,16 @@ def _names() -> frozenset[str]:
 
 
 def outline(text: str) -> dict[str, Any]:
-    """The keys in a text that is not valid YAML, by their indentation. All other values are None."""
-    found: dict[str, Any] = {}
-    above: list[tuple[int, dict[str, Any], str]] = []
+    """Recover the key structure of invalid YAML from its indentation. All leaf values are None."""
+    root: dict[str, Any] = {}
+    ancestors: list[tuple[int, dict[str, Any], str]] = []
     for indent, key in re.findall(r"""(?m)^([ \t{]*)["']?([A-Za-z][\w-]*)["']?[ \t]*:""", text):
-        while above and above[-1][0] >= len(indent):
-            above.pop()
-        section = found
-        if above:
-            _, parent, name = above[-1]
+        while ancestors and ancestors[-1][0] >= len(indent):
+            ancestors.pop()
+        section = root
+        if ancestors:
+            _, parent, name = ancestors[-1]
             section = parent[name] = parent[name] or {}
         section.setdefault(key, None)
-        above.append((len(indent), section, key))
-    return found
+        ancestors.append((len(indent), section, key))
+    return root

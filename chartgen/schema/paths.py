@@ -1,4 +1,4 @@
-"""Where the files that ship with chartgen are."""
+"""Paths of the files that ship with chartgen."""
 
 from pathlib import Path
 

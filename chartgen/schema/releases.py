@@ -1,7 +1,7 @@
-"""The release of Consul that values are checked for and charts are made of, such as `2.1`.
+"""The Consul version, such as `2.1`, that values are validated against and charts are built for.
 
-Like the context of Python's `decimal`, it applies to all that runs inside `use`; without it, the newest release does. What
-differs between releases are markers in `schema/` and `templates/`.
+Like a `decimal` context, the version applies to all code inside `use`; the default is the newest version. Markers in
+`schema/` and `templates/` express the differences between versions.
 """
 
 from collections.abc import Callable, Iterator
@@ -17,9 +17,9 @@ T = TypeVar("T")
 
 
 class Release(NamedTuple):
-    """A release: its name, the oldest and newest Kubernetes that it supports, and the versions of its own images.
+    """A Consul minor version, with the oldest and newest supported Kubernetes versions and its image versions.
 
-    `version` is that of Consul. The control plane had numbers of its own before 2.0.
+    `version` is the full Consul version. The control plane was versioned separately before 2.0.
     """
 
     name: str
@@ -29,13 +29,13 @@ class Release(NamedTuple):
 
     @property
     def number(self) -> tuple[int, ...]:
-        """The name as a number that can be compared."""
+        """The name as a comparable tuple."""
         return number(self.name)
 
 
 @cache
 def all_releases() -> dict[str, Release]:
-    """Every release that charts can be made for, by its name, oldest first."""
+    """Return the supported Consul versions by name, oldest first."""
     return {
         name: Release(
             name, row["version"], (row["kubernetes"][0], row["kubernetes"][1]), row.get("control_plane", row["version"])
@@ -45,17 +45,17 @@ def all_releases() -> dict[str, Release]:
 
 
 def named(name: str) -> Release:
-    """The release with this name. Raises Rejected if charts cannot be made for it."""
+    """Return the Consul version with this name. Raise `Rejected` if it is not supported."""
     if name not in all_releases():
-        message, known = "there are no charts for this release of Consul", " or ".join(all_releases())
+        message, supported = "there are no charts for this release of Consul", " or ".join(all_releases())
         raise Rejected(
-            [Finding("bad-consul-version", message, found=name, expected=known, hint=describe_upgrade_path(name))]
+            [Finding("bad-consul-version", message, found=name, expected=supported, hint=describe_upgrade_path(name))]
         )
     return all_releases()[name]
 
 
 def describe_upgrade_path(version: str) -> str:
-    """Return how to reach a compiled chart from a Consul 1.x version that charts are not built for; empty for other versions."""
+    """Describe the upgrade path from an unsupported Consul 1.x version; return "" for any other version."""
     major, _, minor = version.partition(".")
     minor = minor.partition(".")[0]
     if major != "1" or not minor.isdecimal() or minor == "21":
@@ -66,28 +66,28 @@ def describe_upgrade_path(version: str) -> str:
 
 
 def newest() -> Release:
-    """The default."""
+    """Return the newest Consul version, which is the default."""
     return list(all_releases().values())[-1]
 
 
 def of_version(version: str) -> str | None:
-    """The release that a version such as `2.0.3` belongs to; None if charts cannot be made for it."""
+    """Return the minor version of a Consul version such as `2.0.3`, or None if it is not supported."""
     release = ".".join(version.split(".")[:2])
     return release if release in all_releases() else None
 
 
 def number(release: str) -> tuple[int, ...]:
-    """A release's name as a number that can be compared: `2.10` is newer than `2.9`."""
+    """Parse a version into a comparable tuple, so that `2.10` sorts after `2.9`."""
     return tuple(int(part) for part in release.split("."))
 
 
-_chosen: ContextVar[Release | None] = ContextVar("release", default=None)
+_current_release: ContextVar[Release | None] = ContextVar("release", default=None)
 _is_stated: ContextVar[bool] = ContextVar("is_stated", default=False)
 
 
 def current() -> Release:
-    """The release that applies here."""
-    return _chosen.get() or newest()
+    """Return the Consul version of the current context."""
+    return _current_release.get() or newest()
 
 
 def is_stated() -> bool:
@@ -96,7 +96,7 @@ def is_stated() -> bool:
 
 
 def at_least(release: str) -> bool:
-    """Whether the release that applies here is this one or a newer one."""
+    """Return whether the current Consul version is `release` or newer."""
     return current().number >= number(release)
 
 
@@ -109,16 +109,16 @@ def use(release: str | None, *, stated: bool = True) -> Iterator[None]:
     if release is None:
         yield
         return
-    release_token, stated_token = _chosen.set(named(release)), _is_stated.set(stated)
+    release_token, stated_token = _current_release.set(named(release)), _is_stated.set(stated)
     try:
         yield
     finally:
-        _chosen.reset(release_token)
+        _current_release.reset(release_token)
         _is_stated.reset(stated_token)
 
 
 def cached(function: Callable[..., T]) -> Callable[..., T]:
-    """`functools.cache` with a result for each release."""
+    """Cache a function like `functools.cache`, with separate results for each Consul version."""
 
     @cache
     def of_release(_: Release, *args: Any) -> T:

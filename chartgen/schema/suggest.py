@@ -1,37 +1,41 @@
-"""Finds the name that was probably meant by an unknown one: `replicas` for `replcias`."""
+"""Spelling suggestions for unknown names, such as `replicas` for `replcias`."""
 
 from collections.abc import Iterable, Sequence
 from functools import cache
 
-# (length of the known name, number of letters that may differ)
-_NEAR = ((8, 1), (12, 2), (1_000_000, 3))
+# (maximum length of the known name, maximum edit distance)
+_DISTANCE_LIMITS = ((8, 1), (12, 2), (1_000_000, 3))
 
 
 def closest(name: str, names: Sequence[str]) -> str:
-    """The most similar name; "" if none is similar."""
-    return next((other for _, other in similar(name, names)), "")
+    """Return the most similar name, or "" if none is similar."""
+    return next((candidate for _, candidate in similar(name, names)), "")
 
 
 def similar(name: str, names: Iterable[str]) -> list[tuple[int, str]]:
-    """(number of different letters, name) of similar names, nearest first. Longer names may differ in more letters."""
-    found = [
-        (apart, abs(len(other) - len(name)), other)
-        for other, apart in near(name, names, _NEAR[-1][1])
-        if apart <= next(most for length, most in _NEAR if len(other) <= length)
+    """Return (edit distance, name) for each similar name, nearest first. Longer names allow a larger distance."""
+    matches = [
+        (distance, abs(len(candidate) - len(name)), candidate)
+        for candidate, distance in near(name, names, _DISTANCE_LIMITS[-1][1])
+        if distance <= next(limit for length, limit in _DISTANCE_LIMITS if len(candidate) <= length)
     ]
-    return [(apart, other) for apart, _, other in sorted(found)]
+    return [(distance, candidate) for distance, _, candidate in sorted(matches)]
 
 
 def near(name: str, names: Iterable[str], most: int) -> list[tuple[str, int]]:
-    """(name, number of different letters) of the names with at most `most`. A difference in case counts as one letter."""
+    """Return (name, edit distance) for each name within distance `most`. A case-only difference has distance 1."""
     from rapidfuzz import process
     from rapidfuzz.distance import OSA
 
-    known = tuple(names)
-    found = process.extract(name.lower(), _lowered(known), scorer=OSA.distance, score_cutoff=most, limit=None)
-    return [(known[place], 0 if known[place] == name else int(apart) or 1) for _, apart, place in found]
+    candidates = tuple(names)
+    matches = process.extract(
+        name.lower(), _lowercase_names(candidates), scorer=OSA.distance, score_cutoff=most, limit=None
+    )
+    return [
+        (candidates[index], 0 if candidates[index] == name else int(distance) or 1) for _, distance, index in matches
+    ]
 
 
 @cache
-def _lowered(names: tuple[str, ...]) -> list[str]:
+def _lowercase_names(names: tuple[str, ...]) -> list[str]:
     return [name.lower() for name in names]

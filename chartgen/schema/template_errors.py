@@ -1,4 +1,4 @@
-"""Finds errors in the Go templates of users' values."""
+"""Validation of Go templates in user values."""
 
 import re
 from collections.abc import Mapping
@@ -15,18 +15,18 @@ from chartgen.schema import suggest, template_results, templated
 from chartgen.values import source
 from chartgen.values.placeholders import PLACEHOLDER
 
-_CHECK_PAIRS = "check that each {{ has its }}, each quote and ( is closed, and each if, range and with has an end"
-_FILLED_IN = "another tool fills #{{ … }} in: check what it makes of the file"
-_ESCAPE = "if another program is to read this template, escape it for Helm: {{ `{{ … }}` }}"
+_UNBALANCED_HINT = "check that each {{ has its }}, each quote and ( is closed, and each if, range and with has an end"
+_OTHER_TOOL_HINT = "another tool fills #{{ … }} in: check what it makes of the file"
+_ESCAPE_HINT = "if another program is to read this template, escape it for Helm: {{ `{{ … }}` }}"
 
 Kind = Literal["malformed", "other-language", "no-yaml", "gap"]
 
 
 class TemplateError(NamedTuple):
-    """An error in a template. `at` is its offset in the text.
+    """An error at offset `at` of a template.
 
-    Helm stops at a `malformed` template, and at one in an `other-language`. It expands the others, to text that is
-    `no-yaml` or lacks a value (`gap`).
+    Helm fails on `malformed` and `other-language` templates. It renders the other kinds, but the output is invalid YAML
+    (`no-yaml`) or lacks a value (`gap`).
     """
 
     kind: Kind
@@ -36,76 +36,82 @@ class TemplateError(NamedTuple):
 
 
 def errors(values: Mapping[str, Any], path: Path, text: str) -> list[TemplateError]:
-    """The errors in the text at a path. If its result depends on the installation, an example is checked."""
+    """Return the template errors in the string at a path. Output that varies at install time is checked by example."""
     try:
         template = parse(text)
     except Malformed as malformed:
-        return [TemplateError("malformed", str(malformed), malformed.at, _malformed_hint(malformed.unknown_function))]
-    if missing := _missing_template(template, values):
+        return [
+            TemplateError("malformed", str(malformed), malformed.at, _suggest_syntax_fix(malformed.unknown_function))
+        ]
+    if missing := _find_undefined_template(template, values):
         return [missing]
     is_yaml = schema.texts().get(templated.setting(path)) != "json"
     try:
         expansion = expand(template, template_results.compile_data(values))
     except HelmFails as error:
-        return [_helm_fails(error, text)]
+        return [_explain_helm_failure(error, text)]
     except CannotEvaluate:
         for upgrade in (False, True) if is_yaml else ():
             example = template_results.install_data(values, "consul", "consul", upgrade=upgrade)
             result = template_results.expanded(text, example)
-            if result is not None and (wrong := _not_yaml(result)):
-                return [wrong]
+            if result is not None and (yaml_error := _find_yaml_error(result)):
+                return [yaml_error]
         return []
-    # the default of a value of this chart may be null
-    found = [_gap(each, at) for each, at in expansion.missing if each[0] != "Values" or each[1:] not in schema.leaves()]
-    if is_yaml and (wrong := _not_yaml(expansion)):
-        found.append(wrong)
-    return found
+    # a known value may default to null, which is not an error
+    template_errors = [
+        _report_missing_value(field_path, at)
+        for field_path, at in expansion.missing
+        if field_path[0] != "Values" or field_path[1:] not in schema.leaves()
+    ]
+    if is_yaml and (yaml_error := _find_yaml_error(expansion)):
+        template_errors.append(yaml_error)
+    return template_errors
 
 
-def _missing_template(template: Template, values: Mapping[str, Any]) -> TemplateError | None:
-    """The error for a named template that neither the chart nor the text defines."""
-    named = template_results.compile_data(values).named
+def _find_undefined_template(template: Template, values: Mapping[str, Any]) -> TemplateError | None:
+    """Return the error for an included template that neither the chart nor the string defines, if any."""
+    chart_templates = template_results.compile_data(values).named
     for name, at in template.includes():
-        if name not in named and name not in template.defined:
-            hint = f"use one of {', '.join(sorted(named))}"
+        if name not in chart_templates and name not in template.defined:
+            hint = f"use one of {', '.join(sorted(chart_templates))}"
             return TemplateError("malformed", f'the chart has no template "{name}"', at, hint)
     return None
 
 
-def _malformed_hint(unknown_function: str) -> str:
+def _suggest_syntax_fix(unknown_function: str) -> str:
     if not unknown_function:
-        return _CHECK_PAIRS
-    near = suggest.closest(unknown_function, sorted(FUNCTION_NAMES))
-    return f"did you mean {near}?" if near else _ESCAPE
+        return _UNBALANCED_HINT
+    suggestion = suggest.closest(unknown_function, sorted(FUNCTION_NAMES))
+    return f"did you mean {suggestion}?" if suggestion else _ESCAPE_HINT
 
 
-def _helm_fails(error: HelmFails, text: str) -> TemplateError:
-    """The error at which Helm stops. A field such as `.Data` belongs to another program, such as Vault."""
+def _explain_helm_failure(error: HelmFails, text: str) -> TemplateError:
+    """Convert a Helm failure to an error. A field such as `.Data` indicates a template for another tool, like Vault."""
     field = re.compile(r"\.([A-Z]\w*)").match(text, error.at)
     if field and field[1] not in ROOT:
         start = text.rfind("{{", 0, error.at)
         return TemplateError(
-            "other-language", str(error), error.at, _FILLED_IN if text[:start].endswith("#") else _ESCAPE
+            "other-language", str(error), error.at, _OTHER_TOOL_HINT if text[:start].endswith("#") else _ESCAPE_HINT
         )
     return TemplateError("malformed", str(error), error.at)
 
 
-def _gap(path: tuple[str, ...], at: int) -> TemplateError:
-    hint = 'set it, or give a default: {{ … | default "…" }}' if path[0] in ROOT else _ESCAPE
+def _report_missing_value(path: tuple[str, ...], at: int) -> TemplateError:
+    hint = 'set it, or give a default: {{ … | default "…" }}' if path[0] in ROOT else _ESCAPE_HINT
     return TemplateError("gap", f".{'.'.join(path)} is not set", at, hint)
 
 
-def _not_yaml(expansion: Expansion) -> TemplateError | None:
-    """The error if the expanded text is not YAML."""
-    plain = PLACEHOLDER.sub("release", expansion.text)
+def _find_yaml_error(expansion: Expansion) -> TemplateError | None:
+    """Return an error if the rendered output is not valid YAML."""
+    sample = PLACEHOLDER.sub("release", expansion.text)
     try:
-        source.read_text(plain, "text", any_shape=True)
+        source.read_text(sample, "text", any_shape=True)
     except Rejected as rejected:
         for finding in rejected.diagnostics:
             if finding.code in ("yaml-syntax", "several-documents", "bad-key"):
                 offset = 0
                 if finding.spans:
-                    lines = plain.split("\n")[: finding.spans[0].line - 1]
+                    lines = sample.split("\n")[: finding.spans[0].line - 1]
                     offset = sum(len(line) + 1 for line in lines) + finding.spans[0].column - 1
                 at = expansion.origin(min(offset, max(len(expansion.text) - 1, 0)))
                 return TemplateError("no-yaml", finding.message, at, finding.hint)

@@ -1,4 +1,4 @@
-"""Checks the names and types of values, and finds the place of each error in the user's files."""
+"""Validation of the keys and types of values, with the source location of each error."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,60 +14,60 @@ from chartgen.schema.words import with_type
 from chartgen.values import tree
 from chartgen.values.source import Source
 
-# what a section accepts
+# the schema of any section
 _MAP = {"type": "object"}
 
 
 def fits(effective: Mapping[str, Any]) -> bool:
-    """True if the names and types of the effective values are right. Defaults always are."""
-    return fit.fits(_changed(effective, schema.defaults()), schema.shape(), schema.shape()["$defs"])
+    """Return whether the effective values match the schema. Defaults are always valid and are skipped."""
+    return fit.fits(_strip_defaults(effective, schema.defaults()), schema.shape(), schema.shape()["$defs"])
 
 
-def _changed(given: Mapping[str, Any], standard: Mapping[str, Any]) -> dict[str, Any]:
-    """The values that do not come from the defaults."""
+def _strip_defaults(effective: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the values that do not come from the defaults."""
     return {
-        key: _changed(value, standard[key])
-        if isinstance(value, dict) and isinstance(standard.get(key), dict)
+        key: _strip_defaults(value, defaults[key])
+        if isinstance(value, dict) and isinstance(defaults.get(key), dict)
         else value
-        for key, value in given.items()
-        if key not in standard or value is not standard[key]
+        for key, value in effective.items()
+        if key not in defaults or value is not defaults[key]
     }
 
 
 def check(effective: Mapping[str, Any], sources: Sequence[Source], most: int = MAX_FINDINGS) -> list[Finding]:
-    """The errors in names and types of the effective values, at most `most` and one that says that there are more.
+    """Return the schema errors in the effective values: up to `most`, plus one that reports any truncation.
 
     An unknown key is allowed if a template in the user's values reads it.
     """
-    sections_with_errors = [*_broken_sections(effective, schema.defaults(), schema.sections(), ())]
-    errors = [] if fits(effective) else [*islice(_validator().iter_errors(effective), most + 1)]
-    if not errors and not sections_with_errors:
+    section_findings = [*_check_sections(effective, schema.defaults(), schema.sections(), ())]
+    errors = [] if fits(effective) else [*islice(_build_validator().iter_errors(effective), most + 1)]
+    if not errors and not section_findings:
         return []
     user = values.layer(sources)
-    in_templates = _read_by_templates(effective)
-    reported = {finding.path for finding in sections_with_errors}
+    in_templates = _find_template_reads(effective)
+    reported = {finding.path for finding in section_findings}
     findings = (
         finding
-        for finding in _explained(errors, effective, user, sources)
+        for finding in _explain_errors(errors, effective, user, sources)
         if finding.path not in reported and not (finding.code == "unknown-key" and finding.path in in_templates)
     )
-    found = other_files.summarized(bounded(chain(findings, sections_with_errors), most), user, sources)
-    return [_placed(finding, sources) for finding in found]
+    summarized = other_files.summarized(bounded(chain(findings, section_findings), most), user, sources)
+    return [_locate_with_hints(finding, sources) for finding in summarized]
 
 
 @releases.cached
-def _validator() -> Any:
+def _build_validator() -> Any:
     import jsonschema
 
-    def pattern(_: Any, wanted: str, instance: Any, __: Any) -> Iterator[Any]:
-        if isinstance(instance, str) and not fit.matches(wanted, instance):
-            yield jsonschema.ValidationError(f"{instance!r} does not match {wanted!r}")
+    def pattern(_: Any, regex: str, instance: Any, __: Any) -> Iterator[Any]:
+        if isinstance(instance, str) and not fit.matches(regex, instance):
+            yield jsonschema.ValidationError(f"{instance!r} does not match {regex!r}")
 
     return jsonschema.validators.extend(jsonschema.Draft7Validator, {"pattern": pattern})(schema.document())
 
 
-def _read_by_templates(effective: Mapping[str, Any]) -> frozenset[Path]:
-    """The paths that templates in the values read, and the paths above them."""
+def _find_template_reads(effective: Mapping[str, Any]) -> frozenset[Path]:
+    """Return the paths that templates in the values read, and their ancestors."""
     texts = [text for _, text in templated.texts(effective)]
     if not texts:
         return frozenset()
@@ -76,29 +76,31 @@ def _read_by_templates(effective: Mapping[str, Any]) -> frozenset[Path]:
     return frozenset(chain.from_iterable(map(tree.upwards, template_results.used_values(texts))))
 
 
-def _broken_sections(
-    given: Mapping[str, Any], standard: Mapping[str, Any], inner: Mapping[str, Any], path: Path
+def _check_sections(
+    effective: Mapping[str, Any], defaults: Mapping[str, Any], sections: Mapping[str, Any], path: Path
 ) -> Iterator[Finding]:
-    """Sections that are not maps. `standard` are the defaults, `inner` the sections at this level."""
-    for key, below in inner.items():
-        value, here = given.get(key), (*path, key)
+    """Yield a finding for each section that is not a map. All three maps are the subtrees at `path`."""
+    for key, subsections in sections.items():
+        value, section_path = effective.get(key), (*path, key)
         if isinstance(value, dict):
-            yield from _broken_sections(value, standard[key], below, here)
-        elif key in given or not schema.unset(standard[key]):
+            yield from _check_sections(value, defaults[key], subsections, section_path)
+        elif key in effective or not schema.unset(defaults[key]):
             yield Finding(
                 "section-set-to-null" if value is None else "section-not-a-map",
-                f"{dotted(here)} is a section with settings of its own",
-                path=here,
+                f"{dotted(section_path)} is a section with settings of its own",
+                path=section_path,
                 found="" if value is None else with_type(value),
                 expected="a map, or {} for the defaults",
-                hint=hints.how_it_happened(here, value, _MAP)
-                or hints.inside_section(here, value)
-                or hints.list_or_map(here, value, _MAP)
-                or Hint(f"remove the line, or write {key}: {{}}", (remove(here) | set_to(here, {})).ways),
+                hint=hints.how_it_happened(section_path, value, _MAP)
+                or hints.inside_section(section_path, value)
+                or hints.list_or_map(section_path, value, _MAP)
+                or Hint(
+                    f"remove the line, or write {key}: {{}}", (remove(section_path) | set_to(section_path, {})).ways
+                ),
             )
 
 
-def _explained(
+def _explain_errors(
     errors: Sequence[Any], effective: Mapping[str, Any], user: Mapping[str, Any], sources: Sequence[Source]
 ) -> Iterator[Finding]:
     def unknown_key(path: Path, known: Mapping[str, Any], value: Any) -> Finding:
@@ -107,14 +109,14 @@ def _explained(
     for finding in explained(errors, unknown_key, sources):
         if finding.code == "unknown-key" and removed.removed(finding.path):
             yield removed.restrict_fix(removed.finding(finding.path, effective, user), effective)
-        elif finding.code == "unknown-key" and (release := _other_release(finding.path)):
-            exists = "since" if releases.number(release) > releases.current().number else "up to"
+        elif finding.code == "unknown-key" and (release := _find_consul_version_with(finding.path)):
+            preposition = "since" if releases.number(release) > releases.current().number else "up to"
             with releases.use(release):
                 is_built = schema.find_not_built(finding.path) is None
             alternative = f", or make the chart for Consul {release} (--consul {release})" if is_built else ""
             yield Finding(
                 "setting-of-other-release",
-                f"{dotted(finding.path)} exists {exists} Consul {release}, and this chart is for {releases.current().name}",
+                f"{dotted(finding.path)} exists {preposition} Consul {release}, and this chart is for {releases.current().name}",
                 path=finding.path,
                 hint=remove(finding.path).but(alternative),
             )
@@ -122,26 +124,26 @@ def _explained(
             yield finding
 
 
-def _other_release(path: Path) -> str | None:
-    """The release of Consul that brought a setting, or the last one that has it; None if none has."""
-    having = []
+def _find_consul_version_with(path: Path) -> str | None:
+    """Return the next Consul version that has a key, or else the last one that had it; None if no version does."""
+    supporting = []
     for release in releases.all_releases().values():
         with releases.use(release.name):
             if path in schema.leaves():
-                having.append(release)
-    later = [release for release in having if release.number > releases.current().number]
-    return (later or having[-1:])[0].name if having else None
+                supporting.append(release)
+    later = [release for release in supporting if release.number > releases.current().number]
+    return (later or supporting[-1:])[0].name if supporting else None
 
 
-def _placed(finding: Finding, sources: Sequence[Source]) -> Finding:
-    """The finding with its place, and a hint for the way in which the value was set."""
-    if hint := _unescaped_dot(finding, sources) or _anchor(finding, sources):
+def _locate_with_hints(finding: Finding, sources: Sequence[Source]) -> Finding:
+    """Attach locations to a finding and its parts, adapting hints to how the value was set."""
+    if hint := _suggest_escaping_dots(finding, sources) or _suggest_anchor_prefix(finding, sources):
         finding = finding._replace(hint=hint, meant=())
-    return placed(finding, sources)._replace(parts=tuple(_placed(part, sources) for part in finding.parts))
+    return placed(finding, sources)._replace(parts=tuple(_locate_with_hints(part, sources) for part in finding.parts))
 
 
 def placed(finding: Finding, sources: Sequence[Source]) -> Finding:
-    """The finding with its place in the files: that of the key, or of the value."""
+    """Attach the source location of the offending key or value."""
     spans_of = values.spans_of if finding.about in ABOUT_KEYS else values.value_spans_of
     spans = spans_of(finding.path, sources)
     if spans and spans[0].source.startswith("--set") and not spans[0].source.startswith("--set-json"):
@@ -149,23 +151,23 @@ def placed(finding: Finding, sources: Sequence[Source]) -> Finding:
     return finding._replace(spans=spans)
 
 
-def _unescaped_dot(finding: Finding, sources: Sequence[Source]) -> str:
-    """The hint for a flag such as `--set server.annotations.example.com/a=b`; "" for other findings."""
+def _suggest_escaping_dots(finding: Finding, sources: Sequence[Source]) -> str:
+    """Return the hint for a flag such as `--set server.annotations.example.com/a=b`, or "" for other findings."""
     if finding.code not in ("wrong-type", "unknown-key"):
         return ""
     depth = len(finding.path) - 1
-    are_keys_free = isinstance(nodes.keywords(finding.path[:depth]).get("additionalProperties"), dict)
-    for given in reversed(sources):
-        for path, _ in given.edits:
+    allows_any_key = isinstance(nodes.keywords(finding.path[:depth]).get("additionalProperties"), dict)
+    for source in reversed(sources):
+        for path, _ in source.edits:
             is_below = path[: depth + 1] == finding.path and len(path) > depth + 1
-            if is_below and are_keys_free:
+            if is_below and allows_any_key:
                 name = "\\.".join(map(str, path[depth:]))
                 return f"write a dot in a name as \\.: {dotted(finding.path[:depth])}.{name}=…"
     return ""
 
 
-def _anchor(finding: Finding, sources: Sequence[Source]) -> str:
-    """The hint for an unknown key at the top that only defines a YAML anchor; "" for other findings."""
+def _suggest_anchor_prefix(finding: Finding, sources: Sequence[Source]) -> str:
+    """Return the hint for an unknown top-level key that only defines a YAML anchor, or "" for other findings."""
     if finding.code != "unknown-key" or len(finding.path) != 1 or finding.fix:
         return ""
     key = str(finding.path[0])

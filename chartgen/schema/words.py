@@ -1,4 +1,4 @@
-"""Describes values and types for people."""
+"""Human-readable descriptions of values and types."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -6,8 +6,15 @@ from typing import Any
 
 from chartgen.schema import nodes
 
-_VALUES = {type(None): "null", bool: "a boolean", int: "a whole number", float: "a number", str: "text", list: "a list"}
-_TYPES = {
+_PYTHON_TYPE_PHRASES = {
+    type(None): "null",
+    bool: "a boolean",
+    int: "a whole number",
+    float: "a number",
+    str: "text",
+    list: "a list",
+}
+_SCHEMA_TYPE_PHRASES = {
     "object": "a map",
     "array": "a list",
     "string": "text",
@@ -16,21 +23,21 @@ _TYPES = {
     "boolean": "true or false",
     "null": "null",
 }
-# keywords with a limit, before their number
+# the phrase that precedes the number of each range keyword
 BOUNDS = {
     "minimum": "at least",
     "maximum": "at most",
     "minLength": "a length of at least",
     "maxLength": "a length of at most",
 }
-_WORDS = {
+_SCHEMA_TYPE_NAMES = {
     "object": "map", "array": "list", "string": "text", "integer": "integer", "number": "number",
     "boolean": "boolean", "null": "null",
 }  # fmt: skip
 
 
 def shown(value: Any) -> str:
-    """The value as JSON, shortened to one line."""
+    """Format a value as JSON, truncated to 80 characters."""
     text = json.dumps(value, ensure_ascii=False, default=str)
     return text if len(text) <= 80 else text[:77] + "..."
 
@@ -44,17 +51,17 @@ def format_nested(path: Sequence[str | int], value: Any = None) -> str:
 
 
 def with_type(value: Any) -> str:
-    """The value and its type: `"3" (text)`."""
-    return f"{shown(value)} ({_VALUES.get(type(value), 'a map')})"
+    """Format a value with its type, such as `"3" (text)`."""
+    return f"{shown(value)} ({_PYTHON_TYPE_PHRASES.get(type(value), 'a map')})"
 
 
 def types(names: str | Sequence[str]) -> str:
-    """The value of the keyword `type` in words."""
-    return " or ".join(_TYPES.get(name, name) for name in ([names] if isinstance(names, str) else names))
+    """Describe the value of a `type` keyword in words."""
+    return " or ".join(_SCHEMA_TYPE_PHRASES.get(name, name) for name in ([names] if isinstance(names, str) else names))
 
 
 def expected(node: Mapping[str, Any]) -> str:
-    """What a node of the schema accepts, in words."""
+    """Describe what a schema node accepts."""
     node = nodes.resolved(node)
     if "enum" in node:
         return "one of " + ", ".join(map(shown, node["enum"]))
@@ -62,26 +69,26 @@ def expected(node: Mapping[str, Any]) -> str:
 
 
 def kind(node: Mapping[str, Any], definitions: Mapping[str, Any]) -> str:
-    """The type of a node of the schema. `definitions` are those to which its references lead."""
-    for inner in node.get("allOf", ()):
-        return kind(inner, definitions)
+    """Return a short type name for a schema node. `$ref` is resolved in `definitions`."""
+    for subschema in node.get("allOf", ()):
+        return kind(subschema, definitions)
     if "$ref" in node:
         name = node["$ref"].removeprefix("#/$defs/")
         return name if name == "quantity" else kind(definitions[name], definitions)
     if "anyOf" in node:
         return " or ".join(dict.fromkeys(kind(choice, definitions) for choice in node["anyOf"]))
     if "enum" in node:
-        texts = [word if word and isinstance(word, str) else json.dumps(word) for word in enum_words(node["enum"])]
-        return ", ".join(f"`{text}`" for text in texts)
+        labels = [word if word and isinstance(word, str) else json.dumps(word) for word in enum_words(node["enum"])]
+        return ", ".join(f"`{label}`" for label in labels)
     types = node.get("type", [])
-    names = [_WORDS[name] for name in ([types] if isinstance(types, str) else types) if name != "null"]
+    names = [_SCHEMA_TYPE_NAMES[name] for name in ([types] if isinstance(types, str) else types) if name != "null"]
     if names == ["list"] and isinstance(node.get("items"), dict):
         return f"list of {kind(node['items'], definitions)}s".replace("texts", "text")
     return " or ".join(names) or "any"
 
 
 def enum_words(enum: Sequence[Any]) -> list[Any]:
-    """The allowed values for people: without null, and without variants in capitals."""
+    """Return the enum values to display, omitting null and uppercase duplicates."""
     return [
         word
         for word in enum
