@@ -17,7 +17,8 @@ from chartgen.values import source
 
 _KINDS: dict[str, type] = {"invalid": type(None), "map": dict, "slice": list, "string": str}
 _MAX_COUNT = 10_000
-# The patterns in `_install-values.tpl` mean the same in Go and Python. Users' patterns may not, and may take exponential time here.
+# The patterns in `_install-values.tpl` mean the same in Go and Python. Users' patterns may not, and may take
+# exponential time here.
 _KNOWN_PATTERNS = {
     r"[\x00-\x1f\x7f-\x9f\x{2028}\x{2029}\x{feff}]": r"[\x00-\x1f\x7f-\x9f\u2028\u2029\ufeff]",
     r"^[A-Za-z0-9_@%+=:,./-]+$": r"^[A-Za-z0-9_@%+=:,./-]+\Z",

@@ -1,10 +1,10 @@
-"""Why a template has no result."""
+"""Exceptions for templates that cannot be parsed or evaluated."""
 
 
 class Malformed(ValueError):
-    """Go cannot parse the text. `at` is the offset of the error.
+    """A syntax error at offset `at` of a template.
 
-    `unknown_function` is the function that Helm does not have, if that is the error.
+    `unknown_function` is the name of the undefined function, if that caused the error.
     """
 
     def __init__(self, message: str, at: int, unknown_function: str = "") -> None:
@@ -13,7 +13,7 @@ class Malformed(ValueError):
 
 
 class HelmFails(ValueError):
-    """Helm stops with an error at the offset `at` of the template."""
+    """An error that Helm would raise when it executes the template at offset `at`."""
 
     def __init__(self, message: str, at: int) -> None:
         super().__init__(message)
@@ -21,4 +21,4 @@ class HelmFails(ValueError):
 
 
 class CannotEvaluate(ValueError):
-    """The result depends on the installation, or needs something of Go that chartgen does not implement."""
+    """A result that is only known at install time, or that needs a Go feature that chartgen does not implement."""

@@ -1,8 +1,8 @@
-"""Evaluates a template when the chart is compiled, exactly as Helm would at installation.
+"""Compile-time evaluation of templates, with exactly the result that Helm would produce at install time.
 
-Values are fixed at compile time, so most templates have a result. What only the installation knows can be passed as
-placeholders: functions that do not look into the text accept them. All others, loops, variables and templates that a text
-defines itself raise CannotEvaluate, and Helm evaluates the text.
+Values are fixed at compile time, so most templates can be evaluated. Install-time data can be passed as placeholders,
+which only functions that do not inspect their strings accept. Other uses of placeholders, loops, variables and `define`
+blocks raise `CannotEvaluate`, which leaves the template to Helm.
 """
 
 from collections.abc import Mapping, Sequence
@@ -29,7 +29,7 @@ _ONLY_IN_HELM: Mapping[tuple[str, ...], frozenset[str]] = {
 
 
 class HelmData(NamedTuple):
-    """What Helm passes to a template, as far as it is known, and the text of the chart's named templates.
+    """The known part of Helm's template context, and the output of the chart's named templates.
 
     `values` may contain null for a default that the user removed.
     """
@@ -41,7 +41,7 @@ class HelmData(NamedTuple):
 
 
 class Piece(NamedTuple):
-    """A part of the result and its origin: the offset of the text or action in the template."""
+    """A fragment of output, with the template offset of the text or action that produced it."""
 
     text: str
     at: int
@@ -49,9 +49,9 @@ class Piece(NamedTuple):
 
 
 class Expansion(NamedTuple):
-    """The result of a template.
+    """The output of a template.
 
-    `missing` are the paths that the template prints although they are not set, with their offsets.
+    `missing` lists the unset paths that the template prints, with their offsets.
     """
 
     pieces: tuple[Piece, ...]
@@ -62,7 +62,7 @@ class Expansion(NamedTuple):
         return "".join(piece.text for piece in self.pieces)
 
     def origin(self, offset: int) -> int:
-        """The offset in the template from which the character at an offset of the result comes."""
+        """Map an offset in the output to the template offset that produced it."""
         for piece in self.pieces:
             if offset < len(piece.text):
                 return piece.at + (offset if piece.is_literal else 0)
@@ -72,7 +72,7 @@ class Expansion(NamedTuple):
 
 
 def expand(template: go.Template, data: HelmData) -> Expansion:
-    """The result of the template. Raises HelmFails where Helm stops with an error, or CannotEvaluate."""
+    """Evaluate a template. Raise `HelmFails` where Helm would fail, or `CannotEvaluate` if only Helm can tell."""
     if template.defined:
         raise CannotEvaluate("templates of its own")
     root = make_root(data)
@@ -88,7 +88,7 @@ def make_root(data: HelmData) -> PartialMap:
 
 @dataclass(slots=True)
 class Evaluator:
-    """One evaluation and its result so far."""
+    """The state of one evaluation, including its output so far."""
 
     named: Mapping[str, str]
     root: Mapping[str, Any]
@@ -96,7 +96,7 @@ class Evaluator:
     missing: list[tuple[tuple[str, ...], int]] = field(default_factory=list)
 
     def nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
-        """Appends the result of the nodes to `pieces`."""
+        """Evaluate nodes and append their output to `pieces`."""
         for node in nodes:
             match node:
                 case go.Text():
@@ -104,7 +104,7 @@ class Evaluator:
                         raise CannotEvaluate(f"Helm removes {NO_VALUE}")
                     self.pieces.append(Piece(node.text, node.at, is_literal=True))
                 case go.Action():
-                    self._action(node, dot)
+                    self._evaluate_action(node, dot)
                 case go.Branch():
                     self._branch(node, dot)
                 case go.Jump():
@@ -112,28 +112,28 @@ class Evaluator:
                 case go.Include():
                     self.pieces.append(Piece(self._named(node.name), node.at, is_literal=False))
 
-    def _action(self, node: go.Action, dot: Any) -> None:
-        before = len(self.missing)
+    def _evaluate_action(self, node: go.Action, dot: Any) -> None:
+        missing_count = len(self.missing)
         value = self._pipeline(node.pipeline, dot)
         text = "" if value is None else shown(value).replace(NO_VALUE, "")
         if text:
-            del self.missing[before:]
+            del self.missing[missing_count:]
         self.pieces.append(Piece(text, node.at, is_literal=False))
 
     def _branch(self, node: go.Branch, dot: Any) -> None:
         if node.keyword == "range":
             raise CannotEvaluate("a loop")
-        before = len(self.missing)
+        missing_count = len(self.missing)
         value = self._pipeline(node.pipeline, dot)
-        # what is not printed need not be set
-        del self.missing[before:]
+        # a condition is not printed, so it may be unset
+        del self.missing[missing_count:]
         if value:
             self.nodes(node.body, value if node.keyword == "with" else dot)
         else:
             self.nodes(node.otherwise, dot)
 
     def _named(self, name: str) -> str:
-        """The text of one of the chart's named templates."""
+        """Return the output of one of the chart's named templates."""
         if name not in self.named:
             raise CannotEvaluate(f"the template {name}")
         return self.named[name]
@@ -147,10 +147,10 @@ class Evaluator:
         return piped[0]
 
     def _command(self, command: tuple[go.Operand, ...], dot: Any, piped: tuple[Any, ...]) -> Any:
-        """The value of a command. `piped` is the result of the command before the `|`, if there is one."""
+        """Evaluate a command. `piped` holds the result of the command before the `|`, if there is one."""
         first, *rest = command
         if isinstance(first, go.Call):
-            return self._call(first, rest, dot, piped)
+            return self._evaluate_call(first, rest, dot, piped)
         if rest or piped:
             if isinstance(first, go.Fields):
                 # a method of one of Helm's objects, such as .Files.Get, takes arguments: this raises CannotEvaluate
@@ -160,9 +160,9 @@ class Evaluator:
             raise HelmFails("nil is not a command", first.at)
         return self._operand(first, dot)
 
-    def _call(self, call: go.Call, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]) -> Any:
+    def _evaluate_call(self, call: go.Call, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]) -> Any:
         if call.name in ("and", "or"):
-            return self._and_or(call, operands, dot, piped)
+            return self._evaluate_and_or(call, operands, dot, piped)
         return self._apply(call, [*(self._operand(operand, dot) for operand in operands), *piped])
 
     def _apply(self, call: go.Call, arguments: Sequence[Any]) -> Any:
@@ -172,8 +172,8 @@ class Evaluator:
             return self._named(arguments[0])
         return functions.call(call.name, arguments, call.at)
 
-    def _and_or(self, call: go.Call, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]) -> Any:
-        """The first value that decides; operands after it are not evaluated."""
+    def _evaluate_and_or(self, call: go.Call, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]) -> Any:
+        """Evaluate `and` or `or` with short-circuiting, and return the deciding operand."""
         if not operands and not piped:
             raise HelmFails(f"{call.name} needs a value", call.at)
         value: Any = None
@@ -195,32 +195,32 @@ class Evaluator:
             case go.Pipeline():
                 return self._pipeline(operand, dot)
             case go.Call():
-                return self._call(operand, (), dot, ())
+                return self._evaluate_call(operand, (), dot, ())
             case go.Fields():
                 return self._fields(self._operand(operand.of, dot), operand)
 
     def _fields(self, value: Any, operand: go.Fields) -> Any:
-        """The value of `.a.b`."""
+        """Evaluate a field chain such as `.a.b` on a value."""
         if value is self.root:
-            return self._root_fields(operand)
+            return self._evaluate_root_fields(operand)
         for name in operand.names:
             value = functions.entry(value, name)
         return value
 
-    def _root_fields(self, operand: go.Fields) -> Any:
-        """The value of `.Values.a` and the like. Adds it to `missing` if it is not set."""
+    def _evaluate_root_fields(self, operand: go.Fields) -> Any:
+        """Evaluate a field chain on the root, such as `.Values.a`, and record it in `missing` if it is unset."""
         value: Any = self.root
         for depth, name in enumerate(operand.names):
-            above = operand.names[:depth]
-            if value is None and above[0] not in ROOT:
-                raise HelmFails(f"Helm has no .{above[0]}", operand.at)
+            parent_path = operand.names[:depth]
+            if value is None and parent_path[0] not in ROOT:
+                raise HelmFails(f"Helm has no .{parent_path[0]}", operand.at)
             if not isinstance(value, Mapping):
                 state = "not set" if value is None else "not a map"
-                raise HelmFails(f".{'.'.join(above)} is {state}, so it has no {name}", operand.at)
+                raise HelmFails(f".{'.'.join(parent_path)} is {state}, so it has no {name}", operand.at)
             value = value.get(name)
             if value is None:
-                if name in _ONLY_IN_HELM.get(above, ()):
-                    raise CannotEvaluate(f".{'.'.join((*above, name))} depends on the installation")
+                if name in _ONLY_IN_HELM.get(parent_path, ()):
+                    raise CannotEvaluate(f".{'.'.join((*parent_path, name))} depends on the installation")
                 self.missing.append((operand.names[: depth + 1], operand.at))
         return self._convert_value(value) if operand.names[0] == "Values" else value
 

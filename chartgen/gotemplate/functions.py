@@ -1,4 +1,4 @@
-"""The functions that Helm's templates can call. Those that people use in values are here; Helm evaluates all others."""
+"""The Helm template functions that are common in values. Templates that call any other are left to Helm."""
 
 import json
 import re
@@ -11,56 +11,58 @@ from chartgen.gotemplate.literals import quoted
 from chartgen.gotemplate.values import has_incomplete_keys, is_incomplete, shown
 
 FUNCTION_NAMES = frozenset(bundle.table("helm_functions"))
-# the longest text that a function creates
-_MAX_TEXT = 10_000_000
+# the longest string that a function may create
+_MAX_STRING_LENGTH = 10_000_000
 
 
-class _Stop(Exception):
-    """Raised by functions with which templates stop an installation."""
+class _AbortError(Exception):
+    """An error with which `fail` or `required` aborts the installation."""
 
 
 def call(name: str, arguments: Sequence[Any], at: int) -> Any:
-    """The result of a function. Raises HelmFails for `fail` and `required`, and CannotEvaluate for what is left to Helm."""
-    if name in _OF_TEXT and not all(isinstance(each, str) and each.isascii() for each in arguments):
+    """Call a template function. Raise `HelmFails` for `fail` and `required`, or `CannotEvaluate` to defer to Helm."""
+    if name in _STRING_FUNCTIONS and not all(
+        isinstance(argument, str) and argument.isascii() for argument in arguments
+    ):
         raise CannotEvaluate(f"{name} of something else than ASCII text, or of what only the installation knows")
-    function = _OF_TEXT.get(name) or _OTHERS.get(name)
+    function = _STRING_FUNCTIONS.get(name) or _GENERAL_FUNCTIONS.get(name)
     if function is None:
         raise CannotEvaluate(f"{name} is not implemented")
     try:
         return function(*arguments)
-    except _Stop as stop:
+    except _AbortError as stop:
         raise HelmFails(f"{name} stops the installation: {stop}", at) from None
     except TypeError:
         raise CannotEvaluate(f"{name} with these arguments") from None
 
 
-def _required(message: str, value: Any) -> Any:
+def _require_value(message: str, value: Any) -> Any:
     if not isinstance(message, str):
         raise CannotEvaluate("a message that is no text")
     if value is None or value == "":
-        raise _Stop(message)
+        raise _AbortError(message)
     return value
 
 
 def replace(old: str, new: str, text: str) -> str:
-    if len(text) * (1 + len(new)) > _MAX_TEXT:
+    if len(text) * (1 + len(new)) > _MAX_STRING_LENGTH:
         raise CannotEvaluate("too much text")
     return text.replace(old, new)
 
 
 def _print(*values: Any) -> str:
-    out = ""
+    output = ""
     for position, value in enumerate(values):
-        # Go separates two values if neither is text
+        # Go separates two values if neither is a string
         if position and not isinstance(value, str) and not isinstance(values[position - 1], str):
-            out += " "
-        out += shown(value)
-    return out
+            output += " "
+        output += shown(value)
+    return output
 
 
 def _printf(pattern: str, *values: Any) -> str:
-    formats, remaining = re.findall("%.?", pattern), list(values)
-    if is_incomplete(pattern) or len(formats) != len(values):
+    verbs, remaining = re.findall("%.?", pattern), list(values)
+    if is_incomplete(pattern) or len(verbs) != len(values):
         raise CannotEvaluate("a format with a placeholder, or with more or fewer values than it has")
 
     def formatted(match: re.Match[str]) -> str:
@@ -76,40 +78,40 @@ def _printf(pattern: str, *values: Any) -> str:
     return re.sub("%.?", formatted, pattern)
 
 
-def _trunc(length: int, text: str) -> str:
+def _truncate(length: int, text: str) -> str:
     if type(length) is not int or length < 0 or not isinstance(text, str) or not text.isascii():
         raise CannotEvaluate("the end of a text, or of what only the installation knows")
     return text[:length]
 
 
-def _nindent(spaces: int, text: str) -> str:
+def _indent_on_new_line(spaces: int, text: str) -> str:
     if type(spaces) is not int or not 0 <= spaces <= 100 or not isinstance(text, str):
         raise CannotEvaluate("an unusual indentation")
     return ("\n" + text).replace("\n", "\n" + " " * spaces)
 
 
-def _ternary(yes: Any, no: Any, condition: Any) -> Any:
+def _choose_value(if_true: Any, if_false: Any, condition: Any) -> Any:
     if not isinstance(condition, bool):
         raise CannotEvaluate("a condition that is neither true nor false")
-    return yes if condition else no
+    return if_true if condition else if_false
 
 
-def _equal(left: Any, right: Any) -> bool:
-    # Go compares no numbers in values with those in templates
+def _is_equal(left: Any, right: Any) -> bool:
+    # Go cannot compare numbers from values (float64) with integer literals in templates
     if type(left) is not type(right) or not isinstance(left, (bool, str)) or is_incomplete([left, right]):
         raise CannotEvaluate("a comparison of other values than text")
     return bool(left == right)
 
 
 def entry(table: Any, key: Any, default: Any = None) -> Any:
-    """The entry of a map, or `default`."""
+    """Look up a key in a map, falling back to `default`. Raise `CannotEvaluate` unless the keys are fully known."""
     if not isinstance(table, dict) or not isinstance(key, str) or has_incomplete_keys(table) or is_incomplete(key):
         raise CannotEvaluate("the key depends on the installation")
     return table.get(key, default)
 
 
-def _index(value: Any, *keys: Any) -> Any:
-    """`index .Values.list 0 "name"` is the name of the first item."""
+def _get_nested(value: Any, *keys: Any) -> Any:
+    """Implement `index`: `index .Values.list 0 "name"` is the name of the first item."""
     for key in keys:
         if not isinstance(value, list):
             value = entry(value, key)
@@ -120,35 +122,35 @@ def _index(value: Any, *keys: Any) -> Any:
     return value
 
 
-def _dict(*parts: Any) -> dict[str, Any]:
-    """`dict "a" 1` is `{a: 1}`."""
-    if len(parts) % 2 or not all(isinstance(key, str) for key in parts[::2]):
+def _build_dict(*keys_and_values: Any) -> dict[str, Any]:
+    """Implement `dict`: `dict "a" 1` is `{a: 1}`."""
+    if len(keys_and_values) % 2 or not all(isinstance(key, str) for key in keys_and_values[::2]):
         raise CannotEvaluate("keys without values, or that are not text")
-    return dict(zip(parts[::2], parts[1::2], strict=True))
+    return dict(zip(keys_and_values[::2], keys_and_values[1::2], strict=True))
 
 
 def format_json(value: Any, *, escape_html: bool = True) -> str:
     """Format a value as Go's package encoding/json does."""
-    text = json.dumps(_with_integers(value), ensure_ascii=False, sort_keys=True, separators=(",", ":"))
+    text = json.dumps(_convert_integral_floats(value), ensure_ascii=False, sort_keys=True, separators=(",", ":"))
     escaped = "[<>&\u2028\u2029]" if escape_html else "[\u2028\u2029]"
-    return re.sub(escaped, lambda found: f"\\u{ord(found[0]):04x}", text)
+    return re.sub(escaped, lambda match: f"\\u{ord(match[0]):04x}", text)
 
 
-def _with_integers(value: Any) -> Any:
-    """The value with whole numbers as Go's JSON has them: 3 instead of 3.0."""
+def _convert_integral_floats(value: Any) -> Any:
+    """Convert integral floats to integers recursively, because Go's JSON encoder writes 3.0 as 3."""
     if isinstance(value, dict):
         if has_incomplete_keys(value):
             raise CannotEvaluate("the order of the keys depends on the installation")
-        return {key: _with_integers(item) for key, item in value.items()}
+        return {key: _convert_integral_floats(item) for key, item in value.items()}
     if isinstance(value, list):
-        return [*map(_with_integers, value)]
+        return [*map(_convert_integral_floats, value)]
     if isinstance(value, float) and "e" in str(value):
         raise CannotEvaluate("a number with an exponent")
     return int(value) if isinstance(value, float) and value.is_integer() else value
 
 
-# these look at the characters of text
-_OF_TEXT: Mapping[str, Callable[..., Any]] = {
+# these functions inspect characters, so their arguments must be ASCII strings without placeholders
+_STRING_FUNCTIONS: Mapping[str, Callable[..., Any]] = {
     "contains": lambda part, text: part in text,
     "hasPrefix": lambda start, text: text.startswith(start),
     "hasSuffix": lambda end, text: text.endswith(end),
@@ -159,25 +161,25 @@ _OF_TEXT: Mapping[str, Callable[..., Any]] = {
     "trimSuffix": lambda end, text: text.removesuffix(end),
     "upper": lambda text: text.upper(),
 }
-# text in these may contain placeholders
-_OTHERS: Mapping[str, Callable[..., Any]] = {
+# string arguments of these functions may contain placeholders
+_GENERAL_FUNCTIONS: Mapping[str, Callable[..., Any]] = {
     "default": lambda default, value: value or default,
-    "dict": _dict,
+    "dict": _build_dict,
     "empty": lambda value: not value,
-    "eq": _equal,
-    "fail": lambda message: _required(message, None),
+    "eq": _is_equal,
+    "fail": lambda message: _require_value(message, None),
     "get": lambda table, key: entry(table, key, ""),
-    "indent": lambda spaces, text: _nindent(spaces, text)[1:],
-    "index": _index,
+    "indent": lambda spaces, text: _indent_on_new_line(spaces, text)[1:],
+    "index": _get_nested,
     "list": lambda *values: list(values),
-    "ne": lambda left, right: not _equal(left, right),
-    "nindent": _nindent,
+    "ne": lambda left, right: not _is_equal(left, right),
+    "nindent": _indent_on_new_line,
     "not": lambda value: not value,
     "print": _print,
     "printf": _printf,
     "quote": lambda *values: " ".join(quoted(shown(value)) for value in values if value is not None),
-    "required": _required,
-    "ternary": _ternary,
+    "required": _require_value,
+    "ternary": _choose_value,
     "toJson": format_json,
-    "trunc": _trunc,
+    "trunc": _truncate,
 }

@@ -1,7 +1,8 @@
-"""Renders the templates of a compiled chart for a known installation, without Helm.
+"""Rendering of a compiled chart's templates for a known installation, without Helm.
 
-`evaluate` decides what the compiler bakes into a chart, so extending it would change charts and restart their pods. This module
-only reads charts. It adds what install-time values need: variables, loops, named templates, `tpl` and `chart_functions`.
+`evaluate` decides what the compiler bakes into a chart, so extending it would change charts and restart their pods.
+This module only reads charts. It adds what install-time values need: variables, loops, named templates, `tpl` and
+`chart_functions`.
 """
 
 from collections import ChainMap
@@ -112,7 +113,7 @@ class _Execution(Evaluator):
         self.variables = self.variables.parents
 
     def _assign(self, pipeline: go.Pipeline, *values: Any) -> None:
-        """Give the last of the values to the pipeline's variables: `range $item` ignores the key."""
+        """Assign the trailing values to the pipeline's variables, so that `range $item` ignores the key."""
         for name, value in zip(reversed(pipeline.variables), reversed(values), strict=False):
             scopes = (scope for scope in self.variables.maps if not pipeline.is_assignment or name in scope)
             next(scopes, self.variables)[name] = value

@@ -1,4 +1,4 @@
-"""Splits a Go template into text and the tokens of its actions."""
+"""The lexer that splits a Go template into literal text and action tokens."""
 
 import re
 from collections.abc import Generator, Iterator
@@ -32,9 +32,10 @@ _AFTER_WORD = _SPACE + ".,|:)("
 
 
 class Token(NamedTuple):
-    """`kind` is the name of a group of `_TOKEN`, or `text` between actions, `begin` for `{{`, `end` for `}}`, and "" after all.
+    """A token at offset `at` of a template.
 
-    `at` is the offset of the token. An `end` has that of its action, for errors about what is missing.
+    `kind` is a group name in `_TOKEN`, `text` between actions, `begin` for `{{`, `end` for `}}`, or "" at the end of
+    input. An `end` token has the offset of its action, for errors about something missing.
     """
 
     kind: str
@@ -44,27 +45,29 @@ class Token(NamedTuple):
 
 
 def split(text: str) -> Iterator[Token]:
-    """The parts of a template. Raises Malformed for what is no token, and for what is not closed."""
-    position, trims = 0, False
+    """Yield the tokens of a template. Raise `Malformed` for an invalid token or an unclosed construct."""
+    position, trims_after = 0, False
     while (start := text.find("{{", position)) >= 0:
-        inner = start + 2
-        trims_before = text[inner : inner + 1] == "-" and text[inner + 1 : inner + 2] in tuple(_SPACE)
-        yield from _text(text, position, start, trims, trims_before)
+        body_start = start + 2
+        trims_before = text[body_start : body_start + 1] == "-" and text[body_start + 1 : body_start + 2] in tuple(
+            _SPACE
+        )
+        yield from _text(text, position, start, trims_after, trims_before)
         if trims_before:
-            inner += 2
-        if text.startswith("/*", inner):
-            close = text.find("*/", inner + 2)
+            body_start += 2
+        if text.startswith("/*", body_start):
+            close = text.find("*/", body_start + 2)
             if close < 0:
                 raise Malformed("the comment has no closing */", start)
-            end = _action_end(text, close + 2)
+            end = _find_action_end(text, close + 2)
             if end is None:
                 raise Malformed("}} must directly follow the */ of a comment", start)
         else:
             yield Token("begin", start)
-            end = yield from _action(text, start, inner)
+            end = yield from _action(text, start, body_start)
             yield Token("end", start, "}}")
-        position, trims = end
-    yield from _text(text, position, len(text), trims, False)
+        position, trims_after = end
+    yield from _text(text, position, len(text), trims_after, False)
     yield Token("", len(text))
 
 
@@ -80,9 +83,9 @@ def _text(text: str, start: int, end: int, trim_start: bool, trim_end: bool) -> 
 
 
 def _action(text: str, start: int, position: int) -> Generator[Token, None, tuple[int, bool]]:
-    """Yields the tokens of an action, and returns its end."""
+    """Yield the tokens of an action, and return its end as `_find_action_end` does."""
     depth, after_space = 0, False
-    while (end := _action_end(text, position)) is None:
+    while (end := _find_action_end(text, position)) is None:
         token = _token(text, start, position)
         position += len(token.text)
         depth += (token.kind == "open") - (token.kind == "close")
@@ -96,8 +99,8 @@ def _action(text: str, start: int, position: int) -> Generator[Token, None, tupl
     return end
 
 
-def _action_end(text: str, at: int) -> tuple[int, bool] | None:
-    """(offset after the `}}` at this place, whether it trims); None if there is no `}}`."""
+def _find_action_end(text: str, at: int) -> tuple[int, bool] | None:
+    """Return the offset after the closing delimiter at `at` and whether it trims, or None if there is none."""
     if text.startswith("}}", at):
         return at + 2, False
     if text[at : at + 1] in tuple(_SPACE) and text.startswith("-}}", at + 1):

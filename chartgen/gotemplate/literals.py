@@ -11,7 +11,7 @@ _ESCAPES = {character: f"\\{letter}" for letter, character in _CHARACTERS.items(
 
 
 def number(text: str, at: int) -> int | float:
-    """The value of a number literal. Raises Malformed if Go does not accept it."""
+    """Parse a number literal. Raise `Malformed` if Go rejects it."""
     is_float = "." in text or ("e" in text.lower() and "x" not in text.lower())
     is_octal = re.fullmatch("[+-]?0[0-9_]+", text)
     try:
@@ -24,14 +24,14 @@ def number(text: str, at: int) -> int | float:
 
 
 def unquoted(literal: str, at: int) -> str:
-    """The value of a string literal. Raises Malformed for escapes that Go does not have."""
+    """Parse a string literal. Raise `Malformed` for escapes that Go does not support."""
     if literal[0] == "`":
         return literal[1:-1].replace("\r", "")
-    text = _ESCAPE.sub(lambda match: _unescaped(match, at), literal[1:-1])
+    text = _ESCAPE.sub(lambda match: _decode_escape(match, at), literal[1:-1])
     return text.encode(errors="surrogateescape").decode(errors="replace")
 
 
-def _unescaped(match: re.Match[str], at: int) -> str:
+def _decode_escape(match: re.Match[str], at: int) -> str:
     octal, byte, short, long, character = match.groups()
     if character:
         if character not in _CHARACTERS:
@@ -45,7 +45,7 @@ def _unescaped(match: re.Match[str], at: int) -> str:
 
 
 def character(literal: str, at: int) -> int:
-    """The number of the character in single quotes."""
+    """Return the code point of a single-quoted character literal."""
     text = "'" if literal == r"'\''" else unquoted(f'"{literal[1:-1]}"', at)
     if len(text) != 1 or '\\"' in literal:
         raise Malformed(f"{literal} is not one character: use double quotes", at)
@@ -53,11 +53,11 @@ def character(literal: str, at: int) -> int:
 
 
 def quoted(text: str) -> str:
-    """`text` as a string literal, as Go's %q writes it."""
-    return '"' + "".join(map(_escaped, text)) + '"'
+    """Format a string as a Go string literal, as %q does."""
+    return '"' + "".join(map(_escape_character, text)) + '"'
 
 
-def _escaped(character: str) -> str:
+def _escape_character(character: str) -> str:
     if character in _ESCAPES:
         return _ESCAPES[character]
     # the two noncharacters around a placeholder stand for text that is printable

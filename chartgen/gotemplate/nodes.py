@@ -1,4 +1,4 @@
-"""The tree of a parsed Go template. `at` is a node's offset in the text."""
+"""The syntax tree of a Go template. `at` is a node's offset in the source."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import takewhile
@@ -40,7 +40,7 @@ class Call(NamedTuple):
 
 
 class Fields(NamedTuple):
-    """`.a.b` of a value; of Dot for a plain `.a.b`."""
+    """A field chain such as `.a.b` on the operand `of`, which is `Dot` for a bare `.a.b`."""
 
     at: int
     of: "Operand"
@@ -77,7 +77,7 @@ class Branch(NamedTuple):
 
 
 class Include(NamedTuple):
-    """`template` or `block`: calls a named template with the pipeline's value."""
+    """A `template` or `block` action, which calls a named template with the pipeline's value."""
 
     at: int
     name: str
@@ -94,22 +94,22 @@ Node = Text | Action | Branch | Include | Jump
 
 
 class Template(NamedTuple):
-    """A parsed text and the templates that it defines."""
+    """A parsed template and the named templates that it defines."""
 
     nodes: tuple[Node, ...]
     defined: Mapping[str, tuple[Node, ...]]
 
     def commands(self) -> Iterator[tuple[Operand, ...]]:
-        """All commands, also those in parentheses and in defined templates."""
+        """Yield all commands, including those in parentheses and in defined templates."""
         for nodes in (self.nodes, *self.defined.values()):
-            for node in _all_nodes(nodes):
+            for node in _walk_nodes(nodes):
                 if isinstance(node, (Action, Branch, Include)) and node.pipeline:
-                    yield from _commands(node.pipeline)
+                    yield from _walk_commands(node.pipeline)
 
     def includes(self) -> Iterator[tuple[str, int]]:
-        """(name, offset) of each template that is called by a literal name."""
+        """Yield the name and offset of each template that is called by a literal name."""
         for nodes in (self.nodes, *self.defined.values()):
-            for node in _all_nodes(nodes):
+            for node in _walk_nodes(nodes):
                 if isinstance(node, Include):
                     yield node.name, node.at
         for command in self.commands():
@@ -118,7 +118,7 @@ class Template(NamedTuple):
                     yield name, at
 
     def value_paths(self) -> Iterator[tuple[str, ...]]:
-        """Each path below `.Values` that the template names, also in branches that are not executed."""
+        """Yield each path below `.Values` that the template references, even in branches that are not executed."""
         for command in self.commands():
             for operand in command:
                 match operand:
@@ -130,22 +130,22 @@ class Template(NamedTuple):
                     Fields(of=Dot() | Variable(), names=("Values", *above)),
                     *keys,
                 ):
-                    texts: list[Any] = [getattr(key, "value", None) for key in keys]
-                    yield (*above, *takewhile(lambda text: isinstance(text, str), texts))
+                    literals: list[Any] = [getattr(key, "value", None) for key in keys]
+                    yield (*above, *takewhile(lambda literal: isinstance(literal, str), literals))
 
 
-def _all_nodes(nodes: Sequence[Node]) -> Iterator[Node]:
+def _walk_nodes(nodes: Sequence[Node]) -> Iterator[Node]:
     for node in nodes:
         yield node
         if isinstance(node, Branch):
-            yield from _all_nodes(node.body)
-            yield from _all_nodes(node.otherwise)
+            yield from _walk_nodes(node.body)
+            yield from _walk_nodes(node.otherwise)
 
 
-def _commands(pipeline: Pipeline) -> Iterator[tuple[Operand, ...]]:
+def _walk_commands(pipeline: Pipeline) -> Iterator[tuple[Operand, ...]]:
     for command in pipeline.commands:
         yield command
         for operand in command:
             inner = operand.of if isinstance(operand, Fields) else operand
             if isinstance(inner, Pipeline):
-                yield from _commands(inner)
+                yield from _walk_commands(inner)

@@ -1,4 +1,4 @@
-"""Parses a Go template as Go's package text/template/parse does (Go 1.26)."""
+"""A Go template parser that follows Go's text/template/parse package (Go 1.26)."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -17,7 +17,7 @@ _CONSTANTS = {"true": True, "false": False, "nil": None}
 
 
 def parse(text: str) -> go.Template:
-    """The tree of a template. Raises Malformed if Go cannot parse it."""
+    """Parse a template into a syntax tree. Raise `Malformed` if Go would reject it."""
     parser = _Parser(list(split(text)))
     nodes, keyword, at = parser.nodes()
     if keyword:
@@ -27,7 +27,7 @@ def parse(text: str) -> go.Template:
 
 @dataclass(slots=True)
 class _Parser:
-    """Reads the tokens of a template from left to right. `variables` are the names that are visible here."""
+    """A recursive descent parser over a template's tokens. `variables` holds the names in scope."""
 
     tokens: Sequence[Token]
     position: int = 0
@@ -48,7 +48,7 @@ class _Parser:
     # Blocks
 
     def nodes(self) -> tuple[tuple[go.Node, ...], str, int]:
-        """Reads nodes up to an `end` or `else`. Also returns this keyword and its offset; "" at the end of the text."""
+        """Parse nodes up to an `end` or `else`; return them, the keyword ("" at the end of input) and its offset."""
         nodes: list[go.Node] = []
         while (token := self.take()).kind:
             if token.kind == "text":
@@ -63,7 +63,7 @@ class _Parser:
         return tuple(nodes), "", token.at
 
     def body(self, at: int) -> tuple[tuple[go.Node, ...], str, int]:
-        """Reads the `nodes` of the block that begins at an offset."""
+        """Parse the body of the block that starts at `at`, as `nodes` does, but require a closing keyword."""
         with self.nested(at):
             nodes, keyword, end = self.nodes()
         if not keyword:
@@ -71,7 +71,7 @@ class _Parser:
         return nodes, keyword, end
 
     def last_body(self, at: int) -> tuple[go.Node, ...]:
-        """Reads nodes up to an `end`; an `else` is an error."""
+        """Parse nodes up to an `end`; reject an `else`."""
         nodes, keyword, end = self.body(at)
         if keyword == "else":
             raise Malformed("an else is not allowed here", end)
@@ -86,17 +86,17 @@ class _Parser:
         self.depth -= 1
 
     def keyword(self) -> str:
-        """Reads a keyword such as `if`; "" if the next word is not a keyword."""
+        """Consume and return a keyword such as `if`, or return "" if the next token is not a keyword."""
         return self.take().text if self.next.kind == "word" and self.next.text in _KEYWORDS else ""
 
     def expect_end(self, keyword: str) -> None:
-        """Reads the end of an action. Raises Malformed if something else follows the keyword."""
+        """Consume the end of an action. Raise `Malformed` if anything else follows the keyword."""
         token = self.take()
         if token.kind != "end":
             raise Malformed(f"{token.text} cannot follow {keyword}", token.at)
 
     def node(self, keyword: str, at: int) -> go.Node:
-        """Reads the action that begins at an offset, after its keyword, and the block that it opens."""
+        """Parse the rest of the action at `at`, after its keyword, and any block that it opens."""
         match keyword:
             case "":
                 return go.Action(at, self.pipeline())
@@ -127,7 +127,7 @@ class _Parser:
         return go.Text(at, "") if keyword == "define" else go.Include(at, name, pipeline)
 
     def branch(self, keyword: str, at: int) -> go.Branch:
-        visible = len(self.variables)
+        outer_variable_count = len(self.variables)
         pipeline = self.pipeline(keyword)
         self.ranges += keyword == "range"
         body, end, end_at = self.body(at)
@@ -141,13 +141,13 @@ class _Parser:
                 otherwise = (self.branch(following, end_at),)
         elif end == "else":
             otherwise = self.last_body(at)
-        del self.variables[visible:]
+        del self.variables[outer_variable_count:]
         return go.Branch(at, keyword, pipeline, body, otherwise)
 
     # Pipelines
 
     def pipeline(self, keyword: str = "") -> go.Pipeline:
-        """Reads a pipeline, and the end of the action or parenthesis that it is in."""
+        """Parse a pipeline and consume the `}}` or `)` that ends it."""
         start = self.next.at
         variables = self.declared(keyword)
         is_assignment = bool(variables) and self.tokens[self.position - 1].kind == "assign"
@@ -163,7 +163,7 @@ class _Parser:
         return go.Pipeline(start, tuple(commands), variables, is_assignment)
 
     def declared(self, keyword: str) -> tuple[str, ...]:
-        """Reads `$x :=`, `$x =` or `$i, $x :=`, and returns the names."""
+        """Parse an optional `$x :=`, `$x =` or `$i, $x :=`, and return the variable names."""
         start = self.position
         names: list[str] = []
         while self.next.kind == "variable":
@@ -183,7 +183,7 @@ class _Parser:
         return ()
 
     def command(self) -> tuple[go.Operand, ...]:
-        """Reads operands up to a `|`, which it skips, or the end."""
+        """Parse operands up to the end of the pipeline or a `|`, which is consumed."""
         operands: list[go.Operand] = []
         while self.next.kind not in ("pipe", "close", "end"):
             operands.append(self.operand())

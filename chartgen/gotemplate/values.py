@@ -12,11 +12,11 @@ NO_VALUE = "<no value>"
 
 
 class PartialMap(dict[str, Any]):
-    """A map of Helm's, such as `.Release`, of which chartgen has only some entries."""
+    """A built-in Helm map, such as `.Release`, of which chartgen knows only some entries."""
 
 
 def as_go(value: Any, *, in_list: bool = False) -> Any:
-    """Values as a template gets them: all numbers are floats, and entries that are null are missing, except in lists."""
+    """Convert values to what a template sees: numbers become floats, and null entries outside lists are dropped."""
     if isinstance(value, Mapping):
         return {key: as_go(item, in_list=in_list) for key, item in value.items() if in_list or item is not None}
     if isinstance(value, list):
@@ -25,7 +25,7 @@ def as_go(value: Any, *, in_list: bool = False) -> Any:
 
 
 def is_incomplete(value: Any) -> bool:
-    """True if the value contains a placeholder, or a map that lacks entries."""
+    """Return whether a value contains a placeholder or a `PartialMap`."""
     if isinstance(value, str):
         return OPEN in value
     if isinstance(value, dict):
@@ -34,12 +34,12 @@ def is_incomplete(value: Any) -> bool:
 
 
 def has_incomplete_keys(value: Mapping[str, Any]) -> bool:
-    """True if the map lacks keys, or a key contains a placeholder."""
+    """Return whether a map is partial or has a key that contains a placeholder."""
     return isinstance(value, PartialMap) or any(map(is_incomplete, value))
 
 
 def shown(value: Any) -> str:
-    """The value as Go prints it (%v)."""
+    """Format a scalar as Go's %v does. Raise `CannotEvaluate` for a list or map."""
     if isinstance(value, (list, dict)):
         raise CannotEvaluate("a list or a map as text")
     if value is None:
