@@ -1,4 +1,4 @@
-"""Merges sources of values as Helm does, and finds the source of each value."""
+"""Merge values sources as Helm does, and trace each value to its source."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
@@ -10,10 +10,10 @@ from chartgen.values.source import Source
 
 
 def layer(sources: Sequence[Source]) -> dict[str, Any]:
-    """The user's sources merged; the last one wins. A null stays in the result, because it has to remove a default later.
+    """Merge the user's sources; later sources win.
 
-    Keys at the top that begin with `x-` are for YAML anchors and are left out. The result shares data with the sources: do not
-    change it.
+    Nulls are kept, because they remove defaults later. Top-level `x-` keys only hold YAML anchors and are dropped. The
+    result shares data with the sources, so do not mutate it.
     """
     merged: dict[str, Any] = {}
     for source in sources:
@@ -28,36 +28,38 @@ def layer(sources: Sequence[Source]) -> dict[str, Any]:
 
 
 def effective(user: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
-    """The user's values over the defaults: maps merge, lists and scalars replace, null removes.
+    """Merge the user's values over the defaults: maps merge, lists and scalars replace, and null removes.
 
-    The keys have the order of the defaults, and all others are sorted, so that the order in a user's file changes nothing.
+    Keys follow the order of the defaults and all other keys are sorted, so key order in a user's file has no effect.
     """
-    out: dict[str, Any] = {}
+    merged: dict[str, Any] = {}
     for key, default in defaults.items():
         if key not in user:
-            out[key] = default
+            merged[key] = default
         elif isinstance(user[key], dict) and isinstance(default, dict):
-            out[key] = effective(user[key], default)
+            merged[key] = effective(user[key], default)
         elif user[key] is not None:
-            out[key] = tree.ordered(user[key])
-    return out | {key: tree.ordered(user[key]) for key in sorted(user.keys() - defaults.keys(), key=str)}
+            merged[key] = tree.ordered(user[key])
+    return merged | {key: tree.ordered(user[key]) for key in sorted(user.keys() - defaults.keys(), key=str)}
 
 
 def spans_of(path: Path, sources: Sequence[Source], *, exact: bool = False) -> tuple[Span, ...]:
-    """The place of `path` in the last source that sets it, or of the nearest section above it.
+    """Return the location of `path` in the last source that sets it, or that of its nearest parent section.
 
-    With `exact`, only a source that has the path itself, or something below it, counts.
+    With `exact`, consider only the path itself and its descendants.
     """
-    for part in (path,) if exact else tree.upwards(path):
+    for candidate in (path,) if exact else tree.upwards(path):
         for source in reversed(sources):
-            if part in source.spans:
-                return (source.spans[part],)
-    below = (span for source in reversed(sources) for place, span in source.spans.items() if place[: len(path)] == path)
-    return tuple(islice(below, 1)) if exact else ()
+            if candidate in source.spans:
+                return (source.spans[candidate],)
+    descendant_spans = (
+        span for source in reversed(sources) for key_path, span in source.spans.items() if key_path[: len(path)] == path
+    )
+    return tuple(islice(descendant_spans, 1)) if exact else ()
 
 
 def value_spans_of(path: Path, sources: Sequence[Source]) -> tuple[Span, ...]:
-    """The place of the value at `path` if it is on the line of its key, otherwise the place of the key."""
+    """Return the location of the value at `path` if it is on its key's line, otherwise the location of the key."""
     for source in reversed(sources):
         if path in source.spans:
             key, value = source.spans[path], source.value_spans.get(path)
@@ -66,24 +68,24 @@ def value_spans_of(path: Path, sources: Sequence[Source]) -> tuple[Span, ...]:
 
 
 def lines_of(path: Path, sources: Sequence[Source]) -> set[tuple[str, int]]:
-    """(source, line) of each line with a key or value at `path` or below."""
+    """Return the (source, line) of each key and value at or below `path`."""
     return {
         (span.source, span.line)
         for source in sources
-        for places in (source.spans, source.value_spans)
-        for place, span in places.items()
-        if place[: len(path)] == path and span.line
+        for spans in (source.spans, source.value_spans)
+        for key_path, span in spans.items()
+        if key_path[: len(path)] == path and span.line
     }
 
 
 def texts(data: Any) -> Iterator[tuple[Path, str]]:
-    """(path, text) of each text in some values, keys of maps included."""
+    """Yield (path, string) for each string in the data, including map keys."""
     for path, value in tree.walk(data):
         yield from ((path, text) for text in (*path[-1:], value) if isinstance(text, str))
 
 
 class Merged(NamedTuple):
-    """The sources, the user's values merged from them, and the effective values: the user's over the defaults."""
+    """The sources, the user's values merged from them, and the effective values (including defaults)."""
 
     sources: tuple[Source, ...]
     user: Mapping[str, Any]
@@ -91,13 +93,16 @@ class Merged(NamedTuple):
 
 
 def merge(sources: Sequence[Source], defaults: Mapping[str, Any]) -> Merged:
-    """The sources merged over the defaults, by Helm's rules."""
+    """Merge the sources over the defaults by Helm's rules."""
     user = layer(sources)
     return Merged(tuple(sources), user, effective(user, defaults))
 
 
 class Origin(NamedTuple):
-    """The source that decides the value at a path, and the place. `exact` is False if a null above the path removed it."""
+    """The source and location that determine a value.
+
+    `exact` is False if a null at a parent path removed the value.
+    """
 
     source: Source
     span: Span | None
@@ -109,15 +114,17 @@ class Origin(NamedTuple):
 
 
 def origin(path: Path, sources: Sequence[Source]) -> Origin | None:
-    """The source that set or removed the value at `path`, after merging. None for a default."""
+    """Return the source that set or removed the value at `path`, or None for a default."""
     for source in reversed(sources):
         for target, data in reversed(source.edits or (((), source.data),)):
             if target != path[: len(target)]:
                 continue
-            steps, value = _walked(data, path[len(target) :])
+            steps, value = _descend(data, path[len(target) :])
             reached = path[: len(target) + steps]
             if len(reached) == len(path) or value is None:
-                span = next((source.spans[each] for each in tree.upwards(reached) if each in source.spans), None)
+                span = next(
+                    (source.spans[ancestor] for ancestor in tree.upwards(reached) if ancestor in source.spans), None
+                )
                 return Origin(source, span, len(reached) == len(path))
             # an assignment replaces everything before it, and so does a value that is not a map
             if source.edits or not isinstance(value, dict):
@@ -126,18 +133,18 @@ def origin(path: Path, sources: Sequence[Source]) -> Origin | None:
 
 
 def origins(merged: Merged, defaults: Mapping[str, Any]) -> Iterator[tuple[Path, Any, str]]:
-    """(path, value, what set it) for each effective leaf, items of lists too, in the order of the values.
+    """Yield (path, value, origin) for each effective leaf, including list items, in order.
 
-    A default that a null removed is there as None, with "removed by …".
+    A default that a null removed is yielded as None, with the origin "removed by …".
     """
 
-    def walk(node: Any, standard: Any, path: Path) -> Iterator[tuple[Path, Any, str]]:
-        if isinstance(node, dict) and (node or isinstance(standard, dict)):
-            below = standard if isinstance(standard, dict) else {}
-            for key in dict.fromkeys((*below, *node)):
+    def walk(node: Any, default: Any, path: Path) -> Iterator[tuple[Path, Any, str]]:
+        if isinstance(node, dict) and (node or isinstance(default, dict)):
+            child_defaults = default if isinstance(default, dict) else {}
+            for key in dict.fromkeys((*child_defaults, *node)):
                 if key in node:
-                    yield from walk(node[key], below.get(key), (*path, key))
-                elif below[key] is not None:
+                    yield from walk(node[key], child_defaults.get(key), (*path, key))
+                elif child_defaults[key] is not None:
                     yield (*path, key), None, f"removed by {origin((*path, key), merged.sources)}"
         elif isinstance(node, list) and node:
             for index, item in enumerate(node):
@@ -149,13 +156,13 @@ def origins(merged: Merged, defaults: Mapping[str, Any]) -> Iterator[tuple[Path,
 
 
 def set_by(path: Path, sources: Sequence[Source]) -> str:
-    """What set the effective value at `path`: file and line, a flag, or "default"."""
-    found = origin(path, sources)
-    return str(found) if found is not None and found.exact else "default"
+    """Describe what set the effective value at `path`: a file and line, a flag, or "default"."""
+    value_origin = origin(path, sources)
+    return str(value_origin) if value_origin is not None and value_origin.exact else "default"
 
 
-def _walked(data: Any, path: Path) -> tuple[int, Any]:
-    """How many steps of `path` the data has, and the value after them."""
+def _descend(data: Any, path: Path) -> tuple[int, Any]:
+    """Follow `path` as far as the data allows; return the number of steps taken and the value reached."""
     for step, key in enumerate(path):
         if isinstance(data, list):
             if not isinstance(key, int) or key >= len(data):

@@ -1,4 +1,7 @@
-"""Comments for chartgen in values files: `# chartgen: ignore[code] reason` for a line, `ignore-file[code]` for the file."""
+"""Parse ignore comments in values files.
+
+`# chartgen: ignore[code] reason` applies to one line, and `# chartgen: ignore-file[code]` to the whole file.
+"""
 
 import re
 from bisect import bisect_right
@@ -11,13 +14,16 @@ from chartgen.findings import Finding, Span
 from chartgen.values.source import Source
 from chartgen.values.yaml_text import parser
 
-_MARK = "chartgen:"
+_MARKER = "chartgen:"
 _COMMENT = r"(?:^|\s)(#\s*chartgen:\s*(.*?)\s*)$"
 _IGNORE = r"(ignore|ignore-file)\[\s*([a-z0-9*-]+(?:\s*,\s*[a-z0-9*-]+)*)\s*\](?:\s.*)?"
 
 
 class Ignore(NamedTuple):
-    """The codes that a comment ignores on a line, or in the whole file if `line` is 0. `span` is the place of the comment."""
+    """An ignore comment and its location.
+
+    `line` is the line that it applies to, or 0 for the whole file.
+    """
 
     codes: tuple[str, ...]
     line: int
@@ -25,30 +31,30 @@ class Ignore(NamedTuple):
 
 
 def ignores(source: Source) -> tuple[list[Ignore], list[Finding]]:
-    """The ignore comments of a source, and warnings about comments that chartgen does not understand.
+    """Return a source's ignore comments, and warnings about malformed `chartgen:` comments.
 
-    A comment on a line of its own is about the next line that is not a comment.
+    A comment on its own line applies to the next line that is not blank or a comment.
     """
-    if _MARK not in "\n".join(source.lines):
+    if _MARKER not in "\n".join(source.lines):
         return [], []
-    found: list[Ignore] = []
-    unread: list[Finding] = []
-    below = _below(source.lines)
-    for span, words in _comments(source):
-        match = re.fullmatch(_IGNORE, words)
+    comments: list[Ignore] = []
+    warnings: list[Finding] = []
+    next_lines = _find_next_content_lines(source.lines)
+    for span, directive in _comments(source):
+        match = re.fullmatch(_IGNORE, directive)
         if match is None:
             message = "chartgen does not understand this comment"
-            unread.append(Finding("bad-ignore", message, spans=(span,), found=words))
+            warnings.append(Finding("bad-ignore", message, spans=(span,), found=directive))
             continue
         follows_value = span.text[: span.column - 1].strip()
-        line = span.line if follows_value else below[span.line - 1]
+        line = span.line if follows_value else next_lines[span.line - 1]
         codes = tuple(code.strip() for code in match[2].split(","))
-        found.append(Ignore(codes, 0 if match[1] == "ignore-file" else line, span))
-    return found, unread
+        comments.append(Ignore(codes, 0 if match[1] == "ignore-file" else line, span))
+    return comments, warnings
 
 
-def _below(lines: Sequence[str]) -> list[int]:
-    """For each line, the number of the next line that is not empty and not a comment, or its own number."""
+def _find_next_content_lines(lines: Sequence[str]) -> list[int]:
+    """Return, for each line, the number of the next line that is not blank or a comment, or else its own number."""
     numbers, following = [], 0
     for number in range(len(lines), 0, -1):
         numbers.append(following or number)
@@ -59,25 +65,25 @@ def _below(lines: Sequence[str]) -> list[int]:
 
 
 def _comments(source: Source) -> Iterator[tuple[Span, str]]:
-    """(place, words) of each comment for chartgen. A `#` inside a text begins no comment."""
-    texts = list(_texts("\n".join(source.lines)))
-    begins = [start for start, _ in texts]
+    """Yield the location and text of each `chartgen:` comment, skipping any `#` inside a scalar."""
+    scalars = list(_texts("\n".join(source.lines)))
+    starts = [start for start, _ in scalars]
     for number, line in enumerate(source.lines, 1):
-        if _MARK not in line or (match := re.search(_COMMENT, line.rstrip("\r\n"))) is None:
+        if _MARKER not in line or (match := re.search(_COMMENT, line.rstrip("\r\n"))) is None:
             continue
-        place = (number - 1, match.start(1))
-        # texts do not overlap, so only the last one that begins before it can contain it
-        before = bisect_right(begins, place)
-        if not before or place >= texts[before - 1][1]:
+        position = (number - 1, match.start(1))
+        # scalars do not overlap, so only the last one that starts before the comment can contain it
+        preceding = bisect_right(starts, position)
+        if not preceding or position >= scalars[preceding - 1][1]:
             column = match.start(1) + 1
             yield Span(source.name, number, column, column + len(match[1]), line.rstrip("\r\n")), match[2]
 
 
 def _texts(text: str) -> Iterator[tuple[tuple[int, int], tuple[int, int]]]:
-    """The start and end of each scalar, as line and column from 0."""
+    """Yield the start and end of each scalar as zero-based (line, column) pairs."""
     for token in yaml.scan(text, Loader=parser):
         if isinstance(token, yaml.ScalarToken):
             start, end = token.start_mark, token.end_mark
-            # the text of a block begins on the next line
+            # a block scalar's content starts on the next line
             begin = (start.line + 1, 0) if token.style in ("|", ">") else (start.line, start.column)
             yield begin, (end.line, end.column)

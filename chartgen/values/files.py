@@ -1,4 +1,4 @@
-"""Reads the files, pipes and standard input that a command line names, and decodes their text."""
+"""Read and decode the files, pipes and standard input given on the command line."""
 
 import codecs
 import os
@@ -14,34 +14,34 @@ from chartgen.values.findings import reject
 
 MAX_BYTES = 10_000_000
 _STDIN = ("-", "/dev/stdin", "/dev/fd/0", "/proc/self/fd/0")
-# the first bytes of files that are not text, what the file is, and the hint
-_BINARY = (
+# (magic bytes, description, hint)
+_BINARY_FORMATS = (
     (b"\x1f\x8b", "a compressed archive", "name the values file in it"),
     (b"PK\x03\x04", "a ZIP archive or a spreadsheet", "name a text file"),
     (b"\0GITCRYPT\0", "encrypted with git-crypt", "decrypt it first: git-crypt unlock"),
 )
-# the content of the pipes that were read, as a pipe is empty when it is read again; None outside `pipes_read_once`
+# cached pipe contents, because a pipe can be read only once; None outside `pipes_read_once`
 _pipes: dict[str, bytes] | None = None
 
 
 @contextmanager
 def pipes_read_once() -> Iterator[None]:
-    """Inside the block, `read` returns the same content when a pipe is read a second time."""
+    """Cache pipe contents within the block, so that `read` can read the same pipe again."""
     global _pipes
-    before, _pipes = _pipes, {} if _pipes is None else _pipes
+    previous, _pipes = _pipes, {} if _pipes is None else _pipes
     try:
         yield
     finally:
-        _pipes = before
+        _pipes = previous
 
 
 def read(path: str) -> bytes:
-    """The content of a file, or of standard input for `-`. Raises Rejected if it cannot be read or is too large."""
+    """Read a file, or standard input for `-`. Raise `Rejected` if it is unreadable or too large."""
     name = display_name(path)
     try:
-        data = _content(path)
+        data = _read_content(path)
     except FileNotFoundError:
-        reject("file-not-found", f"there is no file {path}", name, hint=_why_missing(path))
+        reject("file-not-found", f"there is no file {path}", name, hint=_hint_for_missing_file(path))
     except IsADirectoryError:
         reject("is-a-directory", f"{name} is a directory", name)
     except OSError as error:
@@ -53,38 +53,38 @@ def read(path: str) -> bytes:
 
 
 def check_size(data: bytes, name: str) -> None:
-    """Raises Rejected for more than MAX_BYTES."""
+    """Raise `Rejected` if the data exceeds `MAX_BYTES`."""
     if len(data) > MAX_BYTES:
         reject("file-too-large", f"{name} is too large", name, expected=f"at most {MAX_BYTES / 1e6:.0f} MB")
 
 
 def encoding_of(data: bytes) -> str:
-    """The encoding of a text file: UTF-16 if it begins with that byte order mark, as PowerShell writes files, else UTF-8."""
+    """Return "utf-16" if the data starts with a UTF-16 byte order mark, as PowerShell writes, else "utf-8"."""
     return "utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8"
 
 
 def decoded(data: bytes, name: str) -> str:
-    """The text of a file. A byte order mark of UTF-8 stays in it. Raises Rejected for what is not text."""
+    """Decode a file's content, keeping a UTF-8 byte order mark. Raise `Rejected` if it is not text or too large."""
     check_size(data, name)
-    for start, kind, hint in _BINARY:
-        if data.startswith(start):
+    for magic, kind, hint in _BINARY_FORMATS:
+        if data.startswith(magic):
             reject("not-utf-8", f"{name} is {kind}, not text", name, hint=hint)
     encoding = encoding_of(data)
     try:
         text = data.decode(encoding)
         # UTF-16 without a byte order mark decodes as UTF-8 with zeros in it
-        wrong = data.find(b"\0") if encoding == "utf-8" else -1
-        if wrong < 0:
+        bad_offset = data.find(b"\0") if encoding == "utf-8" else -1
+        if bad_offset < 0:
             return text
     except UnicodeDecodeError as error:
-        wrong = error.start
-    spans = (Span(name, data.count(b"\n", 0, wrong) + 1, wrong - data.rfind(b"\n", 0, wrong)),)
-    found, hint = f"the byte 0x{data[wrong]:02x}", "save the file as UTF-8"
+        bad_offset = error.start
+    spans = (Span(name, data.count(b"\n", 0, bad_offset) + 1, bad_offset - data.rfind(b"\n", 0, bad_offset)),)
+    found, hint = f"the byte 0x{data[bad_offset]:02x}", "save the file as UTF-8"
     return reject("not-utf-8", f"{name} is not UTF-8", name, spans=spans, found=found, hint=hint)
 
 
 def is_pipe(path: str) -> bool:
-    """Whether a path is standard input or a pipe."""
+    """Return whether a path is standard input or a pipe."""
     return path in _STDIN or Path(path).is_fifo()
 
 
@@ -94,14 +94,14 @@ def is_empty_pipe(path: str) -> bool:
 
 
 def display_name(path: str) -> str:
-    """The name of a file in findings."""
+    """Return the file name to show in findings."""
     return "<stdin>" if path == "-" else path
 
 
 def portable_names(paths: Iterable[str]) -> tuple[str, ...]:
-    """The names of files as charts store them, the same on each machine: a relative path, or only the name of a file elsewhere.
+    """Return machine-independent file names to store in a chart.
 
-    Pipes have no name.
+    Paths that are absolute or outside the current directory are reduced to their base names. Pipes are omitted.
     """
     names = []
     for path in paths:
@@ -111,21 +111,21 @@ def portable_names(paths: Iterable[str]) -> tuple[str, ...]:
     return tuple(names)
 
 
-def _content(path: str) -> bytes:
+def _read_content(path: str) -> bytes:
     if not path:
-        # Path("") would be the current folder
+        # Path("") would be the current directory
         raise FileNotFoundError
     is_stdin = path in _STDIN
     if _pipes is None or (not is_stdin and Path(path).is_file()):
-        return _first_bytes(path)
+        return _read_limited(path)
     pipe = "-" if is_stdin else str(Path(path).resolve())
     if pipe not in _pipes:
-        _pipes[pipe] = _first_bytes(path)
+        _pipes[pipe] = _read_limited(path)
     return _pipes[pipe]
 
 
-def _first_bytes(path: str) -> bytes:
-    """The content of a file, cut one byte after the limit so that `read` notices a file that is too large."""
+def _read_limited(path: str) -> bytes:
+    """Read up to one byte more than `MAX_BYTES`, so that `read` can detect an oversized file."""
     if path in _STDIN:
         # sys.stdin is None if the shell closed it
         return sys.stdin.buffer.read(MAX_BYTES + 1) if sys.stdin is not None else b""
@@ -133,26 +133,26 @@ def _first_bytes(path: str) -> bytes:
         return file.read(MAX_BYTES + 1)
 
 
-def _why_missing(path: str) -> str:
+def _hint_for_missing_file(path: str) -> str:
     if re.match(r"[a-z][a-z0-9+.-]*://", path):
         return f"values are read from files: download it first, for example with `curl -fsSLO {shlex.quote(path)}`"
     if any(char in path for char in "*?[{"):
         return "the shell did not expand the pattern: no file matches it, or it is in quotes"
     if path != path.strip():
         return "its name begins or ends with a space"
-    folder = Path(path).parent
-    if os.access(folder, os.R_OK) and folder.is_dir():
+    directory = Path(path).parent
+    if os.access(directory, os.R_OK) and directory.is_dir():
         # importing it takes 9 ms
         from difflib import get_close_matches
 
-        if near := get_close_matches(Path(path).name, [each.name for each in folder.iterdir()], n=1):
-            return f"did you mean {folder / near[0]}?"
+        if matches := get_close_matches(Path(path).name, [entry.name for entry in directory.iterdir()], n=1):
+            return f"did you mean {directory / matches[0]}?"
     return "paths are relative to the current folder" if not path.startswith("/") else ""
 
 
 @contextmanager
 def naming(path: str | os.PathLike[str]) -> Iterator[None]:
-    """Adds the name of a file or folder to an OSError without one, such as "No space left on device"."""
+    """Add `path` to any OSError that has no file name, such as "No space left on device"."""
     try:
         yield
     except OSError as error:

@@ -1,6 +1,6 @@
-"""Reads a YAML scalar as Helm does (YAML 1.1 by Go's yaml package, then JSON), and prints values as Helm's templates do.
+"""Parse YAML scalars as Helm does, and format values as Helm templates do.
 
-The behaviour was observed on Helm 4.
+Helm parses YAML 1.1 with Go's yaml package and then converts it to JSON. This behavior was observed on Helm 4.
 """
 
 import base64
@@ -12,7 +12,7 @@ from typing import Any
 
 Scalar = None | bool | int | float | str
 
-_WORDS: dict[str, Scalar] = {
+_KEYWORDS: dict[str, Scalar] = {
     **dict.fromkeys(["true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON", "y", "Y"], True),
     **dict.fromkeys(["false", "False", "FALSE", "no", "No", "NO", "off", "Off", "OFF", "n", "N"], False),
     **dict.fromkeys(["", "~", "null", "Null", "NULL"], None),
@@ -27,27 +27,27 @@ _INTEGERS = (
     (re.compile(r"([-+]?)(0|[1-9][0-9]*)"), 10),
 )
 _FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
-# a number that starts with its point may have underscores, but only between digits
+# a number that starts with a decimal point may have underscores, but only between digits
 _POINT_FIRST = r"\.[0-9]+(?:_[0-9]+)*(?:[eE][-+]?[0-9]+(?:_[0-9]+)*)?"
 _ORDINARY = r"[A-Za-z0-9/][A-Za-z0-9_./:%=!-]*[A-Za-z0-9]"
-# fractions that Helm writes as a key in the same way as they were given
+# decimals that Helm leaves unchanged when they are keys
 _FRACTION = r"-?(?:0|[1-9][0-9]*)\.[0-9]*[1-9]"
-# text without quotes in YAML 1.1 and 1.2, except for the words below
+# strings that need no quotes in YAML 1.1 and 1.2, except for the words below
 _BARE = re.compile(r"[A-Za-z/][A-Za-z0-9_./-]*(?:[:=][A-Za-z0-9_./-]+)*")
-_NOT_TEXT = frozenset(["y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf"])
+_RESERVED_WORDS = frozenset(["y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf"])
 
 
 class BadTag(ValueError):
-    """The text is not of the type that its tag names, or Helm knows no such tag."""
+    """A scalar does not match its tag, or Helm does not support the tag."""
 
 
 def plain(text: str) -> Scalar:
-    """An unquoted scalar without a tag: null, bool, int (64 bits), float (infinities and NaN too) or the text."""
+    """Parse an unquoted, untagged scalar as null, a boolean, a 64-bit integer, a float (even inf or NaN) or a string."""
     first = text[:1]
-    if text in _WORDS:
-        return _WORDS[text]
+    if text in _KEYWORDS:
+        return _KEYWORDS[text]
     if first == ".":
-        return _float(text.replace("_", ""), text) if re.fullmatch(_POINT_FIRST, text) else text
+        return _parse_float(text.replace("_", ""), text) if re.fullmatch(_POINT_FIRST, text) else text
     if first not in "+-0123456789":
         return text
     digits = text.replace("_", "")
@@ -58,33 +58,33 @@ def plain(text: str) -> Scalar:
             number = -number if match[1] == "-" else number
             if -(2**63) <= number < (2**63 if match[1] else 2**64):
                 return number
-    return _float(digits, text) if _FLOAT.fullmatch(digits) else text
+    return _parse_float(digits, text) if _FLOAT.fullmatch(digits) else text
 
 
-def _float(digits: str, text: str) -> float | str:
-    """A number that is too large for a float is text."""
+def _parse_float(digits: str, text: str) -> float | str:
+    """Parse `digits` as a float; return `text` if the number overflows."""
     value = float(digits)
     return value if math.isfinite(value) else text
 
 
 def is_ordinary(text: str) -> bool:
-    """True if an editor can write `text` without quotes: YAML 1.1 reads it as text, amounts such as 100m included."""
+    """Return whether an editor can omit quotes because YAML 1.1 reads `text` as a string, as with the quantity 100m."""
     return re.fullmatch(_ORDINARY, text) is not None and isinstance(plain(text), str)
 
 
 # the same keys and words are in many objects
 @lru_cache(4000)
 def is_plain(text: str) -> bool:
-    """True if `text` needs no quotes: every YAML reader takes it for this string."""
-    return _BARE.fullmatch(text) is not None and text.lower() not in _NOT_TEXT
+    """Return whether every YAML parser reads `text` as the same string without quotes."""
+    return _BARE.fullmatch(text) is not None and text.lower() not in _RESERVED_WORDS
 
 
 def tagged(text: str, tag: str) -> Scalar:
-    """A scalar with one of YAML's own tags, given without its prefix (`int`); raises BadTag."""
+    """Parse a scalar with a standard YAML tag, given without its prefix (`int`). Raise `BadTag` on a mismatch."""
     if tag == "str":
         return text
     if tag == "binary":
-        return _binary(text)
+        return _decode_binary(text)
     value = plain(text)
     kind = {type(None): "null", bool: "bool", int: "int", float: "float"}.get(type(value))
     if tag == "float" and isinstance(value, int) and not isinstance(value, bool) and value < 2**63:
@@ -94,7 +94,7 @@ def tagged(text: str, tag: str) -> Scalar:
     return value
 
 
-def _binary(text: str) -> str:
+def _decode_binary(text: str) -> str:
     try:
         return base64.b64decode(text.replace("\n", "").replace("\r", ""), validate=True).decode()
     except UnicodeDecodeError:
@@ -104,7 +104,7 @@ def _binary(text: str) -> str:
 
 
 def rounded(number: int | float) -> int | float:
-    """A finite number as Helm stores it: rounded to a 64-bit float. Whole numbers are returned as int."""
+    """Round a finite number to a 64-bit float, as Helm does. Integral results below 1e21 are returned as int."""
     if isinstance(number, int) and abs(number) <= 2**53:
         return number
     value = float(number)
@@ -112,22 +112,22 @@ def rounded(number: int | float) -> int | float:
 
 
 def key(text: str, value: Scalar) -> str | None:
-    """The text that Helm makes of a key. None if Helm refuses the key or writes its number differently."""
+    """Return the string that Helm converts a key to, or None if Helm rejects the key or reformats its number."""
     if isinstance(value, str):
         return value
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, int):
         return str(value) if value < 2**63 else None
-    # Helm rounds fractions in keys to 32 bits, which changes those with more than six digits
-    short = isinstance(value, float) and re.fullmatch(_FRACTION, text) and sum(map(str.isdigit, text)) <= 6
-    return text if short and 1e-4 <= abs(float(text)) < 1e6 else None
+    # Helm rounds float keys to 32 bits, which changes those with more than six digits
+    is_short = isinstance(value, float) and re.fullmatch(_FRACTION, text) and sum(map(str.isdigit, text)) <= 6
+    return text if is_short and 1e-4 <= abs(float(text)) < 1e6 else None
 
 
 def go_text(value: Any) -> str:
-    """`value` as Go's templates print it: `true`, `1e+06`, `[a b]`, and nothing for null.
+    """Format a value as Go templates print it: `true`, `1e+06`, `[a b]`, or nothing for null.
 
-    Every number is a 64-bit float to Helm, printed by the rules of Go's package fmt for `%v`.
+    Helm treats every number as a 64-bit float and prints it with Go's `%v` verb.
     """
     if isinstance(value, str):
         return value
@@ -138,18 +138,18 @@ def go_text(value: Any) -> str:
     if isinstance(value, (int, float)):
         return go_number(float(value))
     if isinstance(value, dict):
-        return "map[" + " ".join(f"{key}:{_go_item(item)}" for key, item in sorted(value.items())) + "]"
+        return "map[" + " ".join(f"{key}:{_format_go_item(item)}" for key, item in sorted(value.items())) + "]"
     if isinstance(value, (list, tuple)):
-        return "[" + " ".join(map(_go_item, value)) + "]"
+        return "[" + " ".join(map(_format_go_item, value)) + "]"
     return str(value)
 
 
-def _go_item(value: Any) -> str:
+def _format_go_item(value: Any) -> str:
     return "<nil>" if value is None else go_text(value)
 
 
 def go_number(value: float, *, least: int = -4, most: int = 6) -> str:
-    """A float64 in the fewest digits, with an exponent from 10 to the `most`, or below 10 to the `least`."""
+    """Format a float64 with the fewest digits, using an exponent below `10**least` and from `10**most` up."""
     shortest = Decimal(repr(value)).normalize()
     if least <= shortest.adjusted() < most:
         return f"{shortest:f}"

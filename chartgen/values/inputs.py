@@ -1,4 +1,4 @@
-"""The values that a command line names: files, then flags of the `--set` family in Helm's order."""
+"""Load the values given on the command line: files first, then `--set` flags in Helm's order."""
 
 import os
 import re
@@ -14,14 +14,14 @@ from chartgen.values.findings import reject
 from chartgen.values.set_flag import Kind
 from chartgen.values.source import Source
 
-# Helm applies the flags in this order, not in that of the command line
+# Helm applies the flags in this order, regardless of their order on the command line
 FLAGS: tuple[Kind, ...] = ("set-json", "set", "set-string", "set-file", "set-literal")
 
 
 class Read(NamedTuple):
-    """The sources that were read, in the order of merging, and the findings about the others.
+    """The loaded sources in merge order, and the findings for inputs that failed to load.
 
-    `unread` are the paths of the values that could not be read, if all others could. Otherwise it is None.
+    `unread` holds the paths of the unreadable values if all other values were read; otherwise it is None.
     """
 
     sources: tuple[Source, ...]
@@ -30,7 +30,7 @@ class Read(NamedTuple):
 
 
 def read_each(readers: Iterable[Callable[[], Source]]) -> Read:
-    """What each of these functions reads, and the findings of those that cannot."""
+    """Call each reader; return the loaded sources and the findings of the readers that failed."""
     sources: list[Source] = []
     findings: list[Finding] = []
     for read in readers:
@@ -42,61 +42,68 @@ def read_each(readers: Iterable[Callable[[], Source]]) -> Read:
 
 
 class Inputs(NamedTuple):
-    """Paths of values files (`-` is standard input), and (kind, text) of each flag. Later files win, and flags over files."""
+    """Values file paths (`-` is standard input) and the (kind, text) of each `--set` flag.
+
+    Later files override earlier ones, and flags override files.
+    """
 
     files: tuple[str, ...] = ()
     flags: tuple[tuple[Kind, str], ...] = ()
 
     def read(self, *, expected: bool = False) -> Read:
-        """Reads each file and flag as a source.
+        """Load each file and flag as a source.
 
-        Warns of a pipe without values, and with `expected` also of a command line that names no values.
+        Warn about a pipe without values and, with `expected`, about a command line that specifies no values.
         """
         if expected and self == Inputs():
-            warning = _no_values("no values are named", "", _why_none())
+            warning = _make_no_values_warning("no values are named", "", _hint_for_no_values())
             return Read((source.Source("defaults", {}, warnings=(warning,)),))
-        read = read_each(partial(self._file, number) for number in range(len(self.files)))
+        loaded = read_each(partial(self._read_file, number) for number in range(len(self.files)))
         for kind, text in self.flags:
             # a flag changes the values before it
-            flag = read_each([partial(set_flag.parse, kind, text, values.layer(read.sources))])
-            read = Read((*read.sources, *flag.sources), (*read.findings, *flag.findings))
-        return read
+            flag = read_each([partial(set_flag.parse, kind, text, values.layer(loaded.sources))])
+            loaded = Read((*loaded.sources, *flag.sources), (*loaded.findings, *flag.findings))
+        return loaded
 
-    def _file(self, number: int) -> Source:
-        path = self.files[number]
-        if path == "-" and path in self.files[:number]:
+    def _read_file(self, index: int) -> Source:
+        path = self.files[index]
+        if path == "-" and path in self.files[:index]:
             reject("stdin-twice", "standard input is read only once", "<stdin>")
-        read = source.read_file(path)
-        empty = _empty(path, alone=self == Inputs((path,))) if not read.data and files.is_pipe(path) else None
-        return read._replace(warnings=(*read.warnings, empty)) if empty is not None else read
+        loaded = source.read_file(path)
+        warning = (
+            _check_empty_pipe(path, alone=self == Inputs((path,))) if not loaded.data and files.is_pipe(path) else None
+        )
+        return loaded._replace(warnings=(*loaded.warnings, warning)) if warning is not None else loaded
 
 
-def _empty(path: str, *, alone: bool) -> Finding | None:
-    """The warning about a pipe with null or nothing in it. An empty map is fine."""
+def _check_empty_pipe(path: str, *, alone: bool) -> Finding | None:
+    """Return a warning if a pipe is empty or contains only null. An empty map is accepted."""
     text = re.sub(rb"(?m)^\s*#.*$", b"", files.read(path)).strip().removeprefix(b"---").strip()
     name = files.display_name(path)
     if not text:
-        return _no_values(f"{name} is empty", name, "see what the command before the pipe prints", alone=alone)
+        return _make_no_values_warning(
+            f"{name} is empty", name, "see what the command before the pipe prints", alone=alone
+        )
     if text in (b"null", b"~"):
         hint = "yq and jq print null where a file has nothing at the path: check the path"
-        return _no_values(f"{name} is null", name, hint, alone=alone)
+        return _make_no_values_warning(f"{name} is null", name, hint, alone=alone)
     return None
 
 
-def _no_values(why: str, name: str, hint: str, *, alone: bool = True) -> Finding:
-    """The warning about a source without values. `alone` means that there is no other source."""
-    result = "the defaults are taken, with one server, without TLS and ACLs" if alone else "it sets no values"
-    return Finding("no-values", f"{why}: {result}", spans=(Span(name, 0, 0),) if name else (), hint=hint)
+def _make_no_values_warning(reason: str, name: str, hint: str, *, alone: bool = True) -> Finding:
+    """Return the warning for a source without values. `alone` means that it is the only source."""
+    consequence = "the defaults are taken, with one server, without TLS and ACLs" if alone else "it sets no values"
+    return Finding("no-values", f"{reason}: {consequence}", spans=(Span(name, 0, 0),) if name else (), hint=hint)
 
 
-def _why_none() -> str:
-    """The hint for a command line without values."""
+def _hint_for_no_values() -> str:
+    """Return the hint for a command line that specifies no values."""
     if FilePath("chartgen.yaml").is_file():
         return "chartgen.yaml lists no charts: add them below `charts`, or name a file of values with -f"
     if FilePath("chartgen.yml").is_file():
         return "the build file is called chartgen.yaml: rename chartgen.yml"
-    here = FilePath.cwd()
-    for folder in (*here.parents, *sorted(path.parent for path in here.glob("*/chartgen.yaml"))):
-        if (folder / "chartgen.yaml").is_file():
-            return f"there is a chartgen.yaml in {os.path.relpath(folder)}: run the command in that folder"
+    cwd = FilePath.cwd()
+    for directory in (*cwd.parents, *sorted(path.parent for path in cwd.glob("*/chartgen.yaml"))):
+        if (directory / "chartgen.yaml").is_file():
+            return f"there is a chartgen.yaml in {os.path.relpath(directory)}: run the command in that folder"
     return "name a file of values with -f"

@@ -1,7 +1,7 @@
-"""Notes which values a rule, a template or a condition reads.
+"""Track which values a rule, template or condition reads.
 
-They get the values as sections. A section notes the path of each value that is read from it, but not the paths of the sections
-above. A wrong value is set aside: reading it raises SetAside, so that only the rules that need it are skipped.
+They receive the values as sections. A section records the path of each value read from it, but not the paths of parent
+sections. Reading a value that is marked invalid raises `SetAside`, so only the rules that need it are skipped.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -12,12 +12,12 @@ from chartgen.values import tree
 
 T = TypeVar("T")
 
-# the names of sections, each with the sections in it
+# section names, each mapped to its subsections
 Sections = Mapping[str, "Sections"]
 
 
 class SetAside(Exception):
-    """Raised when a rule or template reads the wrong value at `path`."""
+    """Raised when a rule or template reads the invalid value at `path`."""
 
     def __init__(self, path: Path) -> None:
         super().__init__(f"{dotted(path)} is set aside")
@@ -25,13 +25,13 @@ class SetAside(Exception):
 
 
 class Reads:
-    """The paths that were read. All sections of one view share them."""
+    """The recorded paths, shared by all sections of a view."""
 
     def __init__(self) -> None:
         self.paths: set[Path] = set()
 
     def of(self, reader: Callable[[], T]) -> tuple[T, frozenset[Path]]:
-        """The result of `reader` and the paths that it read. They also count as read by the caller."""
+        """Call `reader`; return its result and the paths it read, which also count as read by the caller."""
         outer, self.paths = self.paths, set()
         try:
             value = reader()
@@ -41,32 +41,32 @@ class Reads:
             self.paths = outer
 
     def taken(self) -> frozenset[Path]:
-        """The paths noted since the last call."""
-        taken = frozenset(self.paths)
+        """Return and clear the recorded paths."""
+        paths = frozenset(self.paths)
         self.paths.clear()
-        return taken
+        return paths
 
 
-class _Aside:
-    """Replaces a wrong value."""
+class _InvalidValue:
+    """A marker that replaces an invalid value."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
 
 
 class Section(Mapping[str, "Any"]):
-    """A section of the values. Reading a value notes its path; reading one that is set aside raises SetAside."""
+    """A section of the values that records each read, and raises `SetAside` when an invalid value is read."""
 
     def __init__(self, items: Mapping[str, Any], path: Path, reads: Reads) -> None:
         self._items, self.path, self.reads = items, path, reads
 
     def __getitem__(self, key: str) -> Any:
         item = self._items[key]
-        # faster than isinstance, which asks Mapping about each value
+        # faster than isinstance, which runs Mapping's ABC check for each value
         if type(item) is Section:
             return item
         self.reads.paths.add((*self.path, key))
-        if isinstance(item, _Aside):
+        if isinstance(item, _InvalidValue):
             raise SetAside(item.path)
         return item
 
@@ -82,9 +82,9 @@ class Section(Mapping[str, "Any"]):
         return key in self._items
 
     def __iter__(self) -> Iterator[str]:
-        """The keys, except those of values that are set aside."""
+        """Iterate over the keys, skipping those of invalid values."""
         self.reads.paths.add(self.path)
-        return (key for key, item in self._items.items() if not isinstance(item, _Aside))
+        return (key for key, item in self._items.items() if not isinstance(item, _InvalidValue))
 
     def __len__(self) -> int:
         self.reads.paths.add(self.path)
@@ -94,17 +94,17 @@ class Section(Mapping[str, "Any"]):
         return id(self)
 
     def only(self, keys: Collection[str]) -> Iterator[tuple[str, Any]]:
-        """The sections in this one, and the values with the given keys. Only these values count as read."""
+        """Yield the subsections and the valid values with the given keys. Only those keys count as read."""
         for key, item in self._items.items():
             if type(item) is Section:
                 yield key, item
             elif key in keys:
                 self.reads.paths.add((*self.path, key))
-                if not isinstance(item, _Aside):
+                if not isinstance(item, _InvalidValue):
                     yield key, item
 
     def content(self, path: Path) -> Any:
-        """Plain data for comparing what is at a path: a section, a value or nothing. Nothing counts as read."""
+        """Return a comparable snapshot of the section, value or missing key at a path, without recording a read."""
         node: Any = self
         for depth, key in enumerate(path):
             if type(node) is not Section:
@@ -114,62 +114,62 @@ class Section(Mapping[str, "Any"]):
             node = node._items[str(key)]
         if type(node) is Section:
             return {key: node.content((key,)) for key in node._items}
-        return ("aside", node.path) if isinstance(node, _Aside) else (node,)
+        return ("aside", node.path) if isinstance(node, _InvalidValue) else (node,)
 
     def changed(self, other: "Section") -> set[Path]:
-        """The paths of the values that differ from the other section. Nothing counts as read."""
-        found = {(*self.path, key) for key in self._items.keys() ^ other._items.keys()}
+        """Return the paths of the values that differ from `other`, without recording a read."""
+        paths = {(*self.path, key) for key in self._items.keys() ^ other._items.keys()}
         for key in self._items.keys() & other._items.keys():
             mine, theirs = self._items[key], other._items[key]
             if isinstance(mine, Section) and isinstance(theirs, Section):
-                found |= mine.changed(theirs)
+                paths |= mine.changed(theirs)
             elif not tree.same(mine, theirs):
-                found.add((*self.path, key))
-        return found
+                paths.add((*self.path, key))
+        return paths
 
 
 def view(
     values: Mapping[str, Any], sections: Sections, aside: Collection[Path] = (), reads: Reads | None = None
 ) -> Section:
-    """The values as rules and templates read them. Values at the paths `aside`, or above one of them, are set aside.
+    """Wrap the values for rules and templates, marking those at or above the `aside` paths as invalid.
 
-    `values` must have every key of the schema (`schema.complete`). A section that is not a map is always set aside.
-    Pass `reads` to record reads together with another view.
+    `values` must have every key of the schema (`schema.complete`). A section that is not a map is always marked
+    invalid. Pass `reads` to record reads together with another view.
     """
-    return _section(values, (), sections, reads or Reads(), frozenset(aside))
+    return _build_section(values, (), sections, reads or Reads(), frozenset(aside))
 
 
-def _section(
+def _build_section(
     values: Mapping[str, Any], path: Path, sections: Sections, reads: Reads, aside: frozenset[Path]
 ) -> Section:
     items: dict[str, Any] = dict(values)
     for key, item in items.items() if aside else [(key, items[key]) for key in sections if key in items]:
-        here = (*path, key)
-        below = frozenset(wrong for wrong in aside if wrong[: len(here)] == here)
-        if key in sections and isinstance(item, Mapping) and here not in below:
-            items[key] = _section(item, here, sections[key], reads, below)
-        elif below or key in sections:
-            items[key] = _Aside(here)
-    for wrong in aside:
+        item_path = (*path, key)
+        invalid_below = frozenset(invalid_path for invalid_path in aside if invalid_path[: len(item_path)] == item_path)
+        if key in sections and isinstance(item, Mapping) and item_path not in invalid_below:
+            items[key] = _build_section(item, item_path, sections[key], reads, invalid_below)
+        elif invalid_below or key in sections:
+            items[key] = _InvalidValue(item_path)
+    for invalid_path in aside:
         # the value is missing because its key is misspelled
-        if len(wrong) == len(path) + 1:
-            items.setdefault(str(wrong[-1]), _Aside(wrong))
+        if len(invalid_path) == len(path) + 1:
+            items.setdefault(str(invalid_path[-1]), _InvalidValue(invalid_path))
     return Section(items, path, reads)
 
 
 def touches(read: Path, changed: Path) -> bool:
-    """True if the paths are equal or one is below the other."""
+    """Return whether the paths are equal or one is a prefix of the other."""
     shorter = min(len(read), len(changed))
     return read[:shorter] == changed[:shorter]
 
 
 if TYPE_CHECKING:
-    # type checkers know the behaviour of `property`
+    # type checkers know the behavior of `property`
     fact = property
 else:
 
     class fact(property):
-        """A property that is computed once. Its owner does so, see `Facts.once`."""
+        """A property that its owner computes once and caches; see `Facts.once`."""
 
         def __get__(self, owner: Any, kind: type) -> Any:
             return owner.once(self.fget)

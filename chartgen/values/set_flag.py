@@ -1,6 +1,6 @@
-"""Reads flags of the `--set` family: the assignments that Helm makes, with their places in the text.
+"""Parse `--set` and related flags into Helm's assignments and their locations.
 
-Text that Helm ignores without a warning (`=1`, `a[0`, `a[0]`, anything between a `}` and the next comma) is refused.
+Input that Helm silently ignores (`=1`, `a[0`, `a[0]`, anything between a `}` and the next comma) is rejected.
 """
 
 import itertools
@@ -23,11 +23,11 @@ MAX_INDEX = 65536
 MAX_DOTS = 30
 
 _INTEGER = re.compile(r"[-+]?[0-9]+", re.ASCII)
-_WORDS = {"true": True, "false": False, "null": None}
+_KEYWORDS = {"true": True, "false": False, "null": None}
 
 
 class Blocked(ValueError):
-    """An assignment that does not fit the values before it. `step` is the part of the path where it fails."""
+    """An assignment conflicts with an existing value. `step` is the index in the path where it fails."""
 
     def __init__(self, step: int, found: Any, expected: str) -> None:
         super().__init__(f"{type(found).__name__} instead of {expected}")
@@ -35,49 +35,49 @@ class Blocked(ValueError):
 
 
 def parse(kind: Kind, text: str, onto: Mapping[str, Any]) -> Source:
-    """Reads one flag as a source. `onto` are the values before it, which stay unchanged.
+    """Parse one flag as a source. `onto` holds the preceding values and is not modified.
 
-    Raises `Rejected` (`bad-set-syntax`, or the codes of reading a file for `--set-file`) with the place in the flag.
+    Raise `Rejected` (`bad-set-syntax`, or a file error for `--set-file`) with the location in the flag.
     """
     # a byte order mark gets into a flag with the content of a file: key=$(cat FILE)
     text = text.replace("\ufeff", "")
     try:
-        return _Flag(kind, text).source(onto)
+        return _FlagParser(kind, text).source(onto)
     except Rejected as rejected:
         raise Rejected(redact_findings(rejected.diagnostics, [text], [onto])) from None
 
 
 def assign(data: dict[str, Any], edit: Edit) -> None:
-    """Assigns a value in `data` as Helm does: creates missing maps and lists, and fills lists with nulls.
+    """Assign a value in `data` as Helm does, creating missing maps and lists and padding lists with nulls.
 
-    Raises `Blocked` if another value is in the way.
+    Raise `Blocked` if an existing value conflicts with the path.
     """
     path, value = edit
-    here: Any = data
+    node: Any = data
     for step, part in enumerate(path):
-        last = step == len(path) - 1
+        is_last = step == len(path) - 1
         if isinstance(part, int):
-            here.extend([None] * (part + 1 - len(here)))
-        if last:
-            here[part] = value
+            node.extend([None] * (part + 1 - len(node)))
+        if is_last:
+            node[part] = value
             return
         wants_list = isinstance(path[step + 1], int)
-        missing = here[part] is None if isinstance(part, int) else part not in here
-        following = None if missing else here[part]
-        if missing:
-            following = [] if wants_list else {}
-        elif wants_list and not isinstance(following, list):
-            raise Blocked(step, following, "a list")
-        elif not wants_list and not isinstance(following, dict):
+        is_missing = node[part] is None if isinstance(part, int) else part not in node
+        child = None if is_missing else node[part]
+        if is_missing:
+            child = [] if wants_list else {}
+        elif wants_list and not isinstance(child, list):
+            raise Blocked(step, child, "a list")
+        elif not wants_list and not isinstance(child, dict):
             if not isinstance(part, int):
-                raise Blocked(step, following, "a map")
-            following = {}  # a map replaces an item of a list
-        here[part] = following
-        here = following
+                raise Blocked(step, child, "a map")
+            child = {}  # a map replaces an item of a list
+        node[part] = child
+        node = child
 
 
-class _Flag:
-    """Reads the text of a flag from left to right."""
+class _FlagParser:
+    """A left-to-right parser for the text of one flag."""
 
     def __init__(self, kind: Kind, text: str) -> None:
         self.kind, self.text, self.name = kind, text, f"--{kind} {shortened(redact_text(text), 120)}"
@@ -95,6 +95,7 @@ class _Flag:
         return Span(self.name, before.count("\n") + 1, column, end_column, line)
 
     def refuse(self, message: str, start: int, end: int, **details: Any) -> Rejected:
+        """Return a `bad-set-syntax` exception for the text between two offsets."""
         return Rejected([Finding("bad-set-syntax", message, spans=(self.span(start, end),), **details)])
 
     @property
@@ -146,7 +147,7 @@ class _Flag:
         return Source(self.name, data, self.spans, self.value_spans, tuple(edits), tuple(self.warnings))
 
     def warn_of_loss(self, path: Path, onto: Mapping[str, Any], start: int) -> None:
-        """Warns of an empty value at the end of a flag that Helm drops: one in a map that is a new item of a list."""
+        """Warn about a trailing empty value that Helm drops because its map is a new list item."""
         if self.kind != "set-literal" and any(
             isinstance(part, int) and isinstance(following, str) and tree.at(onto, path[: step + 1]) is None
             for step, (part, following) in enumerate(itertools.pairwise(path))
@@ -156,28 +157,29 @@ class _Flag:
             self.warnings.append(Finding("lost-by-helm", message, path=path, spans=spans))
 
     def whole_object(self) -> Source:
-        """`--set-json '{…}'`: a map, which is merged and not assigned."""
+        """Parse `--set-json '{…}'`, whose map is merged instead of assigned."""
         data = self.json()
         if self.text[self.at :].strip():
             raise self.refuse("text follows the JSON object", self.at, len(self.text))
         try:
-            placed = read_text(self.text, self.name)
+            located = read_text(self.text, self.name)
         except Rejected:
-            # JSON that is not YAML: the data is valid, but has no places
+            # JSON that is not YAML: the data is valid, but has no locations
             return Source(self.name, data, warnings=tuple(self.warnings))
-        return Source(self.name, data, placed.spans, placed.value_spans, warnings=placed.warnings)
+        return Source(self.name, data, located.spans, located.value_spans, warnings=located.warnings)
 
     def word(self, stops: str) -> str:
-        """The text up to one of `stops`, or to the end, without escapes."""
-        out = []
+        """Consume and unescape the text up to one of `stops` or the end."""
+        chars = []
         while self.next and self.next not in stops:
             if self.next == "\\" and self.kind != "set-literal":
                 self.at += 1
-            out.append(self.next)
+            chars.append(self.next)
             self.at += 1
-        return "".join(out)
+        return "".join(chars)
 
     def path(self) -> tuple[Path, list[tuple[int, int]]]:
+        """Consume a key path and its `=`; return the path and the start and end offsets of each part."""
         path: list[str | int] = []
         parts: list[tuple[int, int]] = []
         for _ in range(MAX_DOTS + 1):
@@ -209,6 +211,7 @@ class _Flag:
         raise self.refuse(f"the path has more than {MAX_DOTS} dots, which Helm refuses", start, self.at)
 
     def index(self) -> int:
+        """Consume a list index in brackets."""
         start = self.at + 1
         end = self.text.find("]", start)
         if end < 0:
@@ -224,7 +227,7 @@ class _Flag:
         return number
 
     def value(self, path: Path) -> Any:
-        """Reads the value for a path, up to the comma after it."""
+        """Consume the value for a path, up to the next comma."""
         start = self.at
         if self.kind == "set-literal":
             self.at = len(self.text)
@@ -237,39 +240,41 @@ class _Flag:
         return "" if self.kind == "set-file" and not word and not self.next else self.typed(word, start)
 
     def items(self, path: Path) -> list[Any]:
+        """Consume a list in braces."""
         opened = self.at
-        out: list[Any] = []
+        items: list[Any] = []
         while self.next != "}":
             self.at += 1
             start = self.at
             word = self.word(",}")
             if not self.next:
                 raise self.refuse("the list is not closed", opened, len(self.text), expected="}")
-            place = (*path, len(out))
-            self.spans[place] = self.value_spans[place] = self.span(start, self.at)
-            out.append(self.typed(word, start))
+            item_path = (*path, len(items))
+            self.spans[item_path] = self.value_spans[item_path] = self.span(start, self.at)
+            items.append(self.typed(word, start))
         self.at += 1
-        return out
+        return items
 
     def typed(self, word: str, start: int) -> Any:
-        """The value of a word that begins at `start` and ends here."""
+        """Convert the word between `start` and the current offset to a value. For `--set-file`, read that file."""
         if self.kind == "set-string":
             return word
         if self.kind == "set-file":
             try:
-                # Helm does not remove a byte order mark, and programs refuse certificates and JSON that begin with one
+                # Helm does not remove a byte order mark, and programs reject certificates and JSON that begin with one
                 return files.decoded(files.read(word), word).removeprefix("\ufeff")
             except Rejected as rejected:
                 raise Rejected([rejected.diagnostics[0]._replace(spans=(self.span(start, self.at),))]) from None
         folded = word.casefold()
-        if folded in _WORDS and len(folded) == len(word):
-            return _WORDS[folded]
+        if folded in _KEYWORDS and len(folded) == len(word):
+            return _KEYWORDS[folded]
         if word == "0" or (word[:1] != "0" and _INTEGER.fullmatch(word) and len(word) <= 4000):
             number = int(word)
             return number if -(2**63) <= number < 2**63 else word
         return word
 
     def json(self) -> Any:
+        """Consume a JSON value and the whitespace around it."""
         start = self.after_space()
         try:
             value, self.at = json.JSONDecoder().raw_decode(self.text, start)
@@ -282,14 +287,14 @@ class _Flag:
             raise self.refuse("the value is not JSON", at, len(self.text), found=found, hint=hint) from None
         self.at = self.after_space()
         try:
-            read = from_mapping({"value": value}, self.name)
+            parsed = from_mapping({"value": value}, self.name)
         except Rejected as rejected:
             first = rejected.diagnostics[0]
             raise self.refuse(first.message, start, self.at, found=first.found) from None
         spans = (self.span(start, self.at),)
-        self.warnings += [warning._replace(path=(), spans=spans) for warning in read.warnings]
-        return read.data["value"]
+        self.warnings += [warning._replace(path=(), spans=spans) for warning in parsed.warnings]
+        return parsed.data["value"]
 
     def after_space(self) -> int:
-        """The offset of the next character that is no white space of JSON."""
+        """Return the offset of the next character that is not JSON whitespace."""
         return len(self.text) - len(self.text[self.at :].lstrip(" \t\r\n"))

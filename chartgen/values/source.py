@@ -1,4 +1,4 @@
-"""A source of values: a YAML file, standard input, a flag or a Python mapping, with the place of each value."""
+"""Values sources (a YAML file, standard input, a flag or a Python mapping) with the location of each value."""
 
 import math
 from collections.abc import Mapping, Sequence
@@ -15,7 +15,10 @@ Edit: TypeAlias = tuple[Path, Any]
 
 
 class Source(NamedTuple):
-    """One source of values. `data` is plain, `spans` has the places of keys and list items, `value_spans` those of values."""
+    """One source of values.
+
+    `data` is plain Python data. `spans` locates keys and list items, and `value_spans` locates values.
+    """
 
     name: str
     data: Any
@@ -23,24 +26,24 @@ class Source(NamedTuple):
     value_spans: Mapping[Path, Span] = {}
     # the assignments of a flag of the --set family, in order: they replace values instead of merging
     edits: tuple[Edit, ...] = ()
-    # about values that Helm reads differently than they look
+    # warnings about values that Helm reads differently than they look
     warnings: tuple[Finding, ...] = ()
-    # the lines of a file, for places inside a value
+    # the lines of a file, for locations inside a value
     lines: Sequence[str] = ()
 
 
 def read_file(path: str) -> Source:
-    """The values in a file, or on standard input for `-`. Raises Rejected if it has no values."""
+    """Load a values file, or standard input for `-`. Raise `Rejected` if it is unreadable or invalid."""
     return read_text(files.read(path), files.display_name(path))
 
 
 def from_mapping(mapping: Mapping[str, Any], name: str = "<values>") -> Source:
-    """A copy of a Python mapping as a source without places, with numbers and keys as Helm reads them.
+    """Copy a Python mapping into a source without locations, converting numbers and keys as Helm does.
 
-    Raises Rejected for data that JSON does not have.
+    Raise `Rejected` for data that JSON cannot represent.
     """
     warnings: list[Finding] = []
-    data = _plain(mapping, name, (), warnings)
+    data = _normalize(mapping, name, (), warnings)
     return Source(name, data, warnings=tuple(warnings))
 
 
@@ -52,11 +55,12 @@ def read_text(
     read_placeholder: PlaceholderReader | None = None,
     max_nodes: int = MAX_NODES,
 ) -> Source:
-    """The values in YAML text. With `any_shape`, the text may also be a list or a single value.
+    """Parse YAML text as a source. With `any_shape`, the top level may also be a list or a scalar.
 
-    `read_placeholder` returns the value of each scalar that contains a placeholder. Without it, placeholders are refused.
+    `read_placeholder` returns the value of each scalar that contains a placeholder. Without it, placeholders are
+    rejected.
 
-    Raises Rejected, with the places, for text that Helm refuses or reads differently than it looks.
+    Raise `Rejected`, with locations, for text that Helm rejects or would misread.
     """
     if isinstance(text, bytes):
         text = files.decoded(text, name)
@@ -65,22 +69,22 @@ def read_text(
         data = reader.read()
         if any_error(reader.findings):
             raise Rejected(reader.findings)
-        return _source(reader, data, any_shape=any_shape)
+        return _build_source(reader, data, any_shape=any_shape)
     except Rejected as rejected:
         raise Rejected(redact_findings(rejected.diagnostics, [text])) from None
 
 
 def read_partly(text: str, name: str) -> tuple[Source | None, tuple[Finding, ...]]:
-    """(the values that can be read, the errors about the others). The source is None where the parser stops."""
+    """Return the readable values and the errors for the rest. The source is None if reading cannot continue."""
     reader = Reader(YamlText(text, name))
     try:
-        read = _source(reader, reader.read())
-        return read, tuple(finding for finding in reader.findings if finding.severity == "error")
+        source = _build_source(reader, reader.read())
+        return source, tuple(finding for finding in reader.findings if finding.severity == "error")
     except Rejected as rejected:
         return None, redact_findings(rejected.diagnostics, [text])
 
 
-def _source(reader: Reader, data: Any, *, any_shape: bool = False) -> Source:
+def _build_source(reader: Reader, data: Any, *, any_shape: bool = False) -> Source:
     text = reader.text
     if data is None and not any_shape:
         data = {}
@@ -103,10 +107,10 @@ def _source(reader: Reader, data: Any, *, any_shape: bool = False) -> Source:
 # ---------------------------------------------------------------- Python data
 
 
-def _plain(value: Any, name: str, path: Path, warnings: list[Finding]) -> Any:
-    """A copy of the data at `path`, with numbers and keys as Helm has them. Adds to the warnings.
+def _normalize(value: Any, name: str, path: Path, warnings: list[Finding]) -> Any:
+    """Copy the data at `path`, converting numbers and keys as Helm does and appending to `warnings`.
 
-    Raises Rejected for data that JSON does not have.
+    Raise `Rejected` for data that JSON cannot represent.
     """
     if len(path) > MAX_DEPTH:
         raise Rejected([too_deep(Span(name, 0, 0))])
@@ -120,11 +124,11 @@ def _plain(value: Any, name: str, path: Path, warnings: list[Finding]) -> Any:
     if isinstance(value, Mapping):
         copy = {}
         for key, item in value.items():
-            text = _key(key, name, path)
-            copy[text] = _plain(item, name, (*path, text), warnings)
+            string_key = _key(key, name, path)
+            copy[string_key] = _normalize(item, name, (*path, string_key), warnings)
         return copy
     if isinstance(value, (list, tuple)):
-        return [_plain(item, name, (*path, index), warnings) for index, item in enumerate(value)]
+        return [_normalize(item, name, (*path, index), warnings) for index, item in enumerate(value)]
     return reject("bad-value", f"{dotted(path)} is a {type(value).__name__}", name, expected="data that JSON has")
 
 

@@ -1,4 +1,4 @@
-"""Trees of maps and lists: walk through them, read or replace the value at a path, copy, compare."""
+"""Walk, query, copy and compare trees of maps and lists."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
@@ -7,7 +7,7 @@ from chartgen.findings import Path
 
 
 def at(data: Any, path: Sequence[str | int]) -> Any:
-    """The value at a path, or None."""
+    """Return the value at a path, or None."""
     for key in path:
         if isinstance(data, Mapping):
             data = data.get(key)
@@ -19,12 +19,12 @@ def at(data: Any, path: Sequence[str | int]) -> Any:
 
 
 def upwards(path: Path) -> Iterator[Path]:
-    """The path and those above it, the nearest first: `("dns", "proxy")`, then `("dns",)`."""
+    """Yield the path and its ancestors, nearest first: `("dns", "proxy")`, then `("dns",)`."""
     return (path[:length] for length in range(len(path), 0, -1))
 
 
 def has(data: Any, path: Sequence[str | int]) -> bool:
-    """True if there is a key at the path, even if its value is null. Lists have no keys."""
+    """Return whether a map key exists at the path, even if its value is null. Lists are not entered."""
     for key in path:
         if not isinstance(data, Mapping) or key not in data:
             return False
@@ -33,9 +33,9 @@ def has(data: Any, path: Sequence[str | int]) -> bool:
 
 
 def replaced(data: Any, path: Path, value: Any) -> Any:
-    """A copy of `data` with `value` at a path. A value in the way that is not a map becomes one.
+    """Return a copy of `data` with `value` at a path.
 
-    The copy shares everything beside the path with `data`.
+    A value along the path that cannot hold the next key becomes a map. Everything off the path is shared with `data`.
     """
     if not path:
         return value
@@ -50,17 +50,17 @@ def replaced(data: Any, path: Path, value: Any) -> Any:
 
 
 def removed(data: Any, path: Path) -> Any:
-    """A copy of `data` without the entry at a path, which need not exist."""
+    """Return a copy of `data` without the entry at a path, which need not exist."""
     parent = at(data, path[:-1])
     if isinstance(parent, Mapping):
         return replaced(data, path[:-1], {key: item for key, item in parent.items() if key != path[-1]})
     if isinstance(parent, list):
-        return replaced(data, path[:-1], [item for number, item in enumerate(parent) if number != path[-1]])
+        return replaced(data, path[:-1], [item for index, item in enumerate(parent) if index != path[-1]])
     return data
 
 
 def copied(data: Any) -> Any:
-    """A copy that shares no map and no list with `data`."""
+    """Return a deep copy of the maps and lists in `data`."""
     if isinstance(data, dict):
         return {key: copied(item) for key, item in data.items()}
     if isinstance(data, list):
@@ -68,15 +68,15 @@ def copied(data: Any) -> Any:
     return data
 
 
-def merged(first: Any, then: Any) -> Any:
-    """Two maps merged by key, without changing them. Of lists, scalars and different shapes, the second one stays."""
-    if not isinstance(first, dict) or not isinstance(then, dict):
-        return then
-    return {**first, **then, **{key: merged(first[key], item) for key, item in then.items() if key in first}}
+def merged(base: Any, override: Any) -> Any:
+    """Merge two maps recursively without modifying them. Unless both values are maps, the second wins."""
+    if not isinstance(base, dict) or not isinstance(override, dict):
+        return override
+    return {**base, **override, **{key: merged(base[key], item) for key, item in override.items() if key in base}}
 
 
 def same(left: Any, right: Any) -> bool:
-    """True for equal data of equal types: true is not 1, 1.0 is not 1, and -0.0 is not 0.0."""
+    """Return whether data is equal in value and type: true is not 1, 1.0 is not 1, and -0.0 is not 0.0."""
     if isinstance(left, Mapping) and isinstance(right, Mapping):
         return left.keys() == right.keys() and all(same(item, right[key]) for key, item in left.items())
     if isinstance(left, list) and isinstance(right, list):
@@ -87,32 +87,32 @@ def same(left: Any, right: Any) -> bool:
 
 
 def ordered(node: Any) -> Any:
-    """A copy in which the keys of each map are sorted."""
+    """Return a copy with the keys of every map sorted."""
     if isinstance(node, Mapping):
         return {key: ordered(node[key]) for key in sorted(node, key=str)}
     return [ordered(item) for item in node] if isinstance(node, list) else node
 
 
-def different(data: Mapping[str, Any], standard: Mapping[str, Any]) -> dict[str, Any]:
-    """The values of `data` that differ from `standard`, and None for each that only `standard` has."""
-    found: dict[str, Any] = {}
-    for key in (*data, *(key for key in standard if key not in data)):
-        value, other = data.get(key), standard.get(key)
-        if key not in standard:
-            # a null, too: a misspelt key may have no value
-            found[key] = value
-        elif value is other:
+def different(data: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the values of `data` that differ from `defaults`, with None for each key that `data` lacks."""
+    differences: dict[str, Any] = {}
+    for key in (*data, *(key for key in defaults if key not in data)):
+        value, default = data.get(key), defaults.get(key)
+        if key not in defaults:
+            # keep nulls too: a misspelled key may have no value
+            differences[key] = value
+        elif value is default:
             continue
-        elif isinstance(value, Mapping) and isinstance(other, Mapping):
-            if below := different(value, other):
-                found[key] = below
-        elif not same(value, other):
-            found[key] = value
-    return found
+        elif isinstance(value, Mapping) and isinstance(default, Mapping):
+            if nested := different(value, default):
+                differences[key] = nested
+        elif not same(value, default):
+            differences[key] = value
+    return differences
 
 
 def walk(data: Any, path: Path = (), *, into_lists: bool = True) -> Iterator[tuple[Path, Any]]:
-    """The path and value of the data itself, then of everything in its maps, and in its lists unless `into_lists` is off."""
+    """Yield (path, value) for the data and everything nested in it. Enter lists only if `into_lists` is true."""
     yield path, data
     items: Iterable[tuple[Any, Any]] = ()
     if isinstance(data, Mapping):
@@ -124,6 +124,6 @@ def walk(data: Any, path: Path = (), *, into_lists: bool = True) -> Iterator[tup
 
 
 def leaves(data: Any, path: Path = ()) -> dict[Path, Any]:
-    """Every value by its path, except maps with keys and what is in lists."""
-    found = walk(data, path, into_lists=False)
-    return {path: value for path, value in found if not (isinstance(value, Mapping) and value)}
+    """Return the leaf values by path. Lists and empty maps count as leaves."""
+    nodes = walk(data, path, into_lists=False)
+    return {path: value for path, value in nodes if not (isinstance(value, Mapping) and value)}

@@ -1,7 +1,7 @@
-"""What is wrong with text that is not YAML, and YAML that means something else than it seems to.
+"""Diagnose invalid YAML, and valid YAML that does not mean what it appears to.
 
-libyaml says where it stopped. These functions look for the usual causes and name them: an encrypted file, a template that is
-not filled in, characters from a web page. Many are in `schema/_yaml_mistakes.yaml`.
+libyaml only reports where it stopped. These functions look for common causes, such as an encrypted file, an unrendered
+template or characters pasted from a web page. Many are listed in `schema/_yaml_mistakes.yaml`.
 """
 
 import re
@@ -18,21 +18,21 @@ from chartgen.values.yaml_text import YamlText, parser
 
 BRACES = "text that begins with {{ needs quotes"
 # a line that is a template action, or has one as its value
-_BARE = r"(?P<before>\s*(?:-\s+)?(?:[\w./$\"'-]+:\s+)?)(?:\{(?:\{|%|#)|%\{|\$\{[^{}]*\}\s*$)"
+_BARE_ACTION = r"(?P<before>\s*(?:-\s+)?(?:[\w./$\"'-]+:\s+)?)(?:\{(?:\{|%|#)|%\{|\$\{[^{}]*\}\s*$)"
 _ACTION = r"\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}|[%$]\{.*?\}"
 # a line that is a statement of Mako or ERB
 _STATEMENT = r"\s*(?:%\s*(?:if|elif|else|endif|for|endfor|while|endwhile)\b|<%.*%>\s*$)"
 # actions with these are for Helm, not for another tool
-_HELMS = r"\.(Release|Chart|Capabilities|Template)\b"
-_NO_KEY = "could not find expected ':'"
+_HELM_OBJECTS = r"\.(Release|Chart|Capabilities|Template)\b"
+_MISSING_COLON = "could not find expected ':'"
 
 
 def syntax_error(text: YamlText, error: Any) -> list[Finding]:
-    """The findings about text in which PyYAML's parser stops with a MarkedYAMLError."""
-    mark, started = error.problem_mark or error.context_mark, error.context_mark
-    if started is not None and _NO_KEY in str(error.problem):
-        # the parser stops below the wrong line
-        mark = started
+    """Convert a PyYAML `MarkedYAMLError` to findings that identify its likely cause."""
+    mark, context_mark = error.problem_mark or error.context_mark, error.context_mark
+    if context_mark is not None and _MISSING_COLON in str(error.problem):
+        # the parser stops below the offending line
+        mark = context_mark
     span = text.span(mark) if mark is not None else Span(text.name, 1, 1)
     problem = str(error.problem or error.context)
     if "nesting depth" in problem:
@@ -40,29 +40,31 @@ def syntax_error(text: YamlText, error: Any) -> list[Finding]:
     if findings := other_file(text) or unrendered_template(text) or _copied_along(text):
         return findings
     if "<document start>" in problem:
-        return _first_key_indented(text, span) or [
+        return _check_first_key_indent(text, span) or [
             Finding("several-documents", "there is text after the end of the document", spans=(span,))
         ]
-    spans = (span,) if started is None or started.line == mark.line else (span, text.span(started))
-    return [Finding("yaml-syntax", f"not YAML: {problem}", spans=spans, hint=_hint(problem, span))]
+    spans = (span,) if context_mark is None or context_mark.line == mark.line else (span, text.span(context_mark))
+    return [Finding("yaml-syntax", f"not YAML: {problem}", spans=spans, hint=_hint_for_syntax_error(problem, span))]
 
 
-def _hint(problem: str, span: Span) -> str:
-    at = span.text[span.column - 1 :]
+def _hint_for_syntax_error(problem: str, span: Span) -> str:
+    rest = span.text[span.column - 1 :]
     indentation = span.text[: len(span.text) - len(span.text.lstrip())]
-    if at.startswith("\t") or indentation.endswith("\t"):
+    if rest.startswith("\t") or indentation.endswith("\t"):
         return "YAML indents with spaces: there is a tab here"
-    if placeholder := re.match(r"([@%]+)[\w.-]+\1", at):
+    if placeholder := re.match(r"([@%]+)[\w.-]+\1", rest):
         return f"another tool fills {placeholder[0]} in: check what it makes of the file"
-    if at[:1] in ("@", "`", "%", "|", ">") and "cannot start" in problem:
-        return f"text that begins with {at[0]} needs quotes"
+    if rest[:1] in ("@", "`", "%", "|", ">") and "cannot start" in problem:
+        return f"text that begins with {rest[0]} needs quotes"
     if "{{" in span.text:
         return BRACES
-    return next((hint for words, hint in bundle.table("yaml_mistakes")["syntax_hints"].items() if words in problem), "")
+    return next(
+        (hint for phrase, hint in bundle.table("yaml_mistakes")["syntax_hints"].items() if phrase in problem), ""
+    )
 
 
 def other_file(text: YamlText) -> list[Finding]:
-    """The error about a file that is something else, such as a web page or an encrypted file."""
+    """Return an error if the file is not a values file at all, such as a web page or an encrypted file."""
     file = "FILE" if text.name.startswith("<") else shlex.quote(text.name)
     for row in bundle.table("yaml_mistakes")["other_files"]:
         if re.match(row["start"], text.text, re.IGNORECASE):
@@ -74,7 +76,7 @@ def other_file(text: YamlText) -> list[Finding]:
 
 
 def _copied_along(text: YamlText) -> list[Finding]:
-    """The errors about characters that were copied with the values, if the text is YAML without them."""
+    """Return errors for stray pasted characters, if the text is valid YAML without them."""
     findings = []
     repaired = text.text
     for row in bundle.table("yaml_mistakes")["copied_along"]:
@@ -86,40 +88,42 @@ def _copied_along(text: YamlText) -> list[Finding]:
     return findings if findings and _is_yaml(repaired.splitlines()) else []
 
 
-def _first_key_indented(text: YamlText, span: Span) -> list[Finding]:
-    """The error about a first line with more indentation than the line at `span`, where YAML ends the values."""
+def _check_first_key_indent(text: YamlText, span: Span) -> list[Finding]:
+    """Return an error if the first key is indented more than the line at `span`, where YAML ends the document."""
     number, first = next(
         (number, line)
         for number, line in enumerate(text.lines, 1)
         if line.strip() and not line.lstrip().startswith(("#", "---", "%"))
     )
-    indent, other = (len(line) - len(line.lstrip(" ")) for line in (first, span.text))
-    message = f"line {number} is indented by {indent}, this line by {other}"
+    indent, span_indent = (len(line) - len(line.lstrip(" ")) for line in (first, span.text))
+    message = f"line {number} is indented by {indent}, this line by {span_indent}"
     spans = (span, Span(text.name, number, indent + 1, len(first) + 1, first))
-    return [Finding("first-key-indented", message, spans=spans)] if indent > other else []
+    return [Finding("first-key-indented", message, spans=spans)] if indent > span_indent else []
 
 
 def unrendered_template(text: YamlText) -> list[Finding]:
-    """The error about a template that another tool has to fill in, if the text is YAML without the template's actions."""
-    lines, bare = list(text.lines), []
+    """Return an error if the text is another tool's template that is valid YAML without its actions."""
+    lines, action_rows = list(text.lines), []
     for number, line in enumerate(text.lines):
         if re.match(_STATEMENT, line):
-            bare.append(number)
+            action_rows.append(number)
             lines[number] = ""
             continue
-        match = re.match(_BARE, line)
-        if match and not re.search(_HELMS, line):
-            bare.append(number)
+        match = re.match(_BARE_ACTION, line)
+        if match and not re.search(_HELM_OBJECTS, line):
+            action_rows.append(number)
             # a statement has its line to itself; an expression is in the place of a value
             line = match["before"] + "x" if match["before"].strip() else ""
         lines[number] = re.sub(_ACTION, "x", line)
-    if not bare or not _is_yaml(lines):
+    if not action_rows or not _is_yaml(lines):
         return []
-    # an action in quotes or in block text is valid YAML: show the first that is not
+    # an action in quotes or in a block scalar is valid YAML: show the first that is not
     breaking = (
-        number for number in bare[:100] if not _is_yaml([*lines[:number], text.lines[number], *lines[number + 1 :]])
+        number
+        for number in action_rows[:100]
+        if not _is_yaml([*lines[:number], text.lines[number], *lines[number + 1 :]])
     )
-    first = next(breaking, bare[0])
+    first = next(breaking, action_rows[0])
     line = text.lines[first]
     is_statement = re.match(_STATEMENT, line) is not None
     column = len(line) - len(line.lstrip()) + 1 if is_statement else line.index("{") + 1
@@ -134,28 +138,31 @@ def unrendered_template(text: YamlText) -> list[Finding]:
 
 
 def placeholder_in_comment(span: Span) -> Finding | None:
-    """The warning about `#{x}` or `#{{ x }}` in place of a value at `span`, from Azure DevOps or Octopus: YAML takes it for a comment."""
-    found = re.compile(r"\s+(#\{\{[^{}]+\}\}|#\{[^{}]+\}#?)\s*$").match(span.text, span.column - 1)
-    if found is None:
+    """Return a warning if the value at `span` is `#{x}` or `#{{ x }}`, which YAML reads as a comment.
+
+    Azure DevOps and Octopus use these placeholders.
+    """
+    match = re.compile(r"\s+(#\{\{[^{}]+\}\}|#\{[^{}]+\}#?)\s*$").match(span.text, span.column - 1)
+    if match is None:
         return None
-    message = f"{found[1]} is a comment in YAML, so there is no value here"
-    spans = (span._replace(column=found.start(1) + 1, end_column=found.end(1) + 1),)
+    message = f"{match[1]} is a comment in YAML, so there is no value here"
+    spans = (span._replace(column=match.start(1) + 1, end_column=match.end(1) + 1),)
     hint = "another tool fills it in: check what it makes of the file"
     return Finding("unrendered-template", message, "unwise", spans=spans, hint=hint)
 
 
 def look_alike(value: str, span: Span) -> Finding | None:
-    """The warning about unquoted text with a character that only looks like one of YAML's."""
+    """Return a warning if an unquoted string has a character that only resembles YAML syntax."""
     for row in bundle.table("yaml_mistakes")["look_alikes"]:
-        if found := re.match(row["pattern"], value):
-            message = f"U+{ord(found['it']):04X} is no {row['name']} in YAML, and becomes part of the text"
+        if match := re.match(row["pattern"], value):
+            message = f"U+{ord(match['it']):04X} is no {row['name']} in YAML, and becomes part of the text"
             hint = f"write {row['right']}; a text that is meant to have it needs quotes"
             return Finding("look-alike", message, spans=(span,), found=value[:80], hint=hint)
     return None
 
 
 def _is_yaml(lines: Sequence[str]) -> bool:
-    """True if the lines are YAML in which all keys are scalars."""
+    """Return whether the lines are valid YAML in which all keys are scalars."""
 
     def has_plain_keys(node: Any) -> bool:
         if node is None or node.id == "scalar":
