@@ -1,1 +1,1 @@
-"""What answers a person: explaining, rewriting files, the language server, run-books."""
+"""Interactive tools: `explain`, values file rewriting, the language server and runbooks."""

@@ -1,7 +1,7 @@
-"""The run-books: the steps of a task as commands for given values.
+"""Render runbooks: the steps of a task, as commands for the given values.
 
-Each is a Markdown page in `templates/_runbooks/`. At its top it sets `title`, and `unfit`: conditions, by the reason why the run-book
-is not for such values.
+Each runbook is a Markdown template in `templates/_runbooks/`. It starts by setting `title` and `unfit`, which maps each
+reason why the runbook may not apply to the condition for that reason.
 """
 
 import json
@@ -21,15 +21,15 @@ from chartgen.target import Target
 from chartgen.target.text import describe_placeholders
 from chartgen.values import helm_scalar, tree
 
-_FOLDER = "_runbooks"
-_ENDING = ".md.j2"
+_DIRECTORY = "_runbooks"
+_SUFFIX = ".md.j2"
 _SECRET_IN_OPTIONS = (
     "the commands would print a secret from a --set option or from chartgen.yaml (move it to a values file)"
 )
 
 
 class Runbook(NamedTuple):
-    """A run-book for certain values. `unfit` has the reasons why it is not for them."""
+    """A rendered runbook. `unfit` lists the reasons why it does not apply to the values."""
 
     name: str
     title: str
@@ -38,16 +38,17 @@ class Runbook(NamedTuple):
 
 
 def all_names() -> list[str]:
-    files = (paths.TEMPLATES / _FOLDER).glob(f"[!_]*{_ENDING}")
-    return sorted(file.name.removesuffix(_ENDING) for file in files)
+    files = (paths.TEMPLATES / _DIRECTORY).glob(f"[!_]*{_SUFFIX}")
+    return sorted(file.name.removesuffix(_SUFFIX) for file in files)
 
 
 def runbook(
     name: str, checked: Checked, target: Target, build_options: Sequence[str], late: Sequence[str] = ()
 ) -> Runbook:
-    """Render a runbook for a release of these values.
+    """Render a runbook for a Helm release with these values.
 
-    `build_options` are the options of `chartgen build` that specify the values; `late` are the keys of install-time values.
+    `build_options` are the options of `chartgen build` that specify the values; `late` are the keys of install-time
+    values.
     """
     templates = environment.shared().overlay(finalize=lambda value: Markup(helm_scalar.go_text(value)))
     variables: dict[str, Any] = {
@@ -61,25 +62,25 @@ def runbook(
         "build_options": build_options,
         "name": name,
         "late": late,
-        "added": _added,
+        "added": _extend_agent_config,
         "has_secret": _has_secret,
     }
     with target.use_consul():
-        page: Any = templates.get_template(f"{_FOLDER}/{name}{_ENDING}").make_module(variables)
-    unfit = tuple(reason for reason, applies in page.unfit.items() if applies)
-    if "chartgen build" in str(page) and any(map(_has_secret, build_options)):
+        module: Any = templates.get_template(f"{_DIRECTORY}/{name}{_SUFFIX}").make_module(variables)
+    unfit = tuple(reason for reason, applies in module.unfit.items() if applies)
+    if "chartgen build" in str(module) and any(map(_has_secret, build_options)):
         unfit += (_SECRET_IN_OPTIONS,)
     # the headings get their numbers here, because some steps are only for certain values
     numbers = count(1)
-    text = re.sub(r"^## ", lambda _: f"## {next(numbers)}. ", str(page), flags=re.MULTILINE)
+    text = re.sub(r"^## ", lambda _: f"## {next(numbers)}. ", str(module), flags=re.MULTILINE)
     paragraphs = (
-        f"# {page.title}",
+        f"# {module.title}",
         describe_placeholders(target, text),
         _describe_default_consul(target, text),
         _describe_release_values(late, text),
         text.strip(),
     )
-    return Runbook(name, page.title, unfit, "\n\n".join(filter(None, paragraphs)) + "\n")
+    return Runbook(name, module.title, unfit, "\n\n".join(filter(None, paragraphs)) + "\n")
 
 
 def _describe_default_consul(target: Target, text: str) -> str:
@@ -109,10 +110,10 @@ def _has_secret(text: str) -> bool:
     return any(find_secrets(text))
 
 
-def _added(config: Any, more: Mapping[str, Any]) -> str:
-    """An agent's configuration with more settings, as JSON; "" if it is text in another format."""
+def _extend_agent_config(config: Any, settings: Mapping[str, Any]) -> str:
+    """Merge settings into an agent configuration and return JSON, or "" if the configuration is not JSON."""
     try:
-        given = json.loads(config or "{}") if isinstance(config, str) else dict(config or {})
-        return json.dumps(always_merger.merge(given, tree.copied(more)))
+        parsed = json.loads(config or "{}") if isinstance(config, str) else dict(config or {})
+        return json.dumps(always_merger.merge(parsed, tree.copied(settings)))
     except ValueError:
         return ""

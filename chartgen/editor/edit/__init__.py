@@ -1,1 +1,1 @@
-"""Changes to the text of a values file that touch only the lines concerned."""
+"""Edit the text of a values file, changing only the affected lines."""

@@ -16,8 +16,8 @@ from chartgen.values.source import Source
 
 _EMPTY: tuple[Any, ...] = (None, "", [], {})
 _INJECTOR = ("connectInject", "enabled")
-# the switch that "-" follows, where it is not global.enabled
-_FOLLOWED_SWITCHES: Mapping[Path, Path] = {
+# the boolean that "-" inherits from, where it is not global.enabled
+_INHERITS_FROM: Mapping[Path, Path] = {
     ("dns", "enableRedirection"): ("connectInject", "transparentProxy", "defaultEnabled")
 }
 _MAX_LISTED = 8
@@ -26,7 +26,9 @@ _MAX_CHANGE_LENGTH = 60
 
 def find_key(path: Path) -> Path:
     """Return the chart's key that a path belongs to: `server.resources` for `server.resources.limits.cpu`."""
-    return next((above for above in reversed([*tree.upwards(path)]) if not tree.has(schema.sections(), above)), path)
+    return next(
+        (ancestor for ancestor in reversed([*tree.upwards(path)]) if not tree.has(schema.sections(), ancestor)), path
+    )
 
 
 def find_changes(sources: Sequence[Source], old_user: Mapping[str, Any], version: str) -> Iterator[Finding]:
@@ -50,7 +52,10 @@ def find_changes(sources: Sequence[Source], old_user: Mapping[str, Any], version
 
 
 def summarize_unset(user: Mapping[str, Any]) -> Iterator[Finding]:
-    """Yield one note about the defaults in use that older charts do not share. It suggests no value: none fits all versions."""
+    """Yield one note about the defaults in use that differ in older charts.
+
+    The note suggests no value, because none fits all chart versions.
+    """
     effective = values.effective(user, schema.defaults())
     changed = {}
     for key in _list_keys():
@@ -64,7 +69,10 @@ def summarize_unset(user: Mapping[str, Any]) -> Iterator[Finding]:
 
 
 def summarize_kept(kept: Mapping[Path, str], since: str | None) -> Iterator[Finding]:
-    """Yield one note about the defaults that `tidy` kept. `kept` has the last chart version with a different default."""
+    """Yield one note about the defaults that `tidy` kept.
+
+    `kept` maps each path to the last chart version with a different default.
+    """
     if kept:
         message = "kept values whose default depends on the chart version"
         hint = "" if since else "pass --from CHART_VERSION to remove the values that your chart version does not need"
@@ -85,17 +93,17 @@ def _list_keys() -> list[Path]:
 
 def _is_in_use(key: Path, effective: Mapping[str, Any]) -> bool:
     """Return whether all components and features that a key belongs to are enabled."""
-    switches = [(*section, "enabled") for section in tree.upwards(key[:-1]) if section != ("global",)]
+    toggles = [(*section, "enabled") for section in tree.upwards(key[:-1]) if section != ("global",)]
     if "consulNamespaces" in key:
-        switches.append(("global", "enableConsulNamespaces"))
-    return all(_resolve(switch, effective) for switch in switches if switch != key and tree.has(effective, switch))
+        toggles.append(("global", "enableConsulNamespaces"))
+    return all(_resolve(toggle, effective) for toggle in toggles if toggle != key and tree.has(effective, toggle))
 
 
 def _resolve(key: Path, effective: Mapping[str, Any]) -> Any:
-    """Return a value as templates treat it: `"-"` follows another switch, and all empty values are alike."""
+    """Return a value as templates treat it: `"-"` inherits another boolean, and all empty values are alike."""
     value = tree.at(effective, key)
     if value == "-":
-        value = tree.at(effective, _FOLLOWED_SWITCHES.get(key, ("global", "enabled")))
+        value = tree.at(effective, _INHERITS_FROM.get(key, ("global", "enabled")))
     if isinstance(value, Mapping):
         value = {path: leaf for path, leaf in tree.leaves(value).items() if leaf not in _EMPTY}
     return None if value in _EMPTY else value

@@ -1,7 +1,7 @@
-"""Applies the fixes of findings to the text of a values file.
+"""Apply the fixes of findings to the text of a values file.
 
-Only the affected lines change. Comments, order, quotes, indentation, line ends and a byte order mark stay as they are. The new
-text is read again: if it does not contain the expected values, the fix is not applied.
+Only the affected lines change. Comments, order, quotes, indentation, line endings and a byte order mark are preserved.
+The result is parsed again, and a fix is skipped if it does not produce the expected values.
 """
 
 import difflib
@@ -26,9 +26,9 @@ _MAX_PASSES = 5
 
 
 def read(path: str) -> str:
-    """The text of a values file, or of standard input for `-`, with its line ends and byte order mark.
+    """Read a values file, or standard input for `-`, preserving its line endings and byte order mark.
 
-    Raises Rejected if it cannot be read.
+    Raise `Rejected` if it cannot be read or parsed.
     """
     raw = files.read(path)
     source.read_text(raw, files.display_name(path))
@@ -47,50 +47,60 @@ def fixed(
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
     """Return the fixed text, the findings that were fixed, and the findings in the new text.
 
-    `codes` limits the fixes to findings with these codes. `others` are the release's other values files, or None if they are
-    unknown. In that case, the removed values of a component that the text does not mention stay, because another file may
-    enable the component.
+    `codes` limits the fixes to findings with these codes. `others` are the release's other values files, or None if
+    they are unknown. In that case, the removed values of a component that the text does not mention stay, because
+    another file may enable the component.
 
     A removed value also stays if an official chart from version `since` on needs it, or if it overrides a path in
-    `set_elsewhere`. With `convert`, the removed values that chart `since` reads are converted for the current chart anyway.
+    `set_elsewhere`. With `convert`, the removed values that chart `since` reads are converted for the current chart
+    anyway.
 
     Raise `Rejected` if the text cannot be read.
     """
-    below = () if others is None else (source.from_mapping(removed.switches(), "defaults"), *others)
-    done: list[Finding] = []
-    found = findings(text, name, below)
+    base_sources = () if others is None else (source.from_mapping(removed.switches(), "defaults"), *others)
+    resolved: list[Finding] = []
+    current = findings(text, name, base_sources)
     for _ in range(_MAX_PASSES):
-        is_cut = any(each.code == "too-many-findings" for each in found)
-        every = [*single(_all_findings(text, name, below) if is_cut else found)]
+        is_truncated = any(candidate.code == "too-many-findings" for candidate in current)
+        candidates = [*single(_validate_without_limit(text, name, base_sources) if is_truncated else current)]
         if since is not None:
-            every = _reassess_removed(every, [*below, source.read_text(text, name)], since, convert=convert)
-        every = [
-            each for each in every if not (removed.is_about(each) and removed.is_overriding(each.path, set_elsewhere))
+            candidates = _reassess_removed(
+                candidates, [*base_sources, source.read_text(text, name)], since, convert=convert
+            )
+        candidates = [
+            candidate
+            for candidate in candidates
+            if not (removed.is_about(candidate) and removed.is_overriding(candidate.path, set_elsewhere))
         ]
-        fixable = [each for each in every if each.fix and (not codes or each.code in codes)]
-        after = apply(text, [each.fix for each in fixable if each.fix])
-        if after == text:
+        fixable = [candidate for candidate in candidates if candidate.fix and (not codes or candidate.code in codes)]
+        new_text = apply(text, [candidate.fix for candidate in fixable if candidate.fix])
+        if new_text == text:
             break
-        text, found = after, findings(after, name, below)
-        left = {(each.code, each.path) for each in single(found)}
-        done += [each for each in fixable if (each.code, each.path) not in left]
-    return text, done, tuple(finding for finding in found if not below or _is_about(finding, name))
+        text, current = new_text, findings(new_text, name, base_sources)
+        remaining = {(candidate.code, candidate.path) for candidate in single(current)}
+        resolved += [candidate for candidate in fixable if (candidate.code, candidate.path) not in remaining]
+    return text, resolved, tuple(finding for finding in current if not base_sources or _is_in_file(finding, name))
 
 
 def _reassess_removed(
-    found: Sequence[Finding], sources: Sequence[Source], since: str, *, convert: bool
+    findings: Sequence[Finding], sources: Sequence[Source], since: str, *, convert: bool
 ) -> list[Finding]:
-    """Give the findings about removed values the fixes that a known chart version allows. A check assumes any version."""
+    """Update the fixes for removed values to those that chart version `since` allows.
+
+    A normal check has to assume any chart version.
+    """
     _, user, effective = values.merge(sources, schema.defaults())
     allowed = {}
     for conversion in single(removed.find_conversions(user, effective)):
-        # moving a value that the chart ignores would switch something on; removing it does not
+        # moving a value that the chart ignores would enable something; removing it does not
         is_removal = conversion.fix is not None and conversion.fix.action == "remove"
         is_converted = convert and (is_removal or removed.is_read_by(conversion.path, since))
         allowed[conversion.path] = conversion if is_converted else removed.restrict_fix(conversion, effective, since)
     return [
-        each._replace(fix=allowed[each.path].fix, hint=allowed[each.path].hint) if each.path in allowed else each
-        for each in found
+        finding._replace(fix=allowed[finding.path].fix, hint=allowed[finding.path].hint)
+        if finding.path in allowed
+        else finding
+        for finding in findings
     ]
 
 
@@ -102,28 +112,29 @@ def migrate(
     since: str | None = None,
     set_elsewhere: Collection[Path] = (),
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
-    """Convert values that chart version `since` installs for the current chart.
+    """Convert values written for chart version `since` to the current chart.
 
-    Return the new text, the values that were moved or removed, and the remaining findings, including changed defaults. Without
-    `since`, make only the changes that no chart version notices. The other arguments are those of `fixed`.
+    Return the new text, the findings for the values that were moved or removed, and the remaining findings, including
+    changed defaults. Without `since`, make only changes that affect no chart version. The other arguments are those of
+    `fixed`.
     """
     codes = {"removed-value", *(slug for slug in rules.by_slug() if slug.startswith("removed-"))}
-    after, done, left = fixed(text, name, codes, others, since=since, set_elsewhere=set_elsewhere)
+    new_text, resolved, remaining = fixed(text, name, codes, others, since=since, set_elsewhere=set_elsewhere)
     if since is not None:
-        after, converted, left = fixed(after, name, codes, others, since=since, convert=True)
-        done, left = [*done, *converted], (*left, *_report_oldest_chart(converted, name, since))
+        new_text, converted, remaining = fixed(new_text, name, codes, others, since=since, convert=True)
+        resolved, remaining = [*resolved, *converted], (*remaining, *_report_oldest_chart(converted, name, since))
     old_user = values.layer([*(others or ()), source.read_text(text, name)])
     if old_user and (owner.no_values(old_user) or owner.of_data(old_user, chosen=True).verdict == "other"):
-        # the defaults of this chart are nothing to a file of another program or chart
-        return after, done, left
-    sources = [*(others or ()), source.read_text(after, name)]
+        # this chart's defaults are irrelevant to a file for another program or chart
+        return new_text, resolved, remaining
+    sources = [*(others or ()), source.read_text(new_text, name)]
     if since is None:
-        return after, done, (*left, *changed_defaults.summarize_unset(values.layer(sources)))
-    return after, done, (*left, *changed_defaults.find_changes(sources, old_user, since))
+        return new_text, resolved, (*remaining, *changed_defaults.summarize_unset(values.layer(sources)))
+    return new_text, resolved, (*remaining, *changed_defaults.find_changes(sources, old_user, since))
 
 
 def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) -> Iterator[Finding]:
-    """Say from which chart version on the converted values work, unless they still work with `since`."""
+    """Report the minimum chart version for the converted values, unless they still work with `since`."""
     entries = [entry for finding in converted if (entry := removed.removed(finding.path))]
     if entries:
         oldest = chart_versions.get_next_version(max((entry.last for entry in entries), key=releases.number))
@@ -132,31 +143,31 @@ def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) ->
         yield Finding("needs-newer-chart", message, spans=(Span(name, 0, 0),), hint=hint)
 
 
-def _is_about(finding: Finding, name: str) -> bool:
-    """Whether a finding is in this file, or in no file at all."""
-    spans = [span for each in (finding, *single([finding])) for span in each.spans]
+def _is_in_file(finding: Finding, name: str) -> bool:
+    """Return whether a finding is located in this file or has no location."""
+    spans = [span for part in (finding, *single([finding])) for span in part.spans]
     return not spans or any(span.source == name for span in spans)
 
 
 def findings(text: str, name: str, below: Sequence[Source] = ()) -> tuple[Finding, ...]:
-    """The findings in the text, merged over the sources `below`."""
+    """Check the text, merged over the sources `below`, and return the findings."""
     return pipeline.check(Read((*below, source.read_text(text, name))), Options()).findings
 
 
-def _all_findings(text: str, name: str, below: Sequence[Source]) -> list[Finding]:
-    """All findings about names and types, without the limit of a normal check."""
-    sources = [*below, source.read_text(text, name)]
+def _validate_without_limit(text: str, name: str, base_sources: Sequence[Source]) -> list[Finding]:
+    """Return all schema findings, without the limit of a normal check."""
+    sources = [*base_sources, source.read_text(text, name)]
     effective = values.effective(values.layer(sources), schema.defaults())
     return validator.check(effective, sources, most=10**9)
 
 
 def apply(text: str, fixes: Sequence[Fix]) -> str:
-    """The YAML text with the fixes applied. Skips a fix if its key is missing, or if the new key already exists."""
-    mark = "\ufeff" if text.startswith("\ufeff") else ""
+    """Apply fixes to YAML text, skipping any whose key is missing or whose new key already exists."""
+    bom = "\ufeff" if text.startswith("\ufeff") else ""
     text = text.removeprefix("\ufeff")
     # deeper keys first, because renaming a parent changes their paths
-    after = _applied(text, sorted(fixes, key=lambda fix: -len(fix.path)))
-    return mark + (yaml_edits.with_quotes(after) if after != text and yaml_edits.is_json(text) else after)
+    new_text = _applied(text, sorted(fixes, key=lambda fix: -len(fix.path)))
+    return bom + (yaml_edits.with_quotes(new_text) if new_text != text and yaml_edits.is_json(text) else new_text)
 
 
 def unified_diff(before: str, after: str, name: str) -> str:
@@ -167,16 +178,16 @@ def unified_diff(before: str, after: str, name: str) -> str:
 
 
 def _applied(text: str, fixes: Sequence[Fix]) -> str:
-    """The text with all fixes. If they cannot be applied together, applies each half of them separately."""
+    """Apply the fixes together or, if that fails, recursively apply each half."""
     if not fixes:
         return text
     try:
         # an alias shares its data with the anchor, and must not change along with it
         expected = tree.copied(source.read_text(text, "").data)
-        if all(_change(expected, fix) for fix in fixes):
-            after = yaml_edits.edited(text, fixes)
-            if source.read_text(after, "").data == expected:
-                return after
+        if all(_apply_to_data(expected, fix) for fix in fixes):
+            new_text = yaml_edits.edited(text, fixes)
+            if source.read_text(new_text, "").data == expected:
+                return new_text
     except (Rejected, YAMLError, yaml_edits.NotEditable):
         pass
     if len(fixes) == 1:
@@ -185,8 +196,8 @@ def _applied(text: str, fixes: Sequence[Fix]) -> str:
     return _applied(_applied(text, fixes[:half]), fixes[half:])
 
 
-def _change(data: Any, fix: Fix) -> bool:
-    """Applies a fix to the values. Returns False if its key is missing, or if the new key already exists."""
+def _apply_to_data(data: Any, fix: Fix) -> bool:
+    """Apply a fix to parsed values. Return False if its key is missing or the new key already exists."""
     parent, key = tree.at(data, fix.path[:-1]), fix.path[-1]
     try:
         value = parent[key]
@@ -203,14 +214,17 @@ def _change(data: Any, fix: Fix) -> bool:
             return True
         case "move":
             is_inside = fix.to[: len(fix.path)] == fix.path
-            return not is_inside and _set(data, fix.to, value) and _remove(data, fix.path)
+            return not is_inside and _set_if_absent(data, fix.to, value) and _remove_entry(data, fix.path)
         case "remove":
-            return _remove(data, fix.path)
+            return _remove_entry(data, fix.path)
         case "become":
-            return all(_set(data, path, new) for path, new in fix.to) and _remove(data, fix.path)
+            return all(_set_if_absent(data, path, new_value) for path, new_value in fix.to) and _remove_entry(
+                data, fix.path
+            )
 
 
-def _set(data: Any, path: Path, value: Any) -> bool:
+def _set_if_absent(data: Any, path: Path, value: Any) -> bool:
+    """Set a value unless the path has one. Return whether the path now holds that value."""
     for key in path[:-1]:
         if data.get(key) is None:
             data[key] = {}
@@ -220,8 +234,8 @@ def _set(data: Any, path: Path, value: Any) -> bool:
     return bool(data.setdefault(path[-1], value) == value)
 
 
-def _remove(data: Any, path: Path) -> bool:
-    """Removes an entry, and sections that are empty then, because an empty section (null) would remove its defaults."""
+def _remove_entry(data: Any, path: Path) -> bool:
+    """Remove an entry and any sections left empty, because an empty (null) section would remove its defaults."""
     parents = [data]
     for key in path[:-1]:
         parents.append(parents[-1][key])

@@ -1,7 +1,7 @@
-"""Removes values that equal their defaults from a values file, or that equal the values in the files below it.
+"""Remove values that repeat the defaults or a lower layer from a values file.
 
-All other lines stay exactly as they are; with `ordered`, the sections are sorted. The new text is read again to make sure
-that the effective values are the same. A YAML library is not used for this, because it moves comments to the wrong section.
+All other lines are preserved; with `ordered`, the sections are sorted. The result is parsed again to verify that the
+effective values are unchanged. A round-trip YAML library is not used, because it moves comments to the wrong section.
 """
 
 from collections import Counter
@@ -18,8 +18,8 @@ from chartgen.schema import chart_versions, removed
 from chartgen.values import source, tree
 from chartgen.values.source import Source
 
-# equals no value
-_OTHER = object()
+# a sentinel that is unequal to every value
+_UNEQUAL = object()
 
 
 def tidied(
@@ -31,42 +31,44 @@ def tidied(
     set_elsewhere: Collection[Path] = (),
     since: str | None = None,
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
-    """Returns the shorter text, findings that say what was removed, and the findings in the new text.
+    """Return the tidied text, findings that describe the changes, and the findings in the new text.
 
-    `below` are the sources that the file overrides. Defaults at the paths `set_elsewhere` stay, because the file may override
-    another one that sets something else there. With `ordered`, its sections get the order of the schema. Comments
-    directly above a removed value, or beside it, are removed too. Raises Rejected if the text cannot be read.
+    `below` holds the sources that the file overrides. Defaults at the paths in `set_elsewhere` are kept, because the
+    file may override another file that sets them. With `ordered`, sections are sorted in schema order. Comments
+    directly above or beside a removed value are removed too.
 
-    A default also stays if an official chart from version `since` on, or any chart without `since`, has a different one.
+    A default is also kept if it differs in an official chart from version `since` on, or in any chart without `since`.
+
+    Raise `Rejected` if the text cannot be read.
     """
     data = source.read_text(text, name).data
     lower = values.layer(below)
     base = values.effective(lower, schema.defaults())
     for path in set_elsewhere:
-        own = next((part for part in tree.upwards(path) if tree.has(data, part)), None)
-        if own is not None and not (isinstance(tree.at(data, own), Mapping) and tree.at(data, own)):
-            base = tree.replaced(base, own, _OTHER)
+        nearest = next((ancestor for ancestor in tree.upwards(path) if tree.has(data, ancestor)), None)
+        if nearest is not None and not (isinstance(tree.at(data, nearest), Mapping) and tree.at(data, nearest)):
+            base = tree.replaced(base, nearest, _UNEQUAL)
     pinned = _find_pinned_defaults(data, base, lower, since)
     for path in pinned:
-        base = tree.replaced(base, path, _OTHER)
-    after = fix.apply(text, [Fix("remove", path) for path in _redundant(data, base, ())])
-    left = tree.leaves(source.read_text(after, "").data)
-    dropped = [path for path in tree.leaves(data) if path and path not in left]
-    done = []
+        base = tree.replaced(base, path, _UNEQUAL)
+    new_text = fix.apply(text, [Fix("remove", path) for path in _find_redundant_paths(data, base, ())])
+    remaining = tree.leaves(source.read_text(new_text, "").data)
+    dropped = [path for path in tree.leaves(data) if path and path not in remaining]
+    changes = []
     for section, count in Counter(path[0] for path in dropped).items():
-        what = "1 value" if count == 1 else f"{count} values"
-        done.append(Finding("equals-default", f"{section}: {what} had no effect", hint="removed"))
-    if ordered and (in_order := _in_order(after)) != after:
-        after = in_order
+        amount = "1 value" if count == 1 else f"{count} values"
+        changes.append(Finding("equals-default", f"{section}: {amount} had no effect", hint="removed"))
+    if ordered and (sorted_text := _sort_sections(new_text)) != new_text:
+        new_text = sorted_text
         message = "the sections were not in the schema's order"
-        done.append(Finding("equals-default", message, hint="moved"))
-    return after, done, (*fix.findings(after, name, below), *summarize_kept(pinned, since))
+        changes.append(Finding("equals-default", message, hint="moved"))
+    return new_text, changes, (*fix.findings(new_text, name, below), *summarize_kept(pinned, since))
 
 
 def _find_pinned_defaults(
     data: Mapping[str, Any], base: Mapping[str, Any], lower: Mapping[str, Any], since: str | None
 ) -> dict[Path, str]:
-    """Return the values that repeat the current default but not that of every chart, each with the last such chart version."""
+    """Map each value that repeats the current default to the last chart version whose default differs, if any."""
     pinned = {}
     for path, value in tree.leaves(data).items():
         is_default = (
@@ -83,38 +85,38 @@ def changed_defaults(user: Mapping[str, Any]) -> frozenset[Path]:
 
 
 def _is_default(path: Path, value: Any) -> bool:
-    if gone := removed.removed(path):
-        return not chart_versions.list_affected_versions(path, value, gone.entry)
+    if removal := removed.removed(path):
+        return not chart_versions.list_affected_versions(path, value, removal.entry)
     return tree.same(value, schema.leaves().get(path))
 
 
-def _redundant(data: Mapping[str, Any], base: Mapping[str, Any], path: Path) -> Iterator[Path]:
-    """The paths of the values that are the same in `base`. If that is a whole section, only the path of the section."""
+def _find_redundant_paths(data: Mapping[str, Any], base: Mapping[str, Any], path: Path) -> Iterator[Path]:
+    """Yield the paths of the values that match `base`. For a fully redundant section, yield only its path."""
     for key, value in data.items():
-        here, other = (*path, key), base.get(key)
-        if isinstance(value, Mapping) and value and isinstance(other, Mapping):
-            below = [*_redundant(value, other, here)]
-            is_whole = below == [(*here, inner) for inner in value]
-            yield from [here] if is_whole else below
-        elif key in base and (tree.same(value, other) or (value == {} and isinstance(other, Mapping))):
-            yield here
+        key_path, base_value = (*path, key), base.get(key)
+        if isinstance(value, Mapping) and value and isinstance(base_value, Mapping):
+            nested = [*_find_redundant_paths(value, base_value, key_path)]
+            is_whole = nested == [(*key_path, child_key) for child_key in value]
+            yield from [key_path] if is_whole else nested
+        elif key in base and (tree.same(value, base_value) or (value == {} and isinstance(base_value, Mapping))):
+            yield key_path
 
 
-def _in_order(text: str) -> str:
-    """The text with its sections, and the comments above them, in the order of the schema. Unchanged if that is not safe."""
+def _sort_sections(text: str) -> str:
+    """Sort the sections and their comments in schema order. Return the text unchanged if that is unsafe."""
     root = yaml_edits.composed(text)
     if root is None or root.id != "mapping" or root.flow_style or not root.value:
         return text
-    ranks = [_rank(key.value) for key, _ in root.value]
+    ranks = [_rank_section(key.value) for key, _ in root.value]
     if ranks == sorted(ranks):
         return text
     try:
-        places = [yaml_edits.lines_of(text, key, value) for key, value in root.value]
+        ranges = [yaml_edits.lines_of(text, key, value) for key, value in root.value]
     except yaml_edits.NotEditable:
         return text
     newline = "\r\n" if "\r\n" in text else "\n"
     # a section begins where the previous one ends
-    bounds = [places[0][0], *(stop for _, stop in places)]
+    bounds = [ranges[0][0], *(stop for _, stop in ranges)]
     head, tail = text[: bounds[0]], text[bounds[-1] :]
     sections = [text[start:stop] for start, stop in pairwise(bounds)]
     if not sections[-1].endswith("\n"):
@@ -123,16 +125,16 @@ def _in_order(text: str) -> str:
     ranked = sorted(zip(ranks, sections, strict=True), key=itemgetter(0))
     # a comment at the beginning of the file is about the whole file, so a blank line separates it from the first section
     after_head = newline if head.strip() and not head.endswith(("\n\n", "\n\r\n")) else ""
-    moved = head + after_head + blank_line.join(section.lstrip("\r\n") for _, section in ranked) + tail
+    sorted_text = head + after_head + blank_line.join(section.lstrip("\r\n") for _, section in ranked) + tail
     try:
-        same = source.read_text(moved, "").data == source.read_text(text, "").data
+        is_unchanged = source.read_text(sorted_text, "").data == source.read_text(text, "").data
     except Rejected:
         return text
-    return moved if same else text
+    return sorted_text if is_unchanged else text
 
 
-def _rank(key: str) -> int:
-    """The place of a section: those with anchors (x-…) come first, unknown ones last."""
+def _rank_section(key: str) -> int:
+    """Return a section's sort key: anchor sections (`x-…`) come first and unknown sections last."""
     order = list(schema.document()["properties"])
     if key.startswith("x-"):
         return -1

@@ -1,4 +1,4 @@
-"""Describes a setting, a section, the code of a finding or an object: the answers of `chartgen explain`."""
+"""Describe a setting, section, finding code or object for `chartgen explain`."""
 
 import json
 import re
@@ -26,154 +26,171 @@ _LABEL_WIDTH = 11
 _CODE = re.compile("`[^`]+`")
 # how many settings with the same name are listed
 _MAX_CANDIDATES = 12
-# how many rules are listed for a setting; hundreds read some switches
+# how many rules are listed for a setting; some booleans are read by hundreds
 _MAX_RULES = 25
 
 
 def kinds(node: Mapping[str, Any]) -> str:
-    """The types that a schema accepts, in a few words."""
+    """Describe the types that a schema accepts in a few words."""
     return words.kind(node, schema.document()["$defs"]).replace("`", "")
 
 
 def rules_about(found: Setting) -> Iterator[tuple[str, str]]:
-    """(slug, reason) of each rule that reads the value, a part of it, or a section with it. Rules that read few settings come first."""
-    above = {dotted(path) for path in tree.upwards(found.path)}
-    inside = f"{dotted(found.path)}."
-    for slug, read in sorted(bundle.table("rule_reads").items(), key=lambda each: (len(each[1]), each[0])):
-        if not above.isdisjoint(read) or any(path.startswith(inside) for path in read):
-            yield slug, rules.kinds()[slug].text
+    """Yield (code, summary) for each rule that reads the value, part of it, or a section that contains it.
+
+    Rules that read the fewest values come first.
+    """
+    ancestors = {dotted(path) for path in tree.upwards(found.path)}
+    prefix = f"{dotted(found.path)}."
+    for code, read_paths in sorted(bundle.table("rule_reads").items(), key=lambda entry: (len(entry[1]), entry[0])):
+        if not ancestors.isdisjoint(read_paths) or any(path.startswith(prefix) for path in read_paths):
+            yield code, rules.kinds()[code].text
 
 
 def answer(what: str, checked: Checked, field: str = "", *, width: int = 100, colour: bool = False) -> str:
-    """The description of a setting, a section, a code or an object as text. If `what` is empty, lists the sections.
+    """Describe a setting, section, finding code or object as text. An empty query lists the sections.
 
-    Raises Rejected with suggestions if there is nothing with this name.
+    Raise `Rejected` with suggestions if nothing matches.
     """
-    found = _found(what, checked, field)
-    if isinstance(found, Origins):
-        return origins.text(found)
-    if isinstance(found, str):
-        return page(rules.page(found), width, colour)
-    if isinstance(found, removed.Removed):
-        lines = [what, "", *_paragraph(f"Removed after release {found.last}: {found.why}.", width), ""]
-        lines += _row("today", _today(found), width)
-    elif isinstance(found, list):
+    subject = _found(what, checked, field)
+    if isinstance(subject, Origins):
+        return origins.text(subject)
+    if isinstance(subject, str):
+        return page(rules.page(subject), width, colour)
+    if isinstance(subject, removed.Removed):
+        lines = [what, "", *_wrap_paragraph(f"Removed after release {subject.last}: {subject.why}.", width), ""]
+        lines += _format_row("today", _describe_replacement(subject), width)
+    elif isinstance(subject, list):
         lines = [f"There is no top-level setting {what}. These settings contain the name:", ""]
-        lines += _lines([_row_of(each.name, each.schema) for each in found], width)
-    elif not found.path:
+        lines += _format_table([_summarize_key(candidate.name, candidate.schema) for candidate in subject], width)
+    elif not subject.path:
         lines = ["The sections of the values. `chartgen explain server` lists the settings of a section.", ""]
-        lines += _keys(found, width)[2:]
+        lines += _format_keys(subject, width)[2:]
     else:
-        lines = [painter(colour)(found.name, "1"), "", *_paragraph(found.schema.get("description", ""), width), ""]
-        lines += about(found, checked, width)
-        lines += _keys(found, width) if found.keys else []
+        lines = [
+            painter(colour)(subject.name, "1"),
+            "",
+            *_wrap_paragraph(subject.schema.get("description", ""), width),
+            "",
+        ]
+        lines += about(subject, checked, width)
+        lines += _format_keys(subject, width) if subject.keys else []
     return "\n".join(lines) + "\n"
 
 
 def about(found: Setting, checked: Checked | None, width: int, most: int | None = None) -> list[str]:
-    """The facts about a setting as lines of a table. With `checked` values, this includes its own and the objects that it changes.
+    """Format the facts about a setting as table lines.
 
-    `most` is the number of objects, and of rules, that are listed.
+    With `checked`, include its current value and the objects that it affects. `most` limits the number of objects and
+    of rules listed.
     """
     rows = [*facts(found)]
     if checked is not None:
         rows += [("value", _value(found, *row)) for row in current(found, checked)]
         objects, reason = reaches(found, checked)
-        rows += _first("affects", [f"{name}  {file}" for name, file in objects] or [reason], most)
-    rows += _first("rules", [f"{slug}: {text}" for slug, text in rules_about(found)], most or _MAX_RULES)
+        rows += _truncate_rows("affects", [f"{name}  {file}" for name, file in objects] or [reason], most)
+    rows += _truncate_rows("rules", [f"{code}: {text}" for code, text in rules_about(found)], most or _MAX_RULES)
     lines = []
-    for (above, _), (label, text) in pairwise([("", ""), *rows]):
-        lines += _row("" if label == above else label, text, width)
+    for (previous_label, _), (label, text) in pairwise([("", ""), *rows]):
+        lines += _format_row("" if label == previous_label else label, text, width)
     return lines
 
 
-def _first(label: str, texts: Sequence[str], most: int | None) -> list[tuple[str, str]]:
-    """Rows with the first texts, and with the number of the others."""
-    rows = [(label, text) for text in texts[:most]]
-    more = len(texts) - len(rows)
-    return [*rows, (label, f"and {more} more, which --format json lists")] if more else rows
+def _truncate_rows(label: str, items: Sequence[str], limit: int | None) -> list[tuple[str, str]]:
+    """Return rows for the first `limit` items, followed by a count of the rest."""
+    rows = [(label, text) for text in items[:limit]]
+    omitted = len(items) - len(rows)
+    return [*rows, (label, f"and {omitted} more, which --format json lists")] if omitted else rows
 
 
 def data(what: str, checked: Checked, field: str = "") -> dict[str, Any]:
-    """The same as data (schema/answers/explain.schema.json). Raises Rejected as `answer` does."""
-    found = _found(what, checked, field)
-    if isinstance(found, Origins):
-        return origins.data(found)
-    if isinstance(found, str):
-        kind = rules.kinds()[found]
+    """Return the content of `answer` as data (schema/answers/explain.schema.json). Raise `Rejected` likewise."""
+    subject = _found(what, checked, field)
+    if isinstance(subject, Origins):
+        return origins.data(subject)
+    if isinstance(subject, str):
+        kind = rules.kinds()[subject]
         return {
-            "kind": "finding", "code": found, "meaning": kind.text, "page": rules.page(found),
+            "kind": "finding", "code": subject, "meaning": kind.text, "page": rules.page(subject),
             "severity": severity(kind.weight), "lenient": severity(kind.weight, lenient=True),
         }  # fmt: skip
-    if isinstance(found, removed.Removed):
-        return {"kind": "removed", "path": what, "lastRelease": found.last, "why": found.why, "today": _today(found)}
-    if isinstance(found, list):
-        return {"kind": "candidates", "keys": [_key_data(each.name, each.schema) for each in found]}
-    keys = [_key_data(key, nodes.resolved(child)) for key, child in found.keys.items()]
-    if not found.path:
+    if isinstance(subject, removed.Removed):
+        return {
+            "kind": "removed",
+            "path": what,
+            "lastRelease": subject.last,
+            "why": subject.why,
+            "today": _describe_replacement(subject),
+        }
+    if isinstance(subject, list):
+        return {
+            "kind": "candidates",
+            "keys": [_serialize_key(candidate.name, candidate.schema) for candidate in subject],
+        }
+    keys = [_serialize_key(key, nodes.resolved(child)) for key, child in subject.keys.items()]
+    if not subject.path:
         return {"kind": "sections", "keys": keys}
-    is_list = "items" in found.schema
-    answer: dict[str, Any] = {
-        "kind": "section" if found.keys and not is_list else "setting",
-        "path": found.name,
-        "description": found.schema.get("description", ""),
-        "facts": dict(facts(found)),
-        "default": found.default,
-        "rules": [{"code": slug, "meaning": reason} for slug, reason in rules_about(found)],
+    is_list = "items" in subject.schema
+    result: dict[str, Any] = {
+        "kind": "section" if subject.keys and not is_list else "setting",
+        "path": subject.name,
+        "description": subject.schema.get("description", ""),
+        "facts": dict(facts(subject)),
+        "default": subject.default,
+        "rules": [{"code": code, "meaning": reason} for code, reason in rules_about(subject)],
         "keys": keys,
     }
     if not any_error(checked.findings):
-        answer["reaches"] = [{"object": name, "file": file} for name, file in reaches(found, checked)[0]]
-    if not is_list and not found.keys:
-        value = redact(tree.at(checked.merged.effective, found.path), found.path)
-        answer |= {"value": value, "setBy": values.set_by(found.path, checked.merged.sources)}
-    return answer
+        result["reaches"] = [{"object": name, "file": file} for name, file in reaches(subject, checked)[0]]
+    if not is_list and not subject.keys:
+        value = redact(tree.at(checked.merged.effective, subject.path), subject.path)
+        result |= {"value": value, "setBy": values.set_by(subject.path, checked.merged.sources)}
+    return result
 
 
-def _found(what: str, checked: Checked, field: str) -> Origins | str | Setting | removed.Removed | list[Setting]:
-    """What has this name: an object, the code of a finding, a setting, one of older charts, or several settings whose paths end
-    with it. The whole schema if the name is empty.
+def _found(query: str, checked: Checked, field: str) -> Origins | str | Setting | removed.Removed | list[Setting]:
+    """Resolve a query to an object, a finding code, a current or removed setting, or several suffix matches.
 
-    Raises Rejected with suggestions if there is nothing.
+    An empty query resolves to the whole schema. Raise `Rejected` with suggestions if nothing matches.
     """
-    if origins.OBJECT.fullmatch(what):
-        return origins.origins(what, field, checked)
+    if origins.OBJECT.fullmatch(query):
+        return origins.origins(query, field, checked)
     if field:
-        message, expected = f"{what} is not an object, so it has no field {field}", "such as StatefulSet/consul-server"
-        raise Rejected([Finding("unknown-object", message, found=what, expected=f"a kind and a name, {expected}")])
-    if not what:
+        message, expected = f"{query} is not an object, so it has no field {field}", "such as StatefulSet/consul-server"
+        raise Rejected([Finding("unknown-object", message, found=query, expected=f"a kind and a name, {expected}")])
+    if not query:
         return Setting("", (), schema.document(), None)
-    code = OLD_CODES.get(what, what)
+    code = OLD_CODES.get(query, query)
     if code in rules.kinds():
         return code
-    if (setting := setting_named(what)) is not None:
+    if (setting := setting_named(query)) is not None:
         return setting
-    if (old := removed.removed(tuple(segments(what)))) is not None:
-        return old
-    candidates = _ending_with(what)
+    if (removal := removed.removed(tuple(segments(query)))) is not None:
+        return removal
+    candidates = _find_by_suffix(query)
     if not candidates:
-        raise Rejected([_unknown(what)])
+        raise Rejected([_report_unknown(query)])
     return candidates if len(candidates) > 1 else candidates[0]
 
 
-def _ending_with(name: str) -> list[Setting]:
-    """The settings whose paths end with these keys, in upper or lower case."""
-    wanted = [key.lower() for key in segments(name)]
-    paths = (path for path in schema.leaves() if [str(key).lower() for key in path][-len(wanted) :] == wanted)
-    return [found for found in map(setting_named, map(dotted, paths)) if found is not None]
+def _find_by_suffix(name: str) -> list[Setting]:
+    """Return the settings whose paths end with these keys, ignoring case."""
+    suffix = [key.lower() for key in segments(name)]
+    paths = (path for path in schema.leaves() if [str(key).lower() for key in path][-len(suffix) :] == suffix)
+    return [setting for setting in map(setting_named, map(dotted, paths)) if setting is not None]
 
 
-def _today(old: removed.Removed) -> str:
-    """What to use instead of a setting that only older charts have."""
-    return f"set {dotted(old.to)}" if old.to else old.today
+def _describe_replacement(removal: removed.Removed) -> str:
+    """Describe what to use instead of a removed setting."""
+    return f"set {dotted(removal.to)}" if removal.to else removal.today
 
 
-def _paragraph(text: str, width: int) -> list[str]:
+def _wrap_paragraph(text: str, width: int) -> list[str]:
     return wrap(text, width - 2, initial_indent="  ", subsequent_indent="  ")
 
 
-def _row(label: str, text: str, width: int) -> list[str]:
-    """A label and its text, wrapped. Line breaks in the text stay."""
+def _format_row(label: str, text: str, width: int) -> list[str]:
+    """Format a label and its wrapped text, preserving line breaks."""
     margin = " " * (_LABEL_WIDTH + 2)
     rows: list[str] = []
     for line in map(visible, text.split("\n")):
@@ -182,10 +199,10 @@ def _row(label: str, text: str, width: int) -> list[str]:
 
 
 def facts(found: Setting) -> Iterator[tuple[str, str]]:
-    """(label, text) of the type, default, example and similar facts in the schema of a setting."""
+    """Yield (label, text) for the type, default, example and similar facts in a setting's schema."""
     node = found.schema
-    section = bool(found.keys) and "items" not in node and "default" not in node
-    if not section:
+    is_section = bool(found.keys) and "items" not in node and "default" not in node
+    if not is_section:
         bounds = [f"{text} {node[keyword]}" for keyword, text in words.BOUNDS.items() if keyword in node]
         yield "type", ", ".join([kinds(node), *bounds])
         if "patternErrorMessage" in node:
@@ -199,14 +216,14 @@ def facts(found: Setting) -> Iterator[tuple[str, str]]:
         yield "templates", "text in it is evaluated as a Helm template"
     if found.path in install_time.settings():
         reason = bundle.table("install_time").get(found.name)
-        fixed = f"its value must be known at the build: {reason}"
-        yield "install", fixed if reason else f"can be an install-time value: --late {found.name}"
+        restriction = f"its value must be known at the build: {reason}"
+        yield "install", restriction if reason else f"can be an install-time value: --late {found.name}"
     if node.get("deprecationMessage"):
         yield "deprecated", str(node["deprecationMessage"])
 
 
 def current(found: Setting, checked: Checked) -> list[tuple[Path, Any, str]]:
-    """(path, value, what set it) of the effective value. For a section, of each value in it that is not the default."""
+    """Return (path, value, origin) for the effective value, or for each non-default value in a section."""
     merged, path = checked.merged._replace(effective=redact(checked.merged.effective)), found.path
     value = tree.at(merged.effective, path)
     if isinstance(value, list):
@@ -217,84 +234,84 @@ def current(found: Setting, checked: Checked) -> list[tuple[Path, Any, str]]:
 
 
 def _value(found: Setting, path: Path, value: Any, set_by: str) -> str:
-    """An effective value of a setting, or of one in a section, as text."""
+    """Format the effective value of a setting, or of one value in a section."""
     if path != found.path:
         return f"{dotted(path)}: {shown(value)}  ({set_by})"
     return "the default" if set_by == "default" else f"{shown(value)}\nset by: {set_by}"
 
 
 def reaches(found: Setting, checked: Checked) -> tuple[list[tuple[str, str]], str]:
-    """(object, file) of each object that the setting changes with these values, or else the reason why there is none."""
+    """Return the (object, file) pairs that the setting affects with these values, and a reason if there are none."""
     if any_error(checked.findings):
         files = [source.name for source in checked.merged.sources]
         return [], f"unknown, because the values have errors: {on_files('check', files)} lists them"
     if objects := reach.reached(found.path, checked.merged.effective):
         return objects, ""
-    switches = [(*above, "enabled") for above in tree.upwards(found.path[:-1])]
-    off = next((switch for switch in switches if tree.at(checked.view, switch) is False), None)
-    return [], "nothing with these values" + (f", because {dotted(off)} is false" if off else "")
+    toggles = [(*ancestor, "enabled") for ancestor in tree.upwards(found.path[:-1])]
+    disabled = next((toggle for toggle in toggles if tree.at(checked.view, toggle) is False), None)
+    return [], "nothing with these values" + (f", because {dotted(disabled)} is false" if disabled else "")
 
 
-def _keys(found: Setting, width: int) -> list[str]:
-    """A line for each key, with its default and the first sentence of its description."""
+def _format_keys(found: Setting, width: int) -> list[str]:
+    """Format a line for each key, with its default and the first sentence of its description."""
     title = "keys of an entry" if "items" in found.schema else "keys"
-    rows = [_row_of(key, nodes.resolved(child)) for key, child in found.keys.items()]
-    return ["", f"  {title}", *_lines(rows, width)]
+    rows = [_summarize_key(key, nodes.resolved(child)) for key, child in found.keys.items()]
+    return ["", f"  {title}", *_format_table(rows, width)]
 
 
-def _row_of(name: str, node: Mapping[str, Any]) -> tuple[str, str, str]:
-    """A name, its default, and the first sentence of its description."""
+def _summarize_key(name: str, node: Mapping[str, Any]) -> tuple[str, str, str]:
+    """Return a key's name, its default and the first sentence of its description."""
     default = shown(node["default"]) if "default" in node else ""
     first_sentence = re.split(r"(?<=[.;])\s", node.get("description", ""), maxsplit=1)[0].rstrip(";")
     return name, default if len(default) <= 24 and "\n" not in default else "…", first_sentence
 
 
-def _lines(rows: Sequence[tuple[str, str, str]], width: int) -> list[str]:
-    first, second = (max(len(row[column]) for row in rows) for column in (0, 1))
+def _format_table(rows: Sequence[tuple[str, str, str]], width: int) -> list[str]:
+    key_width, default_width = (max(len(row[column]) for row in rows) for column in (0, 1))
     lines = []
-    for key, default, about in rows:
-        line = f"    {key:<{first}}  {default:<{second}}  {about}"
+    for key, default, summary in rows:
+        line = f"    {key:<{key_width}}  {default:<{default_width}}  {summary}"
         lines.append(line.rstrip() if len(line) <= width else line[: width - 1].rstrip() + "…")
     return lines
 
 
-def _key_data(name: str, node: Mapping[str, Any]) -> dict[str, Any]:
+def _serialize_key(name: str, node: Mapping[str, Any]) -> dict[str, Any]:
     default = {"default": node["default"]} if "default" in node else {}
     return {"name": name, **default, "description": node.get("description", "")}
 
 
 def shown(value: Any) -> str:
-    """A value on one line, or as YAML if it is long."""
+    """Format a value as one line of JSON or, if that is long, as YAML or a raw string."""
     text = json.dumps(value, ensure_ascii=False)
     if len(text) <= 60:
         return text
     return (value if isinstance(value, str) else block_yaml(value)).rstrip("\n")
 
 
-def _unknown(what: str) -> Finding:
-    """The finding that there is no such setting or code, with suggestions."""
-    if "-" in what and "." not in what:
+def _report_unknown(query: str) -> Finding:
+    """Return the finding for an unknown setting or finding code, with suggestions."""
+    if "-" in query and "." not in query:
         codes = [*rules.kinds()]
-        near = suggest.closest(what, codes)
-        hint = f"did you mean {near}?" if near else "`chartgen rules` lists all rules"
-        return Finding("unknown-key", f"there is no rule {what}", found=what, hint=hint)
-    if "." not in what and (named := nodes.named(what)):
-        more = ", …" if len(named) > _MAX_CANDIDATES else ""
-        listed = ", ".join(map(dotted, named[:_MAX_CANDIDATES])) + more
-        hint = f"did you mean {listed}?" if len(named) == 1 else f"did you mean one of {listed}?"
-        return Finding("unknown-key", f"there is no top-level value {what}", found=what, hint=hint)
+        closest = suggest.closest(query, codes)
+        hint = f"did you mean {closest}?" if closest else "`chartgen rules` lists all rules"
+        return Finding("unknown-key", f"there is no rule {query}", found=query, hint=hint)
+    if "." not in query and (matches := nodes.named(query)):
+        ellipsis = ", …" if len(matches) > _MAX_CANDIDATES else ""
+        listed = ", ".join(map(dotted, matches[:_MAX_CANDIDATES])) + ellipsis
+        hint = f"did you mean {listed}?" if len(matches) == 1 else f"did you mean one of {listed}?"
+        return Finding("unknown-key", f"there is no top-level value {query}", found=query, hint=hint)
     # report the first key that does not exist
-    keys, siblings = segments(what), schema.document()["properties"]
+    keys, siblings = segments(query), schema.document()["properties"]
     for length in range(1, len(keys)):
         setting = setting_named(".".join(keys[:length]))
         if setting is None:
             return unknown_keys.finding(tuple(keys[:length]), siblings)
         siblings = setting.keys
-    return unknown_keys.finding(tuple(what.split(".")), siblings)
+    return unknown_keys.finding(tuple(query.split(".")), siblings)
 
 
 def page(markdown: str, width: int, colour: bool) -> str:
-    """A Markdown page for a terminal: bold headings, indented code, wrapped text."""
+    """Format Markdown for a terminal with bold headings, indented code and wrapped text."""
     lines: list[str] = []
     code = False
     for line in markdown.splitlines():
@@ -305,9 +322,9 @@ def page(markdown: str, width: int, colour: bool) -> str:
         elif line.startswith("#"):
             lines.append(painter(colour)(line.lstrip("# "), "1"))
         else:
-            # no line ends inside of code
-            whole = _CODE.sub(lambda code: code[0].replace(" ", "\xa0"), line)
+            # do not wrap inside code spans
+            unbreakable = _CODE.sub(lambda code: code[0].replace(" ", "\xa0"), line)
             indent = "  " if line.startswith("- ") else ""
-            wrapped = wrap(whole, width, break_on_hyphens=False, subsequent_indent=indent, break_long_words=False)
-            lines += [each.replace("\xa0", " ") for each in wrapped] or [""]
+            wrapped = wrap(unbreakable, width, break_on_hyphens=False, subsequent_indent=indent, break_long_words=False)
+            lines += [wrapped_line.replace("\xa0", " ") for wrapped_line in wrapped] or [""]
     return "\n".join(lines) + "\n"

@@ -1,4 +1,4 @@
-"""Finds the objects that change with a value, by rendering the chart with different values."""
+"""Find the objects that a value affects by rendering the chart with alternative values."""
 
 from collections.abc import Iterator, Mapping
 from operator import itemgetter
@@ -16,35 +16,37 @@ TARGET = Target("RELEASE", "NAMESPACE")
 
 
 def reached(path: Path, effective: dict[str, Any]) -> list[tuple[str, str]]:
-    """(kind/name, file) of each object that changes with the value at `path`, or that reads a value in the section there.
+    """Return (kind/name, file) for each object that the value at `path` affects.
 
-    For a value, this includes objects that a different value would add or remove. `effective` are valid values. The name of the
-    release is RELEASE.
+    This includes objects that a different value would add or remove. For a section, return the objects that read any of
+    its values. `effective` must be valid. The Helm release is named RELEASE.
     """
     before = trials.rendered(effective, TARGET)
     if before is None:
         return []
-    tried = [trials.rendered(tree.replaced(effective, path, value), TARGET) for value in others(effective, path)]
-    charts = [chart for chart in tried if chart is not None]
-    found = {key: both[-1] for chart in charts for key, both in before.different(chart).items()}
+    renders = [trials.rendered(tree.replaced(effective, path, value), TARGET) for value in others(effective, path)]
+    charts = [chart for chart in renders if chart is not None]
+    affected = {key: versions[-1] for chart in charts for key, versions in before.different(chart).items()}
     if not charts:
         # a section has too many values to try each one
-        found = {
-            key: each for key, each in before.documents.items() if any(read[: len(path)] == path for read in each.reads)
+        affected = {
+            key: candidate
+            for key, candidate in before.documents.items()
+            if any(read[: len(path)] == path for read in candidate.reads)
         }
-    rows = [(f"{kind}/{name}", f"templates/{document.template}") for (_, kind, _, name), document in found.items()]
+    rows = [(f"{kind}/{name}", f"templates/{document.template}") for (_, kind, _, name), document in affected.items()]
     return sorted(rows, key=itemgetter(1, 0))
 
 
 def others(effective: Mapping[str, Any], path: Path) -> Iterator[Any]:
-    """A few different values for a setting; none for a section."""
+    """Yield a few alternative values for a setting, or none for a section that is in the defaults."""
     value, setting = tree.at(effective, path), setting_at(path)
     node = setting.schema if setting is not None else {}
     if "properties" in node and "default" not in node:
         if not tree.has(schema.defaults(), path):
             # a section such as `pods.server`: its first setting shows what it is for
             first = next(iter(node["properties"]))
-            yield from ({first: other} for other in others(effective, (*path, first)))
+            yield from ({first: alternative} for alternative in others(effective, (*path, first)))
         return
     yield from [allowed for allowed in node.get("enum", ()) if allowed != value and allowed is not None][:3]
     yield from [allowed for allowed in node.get("examples", ()) if allowed != value][:1]

@@ -1,4 +1,4 @@
-"""Finds settings in the schema by their names and paths."""
+"""Look up settings in the schema by name or path."""
 
 import json
 import re
@@ -14,9 +14,9 @@ from chartgen.schema.words import enum_words
 
 @dataclass(frozen=True, slots=True)
 class Setting:
-    """A setting: its name as people write it, the path of its value, its schema with references resolved, and its default.
+    """A setting's dotted name, path, resolved schema and default.
 
-    For a setting in the items of a list, `path` is that of the list.
+    For a setting inside list items, `path` is the path of the list.
     """
 
     name: str
@@ -26,25 +26,25 @@ class Setting:
 
     @property
     def keys(self) -> Mapping[str, Any]:
-        """The schemas of its keys. For a list, those of the keys of an item."""
+        """The schemas of the setting's keys or, for a list, of its items' keys."""
         items = self.schema.get("items")
         inner = resolved(items) if isinstance(items, dict) else self.schema
-        found: Mapping[str, Any] = inner.get("properties", {})
-        return found
+        properties: Mapping[str, Any] = inner.get("properties", {})
+        return properties
 
 
 def setting_named(name: str) -> Setting | None:
-    """The setting with a name such as `server.replicas` or `ingressGateways.gateways[].name`; None if there is none."""
-    return _followed(segments(name))
+    """Return the setting for a name such as `server.replicas` or `ingressGateways.gateways[].name`, or None."""
+    return _look_up(segments(name))
 
 
 def setting_at(path: Path) -> Setting | None:
-    """The setting at a path of the values; None if there is none."""
-    return _followed(["[]" if isinstance(key, int) else key for key in path])
+    """Return the setting at a values path, or None."""
+    return _look_up(["[]" if isinstance(key, int) else key for key in path])
 
 
-def _followed(keys: Iterable[str]) -> Setting | None:
-    """The setting to which the keys lead. The `[]` of a list may be missing: `gateways.name` is `gateways[].name`."""
+def _look_up(keys: Iterable[str]) -> Setting | None:
+    """Follow keys through the schema. A list's `[]` is optional: `gateways.name` means `gateways[].name`."""
     node: Mapping[str, Any] = resolved(schema.document())
     default: Any = schema.defaults()
     path: Path = ()
@@ -66,12 +66,12 @@ def _followed(keys: Iterable[str]) -> Setting | None:
 
 
 def segments(name: str) -> list[str]:
-    """Splits a name into keys: `a.b[0].c` is `a`, `b`, `[]`, `c`. The number of a list item does not matter."""
+    """Split a name into keys, dropping list indexes: `a.b[0].c` becomes `a`, `b`, `[]`, `c`."""
     return re.sub(r"\.?\[\d*\]", ".[]", name).split(".")
 
 
 def accepted_words(setting: Setting) -> list[str]:
-    """The values that a setting accepts, if it accepts only certain ones."""
+    """Return the allowed values of an enum or boolean setting, or an empty list for any other."""
     if "enum" in setting.schema:
         words = enum_words(setting.schema["enum"])
         return [word if isinstance(word, str) else json.dumps(word) for word in words]

@@ -1,1 +1,1 @@
-"""The language server: the findings of `check`, the answers of `explain` and the changes of `fix` while a values file is typed."""
+"""The language server, which provides `check`, `explain` and `fix` while a values file is being edited."""

@@ -1,4 +1,4 @@
-"""Offers code actions for findings: certain fixes, and comments that ignore a finding."""
+"""Provide code actions for findings: safe fixes and ignore comments."""
 
 import re
 from collections.abc import Callable, Iterator, Sequence
@@ -17,57 +17,58 @@ from chartgen.secrets.redact import redact
 
 FIX_ALL = "source.fixAll.chartgen"
 # a fix may uncover a finding with a different fix
-_PASSES = 5
-_MARK = re.compile(r"(#\s*chartgen:\s*ignore\[)([^\]]*)\]")
-# findings about comments to chartgen themselves
-_OF_COMMENTS = frozenset(("ignore-unused", "bad-ignore"))
+_MAX_PASSES = 5
+_IGNORE_COMMENT = re.compile(r"(#\s*chartgen:\s*ignore\[)([^\]]*)\]")
+# findings about the ignore comments themselves
+_IGNORE_COMMENT_CODES = frozenset(("ignore-unused", "bad-ignore"))
 
 Analyse = Callable[[str], Analysis]
 
 
-def offered(analysis: Analysis, where: lsp.Range, only: Sequence[str], analyse: Analyse) -> list[lsp.CodeAction]:
-    """The code actions for the findings in a range, and one that fixes all findings. `analyse` checks a changed text."""
+def offered(analysis: Analysis, selection: lsp.Range, only: Sequence[str], analyse: Analyse) -> list[lsp.CodeAction]:
+    """Return the code actions for the findings in a range, plus fix-all. `analyse` checks an edited text."""
     actions: list[lsp.CodeAction] = []
-    if _is_wanted(lsp.CodeActionKind.QuickFix, only):
+    if _is_requested(lsp.CodeActionKind.QuickFix, only):
         for finding in analysis.findings:
             spans = [span for part in (finding, *finding.parts) for span in part.spans]
-            if any(_is_in(analysis, span, where) for span in spans):
-                actions += _fixes(analysis, finding)
-                actions += _ignoring(analysis, finding, analyse)
-    if _is_wanted(FIX_ALL, only) and (change := fixed_all(analysis, analyse)) is not None:
-        actions.append(lsp.CodeAction("Fix all that is certain", kind=FIX_ALL, edit=change))
+            if any(_is_in_range(analysis, span, selection) for span in spans):
+                actions += _make_fix_actions(analysis, finding)
+                actions += _make_ignore_action(analysis, finding, analyse)
+    if _is_requested(FIX_ALL, only) and (edit := fixed_all(analysis, analyse)) is not None:
+        actions.append(lsp.CodeAction("Fix all that is certain", kind=FIX_ALL, edit=edit))
     return actions
 
 
-def _is_wanted(kind: str, only: Sequence[str]) -> bool:
-    return not only or any(kind == wanted or kind.startswith(f"{wanted}.") for wanted in only)
+def _is_requested(kind: str, only: Sequence[str]) -> bool:
+    return not only or any(kind == requested or kind.startswith(f"{requested}.") for requested in only)
 
 
-def _is_in(analysis: Analysis, span: Span, where: lsp.Range) -> bool:
+def _is_in_range(analysis: Analysis, span: Span, selection: lsp.Range) -> bool:
     if span.source != analysis.where.name or not span.line:
         return False
     # the whole line counts, wherever the cursor is in it
     line = analysis.text.of_span(span).start.line
-    return where.start.line <= line <= where.end.line
+    return selection.start.line <= line <= selection.end.line
 
 
-def _fixes(analysis: Analysis, finding: Finding) -> Iterator[lsp.CodeAction]:
-    """An action for each certain fix of a finding."""
-    certain = [part.fix for part in single([finding]) if part.fix is not None]
-    for each in certain:
-        if change := _change(analysis, fix.apply(analysis.reading.text, [each])):
-            yield _quick_fix(title(each), change, analysis, finding, is_preferred=len(certain) == 1)
+def _make_fix_actions(analysis: Analysis, finding: Finding) -> Iterator[lsp.CodeAction]:
+    """Yield an action for each safe fix of a finding."""
+    safe_fixes = [part.fix for part in single([finding]) if part.fix is not None]
+    for safe_fix in safe_fixes:
+        if edit := _make_workspace_edit(analysis, fix.apply(analysis.reading.text, [safe_fix])):
+            yield _make_quick_fix(title(safe_fix), edit, analysis, finding, is_preferred=len(safe_fixes) == 1)
 
 
-def _quick_fix(
+def _make_quick_fix(
     title: str, edit: lsp.WorkspaceEdit, analysis: Analysis, finding: Finding, **details: Any
 ) -> lsp.CodeAction:
-    diagnostics = [each for each in findings.shown(analysis) if each.code == finding.code]
+    diagnostics = [diagnostic for diagnostic in findings.shown(analysis) if diagnostic.code == finding.code]
     kind = lsp.CodeActionKind.QuickFix
     return lsp.CodeAction(title, kind=kind, diagnostics=diagnostics or None, edit=edit, **details)
 
 
 def title(change: Fix) -> str:
+    """Return the title of the code action for a fix."""
     match change.action:
         case "rename":
             return f"Rename {change.path[-1]} to {change.to}"
@@ -78,104 +79,107 @@ def title(change: Fix) -> str:
         case "remove":
             return f"Remove {dotted(change.path)}"
         case "become":
-            news = ", ".join(f"{dotted(path)}: {yaml_edits.inline(redact(value, path))}" for path, value in change.to)
-            return f"Write {shortened(news, 80)} instead"
+            entries = ", ".join(
+                f"{dotted(path)}: {yaml_edits.inline(redact(value, path))}" for path, value in change.to
+            )
+            return f"Write {shortened(entries, 80)} instead"
 
 
-def _change(analysis: Analysis, after: str) -> lsp.WorkspaceEdit | None:
-    """The edit that turns the readable text of a document into `after`.
+def _make_workspace_edit(analysis: Analysis, new_text: str) -> lsp.WorkspaceEdit | None:
+    """Return the edit that turns a document's readable text into `new_text`.
 
-    None if nothing changes, or if lines that cannot be read are in the way: these are blank in the readable text.
+    Return None if nothing changes, or if the edit overlaps unreadable lines, which are blank in the readable text.
     """
     readable = Text(analysis.reading.text, analysis.text.codec)
-    read, whole = readable.lines(), analysis.text.lines()
+    readable_lines, document_lines = readable.lines(), analysis.text.lines()
     changes = []
-    for start, stop, new in _differences(readable.text, after):
-        where = readable.range(start, stop)
-        lines = slice(where.start.line, readable.position(max(stop - 1, start)).line + 1)
-        if read[lines] != whole[lines]:
+    for start, stop, replacement in _compute_minimal_edits(readable.text, new_text):
+        edit_range = readable.range(start, stop)
+        lines = slice(edit_range.start.line, readable.position(max(stop - 1, start)).line + 1)
+        if readable_lines[lines] != document_lines[lines]:
             return None
-        changes.append(lsp.TextEdit(where, new))
+        changes.append(lsp.TextEdit(edit_range, replacement))
     return lsp.WorkspaceEdit(changes={analysis.text.uri: changes}) if changes else None
 
 
-def _ignoring(analysis: Analysis, finding: Finding, analyse: Analyse) -> Iterator[lsp.CodeAction]:
-    """The action that adds an ignore comment: at the line, above it, or for the whole file if neither works."""
+def _make_ignore_action(analysis: Analysis, finding: Finding, analyse: Analyse) -> Iterator[lsp.CodeAction]:
+    """Yield an action that adds the first ignore comment that works: inline, above the line, or file-wide."""
     if (
         finding.weight in ("refused", "note")
-        or finding.code in _OF_COMMENTS
+        or finding.code in _IGNORE_COMMENT_CODES
         or analysis.text.text != analysis.reading.text
     ):
         return
-    for name, text in _with_comment(analysis.text, _line(analysis, finding), finding.code):
-        if _is_gone(finding, analyse(text)):
-            if change := _change(analysis, text):
-                yield _quick_fix(name, change, analysis, finding)
+    for label, text in _propose_ignore_comments(analysis.text, _find_line(analysis, finding), finding.code):
+        if _is_suppressed(finding, analyse(text)):
+            if edit := _make_workspace_edit(analysis, text):
+                yield _make_quick_fix(label, edit, analysis, finding)
             return
 
 
-def _is_gone(finding: Finding, after: Analysis) -> bool:
-    """Whether a comment ignores the finding, and has no mistake itself."""
-    codes = {each.code for each in after.findings}
-    return not codes & _OF_COMMENTS and not any(
-        (each.code, each.path, each.message) == (finding.code, finding.path, finding.message) for each in after.findings
+def _is_suppressed(finding: Finding, after: Analysis) -> bool:
+    """Return whether the finding is gone from the new analysis and no ignore comment is invalid or unused."""
+    codes = {other.code for other in after.findings}
+    return not codes & _IGNORE_COMMENT_CODES and not any(
+        (other.code, other.path, other.message) == (finding.code, finding.path, finding.message)
+        for other in after.findings
     )
 
 
-def _line(analysis: Analysis, finding: Finding) -> int:
-    """The line of the finding's key, or else of the finding; 0 if it has no line."""
-    here = findings.span_here(analysis, finding)
+def _find_line(analysis: Analysis, finding: Finding) -> int:
+    """Return the line of the finding's key, else that of the finding, else 0."""
+    span = findings.span_here(analysis, finding)
     if analysis.source is not None:
-        here = analysis.source.spans.get(finding.path, here)
-    return here.line if here is not None else 0
+        span = analysis.source.spans.get(finding.path, span)
+    return span.line if span is not None else 0
 
 
-def _with_comment(text: Text, number: int, code: str) -> Iterator[tuple[str, str]]:
-    """(title, new text) for each place of an ignore comment: beside the line with this number, above it, on top of the file."""
+def _propose_ignore_comments(text: Text, number: int, code: str) -> Iterator[tuple[str, str]]:
+    """Yield (title, new text) for each ignore comment position: inline, above the line, and top of the file."""
     if number:
         start = text.index(number, 1)
         before, after = text.text[:start], text.text[start:]
         line = re.split("[\r\n]", after, maxsplit=1)[0]
-        if mark := _MARK.search(line):
-            beside = f"{line[: mark.end(2)]}, {code}{line[mark.end(2) :]}"
+        if existing := _IGNORE_COMMENT.search(line):
+            commented = f"{line[: existing.end(2)]}, {code}{line[existing.end(2) :]}"
         else:
-            beside = f"{line.rstrip()}  # chartgen: ignore[{code}]"
-        yield f"Ignore {code} here", before + beside + after[len(line) :]
+            commented = f"{line.rstrip()}  # chartgen: ignore[{code}]"
+        yield f"Ignore {code} here", before + commented + after[len(line) :]
         margin = " " * (len(line) - len(line.lstrip(" ")))
         yield f"Ignore {code} here", f"{before}{margin}# chartgen: ignore[{code}]{text.end()}{after}"
     yield f"Ignore {code} in this file", f"# chartgen: ignore-file[{code}]{text.end()}{text.text}"
 
 
 def fixed_all(analysis: Analysis, analyse: Analyse) -> lsp.WorkspaceEdit | None:
-    """The edit with all certain fixes; None if there are none."""
+    """Return the edit that applies all safe fixes, or None if there are none."""
     if analysis.source is None:
         return None
-    text, found = analysis.reading.text, analysis.findings
+    text, remaining = analysis.reading.text, analysis.findings
     # findings that a fix uncovers have to wait until the whole text can be read
-    for _ in range(_PASSES if text == analysis.text.text else 1):
-        certain = [finding.fix for finding in single(found) if finding.fix is not None]
-        if (after := fix.apply(text, certain)) == text:
+    for _ in range(_MAX_PASSES if text == analysis.text.text else 1):
+        safe_fixes = [finding.fix for finding in single(remaining) if finding.fix is not None]
+        if (new_text := fix.apply(text, safe_fixes)) == text:
             break
-        text, found = after, analyse(after).findings
-    return _change(analysis, text)
+        text, remaining = new_text, analyse(new_text).findings
+    return _make_workspace_edit(analysis, text)
 
 
-def _differences(before: str, after: str) -> Iterator[tuple[int, int, str]]:
-    """(start, end, new text) of each of the smallest edits that turn one text into another."""
+def _compute_minimal_edits(before: str, after: str) -> Iterator[tuple[int, int, str]]:
+    """Yield (start, end, replacement) for each minimal edit that turns one text into another."""
     old, new = before.splitlines(True), after.splitlines(True)
     starts = [0, *accumulate(map(len, old))]
     for kind, first, last, begin, end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
         if kind == "equal":
             continue
-        gone, come = "".join(old[first:last]), "".join(new[begin:end])
-        same = _shared(gone, come)
-        tail = _shared(gone[same:][::-1], come[same:][::-1])
-        # a line ending of two characters is not split
-        if tail and gone[len(gone) - tail] == "\n" and gone[: len(gone) - tail].endswith("\r"):
+        deleted, inserted = "".join(old[first:last]), "".join(new[begin:end])
+        head = _count_common_prefix(deleted, inserted)
+        tail = _count_common_prefix(deleted[head:][::-1], inserted[head:][::-1])
+        # do not split a CRLF
+        if tail and deleted[len(deleted) - tail] == "\n" and deleted[: len(deleted) - tail].endswith("\r"):
             tail -= 1
-        yield starts[first] + same, starts[first] + len(gone) - tail, come[same : len(come) - tail]
+        yield starts[first] + head, starts[first] + len(deleted) - tail, inserted[head : len(inserted) - tail]
 
 
-def _shared(left: str, right: str) -> int:
-    """The number of characters with which both begin."""
+def _count_common_prefix(left: str, right: str) -> int:
+    """Return the length of the common prefix."""
     return len([*takewhile(lambda pair: pair[0] == pair[1], zip(left, right, strict=False))])

@@ -1,4 +1,4 @@
-"""Finds out what a client shows about one document."""
+"""Analyze one document for the language server."""
 
 import os.path
 from collections.abc import Collection, Iterator, Sequence
@@ -32,10 +32,10 @@ from chartgen.values.source import Source
 
 @dataclass(frozen=True, slots=True)
 class ClientSettings:
-    """The settings of a client.
+    """A client's settings.
 
-    `files` is `auto` (only values of this chart) or `all`. `base` are files below every other one, relative to the folder of the
-    build file.
+    `files` is `auto` (only this chart's values files) or `all`. `base` lists files that are layered below every other
+    file, relative to the build file's directory.
     """
 
     files: str = "auto"
@@ -45,24 +45,24 @@ class ClientSettings:
     base: tuple[str, ...] = ()
 
 
-def client_settings(sent: Any) -> ClientSettings:
-    """The settings that a client sends. A setting of a wrong type has its default."""
-    given = mapped(mapped(sent).get("chartgen", sent))
-    base, release, version = given.get("base"), given.get("consul"), given.get("kubeVersion")
+def client_settings(payload: Any) -> ClientSettings:
+    """Parse the settings that a client sends, using the default for any invalid setting."""
+    settings = mapped(mapped(payload).get("chartgen", payload))
+    base, consul, kube_version = settings.get("base"), settings.get("consul"), settings.get("kubeVersion")
     return ClientSettings(
-        files="all" if given.get("files") == "all" else "auto",
-        strict=given.get("strict") is not False,
-        consul=release if release in releases.all_releases() else None,
-        kube_version=version if isinstance(version, str) and version else None,
+        files="all" if settings.get("files") == "all" else "auto",
+        strict=settings.get("strict") is not False,
+        consul=consul if consul in releases.all_releases() else None,
+        kube_version=kube_version if isinstance(kube_version, str) and kube_version else None,
         base=tuple(layer for layer in base if isinstance(layer, str)) if isinstance(base, list) else (),
     )
 
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """The build file that applies to a file: its folder, its settings, and the charts that have the file as a layer.
+    """A file's project context: the build file, its directory, and the charts that use the file as a layer.
 
-    `name` is the path of the file from the folder.
+    `name` is the file's path relative to that directory.
     """
 
     folder: File
@@ -72,22 +72,22 @@ class Place:
 
 
 def place(file: File, roots: Sequence[File]) -> Place:
-    """The build file that applies to a file: the nearest one above it, or else an empty one in the root of the workspace.
+    """Locate the nearest build file above a file, falling back to an empty one at the workspace root.
 
-    An invalid build file counts as an empty one. Its own findings appear when it is open.
+    An invalid build file is treated as empty. Its own findings appear when it is open.
     """
     if file.name == project.FILE:
         return Place(file.parent, BuildFile(), file.name)
     root = next((root for root in roots if file.is_relative_to(root)), file.parent)
-    above = [folder for folder in file.parents if folder.is_relative_to(root)]
-    folder = next((folder for folder in above if (folder / project.FILE).is_file()), root)
-    name = file.relative_to(folder).as_posix()
+    ancestors = [directory for directory in file.parents if directory.is_relative_to(root)]
+    directory = next((directory for directory in ancestors if (directory / project.FILE).is_file()), root)
+    name = file.relative_to(directory).as_posix()
     try:
-        found = project.of(files.read(str(folder / project.FILE)))
-        builds = charts_in(found, Disk(str(folder))).builds
+        parsed = project.of(files.read(str(directory / project.FILE)))
+        builds = charts_in(parsed, Disk(str(directory))).builds
     except Rejected:
-        return Place(folder, BuildFile(), name)
-    return Place(folder, found, name, tuple(build for build in builds if name in build.files))
+        return Place(directory, BuildFile(), name)
+    return Place(directory, parsed, name, tuple(build for build in builds if name in build.files))
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,62 +99,64 @@ class Layers:
     findings: tuple[Finding, ...] = ()
 
 
-def layers(where: Place, settings: ClientSettings) -> Layers:
-    """The layers around a file: those in the client's settings, or else those of the build file.
+def layers(context: Place, settings: ClientSettings) -> Layers:
+    """Load the layers around a file from the client's settings, or else from the build file.
 
-    A file of one chart has all layers of that chart. A file of several charts has those that are below it in all of them.
+    A file used by one chart gets all of that chart's layers. A file used by several charts gets the lower layers that
+    they all share.
     """
     if settings.base:
-        is_base = where.folder / where.name in [where.folder / name for name in settings.base]
-        return _read(where, () if is_base else settings.base)
-    if not where.builds:
+        is_base = context.folder / context.name in [context.folder / name for name in settings.base]
+        return _read(context, () if is_base else settings.base)
+    if not context.builds:
         return Layers()
-    orders = [build.files[: build.files.index(where.name)] for build in where.builds]
-    below = [name for name in orders[0] if all(name in order for order in orders)]
-    if len(where.builds) > 1:
-        return _read(where, below)
-    (build,) = where.builds
-    return _read(where, below, build.files[len(below) + 1 :], build.sets)
+    prefixes = [build.files[: build.files.index(context.name)] for build in context.builds]
+    below = [name for name in prefixes[0] if all(name in prefix for prefix in prefixes)]
+    if len(context.builds) > 1:
+        return _read(context, below)
+    (build,) = context.builds
+    return _read(context, below, build.files[len(below) + 1 :], build.sets)
 
 
-def _read(where: Place, below: Sequence[str], above: Sequence[str] = (), sets: Sequence[Source] = ()) -> Layers:
+def _read(context: Place, below: Sequence[str], above: Sequence[str] = (), sets: Sequence[Source] = ()) -> Layers:
     def read(name: str) -> Source:
-        file = os.path.normpath(where.folder / name)
+        file = os.path.normpath(context.folder / name)
         return source.read_text(files.read(file), file if File(name).is_absolute() else name)
 
     lower, upper = (read_each(partial(read, name) for name in names) for names in (below, above))
     return Layers(lower.sources, (*upper.sources, *sets), (*lower.findings, *upper.findings))
 
 
-def _options(where: Place, settings: ClientSettings) -> Options:
-    """The client's options, or else those of the charts that the file belongs to."""
-    lenient = bool(where.builds) and not any(build.strict for build in where.builds)
+def _build_options(context: Place, settings: ClientSettings) -> Options:
+    """Build compiler options from the client's settings, falling back to the charts that use the file."""
+    lenient = bool(context.builds) and not any(build.strict for build in context.builds)
     return Options(
         strict=settings.strict and not lenient,
         consul=settings.consul,
-        candidates=_inspect_target(where),
-        kube_version=settings.kube_version or _only([build.kube_version for build in where.builds]),
-        selection=where.build_file.selection,
+        candidates=_inspect_target(context),
+        kube_version=settings.kube_version or _find_common_value([build.kube_version for build in context.builds]),
+        selection=context.build_file.selection,
     )
 
 
-def _inspect_target(where: Place) -> tuple[Candidate, ...]:
+def _inspect_target(context: Place) -> tuple[Candidate, ...]:
     """Return what the build file and the built charts know about a document's target."""
-    finder = TargetFinder(where.build_file, str(where.folder))
-    return tuple(finder.inspect_files([str(where.folder / where.name)]))
+    finder = TargetFinder(context.build_file, str(context.folder))
+    return tuple(finder.inspect_files([str(context.folder / context.name)]))
 
 
-def _only(of_charts: Sequence[str | None]) -> str | None:
-    """What all charts have, or None if they differ."""
-    return of_charts[0] if len(set(of_charts)) == 1 else None
+def _find_common_value(chart_values: Sequence[str | None]) -> str | None:
+    """Return the value that all charts share, or None if they differ."""
+    return chart_values[0] if len(set(chart_values)) == 1 else None
 
 
 @dataclass(frozen=True, slots=True)
 class Analysis:
-    """The values of a document and the findings about them; `checked` is None if no value could be read.
+    """A document's values and findings.
 
-    `values` has the values of the last readable state where the text cannot be read now. `consul` is the release of Consul that
-    they are for. `is_ours` is false for a file that has nothing to do with this chart.
+    `checked` is None if the document was not checked as a values file. `values` falls back to the last readable state
+    where the text is currently unreadable. `consul` is the targeted Consul version. `is_ours` is false for a file that
+    is unrelated to this chart.
     """
 
     where: Place
@@ -168,7 +170,7 @@ class Analysis:
     consul: str | None = None
 
     def setting(self, path: Path) -> Setting | None:
-        """The setting at a path, or the whole document for an empty path; None if there is none."""
+        """Return the setting at a path (the whole document for an empty path), or None."""
         if self.where.name == project.FILE:
             return build_file.at(path)
         return setting_at(path) if path else Setting("", (), schema.document(), None)
@@ -179,48 +181,59 @@ class Analysis:
         return self.reading.source
 
 
-def analyse(text: Text, where: Place, settings: ClientSettings, before: Analysis | None = None) -> Analysis:
-    """Reads and checks a text. `before` is the last analysis of the document."""
-    read = reading.read(text.text, where.name)
-    if where.name == project.FILE:
-        found = build_file.findings(text.text, where.name, where.folder)
-        return Analysis(where, text, read, None, found)
-    if not _is_ours(read, text, where, settings, before):
-        return Analysis(where, text, read, None, (), is_ours=False)
-    around, options = layers(where, settings), _options(where, settings)
-    own, restored = reading.restored(read, before.values if before is not None else None)
-    given = _given(around, own, read, restored)
-    checked = pipeline.check(given, options)
-    found = tuple(_shown(checked, restored))
+def analyse(text: Text, context: Place, settings: ClientSettings, before: Analysis | None = None) -> Analysis:
+    """Parse and check a text. `before` is the document's previous analysis."""
+    parsed = reading.read(text.text, context.name)
+    if context.name == project.FILE:
+        findings = build_file.findings(text.text, context.name, context.folder)
+        return Analysis(context, text, parsed, None, findings)
+    if not _is_consul_values(parsed, text, context, settings, before):
+        return Analysis(context, text, parsed, None, (), is_ours=False)
+    other_layers, options = layers(context, settings), _build_options(context, settings)
+    document_values, restored = reading.restored(parsed, before.values if before is not None else None)
+    loaded = _combine_layers(other_layers, document_values, parsed, restored)
+    checked = pipeline.check(loaded, options)
+    findings = tuple(_filter_visible_findings(checked, restored))
     return Analysis(
-        where, text, read, checked, found, around, values=own, consul=options.resolve_target(given.sources).consul
+        context,
+        text,
+        parsed,
+        checked,
+        findings,
+        other_layers,
+        values=document_values,
+        consul=options.resolve_target(loaded.sources).consul,
     )
 
 
-def _shown(checked: Checked, restored: Collection[Path]) -> Iterator[Finding]:
-    """The findings, except those about restored values: nobody sees these. Nor does a note say that rules wait for them."""
+def _filter_visible_findings(checked: Checked, restored: Collection[Path]) -> Iterator[Finding]:
+    """Yield the findings, except those about restored (invisible) values or about rules skipped only for them."""
     is_explained = any(not reading.is_below(path, restored) for path in checked.waited_for)
     for finding in checked.findings:
         if not reading.is_below(finding.path, restored) and (finding.code != "rules-wait" or is_explained):
             yield finding
 
 
-def _given(around: Layers, own: Source | None, read: Reading, restored: Collection[Path]) -> Read:
-    """The values of all layers."""
-    sources = (*around.below, *([own] if own is not None else []), *around.above)
+def _combine_layers(
+    other_layers: Layers, document_values: Source | None, parsed: Reading, restored: Collection[Path]
+) -> Read:
+    """Combine the document's values with those of the other layers."""
+    sources = (*other_layers.below, *([document_values] if document_values is not None else []), *other_layers.above)
     unread = None
-    if read.unread is not None and not around.findings:
-        unread = frozenset(path for path in read.unread if not reading.is_below(path, restored))
-    return Read(sources, (*around.findings, *read.findings), unread)
+    if parsed.unread is not None and not other_layers.findings:
+        unread = frozenset(path for path in parsed.unread if not reading.is_below(path, restored))
+    return Read(sources, (*other_layers.findings, *parsed.findings), unread)
 
 
-def _is_ours(read: Reading, text: Text, where: Place, settings: ClientSettings, before: Analysis | None) -> bool:
-    """Whether a file has values of this chart. It stays one while it cannot be read."""
+def _is_consul_values(
+    parsed: Reading, text: Text, context: Place, settings: ClientSettings, previous: Analysis | None
+) -> bool:
+    """Return whether a file holds this chart's values, keeping the previous result while it is unreadable."""
     if settings.files == "all":
         return True
-    data = read.source.data if read.source is not None else owner.outline(text.text)
-    if before is not None and (not data or read.source is None):
-        # nothing is written yet, or something is half written
-        return before.is_ours
-    found = owner.of_file(where.folder / where.name, data, text=text.text, listed=bool(where.builds))
-    return found == Owner("ours")
+    data = parsed.source.data if parsed.source is not None else owner.outline(text.text)
+    if previous is not None and (not data or parsed.source is None):
+        # the file is empty or partly typed
+        return previous.is_ours
+    file_owner = owner.of_file(context.folder / context.name, data, text=text.text, listed=bool(context.builds))
+    return file_owner == Owner("ours")

@@ -1,4 +1,4 @@
-"""Checks `chartgen.yaml` in an editor, and describes its keys."""
+"""Check `chartgen.yaml` in an editor and describe its keys."""
 
 from pathlib import Path as File
 from typing import Any
@@ -9,29 +9,29 @@ from chartgen.findings import Finding, Path, Rejected, dotted
 from chartgen.project.entries import charts_in
 from chartgen.project.trees import Disk
 
-# the key with values, which have their own keys
-_VALUES = "set"
+# the key that holds chart values, which have their own schema
+_VALUES_KEY = "set"
 
 
 def findings(text: str, name: str, folder: File) -> tuple[Finding, ...]:
-    """The findings about a build file and its charts."""
+    """Return the findings for a build file and its charts."""
     try:
-        said = project.of(text.encode("utf-8", "surrogatepass"), name)
+        build_file = project.of(text.encode("utf-8", "surrogatepass"), name)
     except Rejected as rejected:
         return rejected.diagnostics
-    charts = charts_in(said, Disk(str(folder)))
-    of_charts = [finding for build in charts.builds for finding in build.findings]
+    charts = charts_in(build_file, Disk(str(folder)))
+    chart_findings = [finding for build in charts.builds for finding in build.findings]
     # several charts may have the same finding
-    return tuple(dict.fromkeys((*charts.findings, *of_charts)))
+    return tuple(dict.fromkeys((*charts.findings, *chart_findings)))
 
 
 def at(path: Path) -> Setting | None:
-    """The key at a path, or the whole file for an empty path; None if there is no such key.
+    """Return the setting at a path (the whole file for an empty path), or None.
 
-    Below `set`, there are settings of the values. Their keys may be paths with dots.
+    Keys under `set` are chart values and may be dotted paths.
     """
     node: Any = bundle.table("chartgen.schema")
-    for place, key in enumerate(path):
+    for depth, key in enumerate(path):
         if isinstance(key, int):
             node = node.get("items")
         elif key in node.get("properties", {}):
@@ -40,16 +40,16 @@ def at(path: Path) -> Setting | None:
             node = node.get("additionalProperties")
         if not isinstance(node, dict):
             return None
-        node = _with_branches(node)
-        if key == _VALUES and place and path[0] in ("charts", "defaults"):
-            if below := path[place + 1 :]:
-                return setting_named(".".join("[]" if isinstance(each, int) else each for each in below))
+        node = _merge_branch_properties(node)
+        if key == _VALUES_KEY and depth and path[0] in ("charts", "defaults"):
+            if value_path := path[depth + 1 :]:
+                return setting_named(".".join("[]" if isinstance(segment, int) else segment for segment in value_path))
             return Setting(dotted(path), path, {**schema.document(), **node}, None)
     return Setting(dotted(path), path, node, node.get("default"))
 
 
-def _with_branches(node: dict[str, Any]) -> dict[str, Any]:
-    """A schema with the keys of all its alternatives."""
+def _merge_branch_properties(node: dict[str, Any]) -> dict[str, Any]:
+    """Return a schema with the properties of all its `anyOf` branches."""
     keys: dict[str, Any] = {}
     for branch in node.get("anyOf", ()):
         keys |= branch.get("properties", {})

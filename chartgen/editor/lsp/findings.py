@@ -1,4 +1,4 @@
-"""Shows findings as a client of the language server expects them."""
+"""Convert findings to LSP diagnostics."""
 
 import os.path
 from collections.abc import Iterable, Iterator
@@ -22,18 +22,18 @@ _SEVERITIES = {
 
 
 def shown(analysis: Analysis) -> list[lsp.Diagnostic]:
-    """The findings that a client shows in the document: those with a place in it, and those without any place."""
-    found = []
-    for each in report.by_place(analysis.findings):
-        here = span_here(analysis, each)
-        if here is None and any(span.line for span in each.spans):
+    """Return the document's diagnostics: findings located in it or without a location, and deprecation hints."""
+    diagnostics = []
+    for finding in report.by_place(analysis.findings):
+        local_span = span_here(analysis, finding)
+        if local_span is None and any(span.line for span in finding.spans):
             continue
-        found.append(_shown(analysis, each, here))
-    return [*found, *_deprecated_here(analysis)]
+        diagnostics.append(_make_diagnostic(analysis, finding, local_span))
+    return [*diagnostics, *_find_deprecations(analysis)]
 
 
-def _deprecated_here(analysis: Analysis) -> Iterator[lsp.Diagnostic]:
-    """Hints about settings that are deprecated, and work. A client strikes them through."""
+def _find_deprecations(analysis: Analysis) -> Iterator[lsp.Diagnostic]:
+    """Yield hints for deprecated settings that still work. Clients strike them through."""
     if analysis.source is None or analysis.checked is None:
         return
     for path, node in nodes.settings():
@@ -49,47 +49,47 @@ def _deprecated_here(analysis: Analysis) -> Iterator[lsp.Diagnostic]:
 
 
 def span_here(analysis: Analysis, finding: Finding) -> Span | None:
-    """The first place of a finding in the document."""
+    """Return a finding's first location in the document, or None."""
     return next((span for span in finding.spans if span.source == analysis.where.name and span.line), None)
 
 
-def _shown(analysis: Analysis, finding: Finding, here: Span | None) -> lsp.Diagnostic:
-    # the page about a rule is a part of chartgen
+def _make_diagnostic(analysis: Analysis, finding: Finding, local_span: Span | None) -> lsp.Diagnostic:
+    # rule pages ship with chartgen
     page = paths.RULE_PAGES / f"{finding.code}.md"
     has_page = finding.code in rules.by_slug() and page.is_file()
     related = [
         lsp.DiagnosticRelatedInformation(location, label)
-        for span, label in _others(finding, here)
+        for span, label in _list_related_spans(finding, local_span)
         for location in locations(analysis, [span])
     ]
     return lsp.Diagnostic(
-        range=analysis.text.of_span(here) if here is not None else analysis.text.range(0, 0),
+        range=analysis.text.of_span(local_span) if local_span is not None else analysis.text.range(0, 0),
         message=message(finding),
         severity=_SEVERITIES[finding.severity],
         code=finding.code,
         code_description=lsp.CodeDescription(page.resolve().as_uri()) if has_page else None,
         source=SOURCE,
-        tags=_tags(finding) or None,
+        tags=_choose_tags(finding) or None,
         related_information=related or None,
     )
 
 
 def message(finding: Finding) -> str:
-    """The text of a finding, without the lines of the document."""
+    """Format a finding's message and details, without source lines."""
     details = [row for row in report.labelled_details(finding) if row[0] != "found"]
     rows = [f"{label}: {text}" for label, text in (*details, *report.parts(finding))]
     return "\n".join([finding.message, *rows])
 
 
-def _others(finding: Finding, here: Span | None) -> list[tuple[Span, str]]:
+def _list_related_spans(finding: Finding, local_span: Span | None) -> list[tuple[Span, str]]:
     role = "the mistake begins here" if finding.code == "yaml-syntax" else "contradicts this"
-    others = [(span, role) for span in finding.spans if span != here]
-    others += [(span, part.hint or part.message) for part in finding.parts for span in part.spans[:1]]
-    return list(dict.fromkeys(others))
+    related = [(span, role) for span in finding.spans if span != local_span]
+    related += [(span, part.hint or part.message) for part in finding.parts for span in part.spans[:1]]
+    return list(dict.fromkeys(related))
 
 
 def locations(analysis: Analysis, spans: Iterable[Span]) -> Iterator[lsp.Location]:
-    """The places of spans for the client. Spans that are in none of the layers are left out."""
+    """Convert spans to LSP locations, skipping those outside the document and its layers."""
     layers = {layer.name: layer for layer in (*analysis.layers.below, *analysis.layers.above)}
     for span in spans:
         if span.line and span.source == analysis.where.name:
@@ -100,7 +100,7 @@ def locations(analysis: Analysis, spans: Iterable[Span]) -> Iterator[lsp.Locatio
             yield lsp.Location(file.as_uri(), text.of_span(span))
 
 
-def _tags(finding: Finding) -> list[lsp.DiagnosticTag]:
+def _choose_tags(finding: Finding) -> list[lsp.DiagnosticTag]:
     kind = rules.kinds().get(finding.code)
     if (kind and kind.about == "no effect") or (finding.weight == "unwise" and finding.code == "removed-value"):
         return [lsp.DiagnosticTag.Unnecessary]

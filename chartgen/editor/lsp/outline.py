@@ -1,4 +1,4 @@
-"""The outline of a document, and the entries that an editor can fold."""
+"""Provide a document's symbols and folding ranges."""
 
 from collections.abc import Iterator, Sequence
 from typing import Any
@@ -16,7 +16,7 @@ _KINDS = {"mapping": lsp.SymbolKind.Object, "sequence": lsp.SymbolKind.Array, "s
 
 
 def symbols(analysis: Analysis) -> list[lsp.DocumentSymbol]:
-    """The keys and items of a document. The entries of an alias are only at its anchor."""
+    """Return a document's keys and list items as symbols. Aliased entries appear only under their anchor."""
     text = analysis.reading.text.removeprefix("\ufeff")
     try:
         root = yaml_edits.composed(text)
@@ -30,30 +30,30 @@ def _entries(analysis: Analysis, text: str, node: Any, secrets: Sequence[Secret]
         return
     is_map = node.id == "mapping"
     pairs = [pair for pair in node.value if pair[0].id == "scalar"] if is_map else [(item, item) for item in node.value]
-    for number, (key, value) in enumerate(pairs):
+    for index, (key, value) in enumerate(pairs):
         if key.start_mark.index < node.start_mark.index:
-            continue  # an item that is an alias, or a key that a merge brought
+            continue  # an item that is an alias, or a merged key
         is_alias = value is not key and value.start_mark.index < key.end_mark.index
         start = analysis.text.index(key.start_mark.line + 1, key.start_mark.column + 1)
         key_stop = analysis.text.index(key.end_mark.line + 1, key.end_mark.column + 1) if is_map else start
         stop = _end(analysis, text, key.end_mark.index if is_alias else _stop(text, key, value))
-        inner = [] if is_alias else [*_entries(analysis, text, value, secrets)]
+        children = [] if is_alias else [*_entries(analysis, text, value, secrets)]
         yield lsp.DocumentSymbol(
-            name=(str(key.value) if is_map else _item_name(value, number, secrets)) or "…",
-            detail=_shortened(value, secrets) or None if is_map and value.id == "scalar" else None,
+            name=(str(key.value) if is_map else _name_item(value, index, secrets)) or "…",
+            detail=_preview_scalar(value, secrets) or None if is_map and value.id == "scalar" else None,
             kind=lsp.SymbolKind.Variable if is_alias else _KINDS[value.id],
             range=analysis.text.range(start, max(start, stop)),
             selection_range=analysis.text.range(start, min(key_stop, stop) if is_map else start),
-            children=inner or None,
+            children=children or None,
         )
 
 
 def _stop(text: str, key: Any, value: Any) -> int:
-    """The end of a value in the parsed text, without the comments and blank lines after it."""
+    """Return the end of a value in the parsed text, excluding trailing comments and blank lines."""
     try:
         return yaml_edits.end_of(text, key, value)
     except yaml_edits.NotEditable:
-        # it ends with an alias, whose node has the place of the anchor: the entry ends before the next one
+        # it ends with an alias, whose node has the location of the anchor: the entry ends before the next one
         lines = text[: value.end_mark.index].split("\n")
         while len(lines) > 1 and lines[-1].lstrip()[:1] in ("", "#"):
             lines.pop()
@@ -61,21 +61,21 @@ def _stop(text: str, key: Any, value: Any) -> int:
 
 
 def _end(analysis: Analysis, text: str, index: int) -> int:
-    """The character of the document at an index of the parsed text."""
+    """Convert an offset in the parsed text to an offset in the document."""
     return analysis.text.index(text.count("\n", 0, index) + 1, index - text.rfind("\n", 0, index))
 
 
-def _item_name(value: Any, number: int, secrets: Sequence[Secret]) -> str:
+def _name_item(value: Any, index: int, secrets: Sequence[Secret]) -> str:
     if value.id == "scalar":
-        return _shortened(value, secrets)
+        return _preview_scalar(value, secrets)
     if value.id == "mapping":
         for key, item in value.value:
             if key.id == item.id == "scalar" and key.value in ("name", "key", "host"):
-                return f"{key.value}: {_shortened(item, secrets)}"[:60]
-    return f"[{number}]"
+                return f"{key.value}: {_preview_scalar(item, secrets)}"[:60]
+    return f"[{index}]"
 
 
-def _shortened(scalar: Any, secrets: Sequence[Secret]) -> str:
+def _preview_scalar(scalar: Any, secrets: Sequence[Secret]) -> str:
     """Return the beginning of a scalar, or its length if one of the document's secrets is in it."""
     if any(secret.start < scalar.end_mark.index and scalar.start_mark.index < secret.end for secret in secrets):
         return describe_length(len(scalar.value))
@@ -83,7 +83,7 @@ def _shortened(scalar: Any, secrets: Sequence[Secret]) -> str:
 
 
 def folds(entries: Sequence[lsp.DocumentSymbol]) -> Iterator[lsp.FoldingRange]:
-    """The entries of an outline that can be folded: those with several lines."""
+    """Yield a folding range for each symbol that spans several lines."""
     for entry in entries:
         first, last = entry.range.start.line, entry.range.end.line
         if last > first:

@@ -1,4 +1,4 @@
-"""Reads a values file while a user types in it. If a line cannot be read, the others can."""
+"""Parse a values file while it is being edited, skipping unreadable lines."""
 
 import re
 import sys
@@ -16,20 +16,20 @@ from chartgen.values import source, tree
 from chartgen.values.source import Source
 from chartgen.values.yaml_text import parser
 
-# lines of a section that are tried before the whole section is left out
-_ATTEMPTS = 10
-_SYNTAX = "yaml-syntax"
-# a line as YAML counts them, with its end
+# how many lines to try blanking before skipping the whole section
+_MAX_ATTEMPTS = 10
+_SYNTAX_ERROR = "yaml-syntax"
+# a line as YAML defines it, including its line ending
 _LINE = re.compile("[^\r\n\x85\u2028\u2029]*(?:\r\n|[\r\n\x85\u2028\u2029])|[^\r\n\x85\u2028\u2029]+")
 _ANCHOR = re.compile(r"&([^\s\[\]{},]+)")
 
 
 @dataclass(frozen=True, slots=True)
 class Reading:
-    """The values that can be read in a text, and the findings about the rest.
+    """The readable values in a text, and the findings for the rest.
 
-    In `text`, the lines that cannot be read are blank. `unread` are the paths of the values in these lines, or None if that is
-    unknown. One of the lines may be the key of a section (`lost_section`).
+    Unreadable lines are blank in `text`. `unread` holds the paths of their values, or None if they are unknown.
+    `lost_section` is true if one of those lines may be the key of a section.
     """
 
     source: Source | None
@@ -40,100 +40,104 @@ class Reading:
 
 
 def read(text: str, name: str) -> Reading:
-    """Reads all of a text that can be read."""
+    """Parse as much of a text as possible."""
     try:
         return Reading(source.read_text(text, name), text)
     except Rejected as rejected:
         findings = rejected.diagnostics
-    # leaving out lines does not help
+    # skipping lines does not help
     if any(finding.about == "whole text" for finding in findings):
         return Reading(None, text, findings)
     return _read_partly(text, name, findings)
 
 
 def _read_partly(text: str, name: str, findings: tuple[Finding, ...]) -> Reading:
-    """What can be read of a text with these findings, without the lines that are wrong."""
+    """Parse a text that failed with `findings`, blanking the invalid lines."""
     lines = _LINE.findall(text)
-    blank, syntax = _unreadable(lines, name)
-    stopping: list[Finding] = []
-    for _ in range(_ATTEMPTS):
-        readable = "".join(_without(lines, blank))
-        part, others = source.read_partly(readable, name)
-        if part is not None or not (stops := others[0].spans[:1]):
+    blank, syntax_errors = _find_unreadable_lines(lines, name)
+    fatal_errors: list[Finding] = []
+    for _ in range(_MAX_ATTEMPTS):
+        readable = "".join(_blank_lines(lines, blank))
+        partial_source, errors = source.read_partly(readable, name)
+        if partial_source is not None or not (error_spans := errors[0].spans[:1]):
             break
         # the section parses, but the reader stops at one of its values
-        row = stops[0].line - 1
-        section = next((each for each in _sections(lines) if each[0] <= row < each[1]), None)
+        row = error_spans[0].line - 1
+        section = next((bounds for bounds in _split_sections(lines) if bounds[0] <= row < bounds[1]), None)
         if section is None or blank.issuperset(range(*section)):
             break
         blank |= {*range(*section)}
-        stopping.append(others[0])
-    if part is None:
+        fatal_errors.append(errors[0])
+    if partial_source is None:
         return Reading(None, text, findings)
-    # if no section is wrong by itself, the whole text is
-    syntax = syntax or [finding for finding in findings if finding.code == _SYNTAX]
+    # if every section parses on its own, report the errors for the whole text
+    syntax_errors = syntax_errors or [finding for finding in findings if finding.code == _SYNTAX_ERROR]
     anchors = {anchor for number in blank for anchor in _ANCHOR.findall(lines[number])}
-    others = tuple(finding for finding in others if not _misses(finding, anchors))
-    by_place = {(finding.code, finding.spans[:1]): finding for finding in (*syntax, *stopping, *others)}
-    reported = tuple(by_place.values()) or findings
-    unread = (path for path in _unread(reported, lines, blank, part) if setting_at(path) is not None)
+    errors = tuple(finding for finding in errors if not _is_about_blanked_anchor(finding, anchors))
+    by_location = {(finding.code, finding.spans[:1]): finding for finding in (*syntax_errors, *fatal_errors, *errors)}
+    reported = tuple(by_location.values()) or findings
+    unread = (
+        path for path in _find_unread_paths(reported, lines, blank, partial_source) if setting_at(path) is not None
+    )
     # a line without indentation may be the key of a section
     lost_section = any(lines[number][0].strip() not in ("", "#") for number in blank)
-    return Reading(part, readable, reported, frozenset(unread), lost_section)
+    return Reading(partial_source, readable, reported, frozenset(unread), lost_section)
 
 
-def restored(read: Reading, before: Source | None) -> tuple[Source | None, frozenset[Path]]:
-    """The values of a text, and the paths of those that were taken from its last readable state.
+def restored(reading: Reading, before: Source | None) -> tuple[Source | None, frozenset[Path]]:
+    """Fill in unreadable values from the last readable state; return the source and the restored paths.
 
-    A line often cannot be read while a user types in it. Until it can, it has its old value, so that the findings of rules stay.
+    A line is often unreadable while it is being typed. Keeping its old value keeps the rules' findings stable.
     """
-    source = read.source
-    if source is None or read.unread is None:
+    source = reading.source
+    if source is None or reading.unread is None:
         return source, frozenset()
-    missing, old = set(read.unread), before.data if before is not None else {}
-    if read.lost_section:
+    missing, old = set(reading.unread), before.data if before is not None else {}
+    if reading.lost_section:
         missing |= {(key,) for key in old if key not in source.data}
     data = source.data
     paths: set[Path] = set()
     for path in sorted(missing, key=len):
         # a map without readable lines looks like a different value
-        above = next((path[:n] for n in range(1, len(path)) if not isinstance(tree.at(data, path[:n]), dict)), ())
-        target = above or path
-        if any(isinstance(key, int) for key in above) or is_below(target, paths):
+        broken_parent = next(
+            (path[:length] for length in range(1, len(path)) if not isinstance(tree.at(data, path[:length]), dict)), ()
+        )
+        target = broken_parent or path
+        if any(isinstance(key, int) for key in broken_parent) or is_below(target, paths):
             continue
-        if above or (_has(old, path) and not _has(data, path)):
+        if broken_parent or (_has_key(old, path) and not _has_key(data, path)):
             value = tree.at(old, target)
-            data = tree.replaced(data, target, {} if above and not isinstance(value, dict) else value)
+            data = tree.replaced(data, target, {} if broken_parent and not isinstance(value, dict) else value)
             paths.add(target)
     return source._replace(data=data), frozenset(paths)
 
 
 def is_below(path: Path, others: Collection[Path]) -> bool:
-    """Whether a path is one of the others, or below one."""
-    return any(each in others for each in tree.upwards(path))
+    """Return whether a path is at or below one of `others`."""
+    return any(ancestor in others for ancestor in tree.upwards(path))
 
 
-def _has(data: Any, path: Path) -> bool:
+def _has_key(data: Any, path: Path) -> bool:
     parent = tree.at(data, path[:-1])
     return isinstance(parent, dict) and path[-1] in parent
 
 
-def _without(lines: Sequence[str], blank: Collection[int]) -> list[str]:
-    """The lines, of which some are blank: they only have their ends."""
+def _blank_lines(lines: Sequence[str], blank: Collection[int]) -> list[str]:
+    """Return the lines with those in `blank` reduced to their line endings."""
     return [
         line[len(line.rstrip("\r\n\x85\u2028\u2029")) :] if number in blank else line
         for number, line in enumerate(lines)
     ]
 
 
-def _misses(finding: Finding, anchors: set[str]) -> bool:
-    """Whether a finding is about an alias whose anchor is in a line that cannot be read."""
+def _is_about_blanked_anchor(finding: Finding, anchors: set[str]) -> bool:
+    """Return whether a finding is about an alias whose anchor is on an unreadable line."""
     alias = re.match(r"\*([^\s,\]}]+)", finding.spans[0].text[finding.spans[0].column - 1 :]) if finding.spans else None
     return finding.code == "unknown-anchor" and alias is not None and alias[1] in anchors
 
 
-def _sections(lines: Sequence[str]) -> list[tuple[int, int]]:
-    """(first line, line after the last) of each section of a text, from 0."""
+def _split_sections(lines: Sequence[str]) -> list[tuple[int, int]]:
+    """Return the zero-based, half-open line range of each top-level section."""
     rows = [
         number
         for number, line in enumerate(lines)
@@ -145,54 +149,54 @@ def _sections(lines: Sequence[str]) -> list[tuple[int, int]]:
     return list(zip(rows, [*rows[1:], len(lines)], strict=True))
 
 
-def _unreadable(lines: Sequence[str], name: str) -> tuple[set[int], list[Finding]]:
-    """The lines, from 0, without which every section parses, and the findings about them."""
+def _find_unreadable_lines(lines: Sequence[str], name: str) -> tuple[set[int], list[Finding]]:
+    """Return the zero-based lines to blank so that every section parses, and the findings for them."""
     blank: set[int] = set()
     findings: list[Finding] = []
-    sections = _sections(lines)
+    sections = _split_sections(lines)
     # a text that is indented as a whole is one section
     margin = 0 if len(sections) > 1 else sys.maxsize
     for start, stop in sections:
-        if _first_error(lines[start:stop], margin) is None:
+        if _find_first_error(lines[start:stop], margin) is None:
             continue
-        blank |= {start + number for number in _left_out(lines[start:stop], margin)}
-        findings.append(_finding(lines, start, stop, name))
+        blank |= {start + number for number in _choose_lines_to_skip(lines[start:stop], margin)}
+        findings.append(_report_syntax_error(lines, start, stop, name))
     return blank, findings
 
 
-def _left_out(lines: Sequence[str], margin: int) -> set[int]:
-    """The lines without which a section parses; all lines if leaving out a few is not enough."""
-    left: set[int] = set()
+def _choose_lines_to_skip(lines: Sequence[str], margin: int) -> set[int]:
+    """Return the lines to skip so that a section parses, or all lines if skipping a few is not enough."""
+    skipped: set[int] = set()
 
     def progress(number: int) -> int:
-        """The line that the parser reaches if this one is left out, too."""
-        error = _first_error(_without(lines, left | {number}), margin)
+        """Return the line that the parser reaches if this line is skipped too."""
+        error = _find_first_error(_blank_lines(lines, skipped | {number}), margin)
         # the parser names the line after the last if something is not closed
         return len(lines) + 1 if error is None else max(error)
 
-    for _ in range(_ATTEMPTS + 1):
-        current = _without(lines, left)
-        error = _first_error(current, margin)
+    for _ in range(_MAX_ATTEMPTS + 1):
+        current = _blank_lines(lines, skipped)
+        error = _find_first_error(current, margin)
         if error is None:
-            return left
-        candidates = [number for number in _suspects(current, error) if number not in left and number > 0]
+            return skipped
+        candidates = [number for number in _find_suspect_lines(current, error) if number not in skipped and number > 0]
         if not candidates:
             break
-        left.add(max(candidates, key=progress))
+        skipped.add(max(candidates, key=progress))
     return set(range(len(lines)))
 
 
-def _suspects(lines: Sequence[str], error: tuple[int, ...]) -> Iterator[int]:
-    """The lines that may cause an error: those that the parser names, and the line before each."""
-    for place in error:
-        if place < len(lines):
-            yield place
-        before = (number for number in range(min(place, len(lines)) - 1, 0, -1) if lines[number].strip())
-        yield from islice(before, 1)
+def _find_suspect_lines(lines: Sequence[str], error: tuple[int, ...]) -> Iterator[int]:
+    """Yield the lines that may cause an error: those the parser reports, and the nonblank line before each."""
+    for row in error:
+        if row < len(lines):
+            yield row
+        preceding = (number for number in range(min(row, len(lines)) - 1, 0, -1) if lines[number].strip())
+        yield from islice(preceding, 1)
 
 
-def _first_error(lines: Sequence[str], margin: int) -> tuple[int, ...] | None:
-    """The lines, from 0, that the parser names in an error; None if the section is a map that is indented by at most `margin`."""
+def _find_first_error(lines: Sequence[str], margin: int) -> tuple[int, ...] | None:
+    """Return the zero-based lines of the first parse error, or None for a map indented by at most `margin`."""
     text = "".join(lines)
     try:
         events = parser(text)
@@ -211,34 +215,36 @@ def _first_error(lines: Sequence[str], margin: int) -> tuple[int, ...] | None:
         return (0,)
 
 
-def _finding(lines: Sequence[str], start: int, stop: int, name: str) -> Finding:
-    """The finding about a section that does not parse."""
+def _report_syntax_error(lines: Sequence[str], start: int, stop: int, name: str) -> Finding:
+    """Return the finding for a section that does not parse."""
     try:
         source.read_text("".join(lines[start:stop]), name, any_shape=True)
     except Rejected as rejected:
         for finding in rejected.diagnostics:
-            if finding.code == _SYNTAX:
+            if finding.code == _SYNTAX_ERROR:
                 spans = tuple(span._replace(line=span.line + start) for span in finding.spans)
                 return finding._replace(spans=spans)
     first = next((number for number in range(start, stop) if lines[number].strip()), start)
     line = lines[first].rstrip("\r\n")
     return Finding(
-        _SYNTAX,
+        _SYNTAX_ERROR,
         "not YAML: this is no setting",
         spans=(Span(name, first + 1, 1, len(line) + 1, line),),
         expected="a key and a colon, such as `server:`",
     )
 
 
-def _unread(findings: Sequence[Finding], lines: Sequence[str], blank: set[int], part: Source) -> Iterator[Path]:
-    """The paths of the values that cannot be read, as far as the lines show them."""
+def _find_unread_paths(
+    findings: Sequence[Finding], lines: Sequence[str], blank: set[int], partial_source: Source
+) -> Iterator[Path]:
+    """Yield the paths of the unreadable values, as far as they can be inferred from the lines."""
     for number in blank:
         for column, key, _ in indentation.levels(lines[number]):
             if key is None or (parent := indentation.above(lines, number, column)) is None:
                 continue
             # a different line may set the same key
-            if not _has(part.data, (*parent, key)):
+            if not _has_key(partial_source.data, (*parent, key)):
                 yield (*parent, key)
-    wrong = {span.line for finding in findings if finding.code != _SYNTAX for span in finding.spans[:1]}
+    error_lines = {span.line for finding in findings if finding.code != _SYNTAX_ERROR for span in finding.spans[:1]}
     yield from (finding.path for finding in findings if finding.path)
-    yield from (path for path, span in part.spans.items() if span.line in wrong)
+    yield from (path for path, span in partial_source.spans.items() if span.line in error_lines)

@@ -1,4 +1,4 @@
-"""Answers a language client over standard input and output."""
+"""Serve a language client over standard input and output."""
 
 import asyncio
 import contextlib
@@ -25,12 +25,12 @@ from chartgen.version import __version__
 
 T = TypeVar("T")
 log = logging.getLogger(__name__)
-# seconds without typing before a document is checked; with the check, findings are usually there within 0.2 seconds
-_PAUSE = 0.1
+# idle time before a document is checked; including the check, findings usually appear within 0.2 seconds
+_DEBOUNCE_SECONDS = 0.1
 
 
 class Server(LanguageServer):
-    """A language server with the last analyses of the documents that are open. Some are `_waiting` for the next one."""
+    """A language server that keeps the latest analysis of each open document, and timers for pending checks."""
 
     def __init__(self) -> None:
         super().__init__("chartgen", __version__, text_document_sync_kind=lsp.TextDocumentSyncKind.Full)
@@ -39,61 +39,61 @@ class Server(LanguageServer):
         self._waiting: dict[str, asyncio.TimerHandle] = {}
 
     def roots(self) -> list[File]:
-        """The folders of the workspace, or else the current folder."""
-        named = [*self.workspace.folders] or ([self.workspace.root_uri] if self.workspace.root_uri else [])
-        paths = [File(path) for uri in named if (path := uris.to_fs_path(uri))]
+        """Return the workspace directories, deepest first, or else the current directory."""
+        root_uris = [*self.workspace.folders] or ([self.workspace.root_uri] if self.workspace.root_uri else [])
+        paths = [File(path) for uri in root_uris if (path := uris.to_fs_path(uri))]
         return sorted(paths, key=lambda root: -len(root.parts)) or [File.cwd()]
 
     def analysis(self, uri: str) -> Analysis | None:
-        """The analysis of a document as it is now; None if it is not open, or if its first analysis failed."""
+        """Return a document's up-to-date analysis, or None if it is not open or its first analysis failed."""
         if uri in self._waiting:
             self.check(uri)
         return self.documents.get(uri)
 
     def check_later(self, uri: str) -> None:
-        """Checks a document after a pause; a later call replaces an earlier one."""
-        self._cancel(uri)
+        """Schedule a debounced check of a document."""
+        self._cancel_pending_check(uri)
         loop = asyncio.get_running_loop()
-        self._waiting[uri] = loop.call_later(_PAUSE, self.check, uri)
+        self._waiting[uri] = loop.call_later(_DEBOUNCE_SECONDS, self.check, uri)
 
-    def _cancel(self, uri: str) -> None:
-        if waiting := self._waiting.pop(uri, None):
-            waiting.cancel()
+    def _cancel_pending_check(self, uri: str) -> None:
+        if timer := self._waiting.pop(uri, None):
+            timer.cancel()
 
     def check(self, uri: str) -> None:
-        """Checks a document and sends the findings. If the check fails, the client keeps the last ones."""
-        self._cancel(uri)
+        """Check a document and publish its diagnostics. If the check fails, the client keeps the previous ones."""
+        self._cancel_pending_check(uri)
         if uri not in self.documents:
             return
-        text = self.workspace.get_text_document(uri)
+        document = self.workspace.get_text_document(uri)
         try:
-            self.documents[uri] = analysis = self.analyse(uri, text.source)
+            self.documents[uri] = analysis = self.analyse(uri, document.source)
             with releases.use(analysis.consul):
-                shown = findings.shown(analysis)
+                diagnostics = findings.shown(analysis)
         except Exception:
-            # the server goes on: the next change may end the error
+            # keep serving: the next change may resolve the error
             log.exception("the check of %s failed", uri)
             return
-        self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, shown, text.version))
+        self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, diagnostics, document.version))
 
     def analyse(self, uri: str, source: str) -> Analysis:
-        """The analysis of a document if it had this text."""
-        where = place(File(uris.to_fs_path(uri) or "untitled.yaml"), self.roots())
+        """Analyze a document as if it had this text."""
+        context = place(File(uris.to_fs_path(uri) or "untitled.yaml"), self.roots())
         text = Text(source, self.workspace.position_codec, uri)
-        return analyse(text, where, self.settings, self.documents.get(uri))
+        return analyse(text, context, self.settings, self.documents.get(uri))
 
     async def request_settings(self) -> None:
-        """Requests the settings of the client, if it supports that."""
+        """Request the client's settings, if it supports that."""
         if not get_capability(self.client_capabilities, "workspace.configuration"):
             return
         item = lsp.ConfigurationItem(section="chartgen")
-        answer = await self.workspace_configuration_async(lsp.ConfigurationParams([item]))
-        if answer and isinstance(answer[0], dict) and (new := client_settings(answer[0])) != self.settings:
-            self.settings = new
+        response = await self.workspace_configuration_async(lsp.ConfigurationParams([item]))
+        if response and isinstance(response[0], dict) and (settings := client_settings(response[0])) != self.settings:
+            self.settings = settings
             self.check_all()
 
     def check_all(self) -> None:
-        """Checks all open documents, as a file or a setting has changed."""
+        """Schedule a check of all open documents after a file or setting has changed."""
         for uri in self.documents:
             self.check_later(uri)
 
@@ -101,15 +101,15 @@ class Server(LanguageServer):
 server = Server()
 
 
-def about_document(answer: Callable[[Analysis, Any], T]) -> Callable[[Any], Awaitable[T | None]]:
-    """Makes a feature of a function: it gets the document's analysis, and the release of Consul of its chart applies."""
+def about_document(handler: Callable[[Analysis, Any], T]) -> Callable[[Any], Awaitable[T | None]]:
+    """Wrap a handler so that it receives the document's analysis and runs with its Consul version active."""
 
     async def feature(params: Any) -> T | None:
         analysis = server.analysis(params.text_document.uri)
         if analysis is None:
             return None
         with releases.use(analysis.consul):
-            return answer(analysis, params)
+            return handler(analysis, params)
 
     return feature
 
@@ -165,10 +165,10 @@ def watched(_: lsp.DidChangeWatchedFilesParams) -> None:
 @about_document
 def hovered(analysis: Analysis, params: lsp.HoverParams) -> lsp.Hover | None:
     line, column = analysis.text.place(analysis.text.offset(params.position))
-    found = hover.shown(analysis, line, column)
-    if found is None:
+    result = hover.shown(analysis, line, column)
+    if result is None:
         return None
-    markdown, span = found
+    markdown, span = result
     return lsp.Hover(lsp.MarkupContent(lsp.MarkupKind.Markdown, markdown), analysis.text.of_span(span))
 
 
@@ -176,7 +176,7 @@ def hovered(analysis: Analysis, params: lsp.HoverParams) -> lsp.Hover | None:
 @about_document
 def completed(analysis: Analysis, params: lsp.CompletionParams) -> lsp.CompletionList:
     items: list[lsp.CompletionItem] = []
-    # in values of this chart, and in an empty document
+    # complete only in this chart's values files and in empty documents
     if analysis.is_ours or (analysis.source is not None and not analysis.source.data):
         capability = "text_document.completion.completion_item.snippet_support"
         snippet = bool(get_capability(server.client_capabilities, capability))
@@ -213,17 +213,17 @@ def referred(analysis: Analysis, params: lsp.ReferenceParams) -> list[lsp.Locati
 @server.feature(lsp.TEXT_DOCUMENT_PREPARE_RENAME)
 @about_document
 def renamable(analysis: Analysis, params: lsp.PrepareRenameParams) -> lsp.PrepareRenamePlaceholder | None:
-    found = places.renamed_at(analysis, analysis.text.offset(params.position))
-    return lsp.PrepareRenamePlaceholder(*found) if found is not None else None
+    result = places.renamed_at(analysis, analysis.text.offset(params.position))
+    return lsp.PrepareRenamePlaceholder(*result) if result is not None else None
 
 
 @server.feature(lsp.TEXT_DOCUMENT_RENAME, lsp.RenameOptions(prepare_provider=True))
 @about_document
 def renamed(analysis: Analysis, params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
-    change = places.rename(analysis, analysis.text.offset(params.position), params.new_name)
-    if isinstance(change, str):
-        raise JsonRpcInvalidParams(change)
-    return change
+    result = places.rename(analysis, analysis.text.offset(params.position), params.new_name)
+    if isinstance(result, str):
+        raise JsonRpcInvalidParams(result)
+    return result
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL)
@@ -239,17 +239,17 @@ def folded(analysis: Analysis, _: lsp.FoldingRangeParams) -> list[lsp.FoldingRan
 
 
 def run() -> int:
-    """Serves the client until it ends. Returns 0."""
+    """Serve the client until it exits, then return 0."""
     logging.basicConfig(level=logging.WARNING, format="%(name)s: %(message)s")
-    # Commands search for garbage rarely, which would stop a server for half a second each time. It searches often instead, and not
-    # among what is loaded.
+    # Commands collect garbage rarely, which would pause a server for half a second each time. Collect often instead,
+    # and exclude the objects that are already loaded.
     gc.freeze()
     gc.set_threshold(10_000)
-    # the server closes its streams; other output must not get between its messages
+    # the server closes its streams; other output must not be interleaved with its messages
     with (
-        os.fdopen(os.dup(sys.stdin.fileno()), "rb") as received,
-        os.fdopen(os.dup(sys.stdout.fileno()), "wb") as sent,
+        os.fdopen(os.dup(sys.stdin.fileno()), "rb") as input_stream,
+        os.fdopen(os.dup(sys.stdout.fileno()), "wb") as output_stream,
         contextlib.redirect_stdout(sys.stderr),
     ):
-        server.start_io(received, sent)
+        server.start_io(input_stream, output_stream)
     return 0
