@@ -42,7 +42,7 @@ class BadTag(ValueError):
 
 
 def plain(text: str) -> Scalar:
-    """Parse an unquoted, untagged scalar as null, a boolean, a 64-bit integer, a float (even inf or NaN) or a string."""
+    """Parse an unquoted, untagged scalar as null, a boolean, a 64-bit integer, a float (or inf, NaN) or a string."""
     first = text[:1]
     if text in _KEYWORDS:
         return _KEYWORDS[text]

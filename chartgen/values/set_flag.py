@@ -104,9 +104,10 @@ class _FlagParser:
         return self.text[self.at : self.at + 1]
 
     def source(self, onto: Mapping[str, Any]) -> Source:
-        if bad := re.search("[\0\ud800-\udfff]", self.text):
+        """Parse the whole flag, validating its assignments against the preceding values `onto`."""
+        if invalid := re.search("[\0\ud800-\udfff]", self.text):
             message = "the flag contains a character that is not text"
-            raise self.refuse(message, *bad.span(), found=ascii(bad[0]))
+            raise self.refuse(message, *invalid.span(), found=ascii(invalid[0]))
         if self.kind == "set-json" and self.text.lstrip().startswith("{"):
             return self.whole_object()
         data: dict[str, Any] = {}
@@ -114,20 +115,20 @@ class _FlagParser:
         result = tree.copied(onto)
         while self.at < len(self.text):
             start = self.at
-            path, parts = self.path()
+            path, part_ranges = self.path()
             if len(path) > MAX_DEPTH:
-                raise Rejected([too_deep(self.span(*parts[MAX_DEPTH]))])
-            begin = self.at
+                raise Rejected([too_deep(self.span(*part_ranges[MAX_DEPTH]))])
+            value_start = self.at
             value = self.value(path)
             end = self.at
             if self.next not in ("", ","):
                 message, expected = "something else follows the value", "a comma, or the end"
                 raise self.refuse(message, end, len(self.text), found=self.next, expected=expected)
             self.at += 1
-            for length, part in enumerate(parts, 1):
-                self.spans[path[:length]] = self.span(*part)
-            self.value_spans[path] = self.span(begin, end)
-            if value == "" and begin == len(self.text):
+            for length, part_range in enumerate(part_ranges, 1):
+                self.spans[path[:length]] = self.span(*part_range)
+            self.value_spans[path] = self.span(value_start, end)
+            if value == "" and value_start == len(self.text):
                 self.warn_of_loss(path, result, start)
             try:
                 assign(result, (path, tree.copied(value)))
@@ -136,7 +137,7 @@ class _FlagParser:
                 raise self.refuse(
                     f"{blocked} is not {error.expected}, so {dotted(path)} cannot be set in it",
                     start,
-                    parts[-1][1],
+                    part_ranges[-1][1],
                     path=path,
                     found=shortened(json.dumps(error.found, ensure_ascii=False), 60),
                     expected=error.expected,

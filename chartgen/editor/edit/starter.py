@@ -44,7 +44,10 @@ def kind(file: Path) -> Kind:
 
 
 def text(kind: Kind, location: str | None, *, full: bool = False) -> str:
-    """Return the starter content, or with `full` all values, with a modeline for any schema `location` (path or URL)."""
+    """Return the starter content, or all values with `full`.
+
+    If `location` (a path or URL) is given, the first line points to the schema there.
+    """
     content = values_schema.of_release("values.yaml").decode() if full else kind.starter
     return with_schema(content, location) if location else content
 

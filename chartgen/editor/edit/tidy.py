@@ -123,7 +123,7 @@ def _sort_sections(text: str) -> str:
         sections[-1] += newline
     blank_line = newline if any(section.startswith(("\n", "\r\n")) for section in sections[1:]) else ""
     ranked = sorted(zip(ranks, sections, strict=True), key=itemgetter(0))
-    # a comment at the beginning of the file is about the whole file, so a blank line separates it from the first section
+    # a leading comment applies to the whole file, so a blank line separates it from the first section
     after_head = newline if head.strip() and not head.endswith(("\n\n", "\n\r\n")) else ""
     sorted_text = head + after_head + blank_line.join(section.lstrip("\r\n") for _, section in ranked) + tail
     try:
