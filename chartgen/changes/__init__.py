@@ -1,8 +1,9 @@
-"""Compares two states of a release, and says what an upgrade from one to the other does.
+"""Compare two states of a Helm release and predict the impact of upgrading from one to the other.
 
-- `changes` finds the fields that differ, `meaning` recognises differences that are only formatting
-- `stored` fills in the defaults as an API server does
-- `effects` says what each change does in Kubernetes, `workloads` what it does with pods, `immutable` what the API server refuses
-- `consul` says what the changes do to a Consul cluster, with `migrations` (gossip, TLS, ACLs) and `upgrade_path` (Consul versions)
-- `steps` has that advice as data, and `advice_table` creates it from its table
+- `changes` finds the fields that differ, and `meaning` recognizes formatting-only differences.
+- `stored` applies the API server's defaults.
+- `effects` predicts what each change does in Kubernetes, with `workloads` (pods) and `immutable` (rejected updates).
+- `consul` predicts the impact on a Consul cluster, with `migrations` (gossip, TLS, ACLs) and `upgrade_path` (Consul
+  versions).
+- `steps` defines the data types of that advice, and `advice_table` creates them from the advice table.
 """

@@ -1,4 +1,4 @@
-"""Turns the rows of `schema/_consul_changes.yaml` into advice for a running installation."""
+"""Create advice for a running installation from the rows of `schema/_consul_changes.yaml`."""
 
 import shlex
 from collections.abc import Iterable, Iterator, Mapping
@@ -15,7 +15,7 @@ _SAVE_SNAPSHOT = "sh -c 'consul snapshot save /tmp/backup.snap >&2 && cat /tmp/b
 
 
 def create_advice(name: str, running: Servers | None = None, /, **words: object) -> Advice:
-    """Create the advice of a row, with commands for the running servers and with `words` in place of `$name`."""
+    """Create advice from the named row, with commands for the running servers and `words` substituted for `$name`."""
     row = bundle.table("consul_changes")["advice"][name]
     reason = Template(row["reason"]).substitute(words)
     steps = create_steps(row["steps"], running, **words)
@@ -44,7 +44,7 @@ def _select_rows(rows: Iterable[Any], features: frozenset[str]) -> Iterator[Any]
 
 
 def _describe_servers(running: Servers) -> dict[str, object]:
-    """Return the words that the commands in the table use."""
+    """Return the template variables for the commands in the table."""
     placeholders = running.placeholders
     name = shlex.quote(placeholders.format_name(running.name))
     in_namespace = f"--namespace {shlex.quote(placeholders.format_namespace(running.namespace))}"

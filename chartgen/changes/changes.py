@@ -1,4 +1,4 @@
-"""Compares two sequences of Kubernetes objects, object by object and field by field."""
+"""Compare two sequences of Kubernetes objects, object by object and field by field."""
 
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -16,25 +16,25 @@ from chartgen.values import tree
 from chartgen.values.reads import touches
 
 What = Literal["added", "removed", "changed"]
-# How much a difference matters.
-# meaning: the object does something different.
-# spelling: it does the same, but the API server stores a different text, and a changed pod template replaces pods.
-# stored: the API server stores the same.
+# The significance of a difference.
+# meaning: the object behaves differently.
+# spelling: formatting only, but the API server stores the difference, so a changed pod template replaces pods.
+# stored: the API server stores the same object.
 Weight = Literal["meaning", "spelling", "stored"]
 _WEIGHTS: tuple[Weight, ...] = ("stored", "spelling", "meaning")
 
 
 class Item(str):
-    """A step of a path into a list whose items have names, such as the name of a container."""
+    """A path segment that selects a list item by name, such as the name of a container."""
 
     __slots__ = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Cause:
-    """A value that causes a difference, such as `server.replicas`, what set it, and where.
+    """A value that causes a difference, such as `server.replicas`, with its source and location.
 
-    If the new side has the default, this is what set the value on the old side.
+    If the new side uses the default, the source is the one that set the value on the old side.
     """
 
     path: Path
@@ -54,19 +54,19 @@ class FieldChange:
 
     @property
     def meaning(self) -> bool:
-        """Whether the object does something different because of it."""
+        """Whether the difference changes the object's behavior."""
         return self.weight == "meaning"
 
     @property
     def place(self) -> str:
-        """The path as people write it: `spec.template.spec.containers[consul].image`."""
-        out = ""
+        """The path formatted for display, such as `spec.template.spec.containers[consul].image`."""
+        formatted = ""
         for step in self.path:
             if isinstance(step, (Item, int)):
-                out += f"[{step}]"
+                formatted += f"[{step}]"
             else:
-                out += dotted((step,)) if "." in step or not out else f".{step}"
-        return out
+                formatted += dotted((step,)) if "." in step or not formatted else f".{step}"
+        return formatted
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,17 +91,20 @@ class Change:
 
     @property
     def weight(self) -> Weight:
-        """The highest weight of its fields."""
+        """The highest significance among the fields; always "meaning" for an added or removed object."""
         if self.what != "changed":
             return "meaning"
-        return max((changed.weight for changed in self.fields), key=_WEIGHTS.index, default="stored")
+        return max((field_change.weight for field_change in self.fields), key=_WEIGHTS.index, default="stored")
 
     @property
     def title(self) -> str:
         return f"{self.kind}/{self.name}"
 
     def kubectl(self, verb: str, more: str = "") -> str:
-        """The command line for the object, with what follows its name, such as `kubectl delete service dns --namespace consul`."""
+        """Format a kubectl command for the object, such as `kubectl delete service dns --namespace consul`.
+
+        `more` is appended to the command.
+        """
         name, namespace = self.placeholders.format_name(self.name), self.placeholders.format_namespace(self.namespace)
         in_namespace = f" --namespace {namespace}" if namespace else ""
         return f"kubectl {verb} {self.kind.lower()} {name}{in_namespace}{more and f' {more}'}"
@@ -111,12 +114,12 @@ Identity = tuple[str, str, str, str]
 
 
 def identity(data: Mapping[str, Any], namespace: str = "") -> Identity:
-    """The group, kind, namespace and name of an object. `namespace` is that of the release."""
+    """Return the group, kind, namespace and name of an object. `namespace` is the Helm release's namespace."""
     kind = str(data.get("kind"))
     metadata = data.get("metadata") or {}
     group = str(data.get("apiVersion", "")).rpartition("/")[0]
-    where = "" if kind in FIELDS["cluster_wide"] else str(metadata.get("namespace") or namespace)
-    return group, kind, where, str(metadata.get("name"))
+    object_namespace = "" if kind in FIELDS["cluster_wide"] else str(metadata.get("namespace") or namespace)
+    return group, kind, object_namespace, str(metadata.get("name"))
 
 
 def changes(
@@ -126,49 +129,51 @@ def changes(
     *,
     others: Iterable[Mapping[str, Any]] = (),
 ) -> tuple[Change, ...]:
-    """The objects that differ, even if only in their formatting, sorted by kind and name.
+    """Return a change for each object that differs, even if only in formatting, sorted by kind, namespace and name.
 
-    If an object is there twice, the last one counts, as for the API server. `others` are further objects of the new side,
-    which are not compared.
+    If an object occurs twice, the last one wins, as on the API server. `others` are additional objects of the new side
+    that are not compared.
     """
     before = {identity(object_, namespace): object_ for object_ in old}
     after = {identity(object_, namespace): object_ for object_ in new}
     new_objects = tuple({**{identity(object_, namespace): object_ for object_ in others}, **after}.values())
-    found = []
+    object_changes = []
     for key in sorted(before.keys() | after.keys(), key=lambda key: (key[1], key[2], key[3], key[0])):
-        first, second = before.get(key), after.get(key)
-        if first is not None and second is not None:
-            different = fields(first, second) if first != second else ()
-            if different:
-                found.append(Change("changed", *key[1:], first, second, different, new_objects=new_objects))
+        old_object, new_object = before.get(key), after.get(key)
+        if old_object is not None and new_object is not None:
+            field_changes = fields(old_object, new_object) if old_object != new_object else ()
+            if field_changes:
+                object_changes.append(
+                    Change("changed", *key[1:], old_object, new_object, field_changes, new_objects=new_objects)
+                )
         else:
-            what: What = "removed" if second is None else "added"
-            found.append(Change(what, *key[1:], first, second, new_objects=new_objects))
-    return tuple(found)
+            what: What = "removed" if new_object is None else "added"
+            object_changes.append(Change(what, *key[1:], old_object, new_object, new_objects=new_objects))
+    return tuple(object_changes)
 
 
 def fields(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[FieldChange, ...]:
-    """The fields that differ between two versions of an object. Secrets in them are redacted."""
+    """Return the fields that differ between two versions of an object, with secrets redacted."""
     kind = str(new.get("kind"))
-    found = {changed.path: changed for changed in _walk(kind, stored(old), stored(new), ())}
+    changes_by_path = {field_change.path: field_change for field_change in _walk(kind, stored(old), stored(new), ())}
     # fields that the API server stores alike differ only in the original objects
-    for changed in _walk(kind, old, new, ()):
-        if not any(touches(changed.path, path) for path in found):
-            found[changed.path] = replace(changed, weight="stored")
-    return tuple(_redact_field(changed, old, new) for changed in found.values())
+    for field_change in _walk(kind, old, new, ()):
+        if not any(touches(field_change.path, path) for path in changes_by_path):
+            changes_by_path[field_change.path] = replace(field_change, weight="stored")
+    return tuple(_redact_field(field_change, old, new) for field_change in changes_by_path.values())
 
 
-def _redact_field(changed: FieldChange, *objects: Mapping[str, Any]) -> FieldChange:
+def _redact_field(field_change: FieldChange, *objects: Mapping[str, Any]) -> FieldChange:
     """Remove the secrets from a field. A value that is secret in either object is redacted in both."""
     for data in objects:
-        old, new = redact_change(changed.old, changed.new, _name_field(data, changed.path))
-        if (old, new) != (changed.old, changed.new):
-            return replace(changed, old=old, new=new)
-    return changed
+        old, new = redact_change(field_change.old, field_change.new, _name_field(data, field_change.path))
+        if (old, new) != (field_change.old, field_change.new):
+            return replace(field_change, old=old, new=new)
+    return field_change
 
 
 def _name_field(node: Any, path: Path) -> tuple[str, ...]:
-    """Return the keys that say what a field is, such as the name of the environment variable for its `value`."""
+    """Return the keys that identify a field, such as the name of the environment variable for its `value`."""
     keys: list[str] = []
     for step in path:
         keys += name_entry(node, step)
@@ -177,11 +182,12 @@ def _name_field(node: Any, path: Path) -> tuple[str, ...]:
 
 
 def means_the_same(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
-    """Whether two versions of an object do the same in a cluster."""
-    return not any(changed.meaning for changed in fields(old, new))
+    """Return whether two versions of an object behave the same in a cluster."""
+    return not any(field_change.meaning for field_change in fields(old, new))
 
 
 def _walk(kind: str, old: Any, new: Any, path: Path) -> Iterator[FieldChange]:
+    """Recursively yield the fields that differ between two nodes."""
     if isinstance(old, Mapping) and isinstance(new, Mapping):
         for key in dict.fromkeys((*old, *new)):
             if key == "args" and "image" in old and "image" in new and meaning.same_arguments(old, new):
@@ -190,61 +196,63 @@ def _walk(kind: str, old: Any, new: Any, path: Path) -> Iterator[FieldChange]:
             elif old.get(key) != new.get(key) or type(old.get(key)) is not type(new.get(key)):
                 yield from _walk(kind, old.get(key), new.get(key), (*path, key))
     elif isinstance(old, list) and isinstance(new, list):
-        yield from _lists(kind, old, new, path)
+        yield from _diff_lists(kind, old, new, path)
     elif old != new or isinstance(old, bool) != isinstance(new, bool):
-        yield FieldChange(path, old, new, _weight(kind, old, new, path))
+        yield FieldChange(path, old, new, _classify_difference(kind, old, new, path))
 
 
-def _weight(kind: str, old: Any, new: Any, path: Path) -> Weight:
+def _classify_difference(kind: str, old: Any, new: Any, path: Path) -> Weight:
     if path == ("apiVersion",) or meaning.is_same_amount(path, old, new):
         return "stored"
     return "spelling" if meaning.is_same_text(kind, path, old, new) else "meaning"
 
 
-def _lists(kind: str, old: list[Any], new: list[Any], path: Path) -> Iterator[FieldChange]:
-    last = str(path[-1])
-    old_items, new_items = _named(last, old), _named(last, new)
+def _diff_lists(kind: str, old: list[Any], new: list[Any], path: Path) -> Iterator[FieldChange]:
+    field_name = str(path[-1])
+    old_items, new_items = _named(field_name, old), _named(field_name, new)
     if old_items is not None and new_items is not None:
-        yield from _named_items(kind, old_items, new_items, path)
+        yield from _diff_named_items(kind, old_items, new_items, path)
         return
-    if last in ("command", "args"):
-        same = meaning.same_command(last, old, new)
-    elif last == "rules" and kind in ("ClusterRole", "Role"):
-        same = _permissions(old) == _permissions(new)
-    elif meaning.is_set(kind, last):
-        first, second = (sorted(_canonical(kind, item, last) for item in items) for items in (old, new))
-        same = first == second
+    if field_name in ("command", "args"):
+        is_equivalent = meaning.same_command(field_name, old, new)
+    elif field_name == "rules" and kind in ("ClusterRole", "Role"):
+        is_equivalent = _expand_permissions(old) == _expand_permissions(new)
+    elif meaning.is_set(kind, field_name):
+        old_sorted, new_sorted = (
+            sorted(_canonicalize(kind, item, field_name) for item in items) for items in (old, new)
+        )
+        is_equivalent = old_sorted == new_sorted
     elif len(old) != len(new):
-        same = False
+        is_equivalent = False
     else:
-        for number, (item, other) in enumerate(zip(old, new, strict=True)):
-            if item != other:
-                yield from _walk(kind, item, other, (*path, number))
+        for index, (item, new_item) in enumerate(zip(old, new, strict=True)):
+            if item != new_item:
+                yield from _walk(kind, item, new_item, (*path, index))
         return
-    yield FieldChange(path, old, new, "spelling" if same else "meaning")
+    yield FieldChange(path, old, new, "spelling" if is_equivalent else "meaning")
 
 
-def _named(name: str, items: list[Any]) -> dict[str, Any] | None:
-    """The items of a list by name; None if they have no names, or two have the same name."""
-    key = meaning.KEYED.get(name)
-    if key is None or not all(isinstance(item, Mapping) for item in items):
+def _named(field_name: str, items: list[Any]) -> dict[str, Any] | None:
+    """Index the items of a list by name; return None if they have no names or a name occurs twice."""
+    get_name = meaning.KEYED.get(field_name)
+    if get_name is None or not all(isinstance(item, Mapping) for item in items):
         return None
-    found = {key(item): item for item in items}
-    return found if len(found) == len(items) else None
+    items_by_name = {get_name(item): item for item in items}
+    return items_by_name if len(items_by_name) == len(items) else None
 
 
-def _named_items(kind: str, old: dict[str, Any], new: dict[str, Any], path: Path) -> Iterator[FieldChange]:
+def _diff_named_items(kind: str, old: dict[str, Any], new: dict[str, Any], path: Path) -> Iterator[FieldChange]:
     for name in dict.fromkeys((*old, *new)):
         if old.get(name) != new.get(name):
             yield from _walk(kind, old.get(name), new.get(name), (*path, Item(name)))
     order = [name for name in old if name in new], [name for name in new if name in old]
     if order[0] != order[1]:
-        same = meaning.same_in_order(str(path[-1]), [*old.values()], [*new.values()])
-        yield FieldChange(path, order[0], order[1], "spelling" if same else "meaning")
+        is_equivalent = meaning.same_in_order(str(path[-1]), [*old.values()], [*new.values()])
+        yield FieldChange(path, order[0], order[1], "spelling" if is_equivalent else "meaning")
 
 
-def _canonical(kind: str, item: Any, name: str) -> str:
-    """An item as text with sorted keys, in which lists without a meaningful order are sorted too."""
+def _canonicalize(kind: str, item: Any, name: str) -> str:
+    """Serialize an item as JSON with sorted keys, also sorting the lists whose order is irrelevant."""
 
     def ordered(node: Any, name: str) -> Any:
         if isinstance(node, Mapping):
@@ -257,16 +265,16 @@ def _canonical(kind: str, item: Any, name: str) -> str:
     return json.dumps(ordered(item, name), default=str)
 
 
-def _permissions(rules: list[Any]) -> frozenset[tuple[str, ...]]:
-    """The permissions that the rules of a role give, each with one verb and one resource."""
-    found: set[tuple[str, ...]] = set()
+def _expand_permissions(rules: list[Any]) -> frozenset[tuple[str, ...]]:
+    """Expand the RBAC rules of a role into permissions with one verb and one resource each."""
+    permissions: set[tuple[str, ...]] = set()
     for rule in rules:
         if not isinstance(rule, Mapping) or not all(isinstance(entry, list) for entry in rule.values()):
             # not a valid rule
-            found.add((json.dumps(rule, sort_keys=True, default=str),))
+            permissions.add((json.dumps(rule, sort_keys=True, default=str),))
             continue
         lists = {key: [str(entry) for entry in rule[key]] for key in rule}
         verbs, names = lists.get("verbs", ()), lists.get("resourceNames") or ("",)
-        found.update(product(verbs, ("url",), lists.get("nonResourceURLs", ())))
-        found.update(product(verbs, lists.get("apiGroups", ()), lists.get("resources", ()), names))
-    return frozenset(found)
+        permissions.update(product(verbs, ("url",), lists.get("nonResourceURLs", ())))
+        permissions.update(product(verbs, lists.get("apiGroups", ()), lists.get("resources", ()), names))
+    return frozenset(permissions)

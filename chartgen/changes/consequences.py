@@ -1,4 +1,4 @@
-"""The possible consequences of an upgrade, from the worst to none, and the effects that have them."""
+"""The possible consequences of an upgrade, ordered by severity, and the effects that cause them."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -10,15 +10,15 @@ from chartgen.changes.changes import Change
 from chartgen.findings import Path
 
 Consequence = Literal["refused", "loses-data", "restarts", "reloads", "nothing"]
-# the worst first
+# most severe first
 CONSEQUENCES: tuple[Consequence, ...] = ("refused", "loses-data", "restarts", "reloads", "nothing")
 
 
 @dataclass(frozen=True, slots=True)
 class Effect:
-    """One effect of a change: the reason, the safe way to make the change if there is one, and the page that says so.
+    """One effect of a change: its reason, a workaround (`way`) if there is one, and the documentation (`source`).
 
-    `commands` belong to the workaround in `way`. An effect that `needs_operator` is harmless only if somebody attends the upgrade.
+    `commands` belong to the workaround. An effect that `needs_operator` is harmless only if the upgrade is supervised.
     """
 
     consequence: Consequence
@@ -36,33 +36,33 @@ class Effect:
 
 
 def effect(name: str, change: Change, path: Path = (), **words: object) -> Effect:
-    """The effect of a change with a name in `schema/_effects.yaml`, with these words in its texts."""
+    """Create the named effect from `schema/_effects.yaml`, substituting `words` into its messages."""
     return of_row(bundle.table("effects")["effects"][name], change, path, **words)
 
 
 def of_row(row: Mapping[str, Any], change: Change, path: Path = (), **words: object) -> Effect:
-    """The effect in a row of that file."""
+    """Create an effect from a row of `schema/_effects.yaml`, substituting `words` into its messages."""
     words = {"kind": change.kind, "title": change.title, "delete": change.kubectl("delete"), **words}
-    reason, way, source = (Template(row.get(text, "")).substitute(words) for text in ("reason", "way", "source"))
+    reason, way, source = (Template(row.get(key, "")).substitute(words) for key in ("reason", "way", "source"))
     commands = tuple(Template(command).substitute(words) for command in row.get("run", ()))
     return Effect(
         row.get("consequence", "refused"), reason, way, source, path, commands, row.get("needs_operator", False)
     )
 
 
-class _Rated(Protocol):
+class _HasConsequence(Protocol):
     @property
     def consequence(self) -> Consequence: ...
 
 
-Rated = TypeVar("Rated", bound=_Rated)
+Rated = TypeVar("Rated", bound=_HasConsequence)
 
 
 def worst_first(found: Iterable[Rated]) -> list[Rated]:
-    """Effects, changes or advice, sorted by their consequences."""
-    return sorted(found, key=lambda each: CONSEQUENCES.index(each.consequence))
+    """Sort effects, impacts or advice by consequence, most severe first."""
+    return sorted(found, key=lambda item: CONSEQUENCES.index(item.consequence))
 
 
-def gravest(found: Iterable[_Rated]) -> Consequence:
-    """The worst consequence among them; "nothing" if there are none."""
-    return min((each.consequence for each in found), key=CONSEQUENCES.index, default="nothing")
+def gravest(found: Iterable[_HasConsequence]) -> Consequence:
+    """Return the most severe consequence, or "nothing" if there are no items."""
+    return min((item.consequence for item in found), key=CONSEQUENCES.index, default="nothing")

@@ -1,6 +1,6 @@
-"""Finds changes that Kubernetes accepts, but that break a Consul cluster or need an operator.
+"""Find changes that Kubernetes accepts but that break a Consul cluster or need an operator.
 
-What to say about each change is in `schema/_consul_changes.yaml`.
+The messages are in `schema/_consul_changes.yaml`.
 """
 
 import posixpath
@@ -22,10 +22,10 @@ _FAULT_TOLERANT = 3
 
 
 def advice(changes: Sequence[Change]) -> tuple[Advice, ...]:
-    """Return what the changes do to Consul, in no order."""
+    """Return advice on how the changes affect Consul, unsorted."""
     if all(change.weight == "stored" for change in changes):
         return ()
-    old, new = _old_and_new_objects(changes)
+    old, new = _collect_objects(changes)
     running = servers(old)
     if running is not None:
         namespace = running.namespace or next((change.namespace for change in changes if change.namespace), "NAMESPACE")
@@ -37,19 +37,19 @@ def advice(changes: Sequence[Change]) -> tuple[Advice, ...]:
     )
 
 
-def _old_and_new_objects(changes: Sequence[Change]) -> tuple[Objects, Objects]:
-    """All old and all new objects. Objects without a change are in both."""
+def _collect_objects(changes: Sequence[Change]) -> tuple[Objects, Objects]:
+    """Return all old and all new objects. Unchanged objects are in both lists."""
     new = list(changes[0].new_objects)
-    changed = {identity(change.new): change.old for change in changes if change.new is not None}
-    old = [changed.get(identity(data), data) for data in new]
+    old_by_identity = {identity(change.new): change.old for change in changes if change.new is not None}
+    old = [old_by_identity.get(identity(data), data) for data in new]
     removed = [change.old for change in changes if change.what == "removed"]
     return [data for data in (*old, *removed) if data is not None], new
 
 
 def _check_servers(old: Servers, new: Servers | None) -> Iterator[Advice]:
     if new is None:
-        which = "the server" if old.replicas == 1 else f"all {old.replicas} servers"
-        yield create_advice("servers-removed", old, servers=which)
+        description = "the server" if old.replicas == 1 else f"all {old.replicas} servers"
+        yield create_advice("servers-removed", old, servers=description)
     elif old.name != new.name:
         yield create_advice("servers-renamed", old, old=old.name, new=new.name)
     else:
@@ -58,31 +58,31 @@ def _check_servers(old: Servers, new: Servers | None) -> Iterator[Advice]:
 
 
 def _check_datacenter(old: Servers, new: Servers) -> Iterator[Advice]:
-    first, last = (side.configuration.get("datacenter") for side in (old, new))
-    if first and last and first != last:
-        yield create_advice("datacenter", old, old=first, new=last)
+    old_datacenter, new_datacenter = (side.configuration.get("datacenter") for side in (old, new))
+    if old_datacenter and new_datacenter and old_datacenter != new_datacenter:
+        yield create_advice("datacenter", old, old=old_datacenter, new=new_datacenter)
     # without this option, a datacenter is its own primary
-    old_primary, new_primary = (side.configuration.get("primary_datacenter") or last for side in (old, new))
-    if first == last and old_primary != new_primary:
+    old_primary, new_primary = (side.configuration.get("primary_datacenter") or new_datacenter for side in (old, new))
+    if old_datacenter == new_datacenter and old_primary != new_primary:
         yield create_advice("primary-datacenter", old, old=old_primary, new=new_primary)
 
 
 def _check_data_directory(old: Servers, new: Servers) -> Iterator[Advice]:
-    first, last = (side.configuration.get("data_dir") for side in (old, new))
-    if first and last and posixpath.normpath(str(first)) != posixpath.normpath(str(last)):
-        yield create_advice("data-directory", old, old=first, new=last)
+    old_dir, new_dir = (side.configuration.get("data_dir") for side in (old, new))
+    if old_dir and new_dir and posixpath.normpath(str(old_dir)) != posixpath.normpath(str(new_dir)):
+        yield create_advice("data-directory", old, old=old_dir, new=new_dir)
 
 
 def _check_domain(old: Servers, new: Servers) -> Iterator[Advice]:
-    first, last = (side.configuration.get("domain") for side in (old, new))
-    if not first or not last or first == last:
+    old_domain, new_domain = (side.configuration.get("domain") for side in (old, new))
+    if not old_domain or not new_domain or old_domain == new_domain:
         return
     if old.agents[0].rpc_tls.get("verify_server_hostname") and not old.is_only_agent:
-        yield create_advice("domain-with-tls", old, old=first, new=last)
+        yield create_advice("domain-with-tls", old, old=old_domain, new=new_domain)
         return
-    domain = create_advice("domain", old, old=first, new=last)
+    domain = create_advice("domain", old, old=old_domain, new=new_domain)
     # the first step adds the new domain as an alternative
-    yield replace(domain, steps=domain.steps[1:]) if old.configuration.get("alt_domain") == last else domain
+    yield replace(domain, steps=domain.steps[1:]) if old.configuration.get("alt_domain") == new_domain else domain
 
 
 def _check_replicas(old: Servers, new: Servers) -> Iterator[Advice]:
@@ -107,11 +107,11 @@ def _count_quorum(replicas: int) -> int:
 
 
 def _check_bootstrap_expect(old: Servers, new: Servers) -> Iterator[Advice]:
-    first, last = (side.configuration.get("bootstrap_expect") for side in (old, new))
-    if first != last and first is not None and last is not None:
-        if isinstance(last, int) and last > new.replicas:
-            yield create_advice("bootstrap-expect-too-high", expected=last, replicas=new.replicas)
-        elif (first, last) != (old.replicas, new.replicas):
+    old_expect, new_expect = (side.configuration.get("bootstrap_expect") for side in (old, new))
+    if old_expect != new_expect and old_expect is not None and new_expect is not None:
+        if isinstance(new_expect, int) and new_expect > new.replicas:
+            yield create_advice("bootstrap-expect-too-high", expected=new_expect, replicas=new.replicas)
+        elif (old_expect, new_expect) != (old.replicas, new.replicas):
             yield create_advice("bootstrap-expect")
 
 
@@ -151,7 +151,7 @@ def _check_migration_jobs(new: Objects) -> Iterator[Advice]:
         yield from (create_advice(suffix, job=job) for job in jobs if job.endswith(f"-{suffix}"))
 
 
-# Of equally severe advice, users follow the first one first: TLS protects the tokens of ACLs.
+# Equally severe advice keeps this order. TLS precedes ACLs because it protects their tokens.
 _CHECKS: Sequence[Callable[[Servers, Servers], Iterator[Advice]]] = (
     check_version,
     _check_datacenter,

@@ -1,6 +1,6 @@
-"""What Kubernetes and Helm do when an upgrade changes an object.
+"""Predict what Kubernetes and Helm do when an upgrade changes an object.
 
-What to say about each effect is in `schema/_effects.yaml`. Fields that cannot be changed at all are in `immutable`.
+The messages are in `schema/_effects.yaml`. Immutable fields are handled in `immutable`.
 """
 
 from collections import Counter
@@ -27,7 +27,7 @@ _BEFORE_CREATION = "before-hook-creation"
 
 @dataclass(frozen=True, slots=True)
 class Impact:
-    """A change and its effects: at least one, the worst first."""
+    """A change and its effects: at least one, most severe first."""
 
     change: Change
     effects: tuple[Effect, ...]
@@ -38,18 +38,19 @@ class Impact:
 
     @property
     def sentence(self) -> str:
-        """What happens, in one sentence."""
+        """The reasons of all effects, joined into one sentence."""
         return "; ".join(effect.reason for effect in self.effects if effect.reason)
 
 
 def impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
+    """Pair each change with its effects."""
     index = WorkloadIndex(changes)
-    found = ((change, worst_first(_effects(change, changes, index))) for change in changes)
-    return tuple(Impact(change, tuple(effects) or (Effect("nothing", ""),)) for change, effects in found)
+    sorted_effects = ((change, worst_first(_find_effects(change, changes, index))) for change in changes)
+    return tuple(Impact(change, tuple(effects) or (Effect("nothing", ""),)) for change, effects in sorted_effects)
 
 
 def consequence(changes: Sequence[Change]) -> Consequence:
-    """The worst consequence of the changes in Kubernetes and in Consul; "nothing" if there are no changes."""
+    """Return the most severe consequence for Kubernetes and Consul, or "nothing" if there are no changes."""
     return gravest((*consul.advice(changes), *impacts(changes)))
 
 
@@ -76,7 +77,7 @@ def reason(changes: Sequence[Change]) -> str:
 
 
 def _explain_major(changes: Sequence[Change]) -> str:
-    """Return the most severe reason why an upgrade is not safe to apply and roll back unattended; empty if there is none."""
+    """Return the most severe reason why an upgrade is unsafe to apply and roll back unattended, or "" if it is safe."""
     reasons = [
         (effect.consequence, f"{impact.change.title}: {effect.reason}")
         for impact in impacts(changes)
@@ -91,8 +92,8 @@ def _explain_major(changes: Sequence[Change]) -> str:
     return next((text for severity in CONSEQUENCES for consequence, text in reasons if consequence == severity), "")
 
 
-def _effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
-    """The effects of one of the changes, in no order."""
+def _find_effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
+    """Yield the effects of one of the changes, unsorted."""
     if change.what == "added":
         yield Effect("nothing", "created; running objects are not affected")
         yield from _find_lossy_rollback(change, changes)
@@ -101,11 +102,11 @@ def _effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) ->
     elif change.weight == "stored":
         yield Effect("nothing", "the API server stores the same object")
     elif is_hook(change.old) or is_hook(change.new):
-        yield _hook(change)
+        yield _predict_hook_effect(change)
     elif change.kind == "Job" and _has_hook(change, "cleanup"):
         yield effect("job-runs-again" if _has_hook(change, "removal") else "job-may-run-again", change)
-    elif refused := immutable.refused(change):
-        yield from refused
+    elif rejections := immutable.refused(change):
+        yield from rejections
     else:
         yield from _find_accepted_effects(change, index)
         yield from immutable.find_rejected_rollbacks(change)
@@ -133,14 +134,14 @@ def _find_accepted_effects(change: Change, index: WorkloadIndex) -> Iterator[Eff
     elif change.kind in CONFIGURATION:
         yield effect_of_configuration(change, index)
     else:
-        yield from _updated(change)
+        yield from _find_update_effects(change)
 
 
-def _updated(change: Change) -> Iterator[Effect]:
-    """The effects on an object that no pod runs or reads."""
+def _find_update_effects(change: Change) -> Iterator[Effect]:
+    """Yield the effects of updating an object that is neither a workload nor a ConfigMap or Secret."""
     if change.kind == "CustomResourceDefinition":
         versions = [parts(part(data, "spec"), "versions") for data in (change.old, change.new)]
-        old, new = ({str(each.get("name")) for each in some if each.get("served")} for some in versions)
+        old, new = ({str(entry.get("name")) for entry in entries if entry.get("served")} for entries in versions)
         for version in sorted(old - new):
             yield effect("version-not-served", change, ("spec", "versions"), version=version)
     takes_effect = False
@@ -157,6 +158,7 @@ def _updated(change: Change) -> Iterator[Effect]:
 
 
 def _removed(change: Change, changes: Sequence[Change]) -> Effect:
+    """Return the effect of removing an object."""
     if part(part(change.old, "metadata"), "annotations").get("helm.sh/resource-policy") == "keep":
         return effect("removed-kept", change)
     if is_hook(change.old):
@@ -196,21 +198,21 @@ def is_hook(data: Mapping[str, Any] | None) -> bool:
     return bool(part(part(data, "metadata"), "annotations").get("helm.sh/hook"))
 
 
-def _policies(data: Mapping[str, Any] | None) -> set[str]:
-    """The deletion policies of a hook."""
+def _get_delete_policies(data: Mapping[str, Any] | None) -> set[str]:
+    """Return the deletion policies of a hook."""
     policies = part(part(data, "metadata"), "annotations").get("helm.sh/hook-delete-policy")
     return {policy.strip() for policy in str(policies).split(",")} if policies else {_BEFORE_CREATION}
 
 
-def _hook(change: Change) -> Effect:
-    """What happens to an object that was a hook, is one now, or both."""
-    is_deleted_first = _BEFORE_CREATION in _policies(change.new)
+def _predict_hook_effect(change: Change) -> Effect:
+    """Return the effect on an object that is a hook before the upgrade, after it, or both."""
+    is_deleted_first = _BEFORE_CREATION in _get_delete_policies(change.new)
     if is_hook(change.old) and is_hook(change.new):
-        is_claim = change.kind == "PersistentVolumeClaim" and is_deleted_first
-        return effect("hook-claim-again" if is_claim else "hook-again", change)
+        is_pvc = change.kind == "PersistentVolumeClaim" and is_deleted_first
+        return effect("hook-claim-again" if is_pvc else "hook-again", change)
     if is_hook(change.new):
         return effect("becomes-hook" if is_deleted_first else "becomes-lasting-hook", change)
-    if "hook-succeeded" in _policies(change.old):
+    if "hook-succeeded" in _get_delete_policies(change.old):
         return effect("was-deleted", change)
     if change.kind == "Job":
         return effect("was-job", change)
@@ -223,7 +225,10 @@ def _hook(change: Change) -> Effect:
     return effect("was-hook", change, annotate=change.kubectl("annotate", owner), label=label)
 
 
-def _has_hook(change: Change, ending: str) -> bool:
-    """Whether the new chart has a hook called NAME-ending for a Job: `cleanup` deletes it afterwards, `removal` before."""
+def _has_hook(change: Change, suffix: str) -> bool:
+    """Return whether the new chart has a hook named NAME-`suffix` for a Job.
+
+    A `cleanup` hook deletes the Job after the upgrade, and a `removal` hook deletes it before.
+    """
     hooks = (data for data in change.new_objects if data.get("kind") == "Job" and is_hook(data))
-    return any(part(hook, "metadata").get("name") == f"{change.name}-{ending}" for hook in hooks)
+    return any(part(hook, "metadata").get("name") == f"{change.name}-{suffix}" for hook in hooks)

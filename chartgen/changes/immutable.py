@@ -1,6 +1,6 @@
-"""The fields that an API server refuses to change in an existing object, by kind.
+"""Find updates to immutable fields, which the API server rejects.
 
-What to say about each is in `schema/_effects.yaml`.
+The messages are in `schema/_effects.yaml`.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -19,12 +19,12 @@ from chartgen.values.reads import touches
 
 
 def refused(change: Change) -> list[Effect]:
-    """The changes of an existing object that the API server refuses."""
-    found: dict[tuple[str, Path], Effect] = {}
-    for each in _refused(change):
+    """Return an effect for each part of a change that the API server rejects."""
+    rejections: dict[tuple[str, Path], Effect] = {}
+    for rejection in _find_rejections(change):
         # report a list once, and not for each of its items
-        found.setdefault((each.reason, each.path[:2]), each)
-    return [*found.values()]
+        rejections.setdefault((rejection.reason, rejection.path[:2]), rejection)
+    return [*rejections.values()]
 
 
 def find_rejected_rollbacks(change: Change) -> list[Effect]:
@@ -39,28 +39,29 @@ def find_rejected_rollbacks(change: Change) -> list[Effect]:
     ]
 
 
-def _refused(change: Change) -> Iterator[Effect]:
+def _find_rejections(change: Change) -> Iterator[Effect]:
     for row in bundle.table("effects")["fixed"]:
         for field in row["fields"] if change.kind in row["kinds"] else ():
-            for changed in _changed(change, *field.split(".")):
+            for changed in _select_changed_fields(change, *field.split(".")):
                 yield of_row(row, change, changed.path, field=field.removeprefix("spec."))
     if change.kind in _CHECKS:
         yield from _CHECKS[change.kind](change)
 
 
-def _changed(change: Change, *below: str) -> Iterator[FieldChange]:
-    """The fields at, above or below a path that the API server would store differently."""
-    return (field for field in change.fields if field.weight != "stored" and touches(field.path, below))
+def _select_changed_fields(change: Change, *path: str) -> Iterator[FieldChange]:
+    """Yield the fields at, above or below a path that the API server would store differently."""
+    return (field for field in change.fields if field.weight != "stored" and touches(field.path, path))
 
 
-def _specs(change: Change) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
+def _normalize_specs(change: Change) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
+    """Return the old and the new spec as the API server stores them."""
     return part(stored(mapped(change.old)), "spec"), part(stored(mapped(change.new)), "spec")
 
 
-def _stateful_set(change: Change) -> Iterator[Effect]:
-    yield from _old_strategy(change, "updateStrategy", ("maxUnavailable", "partition"))
+def _check_stateful_set(change: Change) -> Iterator[Effect]:
+    yield from _check_strategy(change, "updateStrategy", ("maxUnavailable", "partition"))
     orphan = change.kubectl("delete", "--cascade=orphan")
-    for changed in _changed(change, "spec"):
+    for changed in _select_changed_fields(change, "spec"):
         field = str(changed.path[1]) if len(changed.path) > 1 else ""
         if field == "volumeClaimTemplates":
             yield effect(_classify_template_change(change, changed), change, changed.path, orphan=orphan)
@@ -80,9 +81,9 @@ def _classify_template_change(change: Change, changed: FieldChange) -> str:
     )
 
 
-def _old_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
-    """Defaults of a rolling update that the API server has filled in stay there, and do not fit a different strategy."""
-    old, new = (part(spec, field) for spec in _specs(change))
+def _check_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
+    """Reject leaving RollingUpdate if defaults that the API server filled in would conflict with the new strategy."""
+    old, new = (part(spec, field) for spec in _normalize_specs(change))
     if old.get("type") != "RollingUpdate" or new.get("type") == "RollingUpdate":
         return
     settings = part(part(part(change.old, "spec"), field), "rollingUpdate")
@@ -93,51 +94,51 @@ def _old_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> Ite
         yield effect("strategy", change, ("spec", field), strategy=strategy, patch=command)
 
 
-def _pod(change: Change) -> Iterator[Effect]:
-    for changed in _changed(change, "spec"):
+def _check_pod(change: Change) -> Iterator[Effect]:
+    for changed in _select_changed_fields(change, "spec"):
         # tolerations may be added, but not removed
-        is_longer = changed.path[1:] == ("tolerations",) and all(
-            each in (changed.new or ()) for each in changed.old or ()
+        only_adds = changed.path[1:] == ("tolerations",) and all(
+            toleration in (changed.new or ()) for toleration in changed.old or ()
         )
-        if changed.path[-1] != "image" and changed.path[1:] != ("activeDeadlineSeconds",) and not is_longer:
+        if changed.path[-1] != "image" and changed.path[1:] != ("activeDeadlineSeconds",) and not only_adds:
             yield effect("pod", change, changed.path)
 
 
-def _service(change: Change) -> Iterator[Effect]:
-    old, new = _specs(change)
+def _check_service(change: Change) -> Iterator[Effect]:
+    old, new = _normalize_specs(change)
     types = old.get("type"), new.get("type")
     has_address = "ExternalName" not in types
     first_families = [tree.at(spec, ("ipFamilies", 0)) for spec in (old, new)]
     ports = [spec.get("healthCheckNodePort") for spec in (old, new)]
     classes = [spec.get("loadBalancerClass") for spec in (old, new)]
-    for field, what, is_refused in (
+    for field, what, is_rejected in (
         # without clusterIP, the API server keeps the current address
         ("clusterIP", "the cluster IP of a Service", has_address and new.get("clusterIP") not in (None, old.get("clusterIP"))),
         ("ipFamilies", "the first IP family of a Service", has_address and _is_replaced(*first_families)),
         ("loadBalancerClass", "the class of a load balancer", types == ("LoadBalancer",) * 2 and classes[0] != classes[1]),
         ("healthCheckNodePort", "the health check port of a Service", _is_replaced(*ports)),
     ):  # fmt: skip
-        if is_refused:
+        if is_rejected:
             yield effect("service", change, ("spec", field), what=what)
 
 
 def _is_replaced(old: Any, new: Any) -> bool:
-    """Whether a field is set on both sides, and differs."""
+    """Return whether a field is set on both sides and differs."""
     return bool(old and new and old != new)
 
 
 def keeps(change: Change, changed: FieldChange) -> bool:
-    """Whether the API server silently keeps the old value of a field that the new object no longer sets."""
+    """Return whether the API server silently keeps the old value of a field that the new object omits."""
     if change.kind != "Service" or changed.new is not None or len(changed.path) < 2:
         return False
-    types = {str(spec.get("type")) for spec in _specs(change)}
+    types = {str(spec.get("type")) for spec in _normalize_specs(change)}
     if changed.path[-1] in ("nodePort", "healthCheckNodePort"):
         return types <= {"NodePort", "LoadBalancer"}
     return changed.path[1] in ("clusterIP", "clusterIPs", "ipFamilies") and "ExternalName" not in types
 
 
-def _claim(change: Change) -> Iterator[Effect]:
-    for changed in _changed(change, "spec"):
+def _check_pvc(change: Change) -> Iterator[Effect]:
+    for changed in _select_changed_fields(change, "spec"):
         is_size = changed.path[-1] == "storage"
         old, new = amount(changed.old), amount(changed.new)
         if (
@@ -152,16 +153,17 @@ def _claim(change: Change) -> Iterator[Effect]:
 
 
 def _data(change: Change) -> Iterator[Effect]:
-    """ConfigMaps and Secrets that are marked as immutable."""
+    """Reject changes to a ConfigMap or Secret that is marked as immutable."""
     if mapped(change.old).get("immutable") is not True:
         return
-    for changed in _changed(change):
+    for changed in _select_changed_fields(change):
         if changed.path[0] in ("data", "binaryData", "immutable", "stringData"):
             yield effect("immutable-data", change, changed.path)
 
 
-def _definition(change: Change) -> Iterator[Effect]:
-    old, new = (parts(spec, "versions") for spec in _specs(change))
+def _check_crd(change: Change) -> Iterator[Effect]:
+    """Reject the removal of a CRD's storage version."""
+    old, new = (parts(spec, "versions") for spec in _normalize_specs(change))
     storage_versions = {str(version.get("name")) for version in old if version.get("storage")}
     for version in sorted(storage_versions - {str(version.get("name")) for version in new}):
         yield effect("version-of-stored-objects", change, ("spec", "versions"), version=version)
@@ -169,11 +171,11 @@ def _definition(change: Change) -> Iterator[Effect]:
 
 _CHECKS: Mapping[str, Callable[[Change], Iterator[Effect]]] = {
     "ConfigMap": _data,
-    "CustomResourceDefinition": _definition,
-    "Deployment": lambda change: _old_strategy(change, "strategy", ("maxSurge", "maxUnavailable")),
-    "PersistentVolumeClaim": _claim,
-    "Pod": _pod,
+    "CustomResourceDefinition": _check_crd,
+    "Deployment": lambda change: _check_strategy(change, "strategy", ("maxSurge", "maxUnavailable")),
+    "PersistentVolumeClaim": _check_pvc,
+    "Pod": _check_pod,
     "Secret": _data,
-    "Service": _service,
-    "StatefulSet": _stateful_set,
+    "Service": _check_service,
+    "StatefulSet": _check_stateful_set,
 }

@@ -1,4 +1,4 @@
-"""Recognises values that are written differently and mean the same, such as `1000m` and `1`."""
+"""Recognize values that are written differently but are equivalent, such as `1000m` and `1`."""
 
 import json
 import re
@@ -28,52 +28,52 @@ _REFERENCE = re.compile(r"\$\(([^)]+)\)")
 Key = Callable[[Mapping[str, Any]], str]
 
 
-def _by(*names: str) -> Key:
+def _make_key_function(*names: str) -> Key:
     def key(item: Mapping[str, Any]) -> str:
         return "/".join(str(item.get(name, "")) for name in names)
 
     return key
 
 
-def _port(item: Mapping[str, Any]) -> str:
+def _get_port_key(item: Mapping[str, Any]) -> str:
     number = item.get("containerPort", item.get("port"))
     return str(item.get("name") or f"{number}/{item.get('protocol', 'TCP')}")
 
 
 # lists whose items have names, with the function that returns the name of an item
 KEYED: Mapping[str, Key] = {
-    "additionalPrinterColumns": _by("name"),
-    "containers": _by("name"),
-    "env": _by("name"),
-    "ephemeralContainers": _by("name"),
-    "initContainers": _by("name"),
-    "paths": _by("path", "pathType"),
-    "ports": _port,
-    "versions": _by("name"),
+    "additionalPrinterColumns": _make_key_function("name"),
+    "containers": _make_key_function("name"),
+    "env": _make_key_function("name"),
+    "ephemeralContainers": _make_key_function("name"),
+    "initContainers": _make_key_function("name"),
+    "paths": _make_key_function("path", "pathType"),
+    "ports": _get_port_key,
+    "versions": _make_key_function("name"),
     "volumeClaimTemplates": lambda item: str(part(item, "metadata").get("name", "")),
-    "volumeDevices": _by("devicePath"),
-    "volumeMounts": _by("mountPath"),
-    "volumes": _by("name"),
-    "webhooks": _by("name"),
+    "volumeDevices": _make_key_function("devicePath"),
+    "volumeMounts": _make_key_function("mountPath"),
+    "volumes": _make_key_function("name"),
+    "webhooks": _make_key_function("name"),
 }
 # lists of KEYED whose order matters
 _ORDERED = frozenset(("additionalPrinterColumns", "containers", "initContainers", "webhooks"))
 
 
 def is_set(kind: str, field: str) -> bool:
-    """Whether the order of a list without named items does not matter."""
+    """Return whether the order of a list without named items is irrelevant."""
     return field in FIELDS["sets"] or field in FIELDS["sets_of"].get(kind, ())
 
 
 def same_in_order(field: str, old: list[Any], new: list[Any]) -> bool:
-    """Whether two lists of the same named items mean the same although their order differs."""
+    """Return whether two lists of the same named items are equivalent despite their different order."""
     if field == "env":
-        return _references(old) == _references(new)
+        return _find_references(old) == _find_references(new)
     return field not in _ORDERED
 
 
-def _references(variables: list[Any]) -> dict[str, list[str]]:
-    """The variables that each variable refers to with `$(NAME)`. Kubernetes replaces only those that are defined before it."""
+def _find_references(variables: list[Any]) -> dict[str, list[str]]:
+    """Map each environment variable to the `$(NAME)` references that Kubernetes expands: those defined before it."""
     defined: set[str] = set()
     references = {}
     for variable in variables:
@@ -85,15 +85,15 @@ def _references(variables: list[Any]) -> dict[str, list[str]]:
 
 
 def is_same_amount(path: Path, old: Any, new: Any) -> bool:
-    """Whether a field is a quantity, and both values are the same amount."""
+    """Return whether a field holds a quantity and both values are equal quantities."""
     if not path or not (path[-1] in _QUANTITY or path[-2:-1] in _QUANTITY_MAPS):
         return False
-    first, second = amount(old), amount(new)
-    return first is not None and first == second
+    old_quantity, new_quantity = amount(old), amount(new)
+    return old_quantity is not None and old_quantity == new_quantity
 
 
 def is_same_text(kind: str, path: Path, old: Any, new: Any) -> bool:
-    """Whether two different texts in a field have the same effect."""
+    """Return whether two different strings in a field have the same effect."""
     field = str(path[-1]) if path else ""
     parent = str(path[-2]) if len(path) > 1 else ""
     if kind == "CustomResourceDefinition" and field == "description":
@@ -101,30 +101,30 @@ def is_same_text(kind: str, path: Path, old: Any, new: Any) -> bool:
     if parent == "labels" and "template" not in path[:-2]:
         return field in _TOOL_LABELS
     if parent == "annotations" and _CHECKSUM.search(field):
-        # the ConfigMap or Secret that the digest is made of is compared too
+        # the ConfigMap or Secret behind the digest is compared separately
         return old is not None and new is not None
     if not (isinstance(old, str) and isinstance(new, str)):
         return False
-    # the configuration of a network is JSON in a text field
+    # a network's configuration is JSON in a string field
     holds_data = parent in FIELDS["free_maps"] or (kind, field) == ("NetworkAttachmentDefinition", "config")
-    return holds_data and _same_data(field, old, new)
+    return holds_data and _has_same_data(field, old, new)
 
 
 def same_command(field: str, old: list[Any], new: list[Any]) -> bool:
-    """Whether two commands, or two lists of arguments, do the same."""
+    """Return whether two commands, or two argument lists, are equivalent."""
     return bool(_command(field, old) == _command(field, new))
 
 
 def same_arguments(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
-    """Whether two containers start their programs with the same arguments."""
+    """Return whether two containers start their programs with equivalent arguments."""
     if not isinstance(old.get("args"), list) or not isinstance(new.get("args"), list):
         return False
-    first, second = ([_program(side), *side["args"]] for side in (old, new))
-    return same_command("command", first, second) or same_command("args", first, second)
+    old_argv, new_argv = ([_get_program(side), *side["args"]] for side in (old, new))
+    return same_command("command", old_argv, new_argv) or same_command("args", old_argv, new_argv)
 
 
-def _program(container: Mapping[str, Any]) -> str:
-    """The program of a container: that of its command, or else the last part of its image's name."""
+def _get_program(container: Mapping[str, Any]) -> str:
+    """Return a container's command, or else the last segment of its image name."""
     command = container.get("command")
     if isinstance(command, list):
         return str(command[0]) if len(command) == 1 else " ".join(map(str, command))
@@ -132,39 +132,40 @@ def _program(container: Mapping[str, Any]) -> str:
 
 
 def _command(field: str, words: list[Any]) -> Any:
+    """Normalize a command or argument list for comparison: parse its scripts, or sort the flags of a plain command."""
     parts: list[Any] = []
-    plain = True
-    for number, word in enumerate(words):
+    is_plain = True
+    for index, word in enumerate(words):
         text = str(word)
-        is_script = "\n" in text.strip() or (number > 0 and _SCRIPT_FOLLOWS.fullmatch(str(words[number - 1])))
-        plain = plain and not is_script
+        is_script = "\n" in text.strip() or (index > 0 and _SCRIPT_FOLLOWS.fullmatch(str(words[index - 1])))
+        is_plain = is_plain and not is_script
         parts.append(script.commands_of(text) if is_script else text)
-    if plain and field == "command":
+    if is_plain and field == "command":
         return script.flags_sorted(parts)
     return tuple(parts)
 
 
-def _same_data(name: str, old: str, new: str) -> bool:
-    """Whether two texts in an object, such as a file in a ConfigMap, contain the same data."""
+def _has_same_data(name: str, old: str, new: str) -> bool:
+    """Return whether two embedded documents, such as files in a ConfigMap, contain the same data."""
     if old.strip() == new.strip() and "\n" in old.strip():
         return True
     if name.startswith("vault.hashicorp.com/") and "{{" in old:
-        return _ACTION.sub(_in_one_line, old) == _ACTION.sub(_in_one_line, new)
+        return _ACTION.sub(_collapse_whitespace, old) == _ACTION.sub(_collapse_whitespace, new)
     if name.endswith(".sh"):
         return script.commands_of(old) == script.commands_of(new)
     is_json = old.lstrip()[:1] in ("{", "[")
     if not is_json and not name.endswith((".yaml", ".yml")):
         return False
-    read = json.loads if is_json else yaml12.parse_yaml
+    parse = json.loads if is_json else yaml12.parse_yaml
     try:
-        first, second = (json.dumps(read(text), sort_keys=True, default=repr) for text in (old, new))
+        old_json, new_json = (json.dumps(parse(text), sort_keys=True, default=repr) for text in (old, new))
     except (TypeError, ValueError):
-        # a text has a mistake, or keys that cannot be sorted
+        # a document has a syntax error, or keys that cannot be sorted
         return False
-    return first == second
+    return old_json == new_json
 
 
-def _in_one_line(action: re.Match[str]) -> str:
-    """An action of a Go template with each run of white space reduced to one space."""
+def _collapse_whitespace(action: re.Match[str]) -> str:
+    """Collapse each run of whitespace outside the quoted strings of a Go template action to one space."""
     parts = _QUOTED.split(action[0])
-    return "".join(part if number % 2 else re.sub(r"\s+", " ", part) for number, part in enumerate(parts))
+    return "".join(part if index % 2 else re.sub(r"\s+", " ", part) for index, part in enumerate(parts))

@@ -60,7 +60,8 @@ def check_acls(old: Servers, new: Servers) -> Iterator[Advice]:
 def _read_gossip(agents: Agents, _: Servers) -> Encryption:
     has_key = bool(agents.gossip_key)
     encrypts, rejects_plain = (
-        has_key and agents.configuration.get(f"encrypt_verify_{way}") is not False for way in ("outgoing", "incoming")
+        has_key and agents.configuration.get(f"encrypt_verify_{direction}") is not False
+        for direction in ("outgoing", "incoming")
     )
     return Encryption(has_key, encrypts, rejects_plain)
 
@@ -102,8 +103,8 @@ def _check_encryption(
         yield migration.advise(first.level, last.level, is_safe=old.is_only_agent or _can_communicate(before, after))
 
 
-def _can_communicate(some: list[Encryption], others: list[Encryption]) -> bool:
-    return all(one.can_read(other) and other.can_read(one) for one, other in product(some, others))
+def _can_communicate(group: list[Encryption], other_group: list[Encryption]) -> bool:
+    return all(agent.can_read(peer) and peer.can_read(agent) for agent, peer in product(group, other_group))
 
 
 class _Migration:
@@ -135,7 +136,7 @@ class _Migration:
         return list(self.row["up"][start:end] if start < end else reversed(self.row["down"][end:start]))
 
     def _delegate_to_runbook(self, first: int, last: int) -> tuple[Step, ...]:
-        """Return the step that names the runbook; nothing if no runbook leads from the running values to the new ones."""
+        """Return the step that refers to the runbook; no steps if no runbook covers this migration."""
         runbook = self.row.get("runbook")
         if runbook is None or (first, last) != (0, len(self.row["up"])):
             return ()
@@ -167,7 +168,7 @@ class _Migration:
                 yield ValueEdit("copy", f"{role}.extraConfig.{option}")
 
     def _reach_level(self, level: int, *, is_last: bool) -> Iterator[ValueEdit]:
-        """Yield the edits that select a level. The last level is selected in the way that the new values do."""
+        """Yield the edits that select a level. For the last level, they follow the new values."""
         intermediate = self.row["intermediate"]
         if not is_last:
             yield from (ValueEdit("set", key, value) for key, value in intermediate[level - 1]["values"].items())

@@ -1,6 +1,6 @@
-"""Reads shell scripts, to find out whether two of them do the same although they are formatted differently.
+"""Parse shell scripts to decide whether two differently formatted scripts are equivalent.
 
-Two scripts with the same commands do the same. In case of doubt they count as different.
+Scripts with the same commands are equivalent. When in doubt, they count as different.
 """
 
 import re
@@ -24,52 +24,52 @@ _ECHO = re.compile(r"echo (?:\\[^$`]|[^\\$`<>])*(?:>& 2)?", re.DOTALL)
 
 
 def commands_of(text: str) -> tuple[Command, ...] | str:
-    """The commands of a script, without what `echo` prints; the text itself if it cannot be read.
+    """Parse a script into commands, dropping what `echo` prints. Return the string itself if it cannot be parsed.
 
     `echo "Starting"; exec consul agent -server -bind="$IP"  # a comment` becomes
     `(("echo",), ("exec", "consul", "agent", '-bind="${IP}"', "-server"))`.
     """
     try:
-        tokens = _without_numbers([*_tokens(text)])
+        tokens = _normalize_numeric_variables([*_tokenize(text)])
     except ValueError:
         return text
-    ends_in_log = not _passes_output_on(tokens)
+    is_output_logged = not _can_redirect_output(tokens)
     commands: list[Command] = []
     words: list[str] = []
     for token in tokens:
         if not _OPERATOR.fullmatch(token):
             words.append(token)
             continue
-        only_prints = ends_in_log and token == "\n" and _ECHO.fullmatch(" ".join(words))
+        only_prints = is_output_logged and token == "\n" and _ECHO.fullmatch(" ".join(words))
         commands += [("echo",) if only_prints else flags_sorted(words), (token,)]
         words = []
     return tuple(command for command in commands if command not in ((), ("\n",)))
 
 
 def flags_sorted(words: Sequence[str]) -> Command:
-    """A command line with sorted flags, if their order makes no difference."""
+    """Return a command line with its flags sorted, if their order is irrelevant."""
     # `NAME=value exec /bin/consul agent` runs consul
     names = (word.rpartition("/")[2] for word in words if not _ASSIGNMENT.match(word))
     program = next((name for name in names if name not in _STARTERS), "")
-    first = next((place for place, word in enumerate(words) if word.startswith("-")), len(words))
-    flags = words[first:]
+    first_flag = next((index for index, word in enumerate(words) if word.startswith("-")), len(words))
+    flags = words[first_flag:]
     # a flag with a separate value cannot be distinguished from an argument
     if program not in _FLAGGED or not all(flag.startswith("-") for flag in flags):
         return tuple(words)
-    return (*words[:first], *sorted(flags, key=lambda flag: flag.partition("=")[0].lstrip("-")))
+    return (*words[:first_flag], *sorted(flags, key=lambda flag: flag.partition("=")[0].lstrip("-")))
 
 
-def _without_numbers(tokens: Sequence[str]) -> list[str]:
-    """The tokens with `(name)` for each variable that always contains a number: quotes make no difference there."""
-    assigned = [found.groups() for found in map(_ASSIGNMENT.fullmatch, tokens) if found]
-    others = {name for name, value in assigned if not _NUMBER.fullmatch(value)}
+def _normalize_numeric_variables(tokens: Sequence[str]) -> list[str]:
+    """Replace each use of an always-numeric variable with `(name)`, because quoting it makes no difference."""
+    assigned = [match.groups() for match in map(_ASSIGNMENT.fullmatch, tokens) if match]
+    non_numeric = {name for name, value in assigned if not _NUMBER.fullmatch(value)}
     # `read` and `for` set variables by their name alone
-    numbers = {name for name, _ in assigned} - others - set(tokens)
-    return [_VARIABLE.sub(lambda use: f"({use[2]})" if use[2] in numbers else use[0], token) for token in tokens]
+    numeric = {name for name, _ in assigned} - non_numeric - set(tokens)
+    return [_VARIABLE.sub(lambda use: f"({use[2]})" if use[2] in numeric else use[0], token) for token in tokens]
 
 
-def _passes_output_on(tokens: Sequence[str]) -> bool:
-    """Whether the output of several commands together may go to another program or file."""
+def _can_redirect_output(tokens: Sequence[str]) -> bool:
+    """Return whether the combined output of several commands may be piped or redirected."""
     return any(
         token in ("{", "(")
         or (token in ("done", "fi", "esac") and following != "\n")
@@ -84,9 +84,9 @@ _TEXT = r"[^\\'(){}]|\\.|'[^']*'"
 _INNERMOST = rf"[({{](?:{_TEXT})*+[)}}]"
 _INNER = rf"[({{](?:{_TEXT}|{_INNERMOST})*+[)}}]"
 _BRACKETS = rf"[({{](?:{_TEXT}|{_INNER})*+[)}}]"
-# what the shell replaces: $name, ${name}, $(command), $((sum)), `command`; or just a dollar sign
+# a shell expansion: $name, ${name}, $(command), $((sum)), `command`; or a lone dollar sign
 _EXPANSION = rf"\$(?:[A-Za-z_]\w*|[0-9@*#?$!-]|{_BRACKETS}|(?![({{]))|`[^`]*`"
-# a word is a row of such parts, for example three in -a="b"'c'
+# a word is a sequence of these parts, for example three in -a="b"'c'
 _PART = re.compile(
     rf"""[^ \t\n;&|()<>\\'"$`]+|\\.?|'[^']*'|"(?:[^"\\$`]|\\.|{_EXPANSION})*+"|{_EXPANSION}""", re.DOTALL
 )
@@ -105,54 +105,57 @@ _TOKEN = re.compile(
 _SPECIAL = re.compile(r"[][*?~{}$`\"'\\;&|()<> \t\n]")
 
 
-def _tokens(text: str) -> Iterator[str]:
-    """The words, operators and redirections of a script, with a line end for `;`. Raises ValueError if it cannot be read."""
-    at = 0
-    while at < len(text):
-        found = _TOKEN.match(text, at)
-        if found is None:
+def _tokenize(text: str) -> Iterator[str]:
+    """Yield the words, operators and redirections of a script, with a newline for `;`.
+
+    Raise `ValueError` if the script cannot be parsed.
+    """
+    position = 0
+    while position < len(text):
+        match = _TOKEN.match(text, position)
+        if match is None:
             raise ValueError("the script is not complete")
-        at = found.end()
-        if found["word"]:
-            yield _word(found["word"])
-        elif found["document"]:
-            yield f"{found['document']}\n{found['text']}"
-            text, at = found["rest_of_line"] + text[at:], 0
-        elif not found["ignored"]:
-            yield "\n" if found[0] == ";" else found[0]
+        position = match.end()
+        if match["word"]:
+            yield _normalize_word(match["word"])
+        elif match["document"]:
+            yield f"{match['document']}\n{match['text']}"
+            text, position = match["rest_of_line"] + text[position:], 0
+        elif not match["ignored"]:
+            yield "\n" if match[0] == ";" else match[0]
     yield "\n"
 
 
-def _word(text: str) -> str:
-    """A word without quotes. Characters that are special without quotes get a backslash: `"a b"'*'` becomes `a\\ b\\*`."""
-    word = _PART.sub(_unquoted, text)
-    # "a=b" in quotes is no assignment
+def _normalize_word(text: str) -> str:
+    """Unquote a word and escape the special characters that were quoted: `"a b"'*'` becomes `a\\ b\\*`."""
+    word = _PART.sub(_unquote_part, text)
+    # a quoted "a=b" is not an assignment
     return f"\\{word}" if _ASSIGNMENT.match(word) and not _ASSIGNMENT.match(text) else word
 
 
-def _unquoted(part: re.Match[str]) -> str:
+def _unquote_part(part: re.Match[str]) -> str:
     text = part[0]
     if text[0] == '"':
-        return _PART_IN_QUOTES.sub(_from_quotes, text[1:-1])
+        return _PART_IN_QUOTES.sub(_normalize_quoted_part, text[1:-1])
     if text[0] == "'":
-        return _literal(text[1:-1])
+        return _escape_literal(text[1:-1])
     if text[0] == "\\":
-        return _literal(text[1:].strip("\n"))
-    return _expansion(text) if text[0] in "$`" else text
+        return _escape_literal(text[1:].strip("\n"))
+    return _normalize_expansion(text) if text[0] in "$`" else text
 
 
-def _from_quotes(part: re.Match[str]) -> str:
-    """A part of a text in double quotes. What the shell replaces keeps the quotes, as they make a difference there."""
-    is_replaced = part[0][0] in "$`" and part[0] != "$"
-    return f'"{_expansion(part[0])}"' if is_replaced else _literal(part[0][-1])
+def _normalize_quoted_part(part: re.Match[str]) -> str:
+    """Normalize a part of a double-quoted string. Expansions keep their quotes, which affect the result."""
+    is_expansion = part[0][0] in "$`" and part[0] != "$"
+    return f'"{_normalize_expansion(part[0])}"' if is_expansion else _escape_literal(part[0][-1])
 
 
-def _literal(text: str) -> str:
+def _escape_literal(text: str) -> str:
     return _SPECIAL.sub(r"\\\g<0>", text)
 
 
-def _expansion(text: str) -> str:
-    """`$name` as `${name}`, and a command in backticks as `$(command)` if that means the same."""
+def _normalize_expansion(text: str) -> str:
+    """Rewrite `$name` as `${name}`, and a command in backticks as `$(command)` if that is equivalent."""
     if text[0] == "`":
         return text if re.search(r"[\\'\"]", text) else f"$({text[1:-1]})"
     return text if text[1:2] in ("", "{", "(") else f"${{{text[1:]}}}"

@@ -1,4 +1,4 @@
-"""Reads the configuration of a Consul cluster from the objects of its servers, clients and injector."""
+"""Read the configuration of a Consul cluster from the objects of its servers, clients and injector."""
 
 import json
 import re
@@ -17,9 +17,10 @@ from chartgen.values import tree
 Objects = Sequence[Mapping[str, Any]]
 # a flag on the command line of the injector
 _FLAG = re.compile(r"-([a-z0-9-]+)=([^\s\\]*)")
-# an option on the command line of a client agent, after the blocks that contain it: `tls { defaults { verify_outgoing = true }}`
+# an option on the command line of a client agent, with its enclosing blocks, such as `tls { defaults { verify_outgoing
+# = true }}`
 _HCL = re.compile(r"""-hcl='((?:\w+ \{ )*\w+) = (true|false|"[^"'\\]*")[ }]*'""")
-# the injector's flags that decide in which Consul namespace or partition services are
+# the injector flags that determine the Consul namespace or partition of services
 NAMESPACE_FLAGS = (
     "consul-destination-namespace", "enable-k8s-namespace-mirroring", "k8s-namespace-mirroring-prefix",
     "enable-namespaces", "partition",
@@ -27,7 +28,7 @@ NAMESPACE_FLAGS = (
 
 
 class Agents(NamedTuple):
-    """The configuration of the servers or the client agents. `extra_config` is the part that comes from `ROLE.extraConfig`."""
+    """The configuration of the servers or the client agents. `extra_config` is the part from `ROLE.extraConfig`."""
 
     role: str
     configuration: Mapping[str, Any]
@@ -42,10 +43,10 @@ class Agents(NamedTuple):
 
 
 class Servers(NamedTuple):
-    """The Consul servers of a release. `agents` are the servers and, if there are any, the client agents.
+    """The Consul servers of a Helm release. `agents` holds the servers, followed by the client agents if there are any.
 
-    `claims` is what the names of their volume claims have before the number. `features` are the facts about the installation that
-    decide which steps and runbooks apply.
+    `claims` is the name of their PVCs without the ordinal. `features` are the facts about the installation that
+    determine which steps and runbooks apply.
     """
 
     name: str
@@ -66,35 +67,37 @@ class Servers(NamedTuple):
 
     @property
     def is_only_agent(self) -> bool:
-        """Whether a single server is the whole cluster, so that an upgrade has no old and new agents side by side."""
+        """Whether a single server is the whole cluster, so that old and new agents never run side by side."""
         return self.replicas <= 1 and self.features.isdisjoint({"clients", "federation"})
 
 
 def servers(objects: Objects) -> Servers | None:
-    """The Consul servers among the objects; None if there are none."""
+    """Return the Consul servers among the objects, or None if there are none."""
     workloads = {
-        "server": _workload(objects, "StatefulSet", "server"),
-        "client": _workload(objects, "DaemonSet", "client"),
+        "server": _find_workload(objects, "StatefulSet", "server"),
+        "client": _find_workload(objects, "DaemonSet", "client"),
     }
     data = workloads["server"]
     if data is None:
         return None
     spec, pod = part(data, "spec"), pod_spec(data)
-    claim: Mapping[str, Any] = next(iter(parts(spec, "volumeClaimTemplates")), {})
+    pvc_template: Mapping[str, Any] = next(iter(parts(spec, "volumeClaimTemplates")), {})
     name = str(part(data, "metadata").get("name"))
     volumes = [volume for volume in parts(pod, "volumes") if volume.get("name") == "consul-ca-cert"]
     authority = (volumes[0].get("secret") or volumes[0].get("emptyDir")) if volumes else ""
     replicas = spec.get("replicas")
-    agents = tuple(_agents(role, workload, objects) for role, workload in workloads.items() if workload is not None)
+    agents = tuple(
+        _read_agents(role, workload, objects) for role, workload in workloads.items() if workload is not None
+    )
     return Servers(
         name=name,
         namespace=str(part(data, "metadata").get("namespace") or ""),
         replicas=replicas if isinstance(replicas, int) else 1,
         image=str(_agent(pod).get("image", "")),
         authority=json.dumps(authority, sort_keys=True) if authority else "",
-        storage=str(tree.at(claim, ("spec", "resources", "requests", "storage")) or ""),
-        storage_class=str(part(claim, "spec").get("storageClassName") or ""),
-        claims=f"{part(claim, 'metadata').get('name')}-{name}",
+        storage=str(tree.at(pvc_template, ("spec", "resources", "requests", "storage")) or ""),
+        storage_class=str(part(pvc_template, "spec").get("storageClassName") or ""),
+        claims=f"{part(pvc_template, 'metadata').get('name')}-{name}",
         agents=agents,
         features=_find_features(data, agents, objects),
     )
@@ -110,7 +113,7 @@ def _find_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], obj
         "clients": len(agents) > 1,
         "federation": part(configuration, "connect").get("enable_mesh_gateway_wan_federation"),
         "inline-gossip-key": configuration.get("encrypt"),
-        "mesh": _workload(objects, "Deployment", "connect-injector"),
+        "mesh": _find_workload(objects, "Deployment", "connect-injector"),
         # chartgen builds no charts for it
         "other-version": version and releases.of_version(version) is None,
         "own-server-certificate": secrets.get("consul-server-cert")
@@ -121,8 +124,8 @@ def _find_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], obj
 
 
 def namespace_flags(objects: Objects) -> dict[str, str] | None:
-    """The injector's flags about namespaces; None if there is no injector."""
-    data = _workload(objects, "Deployment", "connect-injector")
+    """Return the injector's namespace and partition flags, or None if there is no injector."""
+    data = _find_workload(objects, "Deployment", "connect-injector")
     if data is None:
         return None
     containers = parts(pod_spec(data), "containers")
@@ -131,7 +134,7 @@ def namespace_flags(objects: Objects) -> dict[str, str] | None:
     return {name: flags[name].strip('",') for name in NAMESPACE_FLAGS if name in flags}
 
 
-def _workload(objects: Objects, kind: str, component: str) -> Mapping[str, Any] | None:
+def _find_workload(objects: Objects, kind: str, component: str) -> Mapping[str, Any] | None:
     for data in objects:
         if data.get("kind") == kind and part(part(data, "metadata"), "labels").get("component") == component:
             return data
@@ -139,24 +142,24 @@ def _workload(objects: Objects, kind: str, component: str) -> Mapping[str, Any] 
 
 
 def _agent(pod: Mapping[str, Any]) -> Mapping[str, Any]:
-    """The container of a pod that runs Consul."""
-    return next((agent for agent in parts(pod, "containers") if "consul" in str(agent.get("name"))), {})
+    """Return the container that runs Consul, or an empty map."""
+    return next((container for container in parts(pod, "containers") if "consul" in str(container.get("name"))), {})
 
 
-def _agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Agents:
-    """The configuration of a workload's agents: files in ConfigMaps, then settings on the command line."""
+def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Agents:
+    """Read the configuration of a workload's agents: files in ConfigMaps, overridden by command-line options."""
     pod = pod_spec(workload)
     agent = _agent(pod)
     config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
-    maps = {str(part(data, "metadata").get("name")): part(data, "data") for data in config_maps}
+    files_by_config_map = {str(part(data, "metadata").get("name")): part(data, "data") for data in config_maps}
     configuration: dict[str, Any] = {}
     extra_config: Mapping[str, Any] = {}
     volumes = [part(volume, "configMap") for volume in parts(pod, "volumes") if "configMap" in volume]
-    named = [str(volume.get("name")) for volume in volumes]
+    config_map_names = [str(volume.get("name")) for volume in volumes]
     # Consul reads the users' extra configuration last
-    for name in sorted(named, key=lambda name: "extra" in name):
-        for file in sorted(maps.get(name, {})):
-            options = _json(maps[name][file])
+    for name in sorted(config_map_names, key=lambda name: "extra" in name):
+        for file in sorted(files_by_config_map.get(name, {})):
+            options = _parse_json_object(files_by_config_map[name][file])
             configuration = values.effective(options, configuration)
             if file == "extra-from-values.json":
                 extra_config = options
@@ -169,7 +172,7 @@ def _agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Agents:
     return Agents(role, configuration, extra_config, str(key))
 
 
-def _json(text: Any) -> Mapping[str, Any]:
+def _parse_json_object(text: Any) -> Mapping[str, Any]:
     try:
         return mapped(json.loads(text))
     except (TypeError, ValueError):

@@ -1,4 +1,4 @@
-"""Upgrade advice as data: what a change does to Consul, and the steps that make it safely."""
+"""Data types of upgrade advice: what a change does to Consul, and the steps to apply it safely."""
 
 import json
 from collections.abc import Mapping
@@ -54,10 +54,10 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Advice:
-    """What an upgrade does to Consul: the subject, the reason, the steps, and the page that documents it.
+    """What an upgrade does to Consul: the subject, the reason, the steps, and the documentation (`source`).
 
-    `words` replace the general words for the consequence. Advice about a Consul version has that version in `release`, and its
-    steps by when they are due: `before` the upgrade, `after` it, and before a `rollback`.
+    `words` overrides the default label of the consequence. Advice about a Consul version has that version in `release`,
+    and its steps grouped by phase: `before` the upgrade, `after` it, and before a `rollback`.
     """
 
     consequence: Consequence
@@ -73,7 +73,7 @@ class Advice:
 
 
 def parse_step(row: str | Mapping[str, Any], words: Mapping[str, Any]) -> Step:
-    """Create a step from its row in a table, with `words` in place of `$name`."""
+    """Create a step from a table row, substituting `words` for `$name`."""
 
     def fill(text: str) -> str:
         return Template(text).substitute(words)

@@ -1,4 +1,4 @@
-"""Converts an object to the form that an API server stores: defaults are filled in, and empty fields are removed.
+"""Normalize an object to the form that the API server stores: fill in defaults and remove empty fields.
 
 Most defaults are in `schema/_stored.yaml`.
 """
@@ -10,49 +10,49 @@ from typing import Any
 from chartgen import bundle
 from chartgen.kubernetes import image_name, merge_keys
 
-# what kinds and fields have in common (`schema/_fields.yaml`)
+# kinds and fields, grouped by shared behavior (`schema/_fields.yaml`)
 FIELDS: Mapping[str, Any] = bundle.table("fields")
 
 
 def stored(data: Mapping[str, Any]) -> dict[str, Any]:
-    """A copy of the object in the form that an API server stores.
+    """Return a copy of the object in the form that the API server stores.
 
-    Custom resources lose only their nulls, because their defaults are in their definitions.
+    Custom resources lose only their nulls, because their defaults are in their CRDs.
     """
     kind = str(data.get("kind"))
     version = str(data.get("apiVersion"))
     # OpenShift's own kinds treat empty lists as those of Kubernetes do
     is_built_in = merge_keys.is_built_in(version) or version.startswith(("extensions/", "security.openshift.io/"))
-    # in the schema of a definition, empty parts have a meaning
-    copy = _without_empty(data, drop_empty=is_built_in and kind != "CustomResourceDefinition")
+    # empty nodes are significant in the schema of a CRD
+    copy = _prune_empty(data, drop_empty=is_built_in and kind != "CustomResourceDefinition")
     if kind in FIELDS["cluster_wide"] and isinstance(copy.get("metadata"), dict):
         copy["metadata"].pop("namespace", None)
-    _fill(copy, bundle.table("stored").get(kind, {}))
+    _apply_defaults(copy, bundle.table("stored").get(kind, {}))
     if kind in _DEPENDENT:
         _DEPENDENT[kind](copy)
     return copy
 
 
-def _without_empty(node: Mapping[str, Any], *, drop_empty: bool, free_keys: bool = False) -> dict[str, Any]:
-    """A copy without nulls and, with `drop_empty`, without fields for which empty means the same as missing."""
+def _prune_empty(node: Mapping[str, Any], *, drop_empty: bool, free_keys: bool = False) -> dict[str, Any]:
+    """Return a copy without nulls and, with `drop_empty`, without empty fields that are equivalent to missing ones."""
     copy: dict[str, Any] = {}
     for key, item in node.items():
         if isinstance(item, Mapping):
             if drop_empty and key in ("annotations", "labels"):
                 # the API server stores a null annotation or label as an empty string
                 item = {name: "" if text is None else text for name, text in item.items()}
-            item = _without_empty(item, drop_empty=drop_empty, free_keys=key in FIELDS["free_maps"])
+            item = _prune_empty(item, drop_empty=drop_empty, free_keys=key in FIELDS["free_maps"])
         elif isinstance(item, list):
             item = [
-                _without_empty(entry, drop_empty=drop_empty) if isinstance(entry, Mapping) else entry for entry in item
+                _prune_empty(entry, drop_empty=drop_empty) if isinstance(entry, Mapping) else entry for entry in item
             ]
-        if item is not None and not (drop_empty and _means_missing(key, item, free_keys=free_keys)):
+        if item is not None and not (drop_empty and _is_same_as_missing(key, item, free_keys=free_keys)):
             copy[key] = item
     return copy
 
 
-def _means_missing(key: str, item: Any, *, free_keys: bool) -> bool:
-    """Whether a field with this value is the same as a missing field."""
+def _is_same_as_missing(key: str, item: Any, *, free_keys: bool) -> bool:
+    """Return whether a field with this value is equivalent to a missing field."""
     if isinstance(item, list):
         return not item
     if free_keys or item:
@@ -62,62 +62,63 @@ def _means_missing(key: str, item: Any, *, free_keys: bool) -> bool:
     return key in FIELDS["zero_is_absent"] or (item == "" and key not in FIELDS["empty_text_counts"])
 
 
-def _part(node: dict[str, Any], key: str) -> dict[str, Any]:
-    found = node.setdefault(key, {})
-    return found if isinstance(found, dict) else {}
+def _ensure_map(node: dict[str, Any], key: str) -> dict[str, Any]:
+    """Return the map at `key`, creating it if it is missing. For a value of another type, return a detached map."""
+    child = node.setdefault(key, {})
+    return child if isinstance(child, dict) else {}
 
 
 def parts(node: Any, key: str) -> list[Any]:
-    """The maps in the list at `key`; an empty list if there is none."""
-    found = node.get(key) if isinstance(node, Mapping) else None
-    return [entry for entry in found if isinstance(entry, Mapping)] if isinstance(found, list) else []
+    """Return the maps in the list at `key`, or an empty list if there is no such list."""
+    entries = node.get(key) if isinstance(node, Mapping) else None
+    return [entry for entry in entries if isinstance(entry, Mapping)] if isinstance(entries, list) else []
 
 
-def _fill(node: dict[str, Any], defaults: Mapping[str, Any]) -> None:
-    """Adds the defaults to a map. `schema/_stored.yaml` explains their keys."""
+def _apply_defaults(node: dict[str, Any], defaults: Mapping[str, Any]) -> None:
+    """Add defaults to a map in place. `schema/_stored.yaml` documents the syntax of their keys."""
     for key, default in defaults.items():
         field, _, value = key.partition("=")
         if value:
             if node.get(field) == value:
-                _fill(node, default)
+                _apply_defaults(node, default)
         elif key.endswith("[]"):
             for item in parts(node, key[:-2]):
-                _fill(item, default)
+                _apply_defaults(item, default)
         elif key.endswith("?"):
             if isinstance(node.get(key[:-1]), dict):
-                _fill(node[key[:-1]], default)
+                _apply_defaults(node[key[:-1]], default)
         elif isinstance(default, dict):
-            _fill(_part(node, key), default)
+            _apply_defaults(_ensure_map(node, key), default)
         else:
             node.setdefault(key, default)
 
 
-def _pod(spec: dict[str, Any]) -> None:
+def _normalize_pod_spec(spec: dict[str, Any]) -> None:
     # the old name of the same field
     if "serviceAccount" in spec:
         spec.setdefault("serviceAccountName", spec.pop("serviceAccount"))
     for kind in ("containers", "initContainers", "ephemeralContainers"):
         for container in parts(spec, kind):
-            container.setdefault("imagePullPolicy", _pull_policy(container.get("image", "")))
+            container.setdefault("imagePullPolicy", _infer_pull_policy(container.get("image", "")))
     for volume in parts(spec, "volumes"):
         if set(volume) <= {"name"}:
             volume["emptyDir"] = {}
         if isinstance(volume.get("image"), dict):
-            volume["image"].setdefault("pullPolicy", _pull_policy(volume["image"].get("reference", "")))
+            volume["image"].setdefault("pullPolicy", _infer_pull_policy(volume["image"].get("reference", "")))
 
 
-def _pull_policy(image: Any) -> str:
-    moves = "@" not in str(image) and image_name.tag(str(image)) in ("", "latest")
-    return "Always" if moves else "IfNotPresent"
+def _infer_pull_policy(image: Any) -> str:
+    is_latest = "@" not in str(image) and image_name.tag(str(image)) in ("", "latest")
+    return "Always" if is_latest else "IfNotPresent"
 
 
-def _workload(data: dict[str, Any]) -> None:
-    _pod(_part(_part(_part(data, "spec"), "template"), "spec"))
+def _normalize_workload(data: dict[str, Any]) -> None:
+    _normalize_pod_spec(_ensure_map(_ensure_map(_ensure_map(data, "spec"), "template"), "spec"))
 
 
-def _job(data: dict[str, Any]) -> None:
-    _workload(data)
-    spec = _part(data, "spec")
+def _normalize_job(data: dict[str, Any]) -> None:
+    _normalize_workload(data)
+    spec = _ensure_map(data, "spec")
     if "completions" not in spec and "parallelism" not in spec:
         spec["completions"] = 1
     spec.setdefault("parallelism", 1)
@@ -125,8 +126,8 @@ def _job(data: dict[str, Any]) -> None:
     spec.setdefault("podReplacementPolicy", "Failed" if "podFailurePolicy" in spec else "TerminatingOrFailed")
 
 
-def _service(data: dict[str, Any]) -> None:
-    spec = _part(data, "spec")
+def _normalize_service(data: dict[str, Any]) -> None:
+    spec = _ensure_map(data, "spec")
     if spec.get("sessionAffinity") == "None":
         spec.pop("sessionAffinityConfig", None)
     if spec.get("type") != "ExternalName":
@@ -135,40 +136,40 @@ def _service(data: dict[str, Any]) -> None:
             port.setdefault("targetPort", port.get("port"))
 
 
-def _definition(data: dict[str, Any]) -> None:
+def _normalize_crd(data: dict[str, Any]) -> None:
     # the controllers set these
     data.pop("status", None)
-    _part(data, "metadata").pop("creationTimestamp", None)
-    spec = _part(data, "spec")
+    _ensure_map(data, "metadata").pop("creationTimestamp", None)
+    spec = _ensure_map(data, "spec")
     if spec.get("preserveUnknownFields") is False:
         del spec["preserveUnknownFields"]
-    names = _part(spec, "names")
+    names = _ensure_map(spec, "names")
     kind = str(names.get("kind", ""))
     names.setdefault("singular", kind.lower())
     names.setdefault("listKind", f"{kind}List")
 
 
-def _secret(data: dict[str, Any]) -> None:
-    texts = data.pop("stringData", None)
-    if isinstance(texts, dict):
-        encoded = _part(data, "data")
-        for key, text in texts.items():
+def _normalize_secret(data: dict[str, Any]) -> None:
+    string_data = data.pop("stringData", None)
+    if isinstance(string_data, dict):
+        encoded = _ensure_map(data, "data")
+        for key, text in string_data.items():
             encoded[key] = base64.b64encode(str(text).encode()).decode()
 
 
-def _network_policy(data: dict[str, Any]) -> None:
-    spec = _part(data, "spec")
+def _normalize_network_policy(data: dict[str, Any]) -> None:
+    spec = _ensure_map(data, "spec")
     spec.setdefault("policyTypes", ["Ingress", *(["Egress"] if "egress" in spec else [])])
 
 
 _DEPENDENT: Mapping[str, Callable[[dict[str, Any]], None]] = {
-    "CustomResourceDefinition": _definition,
-    "DaemonSet": _workload,
-    "Deployment": _workload,
-    "Job": _job,
-    "NetworkPolicy": _network_policy,
-    "Pod": lambda data: _pod(_part(data, "spec")),
-    "Secret": _secret,
-    "Service": _service,
-    "StatefulSet": _workload,
+    "CustomResourceDefinition": _normalize_crd,
+    "DaemonSet": _normalize_workload,
+    "Deployment": _normalize_workload,
+    "Job": _normalize_job,
+    "NetworkPolicy": _normalize_network_policy,
+    "Pod": lambda data: _normalize_pod_spec(_ensure_map(data, "spec")),
+    "Secret": _normalize_secret,
+    "Service": _normalize_service,
+    "StatefulSet": _normalize_workload,
 }

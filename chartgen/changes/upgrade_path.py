@@ -16,8 +16,8 @@ Version = tuple[int, ...]
 _VERSION = re.compile(r"v?(\d+)\.(\d+)(?:\.(\d+))?")
 # in order: 2.0 came after 1.22
 _MINOR_VERSIONS = (*((1, minor) for minor in range(23)), *((2, minor) for minor in range(20)))
-# No upgrade skips 2.0. Enterprise reaches it from 1.21.7 or later; the community edition could also pass through 1.22, but
-# that takes as many upgrades, and chartgen builds charts for 1.21.
+# No upgrade skips 2.0. Enterprise reaches it from 1.21.7 or later. The community edition could also pass through
+# 1.22, but that takes as many upgrades, and chartgen builds charts for 1.21.
 _REQUIRED_STOPS = ((1, 21), (2, 0))
 _FIRST_WITH_IBM_LICENSE = (1, 21, 7)
 # from these LTS versions, Enterprise can advance by three versions instead of two
@@ -33,11 +33,11 @@ def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
     if not first or not last:
         return
     if last < first:
-        yield create_advice(_classify_downgrade(first, last), old, old=_format(first), new=_format(last))
+        yield create_advice(_classify_downgrade(first, last), old, old=_format_minor(first), new=_format_minor(last))
     elif first[:2] in _MINOR_VERSIONS and last[:2] in _MINOR_VERSIONS:
         stops = _find_stops(first, last, enterprise=enterprise)
         if len(stops) > 1:
-            words = {"old": _format(first), "new": _format(last), "stops": " and ".join(stops[:-1])}
+            words = {"old": _format_minor(first), "new": _format_minor(last), "stops": " and ".join(stops[:-1])}
             yield replace(create_advice("skipped-versions", old, **words), steps=tuple(map(_create_step, stops)))
         if enterprise and first[0] < 2 <= last[0]:
             yield create_advice("license", old)
@@ -46,8 +46,8 @@ def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
 def _classify_downgrade(first: Version, last: Version) -> str:
     if first[:2] == last[:2]:
         return "patch-downgrade"
-    documented = bundle.table("upgrades").get(_format(first), {}).get("rolls_back_to")
-    return "rollback" if documented == _format(last) else "downgrade"
+    documented = bundle.table("upgrades").get(_format_minor(first), {}).get("rolls_back_to")
+    return "rollback" if documented == _format_minor(last) else "downgrade"
 
 
 def _find_stops(first: Version, last: Version, *, enterprise: bool) -> list[str]:
@@ -60,7 +60,7 @@ def _find_stops(first: Version, last: Version, *, enterprise: bool) -> list[str]
         reach = 3 if enterprise and _MINOR_VERSIONS[position] in _LTS_VERSIONS else 2
         position = min(position + reach, end, *(stop for stop in required if stop > position))
         stops.append(_MINOR_VERSIONS[position])
-    return ["1.21.7" if needs_license and stop == (1, 21) else _format(stop) for stop in stops]
+    return ["1.21.7" if needs_license and stop == (1, 21) else _format_minor(stop) for stop in stops]
 
 
 def _create_step(stop: str) -> Step:
@@ -80,5 +80,5 @@ def _parse_version(image: str) -> Version:
     return int(match[1]), int(match[2]), int(match[3] or 999)
 
 
-def _format(version: Version) -> str:
+def _format_minor(version: Version) -> str:
     return f"{version[0]}.{version[1]}"

@@ -1,4 +1,4 @@
-"""What an upgrade does with pods: when they are replaced, how many there are, and when they read new configuration."""
+"""Predict how an upgrade affects pods: when they are replaced, how they scale, and when they read new configuration."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -13,7 +13,7 @@ from chartgen.kubernetes.parts import mapped, part
 from chartgen.kubernetes.pod_template import pod_spec
 from chartgen.values import tree
 
-# the kinds whose controllers replace pods in an upgrade, each with the page that says how
+# the kinds whose controllers replace pods in an upgrade, each with its documentation
 WORKLOADS = {
     "DaemonSet": "Kubernetes: Perform a Rolling Update on a DaemonSet",
     "Deployment": "Kubernetes: Deployments, “Updating a Deployment”, “Strategy”",
@@ -28,7 +28,7 @@ _REPLICAS = ("spec", "replicas")
 
 
 def replaces_pods(change: Change) -> bool:
-    """Whether a change of a workload changes its pod template, so that Kubernetes replaces its pods."""
+    """Return whether a change modifies a workload's pod template, so that Kubernetes replaces its pods."""
     return change.kind in WORKLOADS and any(
         field.weight != "stored" and field.path[:2] == ("spec", "template") for field in change.fields
     )
@@ -37,7 +37,8 @@ def replaces_pods(change: Change) -> bool:
 class Reader(NamedTuple):
     """A workload that reads a ConfigMap or Secret.
 
-    `sees_updates` is true for a mounted volume, which Kubernetes updates. Variables and single files are read at pod start only.
+    `sees_updates` is true for a mounted volume, which Kubernetes updates. Environment variables and `subPath` mounts
+    are read only at pod start.
     """
 
     title: str
@@ -89,15 +90,15 @@ class WorkloadIndex:
 def effects_on_pods(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
     """Yield the effects of a changed workload."""
     autoscaler = "" if _has_replicas(change.new) else index.autoscalers.get(change.title, "")
-    scaled = _scaled(change, index, autoscaler)
+    scaling = _predict_scaling(change, index, autoscaler)
     if replaces_pods(change):
-        yield _replaced(change, index, has_autoscaler=autoscaler != "")
+        yield _predict_pod_replacement(change, index, has_autoscaler=autoscaler != "")
     elif released := _describe_released_rollout(change):
         yield Effect("restarts", released, source=WORKLOADS[change.kind], path=("spec",))
-    elif scaled is None:
+    elif scaling is None:
         yield Effect("reloads", "takes effect immediately")
-    if scaled is not None:
-        yield scaled
+    if scaling is not None:
+        yield scaling
 
 
 def _describe_released_rollout(change: Change) -> str:
@@ -107,7 +108,7 @@ def _describe_released_rollout(change: Change) -> str:
     """
     old, new = (part(stored(mapped(data)), "spec") for data in (change.old, change.new))
     if change.kind != "StatefulSet":
-        is_released = _holds_all_pods(old) and not _holds_all_pods(new)
+        is_released = _is_rollout_held(old) and not _is_rollout_held(new)
         return "the rollout resumes: pods that still run an older revision will be replaced" if is_released else ""
     held, still_held, kept = _list_held_ordinals(old), _list_held_ordinals(new), _list_ordinals(new)
     ordinals = range(max(held.start, kept.start, still_held.stop), min(held.stop, kept.stop))
@@ -119,89 +120,93 @@ def _describe_released_rollout(change: Change) -> str:
     return f"the rollout continues: pods {last} to {first} will be replaced if they still run an older revision"
 
 
-def _holds_all_pods(spec: Mapping[str, Any]) -> bool:
+def _is_rollout_held(spec: Mapping[str, Any]) -> bool:
     return spec.get("paused") is True or part(spec, "updateStrategy").get("type") == "OnDelete"
 
 
 def _list_ordinals(spec: Mapping[str, Any]) -> range:
     """Return the ordinals of a StatefulSet's pods."""
-    start, replicas = _int_or_zero(part(spec, "ordinals").get("start")), _int_or_zero(spec.get("replicas"))
+    start, replicas = _coerce_int(part(spec, "ordinals").get("start")), _coerce_int(spec.get("replicas"))
     return range(start, start + replicas)
 
 
 def _list_held_ordinals(spec: Mapping[str, Any]) -> range:
     """Return the ordinals of the pods that a StatefulSet's controller does not update."""
     ordinals = _list_ordinals(spec)
-    if _holds_all_pods(spec):
+    if _is_rollout_held(spec):
         return ordinals
-    partition = _int_or_zero(part(part(spec, "updateStrategy"), "rollingUpdate").get("partition"))
+    partition = _coerce_int(part(part(spec, "updateStrategy"), "rollingUpdate").get("partition"))
     return range(ordinals.start, min(ordinals.stop, partition))
 
 
-def _int_or_zero(value: Any) -> int:
+def _coerce_int(value: Any) -> int:
     return value if isinstance(value, int) else 0
 
 
-def _replaced(change: Change, index: WorkloadIndex, *, has_autoscaler: bool) -> Effect:
-    old, spec = (part(stored(mapped(each)), "spec") for each in (change.old, change.new))
-    counts = [count for each in (old, spec) if isinstance(count := each.get("replicas"), int) and count]
+def _predict_pod_replacement(change: Change, index: WorkloadIndex, *, has_autoscaler: bool) -> Effect:
+    old, spec = (part(stored(mapped(data)), "spec") for data in (change.old, change.new))
+    counts = [count for side in (old, spec) if isinstance(count := side.get("replicas"), int) and count]
     if has_autoscaler:
         # without `replicas` in the chart, the number of pods is known only in the cluster
         spec = {**spec, "replicas": None}
     elif len(counts) == 2:
-        # those that the upgrade adds are new already
+        # pods that the upgrade adds already use the new template
         spec = {**spec, "replicas": min(counts)}
-    reason = _how_pods_are_replaced(change.kind, change.name, spec)
+    reason = _describe_rollout(change.kind, change.name, spec)
     configuration = index.changed_configuration.get(change.title)
     if configuration:
         reason += f"; the new pods read the changed {', '.join(configuration)}"
     is_needed = configuration or any(
         field.meaning and field.path[:2] == ("spec", "template") for field in change.fields
     )
-    way = "" if is_needed else "keep the current formatting: the new pods would do exactly the same"
-    return Effect("restarts", reason, way, WORKLOADS[change.kind], ("spec", "template"))
+    workaround = "" if is_needed else "keep the current formatting: the new pods would do exactly the same"
+    return Effect("restarts", reason, workaround, WORKLOADS[change.kind], ("spec", "template"))
 
 
-def _how_pods_are_replaced(kind: str, name: str, spec: Mapping[str, Any]) -> str:
-    """In which order the controller of a workload replaces its pods, and how many at a time."""
+def _describe_rollout(kind: str, name: str, spec: Mapping[str, Any]) -> str:
+    """Describe in which order a workload's controller replaces its pods, and how many at a time."""
     strategy = part(spec, "strategy" if kind == "Deployment" else "updateStrategy")
     rolling, replicas = part(strategy, "rollingUpdate"), spec.get("replicas")
-    missing, extra = rolling.get("maxUnavailable"), rolling.get("maxSurge")
+    max_unavailable, max_surge = rolling.get("maxUnavailable"), rolling.get("maxSurge")
     if strategy.get("type") == "OnDelete":
         return "pods are replaced only when you delete them (OnDelete)"
     if kind == "DaemonSet":
-        if extra in (None, 0, "0%", "0"):
-            return f"the pod on every node is replaced, {missing} at a time"
-        return f"the pod on every node is replaced, {extra} at a time; the new pod starts before the old one stops"
+        if max_surge in (None, 0, "0%", "0"):
+            return f"the pod on every node is replaced, {max_unavailable} at a time"
+        return f"the pod on every node is replaced, {max_surge} at a time; the new pod starts before the old one stops"
     if kind == "Deployment":
         if strategy.get("type") == "Recreate":
             return f"all {replicas} pods stop before new ones start (Recreate)"
         pods = f"{_pods(replicas)} {'is' if replicas == 1 else 'are'}"
-        return f"{pods} replaced, with at most {missing} missing and {extra} extra at a time"
+        return f"{pods} replaced, with at most {max_unavailable} missing and {max_surge} extra at a time"
     partition = rolling.get("partition") or 0
     first = part(spec, "ordinals").get("start") or 0
     if not isinstance(replicas, int) or not isinstance(partition, int):
         return "its pods are replaced one after the other, from the last to the first"
-    last, least = first + replicas - 1, max(partition, first)
-    if last < least:
+    last, lowest = first + replicas - 1, max(partition, first)
+    if last < lowest:
         return f"no pod is replaced, because all are below the partition {partition}"
-    others = f"; pods below {partition} stay as they are (partition)" if least > first else ""
-    if last == least:
+    others = f"; pods below {partition} stay as they are (partition)" if lowest > first else ""
+    if last == lowest:
         return f"{name}-{last} is replaced{others}"
-    pace = "the next one when the last one is ready" if missing in (None, 1) else f"{missing} at a time"
-    return f"{last - least + 1} pods are replaced, from {name}-{last} to {name}-{least}, {pace}{others}"
+    pace = "the next one when the last one is ready" if max_unavailable in (None, 1) else f"{max_unavailable} at a time"
+    return f"{last - lowest + 1} pods are replaced, from {name}-{last} to {name}-{lowest}, {pace}{others}"
 
 
 def _pods(count: Any) -> str:
+    """Format a number of pods; None stands for an unknown number."""
     return "the pods" if count is None else "1 pod" if count == 1 else f"{count} pods"
 
 
-def _scaled(change: Change, index: WorkloadIndex, autoscaler: str) -> Effect | None:
-    """What happens to the number of pods; None if it stays the same. `autoscaler` chooses the new one, if there is one."""
-    given = part(change.old, "spec").get("replicas")
-    if autoscaler and isinstance(given, int):
-        name = "autoscaled" if given < 2 else "autoscaled-from-one"
-        return effect(name, change, _REPLICAS, autoscaler=autoscaler, count=given)
+def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> Effect | None:
+    """Return the effect on the number of pods, or None if it is unchanged.
+
+    `autoscaler` is the title of the HorizontalPodAutoscaler that controls the new number, if there is one.
+    """
+    old_replicas = part(change.old, "spec").get("replicas")
+    if autoscaler and isinstance(old_replicas, int):
+        name = "autoscaled" if old_replicas < 2 else "autoscaled-from-one"
+        return effect(name, change, _REPLICAS, autoscaler=autoscaler, count=old_replicas)
     spec = part(stored(mapped(change.new)), "spec")
     old, new = part(stored(mapped(change.old)), "spec").get("replicas"), spec.get("replicas")
     if not _has_replicas(change.old) and change.title in index.removed_autoscalers:
@@ -246,7 +251,7 @@ def effect_of_configuration(change: Change, index: WorkloadIndex) -> Effect:
     mounted = [reader.title for reader in readers if reader.sees_updates]
     at_start = [reader.title for reader in readers if not reader.sees_updates]
     now = [title for title in (*mounted, *at_start) if title in restarted]
-    soon, later = ([each for each in titles if each not in restarted] for titles in (mounted, at_start))
+    soon, later = ([title for title in titles if title not in restarted] for titles in (mounted, at_start))
     reasons = (
         (now, "{} reads it when its pods restart in this upgrade"),
         (soon, "the files in the pods of {} are updated within two minutes"),
@@ -272,7 +277,7 @@ def _find_configuration(workload: Mapping[str, Any]) -> dict[str, bool]:
 
 
 def referred(node: Any, kind: str) -> set[str]:
-    """The names of the ConfigMaps, or of the Secrets, to which a part of a pod refers."""
+    """Return the names of the ConfigMaps or Secrets (`kind`) that a part of a pod spec refers to."""
     return {
         str(reference.get("name") or reference.get("secretName"))
         for path, reference in tree.walk(node)
