@@ -1,4 +1,4 @@
-"""Reads two states of a release and compares them. A state is values, a chart, or manifests."""
+"""Load and compare two states of a Helm release. A state comes from values, a chart, or manifests."""
 
 import os
 import re
@@ -29,42 +29,42 @@ _ASSIGNMENT = re.compile(r"[^=/\\]+=")
 
 
 def read(old: str, new: str, common: Inputs, options: Options, target: Target) -> tuple[State, State]:
-    """The two states that a command line names.
+    """Load the two states specified on the command line.
 
     A state is a comma-separated list of values files and assignments such as `server.replicas=5`. Later ones override
-    earlier ones. The list may begin with a chart (a folder or archive). `-` is standard input. `common` are the files and
-    flags for both states.
+    earlier ones. The list may begin with a chart (a directory or archive). `-` is standard input. `common` holds the
+    files and flags for both states.
 
-    Mistakes in the old values are one note, as the new ones may correct them. Raises Rejected with all other errors, and if the old
-    file has no values.
+    Mistakes in the old values are summarized in one finding, because the new values may correct them. Raise `Rejected`
+    with all other errors, or if the old file is not a values file.
     """
     if old == new == "-":
         reject("stdin-twice", "standard input can be read only once", "<stdin>")
-    found: list[State] = []
-    wrong: list[Finding] = []
-    for text, used in ((old, options._replace(strict=False)), (new, options)):
+    states: list[State] = []
+    errors: list[Finding] = []
+    for text, state_options in ((old, options._replace(strict=False)), (new, options)):
         try:
-            if not found and text == "-" and not files.read(text).strip():
+            if not states and text == "-" and not files.read(text).strip():
                 # `helm get manifest` prints nothing if there is no such release
-                none = "standard input is empty, as if no release runs: everything is new"
-                found.append(State(text, "manifests", (), findings=(Finding("no-release", none, "note"),)))
+                message = "standard input is empty, as if no release runs: everything is new"
+                states.append(State(text, "manifests", (), findings=(Finding("no-release", message, "note"),)))
                 continue
-            found.append(single(text, common, used, target, with_causes=True))
+            states.append(single(text, common, state_options, target, with_causes=True))
         except Rejected as rejected:
-            wrong += [finding for finding in rejected.diagnostics if finding not in wrong]
-    if wrong:
-        raise Rejected(wrong)
-    first, second = found
-    return summarize_mistakes(first, is_strict=options.strict), second
+            errors += [finding for finding in rejected.diagnostics if finding not in errors]
+    if errors:
+        raise Rejected(errors)
+    old_state, new_state = states
+    return summarize_mistakes(old_state, is_strict=options.strict), new_state
 
 
 def summarize_mistakes(old: State, *, is_strict: bool) -> State:
-    """Return the old state as if it were compiled in the same mode as the new one, with one note in place of its findings."""
+    """Return the old state as if compiled in the new state's mode, with its findings reduced to one summary."""
     if not is_strict or old.kind != "values":
         return old
     mistakes = [finding for finding in old.findings if finding.weight == "harmful"]
-    if none := [finding._replace(lenient=False) for finding in mistakes if finding.about == "other file"]:
-        raise Rejected(none)
+    if file_errors := [finding._replace(lenient=False) for finding in mistakes if finding.about == "other file"]:
+        raise Rejected(file_errors)
     count = "1 mistake" if len(mistakes) == 1 else f"{len(mistakes)} mistakes"
     note = Finding("old-values-wrong", f"{old.name} has {count}; it is compared as the official chart reads it")
     flags = tuple(flag for flag in old.flags or () if flag != "--lenient")
@@ -72,12 +72,12 @@ def summarize_mistakes(old: State, *, is_strict: bool) -> State:
 
 
 def of_values(name: str, given: Read, options: Options, target: Target) -> State:
-    """The state that some values produce. Raises Rejected with the errors in them."""
+    """Compile loaded values into a state. Raise `Rejected` on errors."""
     given = given._replace(sources=(*given.sources, *charts.select_install_values(target, options.late)))
-    checked = pipeline.check(given, options)
-    if checked.chart is None:
-        raise Rejected(checked.findings)
-    chart = checked.chart
+    result = pipeline.check(given, options)
+    if result.chart is None:
+        raise Rejected(result.findings)
+    chart = result.chart
     objects = list(chart.objects(target.release, target.namespace, upgrade=True))
     renamed_images = chart.done.renamed if chart.done is not None else {}
     with chart.target.use_consul():
@@ -91,7 +91,7 @@ def of_values(name: str, given: Read, options: Options, target: Target) -> State
         tuple(template for template, _ in objects),
         chart.diagnostics,
         flags=chart.flags,
-        renamed=checked.merged.sources[len(given.sources) :],
+        renamed=result.merged.sources[len(given.sources) :],
         marks=causes.marks(chart, target),
         target=target.with_consul_of(chart.target),
         rejected_keys=rejected_keys,
@@ -99,41 +99,44 @@ def of_values(name: str, given: Read, options: Options, target: Target) -> State
 
 
 def compared(old: State, new: State, target: Target) -> tuple[Change, ...]:
-    """The differences between two states. Each field has the values that cause the difference, if they are known."""
+    """Compare two states, attaching to each changed field the values that cause the change, if they are known."""
     with new.target.use_consul():
         return causes.with_causes(compared_objects(old, new, target), old, new, target)
 
 
 def compared_objects(old: State, new: State, target: Target) -> tuple[Change, ...]:
-    """The differences between the objects of two states, without their causes."""
-    first, second = _comparable(old, new, target), _comparable(new, old, target)
+    """Compare the objects of two states without looking for causes."""
+    old_objects, new_objects = (
+        _select_comparable_objects(old, new, target),
+        _select_comparable_objects(new, old, target),
+    )
     placeholders = Placeholders(target, old.values or new.values or {})
-    differences = changes(first, second, target.namespace, others=new.objects)
+    differences = changes(old_objects, new_objects, target.namespace, others=new.objects)
     return tuple(replace(change, placeholders=placeholders) for change in differences)
 
 
 def flags_apart(old: State, new: State) -> tuple[Flag, ...]:
-    """The flags of `chartgen build` that differ between two states. Empty if chartgen did not make both."""
+    """Return the `chartgen build` flags that differ between two states; none unless chartgen built both."""
     if old.flags is None or new.flags is None:
         return ()
-    first, second = old.arguments, new.arguments
+    old_arguments, new_arguments = old.arguments, new.arguments
     return tuple(
-        Flag(name, first.get(name), second.get(name))
-        for name in dict.fromkeys((*first, *second))
-        if first.get(name) != second.get(name)
+        Flag(name, old_arguments.get(name), new_arguments.get(name))
+        for name in dict.fromkeys((*old_arguments, *new_arguments))
+        if old_arguments.get(name) != new_arguments.get(name)
     )
 
 
-def _comparable(state: State, other: State, target: Target) -> list[Mapping[str, Any]]:
-    """The objects of a state. Hooks that are missing in manifests are left out, as `helm get manifest` does not print them."""
+def _select_comparable_objects(state: State, other: State, target: Target) -> list[Mapping[str, Any]]:
+    """Return a state's objects, except hooks that the other state's manifests lack: `helm get manifest` omits hooks."""
     if other.kind != "manifests":
         return [*state.objects]
     others = {identity(data, target.namespace) for data in other.objects}
     return [data for data in state.objects if not is_hook(data) or identity(data, target.namespace) in others]
 
 
-def _parts(text: str) -> list[str]:
-    """The files and assignments of a state. File names and assigned values may contain commas."""
+def _split_state(text: str) -> list[str]:
+    """Split a state argument into files and assignments. File names and assigned values may contain commas."""
     if os.path.exists(text):
         return [text]
     parts: list[str] = []
@@ -147,8 +150,8 @@ def _parts(text: str) -> list[str]:
 
 
 def names_no_file(text: str) -> bool:
-    """Whether a state consists of assignments alone."""
-    return all(map(_is_assignment, _parts(text)))
+    """Return whether a state argument consists only of assignments."""
+    return all(map(_is_assignment, _split_state(text)))
 
 
 def _is_assignment(text: str) -> bool:
@@ -156,22 +159,22 @@ def _is_assignment(text: str) -> bool:
 
 
 def list_files(text: str) -> list[str]:
-    """Return the chart and the files that a state names."""
-    return [part for part in _parts(text) if not _is_assignment(part)]
+    """Return the chart and the files in a state argument."""
+    return [part for part in _split_state(text) if not _is_assignment(part)]
 
 
 def inspect(text: str) -> list[Candidate]:
-    """Return what a state's chart, manifests or stored baseline know about the target.
+    """Return the target candidates from a state's chart, manifests or stored baseline.
 
-    A state that cannot be read knows nothing; `read` reports why.
+    An unreadable state has no candidates; `read` reports the error.
     """
-    named = list_files(text)
+    paths = list_files(text)
     with suppress(Rejected):
-        if named and charts.is_named(named[0]):
-            return [charts.inspect(named[0])]
-        if len(named) == 1 and (objects := _parse_manifests(files.display_name(named[0]), files.read(named[0]))):
+        if paths and charts.is_named(paths[0]):
+            return [charts.inspect(paths[0])]
+        if len(paths) == 1 and (objects := _parse_manifests(files.display_name(paths[0]), files.read(paths[0]))):
             return [inspect_manifests(objects)]
-        alterations = baseline_file.with_baseline(named, None)
+        alterations = baseline_file.with_baseline(paths, None)
         if alterations is not None and alterations.baseline is not None:
             return [alterations.baseline.helm_release]
     return []
@@ -184,17 +187,17 @@ def _parse_manifests(name: str, data: bytes) -> tuple[Mapping[str, Any], ...]:
 
 
 def single(text: str, common: Inputs, options: Options, target: Target, *, with_causes: bool = False) -> State:
-    """One state that a command line names. Raises Rejected with the errors in it."""
-    parts, name = _parts(text), redact_text(text)
-    named = list_files(text)
+    """Load one state specified on the command line. Raise `Rejected` on errors."""
+    parts, name = _split_state(text), redact_text(text)
+    paths = list_files(text)
     flags = tuple(("set", part) for part in parts if _is_assignment(part))
-    inputs = Inputs((*common.files, *named), (*common.flags, *flags))  # type: ignore[arg-type]
-    first = named[0] if named else ""
-    if charts.is_named(first):
-        own = inputs._replace(files=tuple(named[1:]), flags=inputs.flags[len(common.flags) :])
-        every = inputs._replace(files=(*common.files, *named[1:]))
-        return replace(charts.state(first, target, own, every, with_causes=with_causes), name=name)
-    if len(named) == 1 and (objects := _parse_manifests(files.display_name(first), files.read(first))):
+    inputs = Inputs((*common.files, *paths), (*common.flags, *flags))  # type: ignore[arg-type]
+    first_path = paths[0] if paths else ""
+    if charts.is_named(first_path):
+        state_inputs = inputs._replace(files=tuple(paths[1:]), flags=inputs.flags[len(common.flags) :])
+        all_inputs = inputs._replace(files=(*common.files, *paths[1:]))
+        return replace(charts.state(first_path, target, state_inputs, all_inputs, with_causes=with_causes), name=name)
+    if len(paths) == 1 and (objects := _parse_manifests(files.display_name(first_path), files.read(first_path))):
         running = resolve_target([inspect_manifests(objects)])
         return State(name, "manifests", objects, target=target.with_consul_of(running))
     alterations = baseline_file.with_baseline(inputs.files, options.alterations)

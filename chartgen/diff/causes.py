@@ -1,7 +1,7 @@
-"""Finds what causes a difference between two states: values, flags and patches.
+"""Find the values, flags and patches that cause the differences between two states.
 
-Each value that differs gets its old content back, one at a time, and the chart is rendered again. What changes then is caused by
-this value. Patches and flags note the fields that they change (`State.marks`).
+Each differing value is reverted, one at a time, and the chart is rendered again. Whatever changes in that trial is
+attributed to the value. Patches and flags record the fields that they change (`State.marks`).
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -33,11 +33,11 @@ _KUBE_VERSION = "--kube-version"
 _WHOLE: Path = ()
 
 
-class _Trials(NamedTuple):
-    """What was found out about the values; nothing if a state cannot be rendered.
+class _TrialResults(NamedTuple):
+    """The results of the trial renders; empty if a state cannot be rendered.
 
-    `effects` has for each value the paths that it changes in each object, with its old content. `different` are the values that
-    differ, and `documents` those of both states.
+    `effects` maps each value to the paths that reverting it changes in each object. `different` lists the values that
+    differ, and `documents` holds the documents of both states.
     """
 
     effects: Mapping[Cause, Mapping[Identity, Sequence[Path]]] = {}
@@ -46,131 +46,136 @@ class _Trials(NamedTuple):
 
 
 def with_causes(changes: tuple[Change, ...], old: State, new: State, target: Target) -> tuple[Change, ...]:
-    """Adds the values, flags and patches that cause each change.
+    """Attach the values, flags and patches that cause each change.
 
-    If chartgen did not make the old state, these are the user's values that the new fields come from.
+    If chartgen did not build the old state, the causes are the user's values that the new fields come from.
     """
     if not changes:
         return ()
-    found = _trials(old, new, target)
-    return tuple(_with_causes(change, found, old, new) for change in changes)
+    results = _run_trials(old, new, target)
+    return tuple(_attach_causes(change, results, old, new) for change in changes)
 
 
-def _with_causes(change: Change, found: _Trials, old: State, new: State) -> Change:
+def _attach_causes(change: Change, results: _TrialResults, old: State, new: State) -> Change:
     key = identity(change.new or change.old or {})
     marks = [state.marks.get(key, ()) for state in (new, old)]
-    read = found.documents[key].reads if key in found.documents else ()
-    possible = [cause for cause in found.different if any(touches(path, cause.path) for path in read)]
+    read_paths = results.documents[key].reads if key in results.documents else ()
+    candidates = [cause for cause in results.different if any(touches(path, cause.path) for path in read_paths)]
 
     def causes(path: Path, numbered_path: Path) -> tuple[Cause, ...]:
-        of_values = [cause for cause, changed in found.effects.items() if _is_in(path, changed.get(key, ()))]
-        if not of_values and not any(touches(mark.path, numbered_path) for mark in chain(*marks)):
+        value_causes = [cause for cause, changed in results.effects.items() if _is_affected(path, changed.get(key, ()))]
+        if not value_causes and not any(touches(mark.path, numbered_path) for mark in chain(*marks)):
             # no single value causes the difference, so several may do so together
-            of_values = possible
-        return (*of_values, *_marked(numbered_path, *marks, named=of_values))
+            value_causes = candidates
+        return (*value_causes, *_find_mark_causes(numbered_path, *marks, named=value_causes))
 
     if change.what != "changed":
         return replace(change, causes=causes(_WHOLE, _WHOLE))
-    fields = [replace(each, causes=causes(each.path, _numbered(each, change))) for each in change.fields]
+    fields = [replace(field, causes=causes(field.path, _resolve_indexes(field, change))) for field in change.fields]
     return replace(change, fields=tuple(fields))
 
 
-def _is_in(path: Path, changed: Iterable[Path]) -> bool:
-    """Whether a field, or the whole object, is among what a trial changes."""
+def _is_affected(path: Path, changed: Iterable[Path]) -> bool:
+    """Return whether a field, or the whole object, is among the paths that a trial changes."""
     return any(touches(path, other) if path and other else path == other for other in changed)
 
 
-def _marked(path: Path, new: Iterable[Mark], old: Iterable[Mark], *, named: Sequence[Cause]) -> Iterable[Cause]:
-    """The patches and flags that changed a field in the new state, or else in the old one, without those already `named`.
+def _find_mark_causes(
+    path: Path, new: Iterable[Mark], old: Iterable[Mark], *, named: Sequence[Cause]
+) -> Iterable[Cause]:
+    """Return the patches and flags that changed a field in the new state, or else in the old one.
 
-    What changed the field in both states causes the difference only if no value does.
+    Causes that are already in `named` are omitted. A patch or flag that changed the field in both states counts only if
+    no value causes the difference.
     """
     # only a mark without a path is about the whole object
     new, old = (
         [mark for mark in marks if (touches(mark.path, path) if path else not mark.path)] for marks in (new, old)
     )
-    left_out = {cause.set_by for cause in named}
+    excluded = {cause.set_by for cause in named}
     if named:
-        left_out |= {mark.by for mark in new} & {mark.by for mark in old}
-    return dict.fromkeys(Cause((), mark.by, mark.span) for mark in new or old if mark.by not in left_out)
+        excluded |= {mark.by for mark in new} & {mark.by for mark in old}
+    return dict.fromkeys(Cause((), mark.by, mark.span) for mark in new or old if mark.by not in excluded)
 
 
-def _numbered(field: FieldChange, change: Change) -> Path:
-    """The path of a field with the numbers of list items instead of their names."""
+def _resolve_indexes(field: FieldChange, change: Change) -> Path:
+    """Return the path of a field with list indexes in place of item names."""
     node: Any = change.new or change.old
     path: list[str | int] = []
     for step in field.path:
         if isinstance(step, Item) and isinstance(node, list):
             name_of = KEYED[str(path[-1])]
-            step = next((number for number, item in enumerate(node) if name_of(item) == step), -1)
+            step = next((index for index, item in enumerate(node) if name_of(item) == step), -1)
         path.append(step)
         node = tree.at(node, (step,))
     return tuple(path)
 
 
-def _trials(old: State, new: State, target: Target) -> _Trials:
+def _run_trials(old: State, new: State, target: Target) -> _TrialResults:
     if new.flags is None or new.values is None:
-        return _Trials()
+        return _TrialResults()
     version, old_version = (state.arguments.get(_KUBE_VERSION) for state in (new, old))
-    now = trials.rendered(new.values, target, version)
-    if now is None:
-        return _Trials()
+    new_trial = trials.rendered(new.values, target, version)
+    if new_trial is None:
+        return _TrialResults()
     documents: Mapping[Identity, Document] = {}
     old_values: Mapping[str, Any] = schema.defaults()
     if old.flags is None or old.values is None:
         old_version = version
         paths = [*tree.leaves(values.layer(new.sources))]
     else:
-        before = trials.rendered(old.values, target, old_version)
-        if before is None:
-            return _Trials()
-        documents = {**before.documents, **now.documents}
+        old_trial = trials.rendered(old.values, target, old_version)
+        if old_trial is None:
+            return _TrialResults()
+        documents = {**old_trial.documents, **new_trial.documents}
         old_values = old.values
-        paths = _different(new.values, old_values)
-    different = [_cause(path, old, new) for path in paths]
-    tried = [
+        paths = _find_changed_values(new.values, old_values)
+    different = [_locate_cause(path, old, new) for path in paths]
+    variants = [
         (cause, tree.replaced(new.values, cause.path, tree.at(old_values, cause.path)), version)
         for cause in (different if len(different) <= _MAX_TRIALS else ())
     ]
     if kube_version.parsed(old_version) != kube_version.parsed(version):
         cause = Cause((), f"{_KUBE_VERSION} {old_version or 'none'} → {version or 'none'}")
-        tried.append((cause, new.values, old_version))
+        variants.append((cause, new.values, old_version))
     effects = {
-        cause: _changed(now, after)
-        for cause, mixed, used in tried
-        if (after := trials.rendered(mixed, target, used)) is not None
+        cause: _diff_trials(new_trial, trial)
+        for cause, variant, variant_version in variants
+        if (trial := trials.rendered(variant, target, variant_version)) is not None
     }
-    return _Trials(effects, different, documents)
+    return _TrialResults(effects, different, documents)
 
 
-def _different(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Path]:
-    """The paths of the values that differ. Those in `pods` are separate, because each is for certain objects."""
-    paths = sorted(_view(new).changed(_view(old)), key=str)
+def _find_changed_values(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Path]:
+    """Return the paths of the values that differ, splitting up `pods` because each entry affects different objects."""
+    paths = sorted(_make_view(new).changed(_make_view(old)), key=str)
     if (pods.KEY,) in paths:
         paths.remove((pods.KEY,))
         paths += pods.changed(new, old)
     return paths
 
 
-def _view(effective: Mapping[str, Any]) -> Section:
+def _make_view(effective: Mapping[str, Any]) -> Section:
     return schema.view(schema.complete(effective))
 
 
-def _changed(before: Trial, after: Trial) -> dict[Identity, Sequence[Path]]:
-    """The paths that differ in each object."""
+def _diff_trials(before: Trial, after: Trial) -> dict[Identity, Sequence[Path]]:
+    """Return the paths that differ in each object."""
     changed: dict[Identity, Sequence[Path]] = {}
-    for key, both in before.different(after).items():
-        installed = [resolved(each.data, trial.answer) for each, trial in zip(both, (before, after), strict=False)]
-        changed[key] = [each.path for each in fields(*installed)] if len(installed) == 2 else [_WHOLE]
+    for key, documents in before.different(after).items():
+        installed = [
+            resolved(document.data, trial.answer) for document, trial in zip(documents, (before, after), strict=False)
+        ]
+        changed[key] = [field.path for field in fields(*installed)] if len(installed) == 2 else [_WHOLE]
     return changed
 
 
-def _cause(path: Path, old: State, new: State) -> Cause:
-    """A value with the place that sets it, or sets a part of it, in the new state or else in the old one."""
+def _locate_cause(path: Path, old: State, new: State) -> Cause:
+    """Create the cause for a value, located where the new state, or else the old one, sets it or a part of it."""
     for sources in (_sources(new, old), _sources(old, new)):
-        found = values.origin(path, sources)
-        if found is not None:
-            return Cause(path, str(found), found.span)
+        origin = values.origin(path, sources)
+        if origin is not None:
+            return Cause(path, str(origin), origin.span)
         if spans := values.spans_of(path, sources, exact=True):
             is_flag = spans[0].source.startswith("--")
             return Cause(path, spans[0].source + ("" if is_flag else f":{spans[0].line}"), spans[0])
@@ -178,17 +183,17 @@ def _cause(path: Path, old: State, new: State) -> Cause:
 
 
 def _sources(state: State, other: State) -> tuple[Source, ...]:
-    """The sources of a state's values. Flags for images are a source only if the other state has different ones."""
+    """Return the sources of a state's values, including its image flags only if the other state's differ."""
     if all(state.arguments.get(flag) == other.arguments.get(flag) for flag in IMAGE_FLAGS):
         return state.sources
     return (*state.sources, *state.renamed)
 
 
 def marks(chart: Chart, target: Target) -> dict[Identity, tuple[Mark, ...]]:
-    """The fields that patches and flags changed, by object. The mark of a removed object has no path."""
+    """Return the fields that patches and flags changed, by object. The mark of a removed object has no path."""
     if chart.done is None:
         return {}
     answer = install_time.named(chart.values, target.release, target.namespace)
-    found = [(document, document.marks) for document in chart.documents]
-    found += [(removed.document, (removed.mark,)) for removed in chart.done.gone]
-    return {trials.installed(document, answer): marks for document, marks in found if marks}
+    document_marks = [(document, document.marks) for document in chart.documents]
+    document_marks += [(removed.document, (removed.mark,)) for removed in chart.done.gone]
+    return {trials.installed(document, answer): marks for document, marks in document_marks if marks}

@@ -1,4 +1,4 @@
-"""Reads the state of a chart. Charts of chartgen are rendered here, all others by Helm's engine."""
+"""Load the state of a chart. Compiled charts are rendered directly if possible, and all others by Helm's engine."""
 
 import json
 from collections.abc import Iterable, Mapping
@@ -29,65 +29,66 @@ _CHART, _VALUES, _SCHEMA = "Chart.yaml", "values.yaml", "values.schema.json"
 _NONE = Inputs()
 # the annotation of charts that chartgen compiled
 _OWN = "chartgen/name"
-# templates of chartgen's charts that only check the installation, and produce no object
+# templates of compiled charts that only validate the installation and produce no object
 _GUARDS = ("frozen.yaml", "release-name.yaml")
 
 
 def state(
     path: str, target: Target, given: Inputs = _NONE, all_given: Inputs = _NONE, *, with_causes: bool = False
 ) -> State:
-    """The state of the chart in a folder or archive.
+    """Load the state of the chart in a directory or archive.
 
-    A chart of chartgen already has its values, so only the values in `given` are added. All other charts are rendered with
-    `all_given`, which includes the values for both states. `with_causes` adds what the comparison needs to name causes.
+    A compiled chart has its values baked in, so only the values in `given` are added. Other charts are rendered with
+    `all_given`, which includes the values for both states. `with_causes` adds the data needed to attribute differences
+    to their causes.
 
-    Raises Rejected if it is not a chart, or if Helm refuses to render it.
+    Raise `Rejected` if the path is not a chart or Helm cannot render it.
     """
     files = existing.files(Path(path))
     meta: Mapping[str, Any] = source.read_text(files[_CHART], f"{path}/{_CHART}").data
-    found = State(path, "chart", (), chart=str(meta.get("name", "")), version=str(meta.get("version", "")))
-    found = replace(found, target=target.with_consul_of(resolve_target([metadata.inspect_chart(meta)])))
+    chart_state = State(path, "chart", (), chart=str(meta.get("name", "")), version=str(meta.get("version", "")))
+    chart_state = replace(chart_state, target=target.with_consul_of(resolve_target([metadata.inspect_chart(meta)])))
     annotations = mapped(meta.get("annotations"))
-    own = _OWN in annotations
+    is_compiled = _OWN in annotations
     with releases.use(metadata.release_in(meta)):
         values = source.read_text(files.get(_VALUES) or b"{}", f"{path}/{_VALUES}")
-        if own:
+        if is_compiled:
             check_format(annotations.get(metadata.CHART_FORMAT), path)
-        read = (given if own else all_given).read()
-        if read.findings:
-            raise Rejected(read.findings)
-        if not own:
-            return replace(found, objects=tuple(_by_helm(path, layer(read.sources), target)))
-        sources = (*select_install_values(target, recompile.install_values(meta)), *read.sources)
+        loaded = (given if is_compiled else all_given).read()
+        if loaded.findings:
+            raise Rejected(loaded.findings)
+        if not is_compiled:
+            return replace(chart_state, objects=tuple(_render_with_helm(path, layer(loaded.sources), target)))
+        sources = (*select_install_values(target, recompile.install_values(meta)), *loaded.sources)
         effective_values = effective(layer(sources), values.data) if sources else values.data
         objects = None
-        if not sources or _are_accepted(effective_values, values.data, files, meta):
+        if not sources or _can_accept_values(effective_values, values.data, files, meta):
             objects = _render_compiled_chart(path, files, meta, effective_values, target)
         if objects is None:
-            objects = _by_helm(path, layer(sources), target)
-        found = replace(found, objects=tuple(objects), values=effective_values, sources=(values, *sources))
+            objects = _render_with_helm(path, layer(sources), target)
+        chart_state = replace(chart_state, objects=tuple(objects), values=effective_values, sources=(values, *sources))
         rejected_keys = check_release_values(
             target, values.data, recompile.install_values(meta), metadata.renamed_in(annotations)
         )
-        found = replace(found, rejected_keys=rejected_keys)
-        return _with_causes(found, path, files, meta, target) if with_causes else found
+        chart_state = replace(chart_state, rejected_keys=rejected_keys)
+        return _add_build_details(chart_state, path, files, meta, target) if with_causes else chart_state
 
 
 def inspect(path: str) -> Candidate:
-    """Return what the chart in a directory or archive knows about its target. Raise `Rejected` if it is not a chart."""
+    """Return the target candidate of the chart in a directory or archive. Raise `Rejected` if it is not a chart."""
     chart_yaml = existing.files(Path(path))[_CHART]
     return metadata.inspect_chart(source.read_text(chart_yaml, f"{path}/{_CHART}").data)
 
 
 def is_named(path: str) -> bool:
-    """Whether a path is a folder or has the name of a chart archive."""
+    """Return whether a path is a directory or has the extension of a chart archive."""
     return path != "" and (Path(path).is_dir() or path.endswith((".tgz", ".tar.gz")))
 
 
 def as_it_runs(path: str, release: str | None, namespace: str | None) -> Baseline:
-    """The objects of the chart in a folder or archive as they run in a release.
+    """Render the chart in a directory or archive as the baseline of a Helm release.
 
-    Raises Rejected as `state` does, and if the release has no name or namespace.
+    Raise `Rejected` as `state` does, or if the release name or namespace is missing.
     """
     if release is None or namespace is None:
         existing.files(Path(path))
@@ -123,10 +124,10 @@ def _list_install_paths(meta: Mapping[str, Any]) -> list[tuple[str, ...]]:
     return [tuple(name.split(".")) for name in recompile.install_values(meta)]
 
 
-def _are_accepted(
+def _can_accept_values(
     values: Mapping[str, Any], built: Mapping[str, Any], files: Mapping[str, bytes], meta: Mapping[str, Any]
 ) -> bool:
-    """Return whether Helm certainly accepts the values for a compiled chart. If not, Helm decides and says why."""
+    """Return whether Helm is certain to accept the values for a compiled chart. Otherwise, Helm must validate them."""
     chart_schema = source.read_text(files.get(_SCHEMA) or b"{}", _SCHEMA).data
     return frozen.are_accepted(values, built, _list_install_paths(meta), chart_schema)
 
@@ -148,17 +149,19 @@ def _render_compiled_chart(
         if not file.startswith("templates/") or not file.endswith(".yaml") or file.endswith(_GUARDS):
             continue
         text = data.decode("utf-8", errors="replace")
-        made = render(text) if "{{" in text else text
-        if made is None:
+        rendered = render(text) if "{{" in text else text
+        if rendered is None:
             return None
-        objects += manifests.objects(f"{path}/{file}", made)
+        objects += manifests.objects(f"{path}/{file}", rendered)
     return objects
 
 
-def _with_causes(state: State, path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], target: Target) -> State:
-    """Adds the flags that the chart was built with, and what these flags and its patches changed.
+def _add_build_details(
+    state: State, path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], target: Target
+) -> State:
+    """Add the flags that the chart was built with, and the changes made by those flags and by its patches.
 
-    Returns the state unchanged if the chart cannot be compiled again.
+    Return the state unchanged if the chart cannot be recompiled.
     """
     try:
         chart = recompile.compiled(path, files, meta)
@@ -169,23 +172,23 @@ def _with_causes(state: State, path: str, files: Mapping[str, bytes], meta: Mapp
     renamed: dict[str, list[tuple[Any, str]]] = {}
     for use in named_in.uses(chart.values):
         if use.image in old_names:
-            by = images.flags_between(old_names[use.image], use.image, recompile.flags_of_images(chart.flags))
-            renamed.setdefault(by, []).append((use.path, use.image))
+            set_by = images.flags_between(old_names[use.image], use.image, recompile.flags_of_images(chart.flags))
+            renamed.setdefault(set_by, []).append((use.path, use.image))
     values, *install_sources = state.sources
     # values.yaml also contains the defaults
-    own = metadata.own(chart.values)
-    spans = {place: span for place, span in values.spans.items() if tree.at(own, place) is not None}
+    user_values = metadata.own(chart.values)
+    spans = {key_path: span for key_path, span in values.spans.items() if tree.at(user_values, key_path) is not None}
     return replace(
         state,
         values=schema.settled(effective(layer(install_sources), chart.values)),
-        sources=(values._replace(data=own, spans=spans), *install_sources),
+        sources=(values._replace(data=user_values, spans=spans), *install_sources),
         flags=recompile.flags(meta),
-        renamed=tuple(Source(by, {}, edits=tuple(edits)) for by, edits in renamed.items()),
+        renamed=tuple(Source(set_by, {}, edits=tuple(edits)) for set_by, edits in renamed.items()),
         marks=marks,
     )
 
 
-def _by_helm(path: str, values: Mapping[str, Any], target: Target) -> list[Mapping[str, Any]]:
+def _render_with_helm(path: str, values: Mapping[str, Any], target: Target) -> list[Mapping[str, Any]]:
     try:
         import helm_python
         from helm_python import _native
@@ -200,12 +203,12 @@ def _by_helm(path: str, values: Mapping[str, Any], target: Target) -> list[Mappi
     options = {"name": target.release, "namespace": target.namespace, "is_upgrade": True, "is_install": False}
     try:
         chart = Chart.load(path)
-        out = json.loads(_native.call_string("helm_render", chart._raw(), json.dumps(values), json.dumps(options)))
-        definitions = [(str(definition["filename"]), str(definition["data"])) for definition in chart.crds]
+        rendered = json.loads(_native.call_string("helm_render", chart._raw(), json.dumps(values), json.dumps(options)))
+        crds = [(str(crd["filename"]), str(crd["data"])) for crd in chart.crds]
     except helm_python.HelmError as error:
         reject("helm-refuses", f"Helm cannot render {path}: {' '.join(redact_text(str(error)).split())}", path)
     objects: list[Mapping[str, Any]] = []
-    for file, text in [*definitions, *sorted(out.items())]:
+    for file, text in [*crds, *sorted(rendered.items())]:
         if not file.endswith("NOTES.txt") and "/_" not in file:
             objects += manifests.objects(file, text)
     return objects

@@ -1,4 +1,4 @@
-"""Writes the differences between two states of a release as a comment in Markdown for pull requests."""
+"""Format the differences between two states of a Helm release as a Markdown comment for pull requests."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -15,40 +15,40 @@ from chartgen.values.user_text import block, code, plain, visible
 MAX_COMMENT = 64_000
 _MAX_PROBLEMS, _MAX_SENTENCE_LENGTH = 20, 1_500
 _CODE_SPAN = re.compile(r"`([^`]+)`")
-# findings that limit what a comparison is worth
+# findings that make a comparison less reliable
 _CAVEATS = ("no-merge-base", "no-release", "nothing-checked", "old-values-wrong")
 
 
 def markdown(difference: Difference, *, spelling: bool = False, findings: Sequence[Finding] = ()) -> str:
-    """The differences for a pull request: a table of objects, and the details of each one to unfold.
+    """Format the differences as a table of objects, with collapsible details for each changed object.
 
-    If it is too long for a comment on GitHub, details are left out, and a line says so.
+    Rows and details that exceed GitHub's comment size limit are omitted, with a notice.
     """
-    result, *more = summary(difference, spelling=spelling)
+    result, *notes = summary(difference, spelling=spelling)
     title = f"### {_escape(difference.old)} → {_escape(difference.new)}"
-    head = [title, "", *list_problems(findings), f"**{result}**", *map(format_sentence, more), ""]
+    head = [title, "", *list_problems(findings), f"**{result}**", *map(format_sentence, notes), ""]
     for advice in worst_first(difference.advice):
-        words = advice.words or WORDS[advice.consequence]
-        head += [f"**Consul, {format_sentence(advice.about)}: {words}.** {format_sentence(advice.reason)}", ""]
+        label = advice.words or WORDS[advice.consequence]
+        head += [f"**Consul, {format_sentence(advice.about)}: {label}.** {format_sentence(advice.reason)}", ""]
         head += [line for number, step in enumerate(advice.steps, 1) for line in _format_step(number, step)]
         head += ["", f"<sub>{advice.source}</sub>", ""]
     impacts = worst_first(difference.shown(spelling=spelling))
-    details = [_folded(impact, spelling) for impact in impacts if impact.change.what == "changed"]
-    room = MAX_COMMENT - len("\n".join(head))
-    left_out = []
+    details = [_format_details(impact, spelling) for impact in impacts if impact.change.what == "changed"]
+    remaining = MAX_COMMENT - len("\n".join(head))
+    omitted = []
     if impacts:
-        table = [_row(impact) for impact in impacts]
-        rows = _fitting(table, room)
+        table = [_format_row(impact) for impact in impacts]
+        rows = _select_fitting(table, remaining)
         if len(rows) < len(table):
-            left_out.append(counted(len(table) - len(rows)))
-        room -= len("\n".join(rows))
+            omitted.append(counted(len(table) - len(rows)))
+        remaining -= len("\n".join(rows))
         head += ["| | object | what happens | from |", "|---|---|---|---|", *rows, ""]
-    fitting = _fitting(details, room)
+    fitting = _select_fitting(details, remaining)
     if len(fitting) < len(details):
-        left_out.append(f"the details of {counted(len(details) - len(fitting))}")
-    if left_out:
+        omitted.append(f"the details of {counted(len(details) - len(fitting))}")
+    if omitted:
         fitting.append(
-            f"This is too long for a comment on GitHub. Left out: {', '.join(left_out)}. Run `chartgen diff` in a terminal to "
+            f"This is too long for a comment on GitHub. Left out: {', '.join(omitted)}. Run `chartgen diff` in a terminal to "
             "see everything."
         )
     return "\n".join([*head, *fitting]).rstrip("\n") + "\n"
@@ -74,10 +74,10 @@ def list_problems(findings: Sequence[Finding]) -> list[str]:
 
 
 def format_sentence(text: str) -> str:
-    """Escape a sentence that may quote users' values. Its `code spans` stay; other markup and mentions have no effect."""
+    """Escape a sentence that may quote users' values, keeping `code spans` and disabling other markup and mentions."""
     pieces = _CODE_SPAN.split(truncate(text, _MAX_SENTENCE_LENGTH).replace("\n", " "))
     # a code span that touches the previous one would merge with it, and expose its content
-    return "".join(code(piece) if number % 2 else _escape(piece) or " " for number, piece in enumerate(pieces)).strip()
+    return "".join(code(piece) if index % 2 else _escape(piece) or " " for index, piece in enumerate(pieces)).strip()
 
 
 def format_cell(text: str) -> str:
@@ -86,7 +86,7 @@ def format_cell(text: str) -> str:
 
 
 def truncate(text: str, length: int) -> str:
-    """Cut a text to at most this many characters."""
+    """Truncate a string to at most `length` characters, ending in an ellipsis if it was cut."""
     return text if len(text) <= length else f"{text[: length - 1]}…"
 
 
@@ -106,38 +106,38 @@ def _format_step(number: int, step: Step) -> Iterator[str]:
     yield from (" " * len(f"{number}. ") + line for line in details)
 
 
-def _row(impact: Impact) -> str:
+def _format_row(impact: Impact) -> str:
     change = impact.change
-    of_fields = dict.fromkeys(cause for field in change.fields if field.meaning for cause in field.causes)
-    causes = _escape(causes_text(change.causes or of_fields))
+    field_causes = dict.fromkeys(cause for field in change.fields if field.meaning for cause in field.causes)
+    causes = _escape(causes_text(change.causes or field_causes))
     reason = format_cell(impact.effects[0].reason)
-    what = f"**{WORDS[impact.consequence]}**" + (f": {reason}" if reason else "")
-    return f"| {change.what} | {_escape(change.title)} | {what} | {causes} |"
+    outcome = f"**{WORDS[impact.consequence]}**" + (f": {reason}" if reason else "")
+    return f"| {change.what} | {_escape(change.title)} | {outcome} | {causes} |"
 
 
-def _fitting(texts: Iterable[str], room: int) -> list[str]:
-    """The texts that fit into so many characters."""
+def _select_fitting(blocks: Iterable[str], remaining: int) -> list[str]:
+    """Return the blocks that fit into `remaining` characters, skipping those that are too long."""
     fitting = []
-    for text in texts:
-        if len(text) < room:
+    for text in blocks:
+        if len(text) < remaining:
             fitting.append(text)
-            room -= len(text) + 1
+            remaining -= len(text) + 1
     return fitting
 
 
-def _folded(impact: Impact, spelling: bool) -> str:
+def _format_details(impact: Impact, spelling: bool) -> str:
     change = impact.change
     title = f"<details><summary>{escape(visible(change.title))}: {WORDS[impact.consequence]}</summary>"
-    ways: list[str] = []
+    workarounds: list[str] = []
     for effect in impact.effects:
         if effect.way:
-            ways.append(f"{format_sentence(effect.reason)}. Workaround: {format_sentence(effect.way)}.\n")
-            ways += [*block(effect.commands, "sh"), ""] if effect.commands else []
+            workarounds.append(f"{format_sentence(effect.reason)}. Workaround: {format_sentence(effect.way)}.\n")
+            workarounds += [*block(effect.commands, "sh"), ""] if effect.commands else []
     body: list[str] = []
-    for each in change.fields:
-        if spelling or each.meaning:
-            cause = causes_text(each.causes)
-            body.append(f"@@ {each.place}{f'  # {cause}' if cause else ''} @@")
-            body += lines_between(each.old, each.new)
+    for field in change.fields:
+        if spelling or field.meaning:
+            cause = causes_text(field.causes)
+            body.append(f"@@ {field.place}{f'  # {cause}' if cause else ''} @@")
+            body += lines_between(field.old, field.new)
     lines = block(body or ["only the formatting differs"], "diff")
-    return "\n".join([title, "", *ways, *lines, "", "</details>", ""])
+    return "\n".join([title, "", *workarounds, *lines, "", "</details>", ""])

@@ -1,6 +1,7 @@
-"""Finds a change of Consul version between two states: of the chart's templates and CRDs, or of the images that run.
+"""Detect a Consul version change between two states, in the chart's templates and CRDs or in the running images.
 
-Pinned images stay the same when the chart moves to another Consul version, so the images alone do not show every change.
+Pinned images stay the same when the chart moves to another Consul version, so the images alone do not show every
+change.
 """
 
 from collections.abc import Iterator, Sequence

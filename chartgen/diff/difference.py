@@ -1,6 +1,6 @@
-"""The differences between two states of a release, what an upgrade does, and both as data.
+"""The differences between two states of a Helm release and their impact, with a summary and a JSON form.
 
-`text` writes them for a terminal, `comment` for pull requests.
+`text` formats them for a terminal, and `comment` for pull requests.
 """
 
 import difflib
@@ -28,7 +28,7 @@ WORDS: Mapping[Consequence, str] = {
     "reloads": "no restart",
     "nothing": "nothing happens",
 }
-# the same, after "the upgrade"
+# the same labels, phrased to follow "the upgrade"
 _UPGRADE: Mapping[Consequence, str] = {
     "refused": "is refused",
     "loses-data": "loses data",
@@ -42,8 +42,11 @@ _MAX_LINES = 60
 
 @dataclass(frozen=True, slots=True)
 class Difference:
-    """The result of a comparison: the names of both states, the changes with their effects on Kubernetes and on Consul, the part
-    of the chart's version that must increase, and the flags that differ."""
+    """The result of a comparison.
+
+    It holds the names of both states, the impact on Kubernetes, the advice for Consul, the required chart version bump,
+    and the build flags that differ.
+    """
 
     old: str
     new: str
@@ -58,16 +61,18 @@ class Difference:
 
     @property
     def harm(self) -> str:
-        """What is harmful about an upgrade, with its reason; "" if nothing is."""
-        of_consul = (each.reason for each in self.advice if each.consequence in HARMFUL)
-        of_objects = (
-            f"{each.change.title}: {each.effects[0].reason}" for each in self.impacts if each.consequence in HARMFUL
+        """The first reason why the upgrade is harmful; "" if it is not."""
+        consul_reasons = (advice.reason for advice in self.advice if advice.consequence in HARMFUL)
+        object_reasons = (
+            f"{impact.change.title}: {impact.effects[0].reason}"
+            for impact in self.impacts
+            if impact.consequence in HARMFUL
         )
-        return next(chain(of_consul, of_objects), "")
+        return next(chain(consul_reasons, object_reasons), "")
 
     @property
     def stops(self) -> tuple[str, ...]:
-        """The releases of Consul to upgrade to one by one; none if one upgrade is enough."""
+        """The Consul versions to upgrade to, in order; empty if one upgrade is enough."""
         return tuple(step.consul for advice in self.advice for step in advice.steps if step.consul)
 
     @property
@@ -76,7 +81,7 @@ class Difference:
         return not self.advice and self.bump != "major"
 
     def shown(self, *, spelling: bool) -> tuple[Impact, ...]:
-        """The changes to show: all of them, or without `spelling` those that do more than change the formatting."""
+        """Return the impacts to display. Harmless formatting-only changes are included only with `spelling`."""
         return tuple(
             impact
             for impact in self.impacts
@@ -85,15 +90,15 @@ class Difference:
 
 
 def summary(difference: Difference, *, spelling: bool = False) -> list[str]:
-    """The result in a few lines."""
+    """Summarize the result in a few lines."""
     shown = difference.shown(spelling=spelling)
     has_result = shown or difference.advice
-    lines = [_result(difference, shown) if has_result else "No differences that affect the cluster."]
+    lines = [_format_result(difference, shown) if has_result else "No differences that affect the cluster."]
     if hidden := len(difference.impacts) - len(shown):
-        verb, them = ("differs", "it") if hidden == 1 else ("differ", "them")
-        lines.append(f"{counted(hidden)} {verb} only in formatting; --spelling shows {them}.")
+        verb, pronoun = ("differs", "it") if hidden == 1 else ("differ", "them")
+        lines.append(f"{counted(hidden)} {verb} only in formatting; --spelling shows {pronoun}.")
     if difference.flags:
-        lines.append(f"Built with different flags: {', '.join(map(_flag, difference.flags))}.")
+        lines.append(f"Built with different flags: {', '.join(map(_format_flag, difference.flags))}.")
     if explanation := _explain_placeholders(difference):
         lines.append(explanation)
     return lines
@@ -120,35 +125,36 @@ def group_version_steps(advice: Sequence[Advice]) -> Iterator[tuple[str, list[St
 
 
 def counted(count: int) -> str:
+    """Format a number of objects, such as "2 objects"."""
     return "1 object" if count == 1 else f"{count} objects"
 
 
-def _result(difference: Difference, shown: Sequence[Impact]) -> str:
-    """Such as "2 objects changed, 1 added. The upgrade restarts pods. The chart needs a new minor version."."""
+def _format_result(difference: Difference, shown: Sequence[Impact]) -> str:
+    """Format the number of changed objects, the consequence and the version bump, one sentence each."""
     counts = Counter(impact.change.what for impact in shown)
     parts = [f"{counts[what]} {what}" for what in ("changed", "added", "removed") if counts[what]]
     if parts:
         number, what = parts[0].split()
         parts[0] = f"{counted(int(number))} {what}"
     worst = difference.consequence
-    of_consul = [each.words or _UPGRADE[worst] for each in difference.advice if each.consequence == worst]
-    of_kubernetes = [_UPGRADE[worst] for impact in difference.impacts if impact.consequence == worst]
-    *others, last = dict.fromkeys((*of_consul, *of_kubernetes))
+    consul_labels = [advice.words or _UPGRADE[worst] for advice in difference.advice if advice.consequence == worst]
+    kubernetes_labels = [_UPGRADE[worst] for impact in difference.impacts if impact.consequence == worst]
+    *others, last = dict.fromkeys((*consul_labels, *kubernetes_labels))
     sentences = [", ".join(parts), f"The upgrade {', '.join(others)}{' and ' if others else ''}{last}"]
     if difference.bump:
         sentences.append(f"The chart needs a new {difference.bump} version")
     return " ".join(f"{sentence}." for sentence in sentences if sentence)
 
 
-def _flag(flag: Flag) -> str:
+def _format_flag(flag: Flag) -> str:
     if not flag.old and not flag.new:
         return f"{flag.name} {'no → yes' if flag.old is None else 'yes → no'}"
     old, new = (" ".join(map(shortened, value.split())) if value is not None else "none" for value in flag[1:])
     return f"{flag.name} {old} → {new}"
 
 
-def _lines(value: Any) -> list[str]:
-    """A value as lines that can be compared. JSON in a text is indented, and a list has a line for each item."""
+def _split_lines(value: Any) -> list[str]:
+    """Split a value into lines for diffing. A JSON string is indented, and each list item starts a line."""
     if value is None:
         return []
     if isinstance(value, str):
@@ -164,29 +170,30 @@ def _lines(value: Any) -> list[str]:
 
 
 def lines_between(old: Any, new: Any) -> list[str]:
-    """The lines that differ, with a few lines of context."""
-    found = difflib.unified_diff(_lines(old), _lines(new), lineterm="", n=_CONTEXT_LINES)
+    """Return the lines of a unified diff, with a few lines of context and a limited length."""
+    diff = difflib.unified_diff(_split_lines(old), _split_lines(new), lineterm="", n=_CONTEXT_LINES)
     # the first three lines are headings
-    lines = ["⋯" if line.startswith("@@") else line for line in [*found][3:]]
+    lines = ["⋯" if line.startswith("@@") else line for line in [*diff][3:]]
     if len(lines) > _MAX_LINES:
         return [*lines[:_MAX_LINES], f"⋯ {len(lines) - _MAX_LINES} more lines"]
     return lines or ["(only line ends and spaces differ)"]
 
 
 def causes_text(causes: Iterable[Cause]) -> str:
+    """Format causes as a comma-separated list."""
     # patches and flags have no path
-    named = (f"{dotted(cause.path)} ({cause.set_by})" if cause.path else cause.set_by for cause in causes)
-    return ", ".join(named)
+    labels = (f"{dotted(cause.path)} ({cause.set_by})" if cause.path else cause.set_by for cause in causes)
+    return ", ".join(labels)
 
 
 def data(difference: Difference) -> dict[str, Any]:
-    """The differences as data (schema/answers/diff.schema.json), including those that are only formatting."""
+    """Serialize the differences (schema/answers/diff.schema.json), including formatting-only ones."""
     return {
         "old": difference.old,
         "new": difference.new,
         "consequence": difference.consequence,
         "bump": difference.bump,
-        "changes": [_change(impact) for impact in difference.impacts],
+        "changes": [_serialize_impact(impact) for impact in difference.impacts],
         "consul": [_serialize_advice(advice) for advice in worst_first(difference.advice)],
         "flags": [{"flag": flag.name, "old": flag.old, "new": flag.new} for flag in difference.flags],
     }
@@ -201,34 +208,34 @@ def _serialize_advice(advice: Advice) -> dict[str, Any]:
     }
 
 
-def _change(impact: Impact) -> dict[str, Any]:
+def _serialize_impact(impact: Impact) -> dict[str, Any]:
     change = impact.change
     return {
         **{key: getattr(change, key) for key in ("what", "kind", "namespace", "name", "weight")},
         "consequence": impact.consequence,
         "effects": [
             {
-                "consequence": each.consequence,
-                "path": FieldChange(each.path, None, None).place,
-                "reason": each.reason,
-                "way": each.workaround,
-                "source": each.source,
+                "consequence": effect.consequence,
+                "path": FieldChange(effect.path, None, None).place,
+                "reason": effect.reason,
+                "way": effect.workaround,
+                "source": effect.source,
             }
-            for each in impact.effects
+            for effect in impact.effects
         ],
-        "causes": _cause_data(change.causes),
+        "causes": _serialize_causes(change.causes),
         "fields": [
             {
-                "path": each.place,
-                "old": each.old,
-                "new": each.new,
-                "weight": each.weight,
-                "causes": _cause_data(each.causes),
+                "path": field.place,
+                "old": field.old,
+                "new": field.new,
+                "weight": field.weight,
+                "causes": _serialize_causes(field.causes),
             }
-            for each in change.fields
+            for field in change.fields
         ],
     }
 
 
-def _cause_data(causes: Iterable[Cause]) -> list[dict[str, str]]:
+def _serialize_causes(causes: Iterable[Cause]) -> list[dict[str, str]]:
     return [{"path": dotted(cause.path), "setBy": cause.set_by} for cause in causes]

@@ -1,4 +1,4 @@
-"""Decides whether a comparison fails `--fail-on`. What could not be compared fails at every level."""
+"""Decide whether a comparison fails `--fail-on`. A comparison that could not be made fails at every level."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -31,7 +31,7 @@ def reaches_level(level: str, consequence: Consequence, *, is_changed: bool) -> 
 
 
 def find_gaps(state: State, paths: Sequence[str]) -> Iterator[Finding]:
-    """Yield an error for each reason why a state, read from these paths, cannot be trusted to show what runs or will run."""
+    """Yield an error for each reason why a state, read from these paths, may not show what runs or will run."""
     blank = [path for path in paths if _is_blank(path)]
     # an empty layer is common; an empty pipe, or nothing but empty files, means that a command failed
     empty = blank if blank == list(paths) else [path for path in blank if files.is_pipe(path)]
@@ -52,7 +52,7 @@ def select_errors(findings: Sequence[Finding]) -> tuple[Finding, ...]:
 
 
 def report_old_error(error: Finding, since: str) -> Finding:
-    """Report an error at a git revision. Its location becomes part of the message, because today's file has other lines."""
+    """Report an error at a git revision. Its location goes into the message, because the lines may have moved."""
     location = f"{error.spans[0]}: " if error.spans else ""
     return Finding("cannot-compare", f"cannot compare with {since}: {location}{error.message}")
 

@@ -1,4 +1,4 @@
-"""Groups the charts that a branch changes: those that change in the same way are one row of a table, the worst first."""
+"""Group the charts that a branch changes. Charts with the same change share a table row, most severe first."""
 
 import json
 import re
@@ -23,16 +23,16 @@ _OUTCOMES = {
     "wrong": "has errors",
     "unknown": "cannot be compared",
 }
-# how many charts and settings a row names
+# the maximum number of charts and of values listed in a row
 _NAMES, _SETTINGS = 3, 3
 _MAX_SETTING_LENGTH = 160
 
 
 class ChartChange(NamedTuple):
-    """How a chart of chartgen.yaml changes.
+    """The change to one chart of chartgen.yaml.
 
-    `settings` are the values that differ, such as `server.replicas: 3 → 5`. `details` is the difference in the output format.
-    `old_name` is set if the chart replaces a removed one with the same values files.
+    `settings` are the values that differ, such as `server.replicas: 3 → 5`. `details` is the difference in the output
+    format. `old_name` is set if the chart replaces a removed one with the same values files.
     """
 
     name: str
@@ -55,8 +55,8 @@ class ChartChange(NamedTuple):
 
 def summarize(name: str, difference: Difference, changed_settings: tuple[str, ...]) -> ChartChange:
     """Reduce the difference of a chart to what its row needs."""
-    words, harm = WORDS[difference.consequence], difference.harm
-    verdict, version = f"{words}: {harm}" if harm else words, difference.bump or "the same"
+    label, harm = WORDS[difference.consequence], difference.harm
+    verdict, version = f"{label}: {harm}" if harm else label, difference.bump or "the same"
     is_changed = gate.has_changes(difference)
     return ChartChange(name, "changed", difference.consequence, is_changed, verdict, version, changed_settings)
 
@@ -68,17 +68,18 @@ def abbreviate(since: str) -> str:
 
 
 def settings(new: State, old: State) -> tuple[str, ...]:
+    """Format each value that differs, such as `server.replicas: 3 → 5`, with secrets redacted."""
     before, after = old.values or {}, new.values or {}
-    shown = partial(json.dumps, ensure_ascii=False)
+    to_json = partial(json.dumps, ensure_ascii=False)
     return tuple(
-        f"{dotted(path)}: {' → '.join(map(shown, redact_change(tree.at(before, path), value, path)))}"
+        f"{dotted(path)}: {' → '.join(map(to_json, redact_change(tree.at(before, path), value, path)))}"
         for path, value in tree.leaves(tree.different(after, before)).items()
         if path
     )
 
 
 def grouped(charts: Sequence[ChartChange]) -> list[list[ChartChange]]:
-    """The charts that change in the same way, the worst first."""
+    """Group the charts that change in the same way, most severe first."""
     groups: dict[Any, list[ChartChange]] = {}
     for chart in charts:
         groups.setdefault((chart.what, chart.outcome, chart.version, chart.settings), []).append(chart)
@@ -90,7 +91,7 @@ def _rank(chart: ChartChange) -> int:
 
 
 def rows(charts: Sequence[ChartChange]) -> Iterator[tuple[str, str, str, str]]:
-    """(charts, what happens, settings, version) of each group."""
+    """Yield the chart names, outcome, changed values and version bump of each group."""
     for group in grouped(charts):
         names = ", ".join(chart.name for chart in group[:_NAMES])
         more = f" and {len(group) - _NAMES} more" if len(group) > _NAMES else ""
@@ -101,7 +102,7 @@ def rows(charts: Sequence[ChartChange]) -> Iterator[tuple[str, str, str, str]]:
 
 
 def markdown(charts: Sequence[ChartChange], findings: Sequence[Finding], since: str) -> str:
-    """Format the table as a pull request comment, with the details of one chart of each group, as far as they fit."""
+    """Format the table as a pull request comment, with the details of one chart per group as far as they fit."""
     if not charts and any_error(findings):
         return comment.format_failure(findings)
     problems = "".join(f"{line}\n" for line in comment.list_problems(findings))
@@ -111,24 +112,25 @@ def markdown(charts: Sequence[ChartChange], findings: Sequence[Finding], since: 
     text = f"### {count}\n\n{problems}| charts | what happens | because of | new version |\n|---|---|---|---|\n"
     command = f"chartgen diff --changed-since {shlex.quote(since)}"
     table = [*rows(charts)]
-    for number, (names, outcome, why, version) in enumerate(table):
-        cells = (plain(names), f"**{comment.format_cell(outcome)}**", code_in_cell(why) if why else "", version)
+    for index, (names, outcome, cause, version) in enumerate(table):
+        cells = (plain(names), f"**{comment.format_cell(outcome)}**", code_in_cell(cause) if cause else "", version)
         row = f"| {' | '.join(cells)} |\n"
         if len(text) + len(row) > comment.MAX_COMMENT:
             return (
-                f"{text}\n{len(table) - number} more rows do not fit into a comment. {code(command)} prints them all.\n"
+                f"{text}\n{len(table) - index} more rows do not fit into a comment. {code(command)} prints them all.\n"
             )
         text += row
     for first, *_ in grouped(charts):
         if first.details is not None:
-            folded = f"\n<details><summary>{plain(first.name)}</summary>\n\n{first.details}\n</details>\n"
-            if len(text) + len(folded) > comment.MAX_COMMENT:
+            details = f"\n<details><summary>{plain(first.name)}</summary>\n\n{first.details}\n</details>\n"
+            if len(text) + len(details) > comment.MAX_COMMENT:
                 return f"{text}\n{code(f'{command} --chart {first.name} -v')} has the details.\n"
-            text += folded
+            text += details
     return text
 
 
 def data(charts: Sequence[ChartChange]) -> list[dict[str, Any]]:
+    """Serialize the chart changes for JSON output."""
     return [
         {
             "name": chart.name,

@@ -1,4 +1,4 @@
-"""Compiles a chart again from what it contains: its values, the flags of its build, and its patches."""
+"""Recompile a chart from the values, build flags and patches that it contains."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -20,9 +20,9 @@ IMAGE_FLAGS = ("--mirror", "--digests")
 
 
 def compiled(path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], baseline: Baseline | None = None) -> Chart:
-    """Compiles the chart with these files again. `meta` is its Chart.yaml, and `path` its name in findings.
+    """Recompile a chart from its files. `meta` is its Chart.yaml, and `path` is its name in findings.
 
-    With a `baseline`, the objects are written as there. Raises Rejected if the chart cannot be compiled.
+    With a `baseline`, equivalent objects keep the baseline's formatting. Raise `Rejected` on errors.
     """
     values = source.read_text(files.get("values.yaml") or b"{}", f"{path}/values.yaml").data
     build_flags = flags(meta)
@@ -39,7 +39,7 @@ def compiled(path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], bas
         about={key: meta.get(key) for key in metadata.ABOUT},
         alterations=Alterations(
             Renaming(known=metadata.renamed_in(annotations), known_flags=image_flags) if image_flags else None,
-            _patches(path, files),
+            _read_patches(path, files),
             baseline,
         ),
     )
@@ -48,38 +48,38 @@ def compiled(path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], bas
 
 
 def flags(meta: Mapping[str, Any]) -> tuple[str, ...]:
-    """The flags of `chartgen build` in a Chart.yaml, with their arguments."""
+    """Return the `chartgen build` flags recorded in a Chart.yaml, with their arguments."""
     return tuple(str(part(meta, "annotations").get(metadata.FLAGS) or "").split())
 
 
 def install_values(meta: Mapping[str, Any]) -> tuple[str, ...]:
-    """The settings that users of the chart can change at the installation."""
+    """Return the keys of the chart's install-time values."""
     return tuple(pairs(flags(meta)).get("--late", "").split())
 
 
 def flags_of_images(build_flags: tuple[str, ...]) -> tuple[str, ...]:
-    """The flags that change the names of images, with their arguments."""
+    """Return the flags that rewrite image names, with their arguments."""
     arguments = pairs(build_flags)
     return tuple(word for flag in IMAGE_FLAGS if flag in arguments for word in (flag, arguments[flag]))
 
 
 def pairs(build_flags: tuple[str, ...]) -> dict[str, str]:
-    """The arguments of each flag, separated by spaces; "" for a flag without arguments."""
-    found: dict[str, str] = {}
+    """Map each flag to its space-separated arguments, or to "" if it has none."""
+    arguments: dict[str, str] = {}
     flag = ""
     for word in build_flags:
         if word.startswith("--"):
             flag = word
-            found.setdefault(flag, "")
+            arguments.setdefault(flag, "")
         elif flag:
-            found[flag] = f"{found[flag]} {word}".strip()
-    return found
+            arguments[flag] = f"{arguments[flag]} {word}".strip()
+    return arguments
 
 
-def _patches(path: str, files: Mapping[str, bytes]) -> tuple[Patches, ...]:
-    """The patches in a chart, in order. Raises Rejected if they cannot be read."""
-    found: list[Patches] = []
-    while (name := f"{PATCHES}/{len(found) + 1}.yaml") in files:
+def _read_patches(path: str, files: Mapping[str, bytes]) -> tuple[Patches, ...]:
+    """Read the patch files stored in a chart, in order. Raise `Rejected` if one is invalid."""
+    patch_files: list[Patches] = []
+    while (name := f"{PATCHES}/{len(patch_files) + 1}.yaml") in files:
         text = files[name].decode("utf-8", errors="replace")
-        found.append(patches.of(source.read_text(files[name], f"{path}/{name}"), text))
-    return tuple(found)
+        patch_files.append(patches.of(source.read_text(files[name], f"{path}/{name}"), text))
+    return tuple(patch_files)

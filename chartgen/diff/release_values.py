@@ -1,4 +1,7 @@
-"""Advice for a Helm release with values that the new chart rejects. `helm upgrade` reuses them unless it gets others."""
+"""Advice for a Helm release whose values the new chart rejects.
+
+`helm upgrade` reuses the release's values unless it is given others.
+"""
 
 import json
 import shlex
@@ -15,7 +18,7 @@ from chartgen.values import tree
 
 
 def advise_on_rejected_values(new: State, *, is_harmful: bool) -> Advice:
-    """Explain how to upgrade without the rejected values. The command is withheld if the upgrade `is_harmful` anyway."""
+    """Explain how to upgrade without the rejected values. Omit the command if the upgrade `is_harmful` anyway."""
     keys = ", ".join(map(dotted, new.rejected_keys))
     if is_harmful or not charts.is_named(new.name):
         return create_advice("rejected-values", keys=keys)

@@ -1,4 +1,4 @@
-"""Completes advice with what only the compared states know: the new values, and the command that prints a runbook."""
+"""Complete advice with details from the compared states: the new values, and the command that prints a runbook."""
 
 import json
 import shlex
@@ -46,10 +46,10 @@ def _complete_step(step: Step, old: State, new: State, earlier: str) -> Step:
 
 
 def _resolve_copy(edit: ValueEdit, old: State, new: State) -> Iterator[ValueEdit]:
-    """Spell out an edit that copies from the new values, if these are known.
+    """Expand an edit that copies from the new values into concrete edits, if those values are known.
 
-    Of a section, only booleans and references to Secrets matter for a step; the last upgrade applies the rest. Options in
-    extraConfig are never spelled out, as they may be secret.
+    Within a section, only booleans and Secret references matter for a step; the last upgrade applies the rest. Options
+    in extraConfig are never expanded, because they may be secret.
     """
     if edit.action != "copy" or new.values is None or ".extraConfig." in edit.key:
         yield edit
@@ -62,7 +62,7 @@ def _resolve_copy(edit: ValueEdit, old: State, new: State) -> Iterator[ValueEdit
     running: Any = tree.at(schema.defaults() if old.values is None else old.values, path) or {}
     changed = tree.leaves(tree.different(value, running), path)
     if old.values is None:
-        # a value that returns to its default cannot be named
+        # without the old values, those that return to their defaults cannot be listed
         yield edit
     for key, item in changed.items():
         if isinstance(item, bool) or key[-1] in ("secretName", "secretKey"):
@@ -80,7 +80,7 @@ def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: State) -> Step:
         reminder = "If the running chart was built with options such as --patches or --late, add them to this command:"
         text = f"{text.removesuffix(':')}. {reminder}"
     flags = [word for edit in edits for word in ("--set-json", f"{edit.key}={json.dumps(edit.value)}")]
-    # the runbook says itself what is unknown
+    # the runbook itself reports what is unknown
     location = ["--consul", old.target.consul] if old.target.is_known("consul") else []
     location += ["--release", release] if old.target.is_known("release") else []
     location += ["--namespace", namespace] if old.target.is_known("namespace") else []

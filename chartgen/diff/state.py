@@ -15,8 +15,10 @@ Kind = Literal["values", "chart", "manifests"]
 
 
 class Flag(NamedTuple):
-    """A flag of `chartgen build` that differs between two states, with its arguments: None if the flag was not used, "" if it
-    has no argument."""
+    """A `chartgen build` flag that differs between two states.
+
+    `old` and `new` are its arguments: None if the flag was not used, "" if it has no argument.
+    """
 
     name: str
     old: str | None
@@ -25,11 +27,11 @@ class Flag(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """The objects of a release. For values and for charts of chartgen, also the effective values and where they were set.
+    """The objects of a Helm release and, for values and compiled charts, the effective values and their sources.
 
-    - `templates` has the chart's file for each object, if the values were compiled here.
+    - `templates` has the chart's file for each object, if the state was compiled from values.
     - `chart` and `version` are the name and version of a chart.
-    - `flags` are the flags of `chartgen build` that made the chart; None if chartgen did not make it.
+    - `flags` are the `chartgen build` flags of the chart; None if chartgen did not build it.
     - `renamed` are the values that these flags changed (`--mirror`, `--digests`).
     - `marks` are the fields that patches and flags changed, by object. The mark of a removed object has no path.
     - `target` is the Helm release that the objects belong to, with the Consul version of this state.

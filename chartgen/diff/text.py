@@ -1,7 +1,7 @@
-"""Writes the differences between two states of a release for a terminal.
+"""Format the differences between two states of a Helm release for a terminal.
 
-First comes the answer in a few lines, then what to do before and after the upgrade, then a line for each object. The fields that
-differ come with `details`, or for the objects that are named.
+The output has a short summary, the steps before and after the upgrade, and a line for each object. Changed fields are
+shown with `details`, or for the selected objects.
 """
 
 import json
@@ -24,7 +24,7 @@ _SIGN_COLOURS = {"added": "32", "removed": "31", "changed": "33"}
 _SAME = {"spelling": " (different formatting)", "stored": " (the same to the API server)", "meaning": ""}
 _MAX_INLINE = 60
 _MAX_TITLE = 72
-# how many harmful changes, effects that need an operator, and workloads the answer names
+# the maximum number of harmful changes, effects that need an operator, and workloads in the summary
 _MAX_HARMS, _MAX_WARNINGS, _MAX_WORKLOADS = 2, 3, 3
 
 
@@ -37,41 +37,41 @@ def text(
     colour: bool = False,
     width: int = 120,
 ) -> str:
-    """The differences for a terminal, the worst ones first.
+    """Format the differences for a terminal, most severe first.
 
-    `details` adds the fields that differ and the sources. `objects` are names such as `Service/consul-ui`, or globs, of objects
-    whose fields are shown in any case.
+    `details` adds the changed fields and the documentation sources. `objects` are names such as `Service/consul-ui`, or
+    globs, of objects whose fields are always shown.
     """
     paint = painter(colour)
     result, *notes = summary(difference, spelling=spelling)
     impacts = worst_first(difference.shown(spelling=spelling))
-    full = [impact for impact in impacts if details or _is_named(impact.change, objects)]
-    short = [impact for impact in impacts if impact not in full]
-    if any(impact.change.what == "changed" for impact in short):
+    detailed = [impact for impact in impacts if details or _is_selected(impact.change, objects)]
+    brief = [impact for impact in impacts if impact not in detailed]
+    if any(impact.change.what == "changed" for impact in brief):
         notes.insert(0, "-v shows the fields that differ, and --object NAME those of one object.")
     blocks = [
-        [paint(result, "1"), *_answer(impacts, paint)],
+        [paint(result, "1"), *_format_highlights(impacts, paint)],
         *(
-            [*_advice_lines(each, paint, details)]
-            for each in worst_first(difference.advice)
-            if details or not each.release
+            [*_format_advice(advice, paint, details)]
+            for advice in worst_first(difference.advice)
+            if details or not advice.release
         ),
         *([] if details else _format_version_steps(difference.advice, paint)),
-        [*_rows(short, paint)],
-        *([*_object_lines(impact, spelling, paint, width)] for impact in full),
+        [*_format_rows(brief, paint)],
+        *([*_format_object(impact, spelling, paint, width)] for impact in detailed),
         notes,
     ]
     return "\n\n".join("\n".join(lines) for lines in blocks if lines) + "\n"
 
 
-def _is_named(change: Change, names: Collection[str]) -> bool:
-    """Whether a change is of an object with one of these names, with or without its kind."""
-    of_object = (change.title.lower(), change.name.lower())
-    return any(fnmatchcase(each, name.lower()) for name in names for each in of_object)
+def _is_selected(change: Change, names: Collection[str]) -> bool:
+    """Return whether one of the names or globs matches the changed object, with or without its kind."""
+    object_names = (change.title.lower(), change.name.lower())
+    return any(fnmatchcase(candidate, name.lower()) for name in names for candidate in object_names)
 
 
-def _answer(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
-    """What is refused or lost, with its workaround, what needs an operator, and the pods that restart."""
+def _format_highlights(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
+    """Yield the harmful changes with their workarounds, the effects that need an operator, and the pod restarts."""
     harmful = [impact for impact in impacts if impact.consequence in HARMFUL]
     for impact in harmful[:_MAX_HARMS]:
         yield f"  {paint('!', _COLOURS[impact.consequence])} {impact.change.title}: {impact.effects[0].reason}"
@@ -99,7 +99,7 @@ def _answer(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
         yield f"  {paint('→', _COLOURS['restarts'])} also the pods of {others}"
 
 
-def _advice_lines(advice: Advice, paint: Paint, details: bool) -> Iterator[str]:
+def _format_advice(advice: Advice, paint: Paint, details: bool) -> Iterator[str]:
     yield f"{paint(advice.about, '1')}: {paint(advice.words or WORDS[advice.consequence], _COLOURS[advice.consequence])}"
     yield f"  {visible(advice.reason)}"
     for number, step in enumerate(advice.steps, 1):
@@ -127,70 +127,70 @@ def _format_workaround(effect: Effect, indent: str, paint: Paint) -> Iterator[st
         yield from (f"{indent}  {visible(command)}" for command in effect.commands)
 
 
-def _rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
+def _format_rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
     titles = [f"{_SIGNS[impact.change.what]} {impact.change.title}" for impact in impacts]
     width = min(max(map(len, titles), default=0), _MAX_TITLE)
     for impact, title in zip(impacts, titles, strict=True):
         change = impact.change
-        fields = [each for each in change.fields if each.meaning]
-        words = paint(f"{WORDS[impact.consequence]:<{len(WORDS['nothing'])}}", _COLOURS[impact.consequence])
-        only = ""
+        fields = [field for field in change.fields if field.meaning]
+        label = paint(f"{WORDS[impact.consequence]:<{len(WORDS['nothing'])}}", _COLOURS[impact.consequence])
+        inline_field = ""
         if len(fields) == 1 and _is_short(fields[0]) and len(fields[0].place) < _MAX_INLINE:
-            only = f"  {_field(fields[0], paint)}"
-        causes = change.causes or dict.fromkeys(cause for each in fields for cause in each.causes)
-        yield f"{paint(f'{title:<{width}}', _SIGN_COLOURS[change.what])}  {words}{only}{_comment(causes, paint)}".rstrip()
+            inline_field = f"  {_format_field(fields[0], paint)}"
+        causes = change.causes or dict.fromkeys(cause for field in fields for cause in field.causes)
+        yield f"{paint(f'{title:<{width}}', _SIGN_COLOURS[change.what])}  {label}{inline_field}{_format_causes(causes, paint)}".rstrip()
 
 
-def _comment(causes: Iterable[Cause], paint: Paint) -> str:
-    """The causes of a difference at the end of its line."""
+def _format_causes(causes: Iterable[Cause], paint: Paint) -> str:
+    """Format the causes of a difference as an end-of-line comment."""
     text = causes_text(causes)
     return paint(f"  # {text}", "2") if text else ""
 
 
-def _object_lines(impact: Impact, spelling: bool, paint: Paint, width: int) -> Iterator[str]:
+def _format_object(impact: Impact, spelling: bool, paint: Paint, width: int) -> Iterator[str]:
     change = impact.change
     title = paint(f"{_SIGNS[change.what]} {change.title}", _SIGN_COLOURS[change.what] + ";1")
     namespace = f" in {change.namespace}" if change.namespace else ""
-    words = paint(WORDS[impact.consequence], _COLOURS[impact.consequence])
-    yield f"{title}{namespace}: {words}{_comment(change.causes, paint)}"
+    label = paint(WORDS[impact.consequence], _COLOURS[impact.consequence])
+    yield f"{title}{namespace}: {label}{_format_causes(change.causes, paint)}"
     for effect in impact.effects:
         if effect.reason:
             mark = "!" if effect.consequence in HARMFUL else "→"
             yield f"    {paint(mark, _COLOURS[effect.consequence])} {effect.reason}"
             yield from _format_workaround(effect, "      ", paint)
-    shown = [each for each in change.fields if spelling or each.meaning]
+    shown = [changed for changed in change.fields if spelling or changed.meaning]
     if change.what == "changed" and not shown:
-        fields = [str(each.path[-1]) for each in change.fields if each.weight == "spelling"]
+        fields = [str(changed.path[-1]) for changed in change.fields if changed.weight == "spelling"]
         is_checksum = all("checksum" in field for field in fields)
         what = "the checksum of its configuration" if is_checksum else "the formatting"
         yield f"    only {what} differs; --spelling shows it"
-    for each in shown:
-        after = _SAME[each.weight] + _comment(each.causes, paint)
-        if _is_short(each):
-            yield f"    {_field(each, paint)}{after}"
+    for changed in shown:
+        suffix = _SAME[changed.weight] + _format_causes(changed.causes, paint)
+        if _is_short(changed):
+            yield f"    {_format_field(changed, paint)}{suffix}"
             continue
-        yield f"    {each.place}:{after}"
-        for line in map(visible, lines_between(each.old, each.new)):
+        yield f"    {changed.place}:{suffix}"
+        for line in map(visible, lines_between(changed.old, changed.new)):
             shown_line = line if len(line) <= width - 6 else line[: width - 7] + "…"
             yield "      " + paint(shown_line, {"+": "32", "-": "31"}.get(line[:1], "2"))
 
 
-def _field(each: FieldChange, paint: Paint) -> str:
-    """A field with a short value, such as `spec.replicas: 3 → 5`."""
+def _format_field(field: FieldChange, paint: Paint) -> str:
+    """Format a field with short values, such as `spec.replicas: 3 → 5`."""
     old, new = (
-        paint("none", "2") if value is None else paint(visible(_one_line(value)), colour)
-        for value, colour in ((each.old, "31"), (each.new, "32"))
+        paint("none", "2") if value is None else paint(visible(_format_inline(value)), color)
+        for value, color in ((field.old, "31"), (field.new, "32"))
     )
-    return f"{each.place}: {old} → {new}"
+    return f"{field.place}: {old} → {new}"
 
 
-def _is_short(each: FieldChange) -> bool:
-    """Whether both values fit into one line: texts, numbers, and empty maps and lists."""
-    if any(isinstance(value, str) and "\n" in value for value in (each.old, each.new)):
+def _is_short(field: FieldChange) -> bool:
+    """Return whether both values fit on one line: short scalars, and empty maps and lists."""
+    if any(isinstance(value, str) and "\n" in value for value in (field.old, field.new)):
         return False
-    texts = [_one_line(value) for value in (each.old, each.new)]
-    return all(len(text) <= _MAX_INLINE and (text[:1] not in ("{", "[") or len(text) < 3) for text in texts)
+    strings = [_format_inline(value) for value in (field.old, field.new)]
+    return all(len(text) <= _MAX_INLINE and (text[:1] not in ("{", "[") or len(text) < 3) for text in strings)
 
 
-def _one_line(value: Any) -> str:
+def _format_inline(value: Any) -> str:
     return value if isinstance(value, str) and value.isprintable() and value else json.dumps(value, ensure_ascii=False)

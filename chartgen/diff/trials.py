@@ -1,6 +1,7 @@
-"""Renders the chart of given values, so that two charts which differ in one value show what this value changes.
+"""Render trial charts, so that two renders that differ in one value show what that value changes.
 
-`Document.reads` would be quicker, but does not know which field a value changes, nor what a switch would add.
+`Document.reads` would be faster, but it shows neither which field a value changes nor what enabling a feature would
+add.
 """
 
 from collections.abc import Mapping
@@ -17,20 +18,22 @@ from chartgen.target import Target
 
 
 class Trial(NamedTuple):
-    """The documents that some values produce, by the objects in the release, and the values of the placeholders in them."""
+    """The documents rendered from a set of values, by object identity, and the resolver for their placeholders."""
 
     documents: Mapping[Identity, Document]
     answer: Answer
 
     def different(self, other: "Trial") -> dict[Identity, list[Document]]:
-        """The documents of each object that differs: the one here and the other, or a single one if only one chart has it."""
+        """Map each differing object to its documents: this trial's and the other's, or one if only one trial has it."""
         keys = self.documents.keys() | other.documents.keys()
-        found = {key: [each.documents[key] for each in (self, other) if key in each.documents] for key in keys}
-        return {key: both for key, both in found.items() if len(both) == 1 or both[0].data != both[1].data}
+        documents_by_key = {
+            key: [trial.documents[key] for trial in (self, other) if key in trial.documents] for key in keys
+        }
+        return {key: pair for key, pair in documents_by_key.items() if len(pair) == 1 or pair[0].data != pair[1].data}
 
 
 def rendered(effective: Mapping[str, Any], target: Target, version: str | None = None, only: str = "") -> Trial | None:
-    """What some values produce, or `only` some files of it; None if a value does not fit the others."""
+    """Render the effective values, optionally `only` some files. Return None if rendering rejects the values."""
     view = schema.view(schema.complete(effective))
     try:
         documents = render.render(view, Facts(view), only, kube_version.parsed(version)).documents
@@ -43,6 +46,6 @@ def rendered(effective: Mapping[str, Any], target: Target, version: str | None =
 
 
 def installed(document: Document, answer: Answer) -> Identity:
-    """The identity of an object in the release."""
+    """Return the identity that a document's object has in the Helm release."""
     group, kind, namespace, name = identity(document.head)
     return group, kind, resolved(namespace, answer), resolved(name, answer)

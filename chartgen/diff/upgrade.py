@@ -1,6 +1,6 @@
-"""Decides what an upgrade from one state to another does, and whether `helm upgrade` is all that it needs.
+"""Assess an upgrade from one state to another, including whether it needs more than `helm upgrade`.
 
-What an upgrade to a newer release of Consul needs is in `schema/_upgrades.yaml`: the rows that apply to the values.
+The steps for reaching a newer Consul version come from the rows of `schema/_upgrades.yaml` that apply to the values.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -33,19 +33,19 @@ _BASIS = {"D": "documentation of Consul", "C": "the official chart", "I": "follo
 
 
 def decided(changes: Sequence[Change], old: State, new: State) -> Difference:
-    """What an upgrade from one state to another does, which differ in these changes."""
-    about_consul = complete_advice((*check_chart_version(changes, old, new), *advice(changes)), old, new)
-    found = (*about_consul, *_advise_on_versions(old, new))
-    step = "major" if find_consul_change(changes, old, new) else bump(changes)
-    difference = Difference(old.name, new.name, impacts(changes), found, step, flags_apart(old, new))
+    """Assess the upgrade between two states that differ by `changes`."""
+    consul_advice = complete_advice((*check_chart_version(changes, old, new), *advice(changes)), old, new)
+    all_advice = (*consul_advice, *_advise_on_versions(old, new))
+    version_bump = "major" if find_consul_change(changes, old, new) else bump(changes)
+    difference = Difference(old.name, new.name, impacts(changes), all_advice, version_bump, flags_apart(old, new))
     if not new.rejected_keys:
         return difference
     rejection = advise_on_rejected_values(new, is_harmful=bool(difference.harm))
-    return replace(difference, advice=(rejection, *found), bump="major")
+    return replace(difference, advice=(rejection, *all_advice), bump="major")
 
 
 def from_baseline(baseline: Baseline, chart: Chart) -> Difference:
-    """What an upgrade from the baseline to a chart does."""
+    """Assess the upgrade from a baseline to a chart."""
     target = Target(baseline.release, baseline.namespace)
     objects = tuple(data for _, data in chart.objects(target.release, target.namespace, upgrade=True))
     old = State(baseline.release, "manifests", baseline.objects)
@@ -59,7 +59,7 @@ def _advise_on_versions(old: State, new: State) -> Iterator[Advice]:
     if versions[0] is None or versions[1] is None:
         return
     first, last = releases.number(versions[0]), releases.number(versions[1])
-    # if a state is manifests or another tool's chart, the other state's values are the best description of the installation
+    # manifests and other tools' charts have no values, so the other state's values describe the installation
     older, newer = (old, new) if first < last else (new, old)
     values = older.values if newer.values is None else newer.values
     for version, table in bundle.table("upgrades").items():
