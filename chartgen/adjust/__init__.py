@@ -1,6 +1,6 @@
-"""Changes a chart in ways that values cannot: new names for its images, patches of its objects, a baseline.
+"""Post-render transforms, for changes that values cannot express: image renaming, patches and baselines.
 
-`Document.marks` says which flag or patch changed a field.
+`Document.marks` records which flag or patch changed a field.
 """
 
 from collections.abc import Mapping
@@ -25,14 +25,15 @@ class Baseline(NamedTuple):
 
     @property
     def helm_release(self) -> Candidate:
-        """The release name and namespace. A stored baseline outlives upgrades, so it says nothing about the Consul version."""
+        """The release name and namespace, without a Consul version, because a stored baseline outlives upgrades."""
         return Candidate(Origin.BASELINE, release=self.release, namespace=self.namespace)
 
 
 class Alterations(NamedTuple):
-    """The changes to make, in this order: patches, names of images, the baseline.
+    """The transforms to apply, in this order: patches, image renaming, the baseline.
 
-    An object that does the same as one of the baseline is written like it, so that an upgrade changes nothing.
+    An object that is equivalent to one in the baseline keeps the baseline's formatting, so that an upgrade changes
+    nothing.
     """
 
     images: Renaming | None = None
@@ -41,16 +42,16 @@ class Alterations(NamedTuple):
 
     @property
     def flags(self) -> tuple[str, ...]:
-        """The flags of `chartgen build` for these changes. Files are named by their digests."""
+        """The `chartgen build` flags for these transforms. Files are identified by their digests."""
         images = self.images.flags if self.images is not None else ()
-        return (*images, *(word for each in self.patches for word in ("--patches", f"sha256:{each.sha256}")))
+        return (*images, *(word for file in self.patches for word in ("--patches", f"sha256:{file.sha256}")))
 
 
 class KeptBaseline(NamedTuple):
     """The objects of a baseline that a chart keeps.
 
-    `objects` is what later builds need, and `sha256` its digest, which does not depend on the order. `total` is the number of
-    objects in the chart that are written like those of the baseline.
+    `objects` are those that later builds need, and `sha256` is their order-independent digest. `total` is the number of
+    objects in the chart that keep the baseline's formatting.
     """
 
     release: str
@@ -61,8 +62,11 @@ class KeptBaseline(NamedTuple):
 
 
 class Done(NamedTuple):
-    """The changes that were made: images (old name → new name), removed objects, the texts of the patches, the baseline and
-    what the chart keeps of it."""
+    """The result of the transforms.
+
+    It holds the renamed images (old name → new name), the removed objects, the contents of the patch files, the part of
+    the baseline that the chart keeps, and the baseline itself.
+    """
 
     renamed: Mapping[str, str] = {}
     gone: tuple[Gone, ...] = ()
@@ -72,5 +76,5 @@ class Done(NamedTuple):
 
     @property
     def flags(self) -> tuple[str, ...]:
-        """The flags of `chartgen build` that depend on the objects."""
+        """The `chartgen build` flags that depend on the rendered objects."""
         return ("--baseline", f"sha256:{self.kept.sha256}") if self.kept is not None else ()

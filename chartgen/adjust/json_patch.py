@@ -1,4 +1,4 @@
-"""Applies JSON patches (RFC 6902) to objects."""
+"""Apply JSON patches (RFC 6902) to objects."""
 
 import copy
 import json
@@ -15,46 +15,49 @@ MAX_OBJECT_VALUES = 20_000
 
 
 def pointers(operation: Mapping[str, Any]) -> tuple[str, ...]:
-    """The keys of an operation that name a place. Only `move` and `copy` read `from`."""
+    """Return the keys of an operation that hold JSON pointers. Only `move` and `copy` use `from`."""
     return ("path", "from") if operation["op"] in ("move", "copy") else ("path",)
 
 
 def operated(data: Any, operations: Sequence[Any], name: str, origins: Origins) -> Any:
-    """The object with this name after all operations. Adds the path that each operation changes to `origins`. Raises PatchFails."""
+    """Apply the operations to the object called `name` and return the result.
+
+    Append the path that each operation changes to `origins`. Raise `PatchFails` if an operation fails.
+    """
     import jsonpatch
     import jsonpointer
 
     has_copies = any(operation["op"] == "copy" for operation in operations)
     size = sum(1 for _ in tree.walk(data)) if has_copies else 0
-    for number, operation in enumerate(operations):
+    for index, operation in enumerate(operations):
         pointer = operation["path"]
         if operation["op"] == "copy":
             # each copy can double the object
-            size += sum(1 for _ in tree.walk(tree.at(data, _existing(data, operation["from"]))))
+            size += sum(1 for _ in tree.walk(tree.at(data, _resolve_existing_path(data, operation["from"]))))
             if size > MAX_OBJECT_VALUES:
                 message = f"the copy operations make {name} too large"
-                raise PatchFails((number,), message, expected=f"at most {MAX_OBJECT_VALUES} values in the object")
+                raise PatchFails((index,), message, expected=f"at most {MAX_OBJECT_VALUES} values in the object")
         try:
             for key in pointers(operation):
                 data = _copied_along(data, operation[key])
             data = jsonpatch.JsonPatch([tree.copied(operation)]).apply(data, in_place=True)
         except jsonpatch.JsonPatchTestFailed:
-            there = jsonpointer.resolve_pointer(data, pointer, None)
-            there = None if isinstance(there, jsonpointer.EndOfList) else there
+            actual = jsonpointer.resolve_pointer(data, pointer, None)
+            actual = None if isinstance(actual, jsonpointer.EndOfList) else actual
             message = f"{pointer} of {name} has a different value"
-            raise PatchFails((number,), message, _short(operation.get("value")), _short(there)) from None
+            raise PatchFails((index,), message, _format_value(operation.get("value")), _format_value(actual)) from None
         except (jsonpatch.JsonPatchException, jsonpointer.JsonPointerException, TypeError, KeyError):
-            where = operation[pointers(operation)[-1]] or pointer
-            message = f"{name} has no {where}, so the patch cannot {operation['op']} it"
-            raise PatchFails((number,), message, _near(data, where), where) from None
+            missing = operation[pointers(operation)[-1]] or pointer
+            message = f"{name} has no {missing}, so the patch cannot {operation['op']} it"
+            raise PatchFails((index,), message, _describe_nearest_node(data, missing), missing) from None
         if operation["op"] == "move":
-            origins.append((_changed(data, operation["from"]), (number,)))
-        origins.append((_changed(data, pointer), (number,)))
+            origins.append((_find_changed_path(data, operation["from"]), (index,)))
+        origins.append((_find_changed_path(data, pointer), (index,)))
     return data
 
 
-def _existing(data: Any, pointer: str) -> Path:
-    """The path of the deepest existing part of a JSON pointer."""
+def _resolve_existing_path(data: Any, pointer: str) -> Path:
+    """Return the path of the longest prefix of a JSON pointer that exists in the data."""
     from jsonpointer import JsonPointer
 
     path: Path = ()
@@ -67,28 +70,28 @@ def _existing(data: Any, pointer: str) -> Path:
     return path
 
 
-def _changed(data: Any, pointer: str) -> Path:
-    """The path that an operation changed. This is the whole list if other items of it may have moved."""
-    path = _existing(data, pointer)
+def _find_changed_path(data: Any, pointer: str) -> Path:
+    """Return the path that an operation changed: the whole list if its other items may have moved."""
+    path = _resolve_existing_path(data, pointer)
     if pointer.endswith("/-"):
         return (*path, len(tree.at(data, path)) - 1)
     return path[:-1] if path and isinstance(path[-1], int) else path
 
 
 def _copied_along(data: Any, pointer: str) -> Any:
-    """The data with copies of the maps and lists along a JSON pointer, so that an operation can change them."""
-    path = _existing(data, pointer)
+    """Copy the maps and lists along a JSON pointer, so that an operation can modify them in place."""
+    path = _resolve_existing_path(data, pointer)
     return tree.replaced(data, path, copy.copy(tree.at(data, path)))
 
 
-def _near(data: Any, pointer: str) -> str:
-    """The content of the deepest existing part of a JSON pointer, for the hint."""
-    path = _existing(data, pointer)
-    here, way = tree.at(data, path), "".join(f"/{step}" for step in pointer.split("/")[1 : len(path) + 1])
-    if isinstance(here, dict):
-        return f"{way or 'the object'} has {', '.join(PLACEHOLDER.sub('…', str(key)) for key in here) or 'no keys'}"
-    return f"{way} has {len(here)} items" if isinstance(here, list) else f"{way} is not a map or a list"
+def _describe_nearest_node(data: Any, pointer: str) -> str:
+    """Describe the deepest existing node along a JSON pointer, for an error message."""
+    path = _resolve_existing_path(data, pointer)
+    node, prefix = tree.at(data, path), "".join(f"/{step}" for step in pointer.split("/")[1 : len(path) + 1])
+    if isinstance(node, dict):
+        return f"{prefix or 'the object'} has {', '.join(PLACEHOLDER.sub('…', str(key)) for key in node) or 'no keys'}"
+    return f"{prefix} has {len(node)} items" if isinstance(node, list) else f"{prefix} is not a map or a list"
 
 
-def _short(value: Any) -> str:
+def _format_value(value: Any) -> str:
     return shortened(PLACEHOLDER.sub("…", json.dumps(value, ensure_ascii=False)), 80)

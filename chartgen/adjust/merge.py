@@ -1,7 +1,7 @@
-"""Merges a strategic merge patch into an object, as the API server does.
+"""Apply a strategic merge patch to an object, as the API server does.
 
 Maps are merged key by key, and lists by their merge keys. Directives such as `$patch: delete` replace or delete parts.
-Documented in "Update API Objects in Place Using kubectl patch" and, in the API conventions, "Strategic Merge Patch".
+See "Update API Objects in Place Using kubectl patch" and, in the API conventions, "Strategic Merge Patch".
 """
 
 from typing import Any, TypeAlias
@@ -13,12 +13,12 @@ from chartgen.values import tree
 _DIRECTIVE, _RETAIN, _DELETE_FROM = "$patch", "$retainKeys", "$deleteFromPrimitiveList/"
 
 
-# (path in the object, path in the patch) of what a patch changes; the last one for a field is right
+# (path in the object, path in the patch) for each change; the last entry for a field wins
 Origins: TypeAlias = list[tuple[Path, Path]]
 
 
 class PatchFails(Exception):
-    """A patch that does not fit its object. `path` is the place in the patch; `what` is wrong there."""
+    """A patch that cannot be applied to its object. `path` is the location in the patch, and `what` the message."""
 
     def __init__(self, path: Path, what: str, expected: str = "", found: str = "") -> None:
         self.path, self.what, self.expected, self.found = path, what, expected, found
@@ -30,96 +30,102 @@ GONE: Any = object()
 
 
 def merged(data: Any, patch: Any, kind: str, origins: Origins, *, lists: bool) -> Any:
-    """The object with a patch merged in, or `GONE` if the patch deletes it. Raises PatchFails.
+    """Return the object with a patch merged in, or `GONE` if the patch deletes it. Raise `PatchFails` on errors.
 
-    Without `lists`, all lists are replaced, as for custom resources. The items of lists that the patch changes are added to `origins`,
-    because they have other numbers in the patch.
+    Without `lists`, all lists are replaced, as for custom resources. Changed list items are appended to `origins`,
+    because their indexes in the patch differ from those in the object.
     """
     origins.append(((), ()))
-    return _merged(data, patch, (), (), kind if lists else "", origins)
+    return _merge_node(data, patch, (), (), kind if lists else "", origins)
 
 
-def _merged(data: Any, patch: Any, path: Path, place: Path, kind: str, origins: Origins) -> Any:
-    """`path` is the place in the object, `place` the place in the patch. Without `kind`, lists are replaced."""
+def _merge_node(data: Any, patch: Any, path: Path, patch_path: Path, kind: str, origins: Origins) -> Any:
+    """Merge the node at `patch_path` in the patch into `path` in the object. Without `kind`, replace lists."""
     if isinstance(patch, dict):
-        return _map(data if isinstance(data, dict) else {}, patch, path, place, kind, origins)
+        return _merge_map(data if isinstance(data, dict) else {}, patch, path, patch_path, kind, origins)
     if isinstance(patch, list) and kind and path:
-        return _list(data if isinstance(data, list) else [], patch, path, place, kind, origins)
+        return _merge_list(data if isinstance(data, list) else [], patch, path, patch_path, kind, origins)
     return tree.copied(patch)
 
 
-def _map(data: dict[Any, Any], patch: dict[Any, Any], path: Path, place: Path, kind: str, origins: Origins) -> Any:
+def _merge_map(
+    data: dict[Any, Any], patch: dict[Any, Any], path: Path, patch_path: Path, kind: str, origins: Origins
+) -> Any:
     directive = patch.get(_DIRECTIVE)
     if directive == "delete":
         return GONE
     if directive not in (None, "replace", "merge"):
-        raise PatchFails((*place, _DIRECTIVE), f"there is no directive {directive}", "replace, delete or merge")
-    given = {key: item for key, item in patch.items() if not str(key).startswith("$")}
-    out = dict(data)
+        raise PatchFails((*patch_path, _DIRECTIVE), f"there is no directive {directive}", "replace, delete or merge")
+    patch_fields = {key: item for key, item in patch.items() if not str(key).startswith("$")}
+    merged_map = dict(data)
     for key, items in patch.items():
         if not str(key).startswith("$") or key == _DIRECTIVE:
             continue
         field = str(key).removeprefix(_DELETE_FROM)
         if key not in (_RETAIN, _DELETE_FROM + field):
             expected = f"{_DIRECTIVE}, {_RETAIN} or {_DELETE_FROM}FIELD"
-            raise PatchFails((*place, key), f"there is no directive {key}", expected)
+            raise PatchFails((*patch_path, key), f"there is no directive {key}", expected)
         if not isinstance(items, list):
-            raise PatchFails((*place, key), f"{key} must be a list", "a list such as [name, emptyDir]")
-        if isinstance(out.get(field), list):
-            out[field] = [item for item in out[field] if item not in items]
+            raise PatchFails((*patch_path, key), f"{key} must be a list", "a list such as [name, emptyDir]")
+        if isinstance(merged_map.get(field), list):
+            merged_map[field] = [item for item in merged_map[field] if item not in items]
     if directive == "replace" or (kind and path and merge_keys.is_replaced(kind, path)):
-        return tree.copied(given)
-    for key, item in given.items():
+        return tree.copied(patch_fields)
+    for key, item in patch_fields.items():
         if item is None:
-            out.pop(key, None)
+            merged_map.pop(key, None)
             continue
-        result = _merged(out.get(key), item, (*path, key), (*place, key), kind, origins)
+        result = _merge_node(merged_map.get(key), item, (*path, key), (*patch_path, key), kind, origins)
         if result is GONE:
-            out.pop(key, None)
+            merged_map.pop(key, None)
         else:
-            out[key] = result
+            merged_map[key] = result
     if _RETAIN in patch:
-        out = {key: item for key, item in out.items() if key in patch[_RETAIN]}
-    return out
+        merged_map = {key: item for key, item in merged_map.items() if key in patch[_RETAIN]}
+    return merged_map
 
 
-def _list(data: list[Any], patch: list[Any], path: Path, place: Path, kind: str, origins: Origins) -> list[Any]:
+def _merge_list(
+    data: list[Any], patch: list[Any], path: Path, patch_path: Path, kind: str, origins: Origins
+) -> list[Any]:
     # `- $patch: replace` replaces the whole list with the other items
     if {_DIRECTIVE: "replace"} in patch:
-        kept = [number for number, item in enumerate(patch) if item != {_DIRECTIVE: "replace"}]
-        origins += [((*path, index), (*place, number)) for index, number in enumerate(kept)]
-        return [tree.copied(patch[number]) for number in kept]
+        kept = [patch_index for patch_index, item in enumerate(patch) if item != {_DIRECTIVE: "replace"}]
+        origins += [((*path, index), (*patch_path, patch_index)) for index, patch_index in enumerate(kept)]
+        return [tree.copied(patch[patch_index]) for patch_index in kept]
     if merge_keys.is_joined(path):
         return [*data, *(item for item in patch if item not in data)]
     key = merge_keys.key(kind, path)
     if key is None:
-        for number, item in enumerate(patch):
+        for patch_index, item in enumerate(patch):
             if isinstance(item, dict) and item.get(_DIRECTIVE) == "delete":
                 raise PatchFails(
-                    (*place, number), f"{path[-1]} has no merge key, so a merge cannot delete single items",
+                    (*patch_path, patch_index), f"{path[-1]} has no merge key, so a merge cannot delete single items",
                     "the whole list, or a JSON patch",
                 )  # fmt: skip
         return [tree.copied(item) for item in patch]
-    out = list(data)
-    for number, item in enumerate(patch):
-        where = (*place, number)
+    items = list(data)
+    for patch_index, item in enumerate(patch):
+        item_path = (*patch_path, patch_index)
         if not isinstance(item, dict) or item.get(key) is None:
-            raise PatchFails(where, f"each item of {path[-1]} needs a {key}", f"an item with {key}")
-        same = (at for at, other in enumerate(out) if isinstance(other, dict) and other.get(key) == item[key])
-        index = next(same, len(out))
-        is_new = index == len(out)
+            raise PatchFails(item_path, f"each item of {path[-1]} needs a {key}", f"an item with {key}")
+        matches = (
+            position for position, other in enumerate(items) if isinstance(other, dict) and other.get(key) == item[key]
+        )
+        index = next(matches, len(items))
+        is_new = index == len(items)
         if item.get(_DIRECTIVE) == "delete":
             if is_new:
-                raise PatchFails(where, f"there is no item with {key} {item[key]}", _names(out, key))
-            del out[index]
+                raise PatchFails(item_path, f"there is no item with {key} {item[key]}", _format_merge_keys(items, key))
+            del items[index]
             continue
-        if len(out) >= len(data):
-            # else the items of the object have other numbers now, and the whole list counts as changed
-            origins.append(((*path, index), where))
-        before = {} if is_new else out[index]
-        out[index : index + 1] = [_merged(before, item, (*path, index), where, kind, origins)]
-    return out
+        if len(items) >= len(data):
+            # otherwise the object's items have shifted, and the whole list counts as changed
+            origins.append(((*path, index), item_path))
+        before = {} if is_new else items[index]
+        items[index : index + 1] = [_merge_node(before, item, (*path, index), item_path, kind, origins)]
+    return items
 
 
-def _names(items: list[Any], key: str) -> str:
+def _format_merge_keys(items: list[Any], key: str) -> str:
     return ", ".join(str(item[key]) for item in items if isinstance(item, dict) and key in item) or "nothing"

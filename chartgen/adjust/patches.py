@@ -1,4 +1,4 @@
-"""Reads files of patches: strategic merges and JSON patches (RFC 6902), and objects that are added to the chart."""
+"""Read patch files: strategic merge patches, JSON patches (RFC 6902), and extra manifests to add to the chart."""
 
 import hashlib
 import re
@@ -24,14 +24,14 @@ _EXAMPLE = "such as {kind: StatefulSet, name: server, merge: {spec: …}}"
 _OBJECT = "such as {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {…}}"
 # the file in the chart's `templates/` that contains the objects
 OBJECTS_FILE = "objects.yaml"
-# what only an API server writes, and refuses in a new object
+# metadata that only the API server sets, and that it rejects in a new object
 _BY_SERVER = ("resourceVersion", "uid")
 
 
 class Patch(NamedTuple):
-    """A patch for the objects with a kind and a name, which may contain `*`.
+    """A patch for the objects that match a kind and a name, which may contain `*`.
 
-    `body` is the part of an object to merge in, or a list of JSON patch operations. `path` is the patch's place in the source.
+    `body` is a partial object to merge, or a list of JSON patch operations. `path` is the patch's location in `source`.
     """
 
     kind: str
@@ -43,14 +43,14 @@ class Patch(NamedTuple):
     source: Source
 
     def span(self, path: Path = ()) -> Span:
-        """The place of a part of the body, or of the nearest part above it with a known place."""
-        whole = (*self.path, "json" if self.is_json else "merge", *path)
+        """Return the location of a path in the body, or of its nearest ancestor with a known location."""
+        full_path = (*self.path, "json" if self.is_json else "merge", *path)
         spans = self.source.spans
-        return next(spans[each] for each in tree.upwards(whole) if each in spans)
+        return next(spans[ancestor] for ancestor in tree.upwards(full_path) if ancestor in spans)
 
 
 class Patches(NamedTuple):
-    """The patches in a file, its text, and the objects that it adds to the chart."""
+    """A patch file: its patches, its content, and the extra manifests that it adds to the chart."""
 
     patches: tuple[Patch, ...]
     text: str
@@ -60,94 +60,94 @@ class Patches(NamedTuple):
 
 
 def read(path: str) -> Patches:
-    """The patches and objects in a file, in lists with the keys `patches` and `objects`. Raises Rejected with all errors in it."""
+    """Read a file with the lists `patches` and `objects`. Raise `Rejected` with all errors in it."""
     data = files.read(path)
     return of(source.read_text(data, path), files.decoded(data, path).removeprefix("\ufeff"))
 
 
-def of(read: Source, text: str) -> Patches:
-    """The patches and objects in a source. Raises Rejected as `read` does."""
-    if "kind" in read.data:
+def of(parsed: Source, text: str) -> Patches:
+    """Validate a parsed patch file and return its patches and objects. Raise `Rejected` with all errors in it."""
+    if "kind" in parsed.data:
         message = "this is an object, not a file of patches"
         expected = f"the object as an entry of the list {_OBJECTS}"
-        raise Rejected(redact_findings([error_at(read, ("kind",), message, expected=expected)], [text]))
-    wrong = [
-        error_at(read, (key,), f"there is no section {key}", expected=f"{_PATCHES} or {_OBJECTS}")
-        for key in read.data
+        raise Rejected(redact_findings([error_at(parsed, ("kind",), message, expected=expected)], [text]))
+    errors = [
+        error_at(parsed, (key,), f"there is no section {key}", expected=f"{_PATCHES} or {_OBJECTS}")
+        for key in parsed.data
         if key not in (_PATCHES, _OBJECTS)
     ]
-    if _PATCHES in read.data or _OBJECTS not in read.data:
-        wrong += _listed_errors(read, _PATCHES, _EXAMPLE, _bad)
-    if _OBJECTS in read.data:
-        wrong += _listed_errors(read, _OBJECTS, _OBJECT, _bad_object)
-    if wrong:
-        raise Rejected(redact_findings(wrong, [text], [read.data]))
-    patches = tuple(_patch(read, (_PATCHES, number)) for number in range(len(read.data.get(_PATCHES, ()))))
-    objects = tuple(_object(read, (_OBJECTS, number)) for number in range(len(read.data.get(_OBJECTS, ()))))
-    return Patches(patches, text, hashlib.sha256(text.encode()).hexdigest(), objects, read)
+    if _PATCHES in parsed.data or _OBJECTS not in parsed.data:
+        errors += _validate_section(parsed, _PATCHES, _EXAMPLE, _validate_patch)
+    if _OBJECTS in parsed.data:
+        errors += _validate_section(parsed, _OBJECTS, _OBJECT, _validate_object)
+    if errors:
+        raise Rejected(redact_findings(errors, [text], [parsed.data]))
+    patches = tuple(_create_patch(parsed, (_PATCHES, index)) for index in range(len(parsed.data.get(_PATCHES, ()))))
+    objects = tuple(_create_document(parsed, (_OBJECTS, index)) for index in range(len(parsed.data.get(_OBJECTS, ()))))
+    return Patches(patches, text, hashlib.sha256(text.encode()).hexdigest(), objects, parsed)
 
 
-def _patch(read: Source, path: Path) -> Patch:
-    entry = tree.at(read.data, path)
+def _create_patch(parsed: Source, path: Path) -> Patch:
+    entry = tree.at(parsed.data, path)
     is_json = "json" in entry
     body = entry["json" if is_json else "merge"]
-    return Patch(entry["kind"], entry["name"], entry.get("namespace"), body, is_json, path, read)
+    return Patch(entry["kind"], entry["name"], entry.get("namespace"), body, is_json, path, parsed)
 
 
-def _listed_errors(
-    read: Source, key: str, example: str, check: Callable[[Source, Path, Any], Iterable[Finding]]
+def _validate_section(
+    parsed: Source, key: str, example: str, check: Callable[[Source, Path, Any], Iterable[Finding]]
 ) -> Iterator[Finding]:
-    """The errors in a list of the file, and in each of its entries."""
-    listed = read.data.get(key)
-    if not isinstance(listed, list) or not listed:
-        yield error_at(read, (key,), f"{key} must be a list of {key}", expected=example)
+    """Validate that a section is a nonempty list, and validate each entry with `check`."""
+    entries = parsed.data.get(key)
+    if not isinstance(entries, list) or not entries:
+        yield error_at(parsed, (key,), f"{key} must be a list of {key}", expected=example)
         return
-    for number, entry in enumerate(listed):
-        yield from check(read, (key, number), entry)
+    for index, entry in enumerate(entries):
+        yield from check(parsed, (key, index), entry)
 
 
-def _bad_object(read: Source, path: Path, entry: Any) -> Iterator[Finding]:
-    for place, message, expected in _object_errors(entry):
-        yield error_at(read, (*path, *place), message, "bad-object", expected=expected)
+def _validate_object(parsed: Source, path: Path, entry: Any) -> Iterator[Finding]:
+    for field_path, message, expected in _find_object_errors(entry):
+        yield error_at(parsed, (*path, *field_path), message, "bad-object", expected=expected)
 
 
-def error_at(read: Source, path: Path, message: str, code: str = "bad-patch", **details: Any) -> Finding:
-    """An error in a file for `chartgen build`: at the value if it says what was `found`, else at its key."""
-    spans = values.value_spans_of(path, (read,)) if "found" in details else values.spans_of(path, (read,))
-    return Finding(code, message, path=path, spans=spans or (Span(read.name, 0, 0),), **details)
+def error_at(parsed: Source, path: Path, message: str, code: str = "bad-patch", **details: Any) -> Finding:
+    """Create an error in an input file of `chartgen build`, at the value if `found` is passed, or else at its key."""
+    spans = values.value_spans_of(path, (parsed,)) if "found" in details else values.spans_of(path, (parsed,))
+    return Finding(code, message, path=path, spans=spans or (Span(parsed.name, 0, 0),), **details)
 
 
-def _bad(read: Source, path: Path, entry: Any) -> Iterator[Finding]:
-    """The errors in the format of a patch."""
+def _validate_patch(parsed: Source, path: Path, entry: Any) -> Iterator[Finding]:
+    """Validate the structure of a patch."""
     if not isinstance(entry, dict):
-        yield error_at(read, path, "a patch must be a map", expected=_EXAMPLE)
+        yield error_at(parsed, path, "a patch must be a map", expected=_EXAMPLE)
         return
     for key in entry:
         if key not in _KEYS:
-            yield error_at(read, (*path, key), f"a patch cannot have the key {key}", expected=", ".join(_KEYS))
+            yield error_at(parsed, (*path, key), f"a patch cannot have the key {key}", expected=", ".join(_KEYS))
     for key in ("kind", "name"):
         if not isinstance(entry.get(key), str) or not entry[key]:
-            yield error_at(read, (*path, key), f"a patch needs the {key} of its object", expected=_EXAMPLE)
+            yield error_at(parsed, (*path, key), f"a patch needs the {key} of its object", expected=_EXAMPLE)
     if not isinstance(entry.get("namespace", ""), str):
-        yield error_at(read, (*path, "namespace"), "a namespace must be text", found=str(entry["namespace"]))
+        yield error_at(parsed, (*path, "namespace"), "a namespace must be text", found=str(entry["namespace"]))
     if ("merge" in entry) == ("json" in entry):
-        yield error_at(read, path, "a patch needs either merge or json", expected=_EXAMPLE)
+        yield error_at(parsed, path, "a patch needs either merge or json", expected=_EXAMPLE)
     elif "merge" in entry:
         if not isinstance(entry["merge"], dict) or not entry["merge"]:
-            yield error_at(read, (*path, "merge"), "merge must be a part of an object", expected="a map with keys")
+            yield error_at(parsed, (*path, "merge"), "merge must be a part of an object", expected="a map with keys")
     elif not isinstance(entry["json"], list) or not entry["json"]:
         yield error_at(
-            read, (*path, "json"), "json must be a list of operations", expected="such as [{op: add, path: /spec/x, value: 1}]"
+            parsed, (*path, "json"), "json must be a list of operations", expected="such as [{op: add, path: /spec/x, value: 1}]"
         )  # fmt: skip
     else:
-        yield from _bad_operations(read, (*path, "json"), entry["json"])
+        yield from _validate_operations(parsed, (*path, "json"), entry["json"])
 
 
-def _bad_operations(read: Source, path: Path, operations: list[Any]) -> Iterator[Finding]:
+def _validate_operations(parsed: Source, path: Path, operations: list[Any]) -> Iterator[Finding]:
     import jsonpatch
     import jsonpointer
 
-    for number, operation in enumerate(operations):
+    for index, operation in enumerate(operations):
         try:
             if not isinstance(operation, dict):
                 raise jsonpatch.InvalidJsonPatch("an operation must be a map")
@@ -158,7 +158,7 @@ def _bad_operations(read: Source, path: Path, operations: list[Any]) -> Iterator
                 jsonpointer.JsonPointer(operation[key])
         except (jsonpatch.JsonPatchException, jsonpointer.JsonPointerException) as error:
             yield error_at(
-                read, (*path, number), f"this is not a valid JSON patch operation: {error}",
+                parsed, (*path, index), f"this is not a valid JSON patch operation: {error}",
                 expected="op (add, remove, replace, move, copy or test), path, and value or from",
             )  # fmt: skip
 
@@ -166,8 +166,8 @@ def _bad_operations(read: Source, path: Path, operations: list[Any]) -> Iterator
 # ---------------------------------------------------------------- objects
 
 
-def _object_errors(entry: Any) -> Iterator[tuple[Path, str, str]]:
-    """What an entry lacks to be an object: the path, the message, and what is expected there."""
+def _find_object_errors(entry: Any) -> Iterator[tuple[Path, str, str]]:
+    """Yield the path, message and expected value for each reason why an entry is not a valid object."""
     if not isinstance(entry, dict):
         yield (), "an object must be a map", _OBJECT
         return
@@ -177,7 +177,7 @@ def _object_errors(entry: Any) -> Iterator[tuple[Path, str, str]]:
     if str(entry.get("kind")).endswith("List") and "items" in entry:
         yield ("kind",), "this is a list of objects", f"each of its items as an entry of {_OBJECTS}"
         return
-    yield from _unknown_kind(str(entry.get("apiVersion")), str(entry.get("kind")))
+    yield from _validate_kind(str(entry.get("apiVersion")), str(entry.get("kind")))
     metadata = part(entry, "metadata")
     if not isinstance(metadata.get("name"), str) or not metadata["name"]:
         is_other_type = metadata.get("name") not in (None, "")
@@ -193,8 +193,8 @@ def _object_errors(entry: Any) -> Iterator[tuple[Path, str, str]]:
             yield ("metadata", key), f"a new object cannot have a {key}", expected
 
 
-def _unknown_kind(api_version: str, kind: str) -> Iterator[tuple[Path, str, str]]:
-    """A kind that Kubernetes does not have in this version of one of its own groups."""
+def _validate_kind(api_version: str, kind: str) -> Iterator[tuple[Path, str, str]]:
+    """Report a kind that a built-in API version lacks, or a built-in kind with an unknown API version."""
     known = fields.kinds()
     if kind in known.get(api_version, ()) or unknown(api_version) or unknown(kind):
         return
@@ -202,17 +202,17 @@ def _unknown_kind(api_version: str, kind: str) -> Iterator[tuple[Path, str, str]
     elsewhere = " or ".join(versions)
     if api_version in known:
         # letters of other scripts can look like those of a kind
-        near = suggest.closest(unicodedata.normalize("NFKC", kind), known[api_version])
-        expected = f"apiVersion: {elsewhere}" if elsewhere else near or ", ".join(known[api_version])
+        closest = suggest.closest(unicodedata.normalize("NFKC", kind), known[api_version])
+        expected = f"apiVersion: {elsewhere}" if elsewhere else closest or ", ".join(known[api_version])
         yield ("kind",), f"{api_version} has no kind {kind}", expected
     # the groups of custom resources have a dot in their names
     elif elsewhere and (re.fullmatch(r"([^./]+/)?v\d+", api_version) or suggest.closest(api_version, versions)):
         yield ("apiVersion",), f"Kubernetes has no {api_version}", elsewhere
 
 
-def _object(read: Source, path: Path) -> Document:
-    """The object at a path of a file."""
-    data = read.data[path[0]][path[1]]
-    spans = {place[len(path) :]: span for place, span in read.spans.items() if place[: len(path)] == path}
+def _create_document(parsed: Source, path: Path) -> Document:
+    """Create the document for the extra manifest at a path in a patch file."""
+    data = parsed.data[path[0]][path[1]]
+    spans = {key_path[len(path) :]: span for key_path, span in parsed.spans.items() if key_path[: len(path)] == path}
     mark = Mark((), f"{spans[()].source}:{spans[()].line}", spans[()])
     return Document(without_nulls(data), OBJECTS_FILE, marks=(mark,), written=spans)
