@@ -1,1 +1,1 @@
-"""The compiler: values in, a chart out. `pipeline` has it in one function."""
+"""Compile values into a chart. Start reading at `pipeline.check`, which runs every stage."""

@@ -1,4 +1,4 @@
-"""Checks values before they are rendered: against the schema, then against the rules."""
+"""Validate values before rendering: first against the schema, then against the rules."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -29,18 +29,20 @@ from chartgen.values.source import Source
 
 # findings about values that have a different type than templates and rules expect
 WRONG_TYPE = ("type", "entry")
-# … and all that the schema says of one value
+# those, plus all other schema findings about a single value
 CHECKED_BY_SCHEMA = (*WRONG_TYPE, "value")
 
 
 class Checked(NamedTuple):
-    """Values that were checked, and everything that is wrong with them.
+    """Validated values and their findings.
 
-    `merged` has the texts that contain YAML as data, too (`opened`). `view` and `facts` are what templates read. `reads` are the
-    paths that each rule read, by its slug. `wrong` are the paths of the values that are set aside, and `waited_for` those that
-    rules wait for. `is_readable` is false if nobody can tell which values the user meant, so that nothing follows from them.
-    `old_names` are the images that `alterations` give other names to, by their new names. `chart` is there if the values have no
-    errors. `parsed` has the content of each valid YAML string, by its path.
+    `opened` is `merged` with embedded YAML strings parsed into data, and `parsed` has the content of each valid YAML
+    string, by path. `view` and `facts` are what templates read. `reads` has the paths that each rule read, by code.
+
+    `wrong` has the paths of the invalid values, and `waited_for` those that caused rules to be skipped. `is_readable`
+    is false if the intended values cannot be determined, so that no conclusions can be drawn from them.
+
+    `old_names` maps each image renamed by `alterations` to its original names. `chart` is set if there are no errors.
     """
 
     merged: Merged
@@ -60,80 +62,86 @@ class Checked(NamedTuple):
     chart: Chart | None = None
 
     def adding(self, findings: Iterable[Finding]) -> "Checked":
-        """The same with more findings, as far as they are reported."""
+        """Return a copy with the given findings appended, except ignored ones."""
         return self._replace(findings=(*self.findings, *self.reported(findings)))
 
     def reported(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
-        """The findings that are not ignored, with their severities in the mode of this check."""
+        """Return the findings that are not ignored, with their severities for strict or lenient mode."""
         return in_mode(filter(self.selection.counts, findings), strict=self.strict)
 
 
 def against_schema(merged: Merged, given: Read, options: Options) -> Checked:
-    """Finds wrong names and types, also in text that contains YAML, and sets these values aside.
+    """Validate keys and types, including those in embedded YAML, and mark the invalid values.
 
-    The result also has the findings that are ignored, because `against_rules` joins some of them with those of rules.
+    The result still includes ignored findings, because `against_rules` merges some of them with rule findings.
     """
     sources = merged.sources
     selection = selector(options.selection, sources)
-    by_schema = validator.check(merged.effective, sources)
-    is_ours = all(finding.about != "other file" for finding in by_schema)
-    texts = text_values.opened(merged.user, merged.effective, sources)
-    in_texts = text_values.check(texts, sources) if is_ours else []
+    schema_findings = validator.check(merged.effective, sources)
+    is_for_this_chart = all(finding.about != "other file" for finding in schema_findings)
+    embedded = text_values.opened(merged.user, merged.effective, sources)
+    embedded_findings = text_values.check(embedded, sources) if is_for_this_chart else []
     findings = [
-        # what cannot be read, or is no setting, explains most of what follows, so it comes first
+        # read errors and unknown flag values explain most of what follows, so they come first
         *kube_version.findings(options.kube_version),
         *install_time.unknown(options.late),
         *given.findings,
         *(warning for source in sources for warning in source.warnings),
-        *by_schema,
-        *in_texts,
+        *schema_findings,
+        *embedded_findings,
     ]
     if not options.strict:
-        merged = merged._replace(effective=_unquoted(merged.effective, findings))
-    aside = {*(given.unread or ())}
-    for finding in by_schema:
-        aside |= {*_in_doubt(finding, merged.user, strict=options.strict and selection.counts(finding))}
-    for finding in in_texts if options.strict else ():
-        # rules read text with care: it may contain anything
+        merged = merged._replace(effective=_unquote_values(merged.effective, findings))
+    invalid_paths = {*(given.unread or ())}
+    for finding in schema_findings:
+        invalid_paths |= {
+            *_find_unreliable_paths(finding, merged.user, strict=options.strict and selection.counts(finding))
+        }
+    for finding in embedded_findings if options.strict else ():
+        # rules read strings defensively, because a string may contain anything
         if finding.about in WRONG_TYPE and selection.counts(finding):
-            aside |= {*_in_doubt(finding, merged.user, strict=True)}
+            invalid_paths |= {*_find_unreliable_paths(finding, merged.user, strict=True)}
     view = schema.view(schema.complete(merged.effective))
     facts = Facts(view)
     return Checked(
         merged=merged,
-        opened=Merged((*sources, *texts.sources), texts.values, merged.effective),
+        opened=Merged((*sources, *embedded.sources), embedded.values, merged.effective),
         view=view,
         facts=facts,
-        findings=tuple(_refused_as_text(finding, facts) for finding in findings),
+        findings=tuple(_escalate_yaml_syntax(finding, facts) for finding in findings),
         selection=selection,
         strict=options.strict,
-        parsed=text_values.select_valid_yaml(texts, in_texts),
-        wrong=frozenset(aside),
-        is_readable=is_ours and (not given.findings or given.unread is not None),
+        parsed=text_values.select_valid_yaml(embedded, embedded_findings),
+        wrong=frozenset(invalid_paths),
+        is_readable=is_for_this_chart and (not given.findings or given.unread is not None),
     )
 
 
 def against_rules(found: Checked) -> Checked:
-    """Adds the findings of the rules, and leaves out all findings that are ignored.
+    """Add the findings of the rules, and drop all ignored findings.
 
-    The rules that read a wrong value wait. All rules wait if nobody can tell which values could not be read, or if the values
-    are for a different chart.
+    Rules that read an invalid value are skipped. All rules are skipped if it is unknown which values could not be read,
+    or if the values are for a different chart.
     """
     sources, user, effective = found.merged
     findings = [*found.findings]
     if found.is_readable:
         facts = _prepare_rule_facts(found)
-        judged = rules.check(facts.values, facts, found.opened.sources)
-        found = found._replace(reads=judged.reads, waited_for=judged.waiting)
-        findings = [*_once(findings, judged.findings), *_waiting(judged.waiting), *numbers_as_text.check(user, sources)]
-        findings += switched_off.check(user, effective, sources, [each.path for each in single(findings)])
+        rule_results = rules.check(facts.values, facts, found.opened.sources)
+        found = found._replace(reads=rule_results.reads, waited_for=rule_results.waiting)
+        findings = [
+            *_deduplicate(findings, rule_results.findings),
+            *_waiting(rule_results.waiting),
+            *numbers_as_text.check(user, sources),
+        ]
+        findings += switched_off.check(user, effective, sources, [problem.path for problem in single(findings)])
         reported = {finding.path for finding in findings if finding.code == "token-in-extra-config"}
         findings += bounded(plain_secrets.check_values(found.opened, reported))
     return found._replace(findings=found.reported(unfilled.summarized(removed.summarized(findings, sources), user)))
 
 
 def _prepare_rule_facts(checked: Checked) -> Facts:
-    """Return the values as rules read them: with YAML strings as data, and with invalid values set aside."""
+    """Return the values as rules read them: with YAML strings parsed and invalid values marked."""
     if not checked.wrong and not checked.parsed:
         return checked.facts
     complete = schema.complete(checked.merged.effective)
@@ -161,83 +169,88 @@ def _list_patches(options: Options) -> list[Source]:
 
 
 def with_values(found: Checked, effective: dict[str, Any]) -> Checked:
-    """What was checked, with other effective values for the templates."""
+    """Return a copy of the result with different effective values for the templates."""
     view = schema.view(schema.complete(effective))
     return found._replace(merged=found.merged._replace(effective=effective), view=view, facts=Facts(view))
 
 
-def _in_doubt(finding: Finding, user: Mapping[str, Any], *, strict: bool) -> list[Path]:
-    """The settings whose values nobody can trust after a finding.
+def _find_unreliable_paths(finding: Finding, user: Mapping[str, Any], *, strict: bool) -> list[Path]:
+    """Return the paths whose values a finding makes unreliable.
 
-    These are values of a wrong type, and if `strict` all wrong ones.
+    In lenient mode, only rejected values and values of the wrong type count; with `strict`, all invalid values do.
     """
     if not strict:
         return [finding.path] if finding.weight == "refused" or finding.about in WRONG_TYPE else []
-    # a setting that changed nothing was meant to change nothing
-    wrong = [each for each in single([finding]) if each.weight != "unwise"]
-    return [path for each in wrong for path in _meant(each, user)]
+    # a mere warning, such as one about a key without effect, invalidates no value
+    errors = [error for error in single([finding]) if error.weight != "unwise"]
+    return [path for error in errors for path in _find_intended_paths(error, user)]
 
 
-def _meant(finding: Finding, user: Mapping[str, Any]) -> list[Path]:
-    """The settings that a wrong value belongs to. For a wrong key, these are the ones that the values below it were meant for."""
+def _find_intended_paths(finding: Finding, user: Mapping[str, Any]) -> list[Path]:
+    """Return the path of an invalid value or, for a wrong key, the paths that the values under it were meant for."""
     if finding.about not in schema_errors.ABOUT_KEYS:
         return [finding.path]
-    below, known = tree.at(user, finding.path), schema.leaves()
-    # a section without a value sets none
-    if not finding.meant or (below in (None, {}) and isinstance(known.get(finding.meant), dict)):
+    subtree, known = tree.at(user, finding.path), schema.leaves()
+    # an empty section sets no values
+    if not finding.meant or (subtree in (None, {}) and isinstance(known.get(finding.meant), dict)):
         return []
-    meant = [(*finding.meant, *leaf) for leaf in tree.leaves(below)]
-    return [next((each for each in tree.upwards(path) if each in known), path) for path in meant]
+    intended = [(*finding.meant, *leaf) for leaf in tree.leaves(subtree)]
+    return [next((ancestor for ancestor in tree.upwards(path) if ancestor in known), path) for path in intended]
 
 
-def _refused_as_text(finding: Finding, facts: Facts) -> Finding:
-    """Text that is no YAML is refused in each mode if Helm would put it into a manifest."""
+def _escalate_yaml_syntax(finding: Finding, facts: Facts) -> Finding:
+    """Reject a string with invalid YAML even in lenient mode if Helm would insert it into a manifest."""
     if finding.code != "yaml-syntax" or not finding.path:
         return finding
-    stops = templated.setting(finding.path) in templated.paths() and templated.is_used(finding.path, facts)
-    return finding._replace(weight="refused") if stops else finding
+    breaks_manifest = templated.setting(finding.path) in templated.paths() and templated.is_used(finding.path, facts)
+    return finding._replace(weight="refused") if breaks_manifest else finding
 
 
-def _once(findings: Sequence[Finding], by_rules: Sequence[Finding]) -> Iterable[Finding]:
-    """All findings, each mistake once and in the words of the schema.
+def _deduplicate(findings: Sequence[Finding], rule_findings: Sequence[Finding]) -> Iterable[Finding]:
+    """Yield schema and rule findings, reporting each mistake once and in the schema's wording.
 
-    A key that a rule refuses by name, too, has the rule's code and weight. Where schema and rule expect something of the same
-    value, the rule gives only its weight.
+    A key that a rule also rejects by name gets the rule's code and severity. If the schema and a rule both have an
+    expectation for the same value, the rule contributes only its severity.
     """
-    expecting = {finding.path: finding for finding in by_rules if finding.expected}
-    twice = {finding.path for finding in findings if finding.about in CHECKED_BY_SCHEMA and finding.path in expecting}
+    expectations = {finding.path: finding for finding in rule_findings if finding.expected}
+    duplicate_paths = {
+        finding.path for finding in findings if finding.about in CHECKED_BY_SCHEMA and finding.path in expectations
+    }
     findings = [
-        finding._replace(weight=expecting[finding.path].weight)
-        if finding.about in CHECKED_BY_SCHEMA and finding.path in twice
+        finding._replace(weight=expectations[finding.path].weight)
+        if finding.about in CHECKED_BY_SCHEMA and finding.path in duplicate_paths
         else finding
         for finding in findings
     ]
-    by_rules = [finding for finding in by_rules if not (finding.expected and finding.path in twice)]
-    refused = {finding.path: finding for finding in by_rules if removed.is_about(finding)}
+    rule_findings = [finding for finding in rule_findings if not (finding.expected and finding.path in duplicate_paths)]
+    removed_keys = {finding.path: finding for finding in rule_findings if removed.is_about(finding)}
     reported = set()
     for finding in findings:
-        above = next((path for path in refused if finding.path[: len(path)] == path), None)
-        if above is None or finding.about not in schema_errors.ABOUT_KEYS:
+        removed_path = next((path for path in removed_keys if finding.path[: len(path)] == path), None)
+        if removed_path is None or finding.about not in schema_errors.ABOUT_KEYS:
             yield finding
-        elif above not in reported:
-            reported.add(above)
-            yield finding._replace(code=refused[above].code, weight=refused[above].weight)
+        elif removed_path not in reported:
+            reported.add(removed_path)
+            yield finding._replace(code=removed_keys[removed_path].code, weight=removed_keys[removed_path].weight)
         else:
             yield finding
-    yield from (finding for finding in by_rules if finding.path not in reported)
+    yield from (finding for finding in rule_findings if finding.path not in reported)
 
 
-def _waiting(waiting: Iterable[Path]) -> Iterable[Finding]:
-    """One finding that says which rules did not run and why. It counts and names no rules, so that a new rule does not change it."""
-    values = sorted(map(dotted, waiting))
-    if values:
-        until = "it is right" if len(values) == 1 else "they are right"
-        yield Finding("rules-wait", f"the rules that read {', '.join(values)} wait until {until}")
+def _waiting(paths: Iterable[Path]) -> Iterable[Finding]:
+    """Yield one finding that lists the invalid values that caused rules to be skipped.
+
+    It neither counts nor names the rules, so that adding a rule does not change it.
+    """
+    keys = sorted(map(dotted, paths))
+    if keys:
+        until = "it is right" if len(keys) == 1 else "they are right"
+        yield Finding("rules-wait", f"the rules that read {', '.join(keys)} wait until {until}")
 
 
-def _unquoted(effective: dict[str, Any], findings: Iterable[Finding]) -> dict[str, Any]:
-    """`effective` with numbers and lists in place of those in quotes: no program could read them as text."""
-    for change in (finding.fix for finding in findings if finding.fix):
-        if change.action == "replace" and type(change.to) in (int, list):
-            effective = tree.replaced(effective, change.path, change.to)
+def _unquote_values(effective: dict[str, Any], findings: Iterable[Finding]) -> dict[str, Any]:
+    """Replace quoted integers and lists in `effective` with real ones, because no program accepts them as strings."""
+    for fix in (finding.fix for finding in findings if finding.fix):
+        if fix.action == "replace" and type(fix.to) in (int, list):
+            effective = tree.replaced(effective, fix.path, fix.to)
     return effective

@@ -1,4 +1,4 @@
-"""How values are compiled, and into which chart."""
+"""Options that control compilation and describe the resulting chart."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
@@ -13,31 +13,31 @@ from chartgen.values.source import Source
 
 
 class Options(NamedTuple):
-    """How values are compiled, and into which chart. Most fields have the name of their flag."""
+    """The options of a compilation. Most fields are named after their flag."""
 
-    # if it is off, unknown keys and doubtful values are warnings, as the official chart accepts them
+    # if false, unknown keys and questionable values are warnings, because the official chart accepts them
     strict: bool = True
     # the Consul version that the caller specified, such as `2.0`
     consul: str | None = None
-    # the version of the cluster, such as `1.33`
+    # the Kubernetes version of the cluster, such as `1.33`
     kube_version: str | None = None
-    # whether objects are checked against the strict schemas of that version, too
+    # whether to also validate objects against the strict schemas of that version
     validate: bool = False
     name: str = "consul"
     version: str = "0.1.0"
-    # the settings with install-time values
+    # the dotted keys of the install-time values
     late: tuple[str, ...] = ()
-    # keeps only the templates whose output file name contains it
+    # render only the templates whose output file name contains this string
     only: str = ""
-    # which findings count
+    # which findings to report
     selection: Selection = Selection()
-    # what is changed beyond what values say: patches, names of images, a baseline
+    # transforms beyond what the values specify: patches, image renames and a baseline
     alterations: Alterations | None = None
-    # the fingerprint of the key that is to sign the chart, and the address of its public half
+    # the fingerprint of the signing key and the URL of its public key
     sign_key: tuple[str, str] | None = None
-    # the files of values, which the chart names
+    # the values files, which the chart records
     values_files: tuple[str, ...] = ()
-    # the fields of Chart.yaml that users write themselves: maintainers, home, sources and icon
+    # the user-supplied fields of Chart.yaml: maintainers, home, sources and icon
     about: Mapping[str, Any] = {}
     # what is known about the target apart from the values
     candidates: tuple[Candidate, ...] = ()
@@ -62,15 +62,15 @@ class Options(NamedTuple):
 
     @property
     def cluster(self) -> tuple[int, int] | None:
-        """`kube_version` as major and minor number. Raises Rejected if it is no version."""
+        """`kube_version` as (major, minor). Raises `Rejected` if it is not a valid version."""
         return kube_versions.parsed(self.kube_version)
 
     @property
     def flags(self) -> tuple[str, ...]:
-        """The flags of `build` that change the chart that the same values make."""
-        release = releases.named(self.consul) if self.consul else releases.current()
-        consul = ("--consul", release.name) if release != releases.newest() else ()
-        version = (*consul, *(("--kube-version", self.kube_version) if self.kube_version else ()))
-        altered = self.alterations.flags if self.alterations is not None else ()
-        late = (part for setting in sorted(set(self.late)) for part in ("--late", setting))
-        return (*(() if self.strict else ("--lenient",)), *version, *late, *altered)
+        """The `build` flags that affect the chart compiled from a given set of values."""
+        consul_version = releases.named(self.consul) if self.consul else releases.current()
+        consul_flags = ("--consul", consul_version.name) if consul_version != releases.newest() else ()
+        version_flags = (*consul_flags, *(("--kube-version", self.kube_version) if self.kube_version else ()))
+        alteration_flags = self.alterations.flags if self.alterations is not None else ()
+        late_flags = (part for key in sorted(set(self.late)) for part in ("--late", key))
+        return (*(() if self.strict else ("--lenient",)), *version_flags, *late_flags, *alteration_flags)

@@ -1,4 +1,7 @@
-"""The pipeline: read → merge → schema → rules → render → adjust → verify → chart. `check` has the stages in their order."""
+"""The compiler pipeline: read → merge → schema → rules → render → adjust → verify → chart.
+
+`check` runs the stages in order.
+"""
 
 import os
 from collections.abc import Mapping, Sequence
@@ -22,92 +25,92 @@ Values: TypeAlias = Mapping[str, Any] | str | os.PathLike[str]
 
 
 def read(given: Values | Sequence[Values]) -> Read:
-    """Each input of values as a source, and what cannot be read."""
-    several = [given] if isinstance(given, (Mapping, str, os.PathLike)) else list(given)
+    """Load each values input; return the sources and any read errors."""
+    inputs = [given] if isinstance(given, (Mapping, str, os.PathLike)) else list(given)
     return read_each(
         partial(source.from_mapping, item) if isinstance(item, Mapping) else partial(source.read_file, os.fspath(item))
-        for item in several
+        for item in inputs
     )
 
 
 def compile_sources(given: Read, options: Options) -> Chart:
-    """The chart of what was read; raises Rejected with every finding."""
-    found = check(given, options)
-    if found.chart is None:
-        raise Rejected(found.findings)
-    return found.chart
+    """Compile loaded sources into a chart. Raise `Rejected` with all findings on errors."""
+    checked = check(given, options)
+    if checked.chart is None:
+        raise Rejected(checked.findings)
+    return checked.chart
 
 
 def check(given: Read, options: Options) -> Checked:
-    """Compiles what was read, and finds everything that is wrong with it. A build writes the chart of the result."""
+    """Compile loaded sources and collect all findings. The result has a chart unless there are errors."""
     target = options.resolve_target(given.sources)
     with target.use_consul():
         merged = values.merge(given.sources, schema.defaults())
-        # names and types before the rules, which rely on both; a wrong value is set aside
-        found = checks.against_schema(merged, given, options)
-        # the rules before the templates, which rely on values that fit together
-        found = checks.check_patches(checks.against_rules(found), options)
+        # validate keys and types first, because the rules rely on both; invalid values are marked
+        checked = checks.against_schema(merged, given, options)
+        # run the rules before the templates, which rely on consistent values
+        checked = checks.check_patches(checks.against_rules(checked), options)
         chart = None
-        if any_error(found.findings):
-            # there is no chart, but one run reports everything
-            found = found.adding(wrong_values.refused_in_the_rest(found, options))
+        if any_error(checked.findings):
+            # there will be no chart, but one run should report as many errors as possible
+            checked = checked.adding(wrong_values.refused_in_the_rest(checked, options))
         else:
-            # before rendering, as templates write the names of images into flags, too
-            found = adjustments.with_image_names(found, options.alterations)
+            # before rendering, because templates also write image names into flags
+            checked = adjustments.with_image_names(checked, options.alterations)
             try:
-                rendered = render.render(found.view, found.facts, options.only, options.cluster)
-                # before the objects are judged, as patches change them
-                rendered, done, about_changes = adjustments.adjusted(rendered, found)
+                rendered = render.render(checked.view, checked.facts, options.only, options.cluster)
+                # before validating the objects, because patches change them
+                rendered, done, transform_findings = adjustments.adjusted(rendered, checked)
                 # after the patches, which may replace an install-time value
-                rendered, install_values, about_install_values = _with_install_values(rendered, found, options)
-                judged = found.adding((*about_changes, *about_install_values))
-                # only whole charts, as a part of the objects may well refer to the others
-                if not options.only and not any_error((*about_changes, *about_install_values)):
-                    judged = judged.adding(_about_objects(rendered, done, found, options))
-                # after the judgement, as the objects of a baseline mean the same
-                rendered, done = adjustments.with_baseline(rendered, done, found, options)
-                made = _chart(rendered, done, install_values, found, options)
-                # last, as only a whole chart has a size
-                if not options.only and not any_error(judged.findings):
-                    judged = judged.adding(release_size.findings(made, found.merged))
-                found, chart = judged, None if any_error(judged.findings) else made
-            except Rejected as failed:
-                found = found._replace(findings=wrong_values.causes(failed, found, options))
-        found = found._replace(findings=unfilled.summarized(found.findings, found.merged.user))
-        found = found._replace(findings=verify.images.merge_findings(found.findings))
-        # when all findings are known, as a comment may ignore any of them
-        found = found.adding(found.selection.idle(judged=chart is not None))
-        found = checks.redact_secrets(found, options)
-        chart = None if chart is None else chart._replace(diagnostics=found.findings, target=target)
-        return found._replace(chart=chart)
+                rendered, install_values, install_findings = _add_install_values(rendered, checked, options)
+                validated = checked.adding((*transform_findings, *install_findings))
+                # only for complete charts, because a subset of the objects may refer to the others
+                if not options.only and not any_error((*transform_findings, *install_findings)):
+                    validated = validated.adding(_verify_objects(rendered, done, checked, options))
+                # after validation, because the baseline's objects are equivalent
+                rendered, done = adjustments.with_baseline(rendered, done, checked, options)
+                candidate = _assemble_chart(rendered, done, install_values, checked, options)
+                # last, because only a complete chart can be measured
+                if not options.only and not any_error(validated.findings):
+                    validated = validated.adding(release_size.findings(candidate, checked.merged))
+                checked, chart = validated, None if any_error(validated.findings) else candidate
+            except Rejected as rejection:
+                checked = checked._replace(findings=wrong_values.causes(rejection, checked, options))
+        checked = checked._replace(findings=unfilled.summarized(checked.findings, checked.merged.user))
+        checked = checked._replace(findings=verify.images.merge_findings(checked.findings))
+        # once all findings are known, because a comment may ignore any of them
+        checked = checked.adding(checked.selection.idle(judged=chart is not None))
+        checked = checks.redact_secrets(checked, options)
+        chart = None if chart is None else chart._replace(diagnostics=checked.findings, target=target)
+        return checked._replace(chart=chart)
 
 
-def _with_install_values(
-    rendered: Rendered, found: Checked, options: Options
+def _add_install_values(
+    rendered: Rendered, checked: Checked, options: Options
 ) -> tuple[Rendered, Mapping[Path, Any], Sequence[Finding]]:
-    """What `install_values.added` returns, also if there are none."""
+    """Call `install_values.added` if there are install-time values; otherwise return the documents unchanged."""
     if not options.late:
         return rendered, {}, ()
-    # it compiles the templates a second time, and few charts have install-time values
+    # imported lazily: it renders the templates a second time, and few charts have install-time values
     from chartgen.compiler import install_values
 
-    return install_values.added(rendered, found, options)
+    return install_values.added(rendered, checked, options)
 
 
-def _about_objects(rendered: Rendered, done: Done | None, found: Checked, options: Options) -> list[Finding]:
-    """The findings about the objects of a whole chart."""
-    removed = {each.document.name: each.mark.span for each in (done.gone if done is not None else ()) if each.mark.span}
-    return verify.check(rendered, found.opened, options.cluster, removed, schemas=options.validate)
+def _verify_objects(rendered: Rendered, done: Done | None, checked: Checked, options: Options) -> list[Finding]:
+    """Validate the objects of a complete chart."""
+    removed = {gone.document.name: gone.mark.span for gone in (done.gone if done is not None else ()) if gone.mark.span}
+    return verify.check(rendered, checked.opened, options.cluster, removed, schemas=options.validate)
 
 
-def _chart(
-    rendered: Rendered, done: Done | None, install_values: Mapping[Path, Any], found: Checked, options: Options
+def _assemble_chart(
+    rendered: Rendered, done: Done | None, install_values: Mapping[Path, Any], checked: Checked, options: Options
 ) -> Chart:
-    """The chart with these objects, still without its findings."""
+    """Assemble the chart from the rendered objects. The caller adds the findings."""
     return Chart(
         name=options.name,
         version=options.version,
-        values=schema.settled(found.merged.effective),
+        values=schema.settled(checked.merged.effective),
         documents=rendered.documents,
         texts=rendered.texts,
         guarded=options.strict,

@@ -1,4 +1,4 @@
-"""Decides which findings are reported: by the command line, the build file and comments in the values."""
+"""Select the findings to report, based on the command line, the build file and comments in the values."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
@@ -14,10 +14,10 @@ from chartgen.values.source import Source
 
 
 class Selection(NamedTuple):
-    """Which codes to report, as patterns such as `extra-config-*`.
+    """The codes to report, as patterns such as `extra-config-*`.
 
-    If `select` has patterns, only these codes are reported. Codes in `ignore` are never reported. `files` are pairs: a
-    pattern of file paths, and the codes to ignore in these files.
+    A nonempty `select` limits the report to its codes, and `ignore` excludes codes. `files` pairs a file path pattern
+    with the codes to ignore in matching files.
     """
 
     select: tuple[str, ...] = ()
@@ -27,44 +27,44 @@ class Selection(NamedTuple):
 
 @dataclass(eq=False, slots=True)
 class Selector:
-    """Applies a selection, and the `# chartgen: ignore` comments in the sources, to findings."""
+    """A filter for findings that applies a selection and the `# chartgen: ignore` comments in the sources."""
 
     selection: Selection
     sources: Sequence[Source]
     ignores: Sequence[Ignore] = ()
     invalid_comments: Sequence[Finding] = ()
-    # pairs of a comment's index and a code in it that ignored a finding
+    # (comment index, code) for each code that suppressed a finding
     used: set[tuple[int, str]] = field(default_factory=set)
-    # the codes of all findings, also of those that are not reported
+    # the codes of all findings, including suppressed ones
     seen: set[str] = field(default_factory=set)
 
     def counts(self, finding: Finding) -> bool:
-        """Whether to report a finding. Findings of weight "refused" cannot be ignored."""
+        """Return whether to report a finding, and record it as seen. "refused" findings cannot be ignored."""
         self.seen.add(finding.code)
         if finding.weight == "refused":
             return True
         by_comment = [
-            (number, code)
-            for number in self._comments_about(finding)
-            for code in self.ignores[number].codes
+            (index, code)
+            for index in self._find_comments(finding)
+            for code in self.ignores[index].codes
             if fnmatchcase(finding.code, code)
         ]
         self.used.update(by_comment)
-        if by_comment or _matches(finding.code, self.selection.ignore):
+        if by_comment or _has_match(finding.code, self.selection.ignore):
             return False
         # notes explain the other findings, so they are always selected
         selected = not self.selection.select or finding.weight == "note"
-        if not selected and not _matches(finding.code, self.selection.select):
+        if not selected and not _has_match(finding.code, self.selection.select):
             return False
         if not finding.spans:
             return True
         file = finding.spans[0].source
         return not any(
-            _matches(finding.code, codes) and fnmatchcase(file, pattern) for pattern, codes in self.selection.files
+            _has_match(finding.code, codes) and fnmatchcase(file, pattern) for pattern, codes in self.selection.files
         )
 
-    def _comments_about(self, finding: Finding) -> list[int]:
-        """The comments on a line of the finding, on the line of a key above it, or for a whole file that it is in."""
+    def _find_comments(self, finding: Finding) -> list[int]:
+        """Return the indexes of the comments that apply to a finding's line, a parent key's line or its whole file."""
         if not self.ignores:
             return []
         files = {span.source for span in finding.spans}
@@ -76,40 +76,40 @@ class Selector:
             for path in tree.upwards(finding.path)
             if (span := source.spans.get(path)) is not None
         }
-        return [number for number, each in enumerate(self.ignores) if (each.span.source, each.line) in lines]
+        return [index for index, ignore in enumerate(self.ignores) if (ignore.span.source, ignore.line) in lines]
 
     def idle(self, *, judged: bool) -> Iterator[Finding]:
-        """Warnings about invalid comments, and about comments that ignored nothing.
+        """Yield warnings about invalid and unused ignore comments.
 
-        If some rules could not run, a comment may be about them, so none is called unused. If not all objects were `judged`, the same is
-        true for comments about objects.
+        No comment is reported as unused if rules were skipped, because it may be meant for one of them. The same holds
+        for comments about objects unless all objects were validated (`judged`).
         """
-        unused = self._unused(judged) if "rules-wait" not in self.seen else ()
+        unused = self._find_unused(judged) if "rules-wait" not in self.seen else ()
         yield from bounded(chain(self.invalid_comments, unused))
 
-    def _unused(self, judged: bool) -> Iterator[Finding]:
-        for number, ignore in enumerate(self.ignores):
+    def _find_unused(self, judged: bool) -> Iterator[Finding]:
+        for index, ignore in enumerate(self.ignores):
             for code in ignore.codes:
                 about_objects = code in KINDS and KINDS[code].about == "object"
-                if (number, code) in self.used or (about_objects and not judged):
+                if (index, code) in self.used or (about_objects and not judged):
                     continue
-                is_elsewhere = any(fnmatchcase(found, code) for found in self.seen)
+                is_seen_elsewhere = any(fnmatchcase(seen_code, code) for seen_code in self.seen)
                 yield Finding(
                     "ignore-unused",
                     f"ignoring {code} has no effect here",
                     spans=(ignore.span,),
                     hint="a comment applies to its own line or the next one, and errors that no chart accepts cannot be ignored"
-                    if is_elsewhere
+                    if is_seen_elsewhere
                     else "remove it from the comment; `chartgen rules` lists all codes",
                 )
 
 
 def selector(selection: Selection, sources: Sequence[Source]) -> Selector:
-    """The selector for findings in these sources. Reads the comments in them."""
-    read = [comments.ignores(source) for source in sources]
-    found = [ignore for ignores, _ in read for ignore in ignores]
-    return Selector(selection, sources, found, [warning for _, invalid in read for warning in invalid])
+    """Create the selector for findings in these sources by parsing their ignore comments."""
+    parsed = [comments.ignores(source) for source in sources]
+    all_ignores = [ignore for ignores, _ in parsed for ignore in ignores]
+    return Selector(selection, sources, all_ignores, [warning for _, invalid in parsed for warning in invalid])
 
 
-def _matches(code: str, patterns: Iterable[str]) -> bool:
+def _has_match(code: str, patterns: Iterable[str]) -> bool:
     return any(fnmatchcase(code, pattern) for pattern in patterns)

@@ -1,4 +1,4 @@
-"""What can still be said about values that make no chart: what else is wrong with them, and why the templates failed."""
+"""Error recovery for values that do not compile: find further errors, and explain why rendering failed."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -15,51 +15,61 @@ from chartgen.verify import images, refused
 
 
 def refused_in_the_rest(found: Checked, options: Options) -> list[Finding]:
-    """What Kubernetes refuses of the values without errors, if others have some.
+    """Report what Kubernetes would reject in the remaining values when some values are invalid.
 
-    Wrong values are replaced by their defaults. Nothing is reported that may follow from this: nothing about several fields together,
-    nothing near a wrong value, and nothing at all if a switch or a whole section is wrong, which may change every object.
+    Invalid values are replaced by their defaults. Findings that this could cause are omitted: cross-field checks and
+    anything on a path that overlaps an invalid value. Nothing is reported if a boolean or a whole section is invalid,
+    because that may affect every object.
     """
     if not found.is_readable or any(
         path[-1:] == ("enabled",) or isinstance(tree.at(schema.defaults(), path), (bool, dict)) for path in found.wrong
     ):
         return []
-    wrong = {*found.wrong, *(each.path for each in single(found.findings) if each.severity == "error")}
-    right = checks.with_values(found, schema.without(found.merged.effective, found.wrong))
-    rendered = render.render(right.view, right.facts, options.only, options.cluster, partly=True)
+    invalid_paths = {*found.wrong, *(problem.path for problem in single(found.findings) if problem.severity == "error")}
+    repaired = checks.with_values(found, schema.without(found.merged.effective, found.wrong))
+    rendered = render.render(repaired.view, repaired.facts, options.only, options.cluster, partly=True)
     findings = refused.check(rendered.documents, found.opened, options.cluster, comparing=False)
     findings += images.check(rendered.documents, found.opened)
-    return [finding for finding in findings if finding.path and not any(touches(finding.path, path) for path in wrong)]
+    return [
+        finding
+        for finding in findings
+        if finding.path and not any(touches(finding.path, path) for path in invalid_paths)
+    ]
 
 
 def causes(failed: Rejected, found: Checked, options: Options) -> tuple[Finding, ...]:
     """Return the findings that explain why rendering was rejected."""
     raised = failed.diagnostics
-    # only lenient mode gets here with values of a wrong type, or of another chart
-    wrong = [finding for finding in found.findings if finding.about in (*WRONG_TYPE, "other file")]
-    if wrong:
-        # without these values the templates work, or else something else is wrong, too
-        aside = {*found.wrong, *_texts_with(wrong, found.merged.effective)}
-        effective = schema.without(found.merged.effective, aside) if found.is_readable else schema.defaults()
-        right = checks.with_values(found, effective)
+    # only lenient mode gets here with values of the wrong type or for another chart
+    mismatches = [finding for finding in found.findings if finding.about in (*WRONG_TYPE, "other file")]
+    if mismatches:
+        # render without these values; if that still fails, there is another cause
+        invalid_paths = {*found.wrong, *_find_enclosing_strings(mismatches, found.merged.effective)}
+        effective = schema.without(found.merged.effective, invalid_paths) if found.is_readable else schema.defaults()
+        repaired = checks.with_values(found, effective)
         try:
-            render.render(right.view, right.facts, options.only, options.cluster)
+            render.render(repaired.view, repaired.facts, options.only, options.cluster)
             raised = tuple(finding for finding in raised if finding.code not in ("template-error", "wrong-type"))
-        except Rejected as still:
-            raised = still.diagnostics
-    # a file of another chart is the cause only if no value is named
-    named = [finding._replace(weight="refused") for finding in wrong if not raised or finding.about != "other file"]
-    return (*(named or found.findings), *(_at_value(finding, found.merged.sources) for finding in raised))
+        except Rejected as rejection:
+            raised = rejection.diagnostics
+    # blame a values file for another chart only if no other error remains
+    errors = [
+        finding._replace(weight="refused") for finding in mismatches if not raised or finding.about != "other file"
+    ]
+    return (*(errors or found.findings), *(_locate_at_value(finding, found.merged.sources) for finding in raised))
 
 
-def _texts_with(findings: Sequence[Finding], effective: Mapping[str, Any]) -> list[Path]:
-    """The paths of the texts that findings are about or are in. Lenient mode does not set text with wrong YAML in it aside."""
-    above = (path for finding in findings for path in tree.upwards(finding.path))
-    return [path for path in above if isinstance(tree.at(effective, path), str)]
+def _find_enclosing_strings(findings: Sequence[Finding], effective: Mapping[str, Any]) -> list[Path]:
+    """Return the paths of the strings that the findings are about or inside of.
+
+    Lenient mode does not mark a string as invalid because of the YAML in it.
+    """
+    ancestors = (path for finding in findings for path in tree.upwards(finding.path))
+    return [path for path in ancestors if isinstance(tree.at(effective, path), str)]
 
 
-def _at_value(finding: Finding, sources: Sequence[Source]) -> Finding:
-    """A finding of a template about a value, at the place where the user wrote the value."""
+def _locate_at_value(finding: Finding, sources: Sequence[Source]) -> Finding:
+    """Move a rendering finding about a value to the location where the user wrote that value."""
     if finding.code == "bad-pods":
         return finding._replace(spans=values.spans_of(finding.path, sources))
     if finding.code == "unwritable-value":

@@ -1,6 +1,6 @@
-"""The baseline: the objects of a running release, which a chart keeps as they are written there.
+"""The baseline: the objects of a running Helm release, whose formatting a chart preserves.
 
-`objects` keeps them, `baseline_file` stores them beside the values for later builds.
+`objects` applies a baseline to a chart; `baseline_file` stores it next to the values for later builds.
 """
 
 from collections.abc import Iterable, Mapping
@@ -16,17 +16,17 @@ from chartgen.version import check_format
 
 
 def read(path: str, release: str | None = None, namespace: str | None = None) -> Baseline:
-    """Reads a baseline from manifests (a file, or `-` for standard input) or from a `*.adopted.yaml` file.
+    """Read a baseline from manifests (a file, or `-` for standard input) or from a `*.adopted.yaml` file.
 
-    Manifests say themselves to which release they belong, unless it is given here. Raises Rejected for anything else.
+    For manifests, `release` and `namespace` default to what the objects indicate. Raise `Rejected` for any other input.
     """
     data, name = files.read(path), files.display_name(path)
     if objects := manifests.if_any(name, data):
         return of_objects(map(manifests.without_additions_if_live, objects), name, release, namespace)
-    return _of_baseline_file(source.read_text(data, name).data, name)
+    return _parse_baseline_file(source.read_text(data, name).data, name)
 
 
-def _of_baseline_file(data: Mapping[str, Any], name: str) -> Baseline:
+def _parse_baseline_file(data: Mapping[str, Any], name: str) -> Baseline:
     check_format(data.get("format"), name)
     release, namespace, objects = (data.get(key) for key in ("release", "namespace", "objects"))
     if not (
@@ -46,12 +46,15 @@ def _is_object(data: Any) -> bool:
 def of_objects(
     objects: Iterable[Mapping[str, Any]], name: str, release: str | None = None, namespace: str | None = None
 ) -> Baseline:
-    """A baseline of manifests. Raises Rejected if neither they nor the arguments name the release and its namespace."""
-    running = tuple(objects)
-    candidate = inspect_manifests(running)
+    """Build a baseline from manifests.
+
+    Raise `Rejected` if neither the objects nor the arguments identify the Helm release and its namespace.
+    """
+    live_objects = tuple(objects)
+    candidate = inspect_manifests(live_objects)
     release, namespace = release or candidate.release, namespace or candidate.namespace
     if not release or not namespace:
-        missing = [flag for flag, text in (("--release", release), ("--namespace", namespace)) if not text]
+        missing = [flag for flag, argument in (("--release", release), ("--namespace", namespace)) if not argument]
         reject(
             "baseline-without-release",
             f"the objects in {name} do not say to which release they belong",
@@ -59,4 +62,4 @@ def of_objects(
             expected="a label such as app.kubernetes.io/instance, and a namespace",
             hint=f"add {' and '.join(missing)}",
         )
-    return Baseline(release, namespace, running)
+    return Baseline(release, namespace, live_objects)

@@ -1,4 +1,4 @@
-"""The file `VALUES.adopted.yaml` beside a chart's values: the baseline of later builds."""
+"""The `VALUES.adopted.yaml` file next to a chart's values, which stores the baseline for later builds."""
 
 import errno
 from collections.abc import Iterator, Sequence
@@ -13,7 +13,7 @@ from chartgen.version import FORMAT
 
 # as in production.adopted.yaml
 _SUFFIX = ".adopted"
-_HEAD = """\
+_HEADER = """\
 # Objects of a running release. The chart has the same objects, but would format them differently. Builds with the values
 # beside this file use the format here, so that an upgrade changes nothing and no pod restarts.
 # `chartgen build --baseline` writes this file.
@@ -21,30 +21,30 @@ _HEAD = """\
 
 
 def is_baseline_file(path: str) -> bool:
-    """Whether a file has the name of a file with a baseline."""
+    """Return whether a path is named like a baseline file."""
     return Path(path).stem.endswith(_SUFFIX)
 
 
 def path_for(files: Sequence[str]) -> str | None:
-    """The path of the file for a chart with these files of values: beside the last of them. None for standard input."""
+    """Return the path of the baseline file, next to the last values file; None for standard input or no files."""
     return str(Path(files[-1]).with_suffix(f"{_SUFFIX}.yaml")) if files and files[-1] != "-" else None
 
 
 def with_baseline(files: Sequence[str], alterations: Alterations | None) -> Alterations | None:
-    """Adds the objects in the file for a chart to `alterations`, if it exists and they have no baseline yet.
+    """Add the chart's baseline file to `alterations`, if the file exists and no baseline is set yet.
 
-    Raises Rejected if the file is broken.
+    Raise `Rejected` if the file is invalid.
     """
     path = path_for(files)
-    before = alterations or Alterations()
-    if path is None or before.baseline is not None or not Path(path).is_file():
+    current = alterations or Alterations()
+    if path is None or current.baseline is not None or not Path(path).is_file():
         return alterations
-    return before._replace(baseline=read(path))
+    return current._replace(baseline=read(path))
 
 
 def text(kept: KeptBaseline) -> str:
-    """The text of the file."""
-    return _HEAD + block_yaml(
+    """Format the content of a baseline file."""
+    return _HEADER + block_yaml(
         {
             "format": FORMAT,
             "release": kept.release,
@@ -56,17 +56,20 @@ def text(kept: KeptBaseline) -> str:
 
 @contextmanager
 def written(path: str, kept: KeptBaseline | None) -> Iterator[None]:
-    """Writes the file, or deletes it if the chart keeps nothing. If the block fails, the old file comes back."""
+    """Write the baseline file, or delete it if `kept` is None. Restore the old file if the block raises.
+
+    Raise FileExistsError if there is a file that chartgen did not write.
+    """
     target = Path(path)
-    before = target.read_bytes() if target.is_file() else None
-    if before and not _is_written_by_chartgen(before):
+    old_content = target.read_bytes() if target.is_file() else None
+    if old_content and not _is_written_by_chartgen(old_content):
         problem = "was not replaced because chartgen did not write it. Rename it, and build again"
         raise FileExistsError(errno.ENOTEMPTY, problem, path)
     _write(target, text(kept).encode() if kept is not None else None)
     try:
         yield
     except BaseException:
-        _write(target, before)
+        _write(target, old_content)
         raise
 
 
@@ -77,7 +80,7 @@ def _is_written_by_chartgen(content: bytes) -> bool:
 
 
 def _write(target: Path, content: bytes | None) -> None:
-    """Replaces a file at once, or deletes it if there is no content."""
+    """Replace a file atomically, or delete it if `content` is None."""
     if content is None:
         target.unlink(missing_ok=True)
         return

@@ -1,7 +1,7 @@
-"""Writes a chart's objects like those of the baseline that mean the same.
+"""Preserve the formatting of baseline objects that are equivalent to a chart's objects.
 
-An upgrade to such a chart changes nothing in these objects, so that no pod restarts. They are written so only in the release of
-the baseline. An object whose meaning changes is written as usual again.
+Upgrading to such a chart leaves these objects unchanged, so no pod restarts. This applies only to the baseline's Helm
+release. An object whose meaning changes gets the usual formatting again.
 """
 
 import hashlib
@@ -23,58 +23,62 @@ from chartgen.values import tree
 def kept(
     documents: tuple[Document, ...], baseline: Baseline, answer: Answer
 ) -> tuple[tuple[Document, ...], KeptBaseline | None]:
-    """The documents, with the objects of the baseline that mean the same, and what the chart keeps of it: None if it keeps nothing.
-    `answer` fills in placeholders for that release.
+    """Attach equivalent baseline objects to the documents; return the documents and what was kept (None if nothing).
 
-    Secrets are not kept, because they would be stored in a file. Hooks are not either, because Helm creates them again. A workload
-    whose ConfigMap has a new meaning must restart, so its old object is not kept.
+    `answer` evaluates placeholders for the baseline's Helm release.
+
+    Secrets are not kept, because they would be stored in a file, nor are hooks, because Helm recreates them. A workload
+    whose ConfigMap changed must restart, so its old object is not kept either.
     """
-    before = {identity(each, baseline.namespace): each for each in baseline.objects}
-    installed = [_installed(made, answer) for made in documents]
-    # the objects of the baseline that mean the same, by the place of their document
-    alike: dict[int, Mapping[str, Any]] = {}
+    live_by_identity = {identity(live_object, baseline.namespace): live_object for live_object in baseline.objects}
+    installed = [_installed(rendered, answer) for rendered in documents]
+    # the equivalent baseline objects, by the index of their document
+    equivalent: dict[int, Mapping[str, Any]] = {}
     changed_maps: set[str] = set()
-    for place, data in enumerate(installed):
-        # the baseline has other values than Helm may get for the next installation
-        if is_hook(data) or documents[place].template_data is not None:
+    for index, data in enumerate(installed):
+        # Helm recreates hooks, and install-time values may differ from the baseline's at the next upgrade
+        if is_hook(data) or documents[index].template_data is not None:
             continue
-        runs = before.get(identity(data, baseline.namespace))
-        if runs is not None and means_the_same(runs, data):
-            alike[place] = runs
+        live = live_by_identity.get(identity(data, baseline.namespace))
+        if live is not None and means_the_same(live, data):
+            equivalent[index] = live
         elif data.get("kind") == "ConfigMap":
             changed_maps.add(document.name_of(data))
-    written = {
-        place: runs
-        for place, runs in alike.items()
-        if runs != installed[place]
-        and runs.get("kind") != "Secret"
-        and changed_maps.isdisjoint(_config_maps(installed[place]))
+    adopted = {
+        index: live
+        for index, live in equivalent.items()
+        if live != installed[index]
+        and live.get("kind") != "Secret"
+        and changed_maps.isdisjoint(_list_config_maps(installed[index]))
     }
-    if not written:
+    if not adopted:
         return documents, None
-    made_alike = list(documents)
-    for place, runs in written.items():
-        own = BaselineObject(baseline.release, baseline.namespace, runs)
-        made_alike[place] = replace(documents[place], baseline=own)
+    updated = list(documents)
+    for index, live in adopted.items():
+        baseline_object = BaselineObject(baseline.release, baseline.namespace, live)
+        updated[index] = replace(documents[index], baseline=baseline_object)
     # a later build compares the ConfigMaps of these objects, to find out whether the pods must restart
-    read = {name for place in written for name in _config_maps(installed[place])}
-    same_maps = [runs for place, runs in alike.items() if place not in written and runs.get("kind") == "ConfigMap"]
-    maps = sorted((runs for runs in same_maps if document.name_of(runs) in read), key=document.name_of)
-    objects = (*written.values(), *maps)
-    in_order = sorted(objects, key=lambda data: identity(data, baseline.namespace))
-    digest = hashlib.sha256(scalar.json_text(tree.ordered(in_order)).encode()).hexdigest()
-    return tuple(made_alike), KeptBaseline(baseline.release, baseline.namespace, objects, digest, len(written))
+    referenced = {name for index in adopted for name in _list_config_maps(installed[index])}
+    same_maps = [live for index, live in equivalent.items() if index not in adopted and live.get("kind") == "ConfigMap"]
+    maps = sorted((live for live in same_maps if document.name_of(live) in referenced), key=document.name_of)
+    objects = (*adopted.values(), *maps)
+    sorted_objects = sorted(objects, key=lambda data: identity(data, baseline.namespace))
+    digest = hashlib.sha256(scalar.json_text(tree.ordered(sorted_objects)).encode()).hexdigest()
+    return tuple(updated), KeptBaseline(baseline.release, baseline.namespace, objects, digest, len(adopted))
 
 
-def _installed(made: Document, answer: Answer) -> dict[str, Any]:
-    """The installed object. If only Helm can evaluate a template in it, the object of the chart, which no running one equals."""
+def _installed(rendered: Document, answer: Answer) -> dict[str, Any]:
+    """Return the object as Helm installs it.
+
+    If only Helm can evaluate a template in it, return it unresolved, so that it equals no live object.
+    """
     try:
-        data: dict[str, Any] = document.resolved(made.data, answer)
+        data: dict[str, Any] = document.resolved(rendered.data, answer)
     except Rejected:
-        return made.data
+        return rendered.data
     return data
 
 
-def _config_maps(data: Mapping[str, Any]) -> set[str]:
-    """The names of the ConfigMaps that the pods of a workload read."""
+def _list_config_maps(data: Mapping[str, Any]) -> set[str]:
+    """Return the names of the ConfigMaps that a workload's pods reference."""
     return referred(pod_spec(data), "ConfigMap")

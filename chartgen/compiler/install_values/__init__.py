@@ -1,7 +1,8 @@
-"""Install-time values: settings that users can still change when they install a chart (`chartgen build --late SETTING`).
+"""Install-time values: values that users can still change when they install a chart (`chartgen build --late`).
 
-A chart is compiled as usual, and all checks look at that result. Then its templates are rendered a second time with an
-`InstallValue` for each of these settings. The chart contains the second result: `replicas: {{ … $.Values.server.replicas }}`.
+A chart is compiled as usual, and all checks run on that result. Its templates are then rendered a second time with an
+`InstallValue` for each of these values. The chart contains the second result: `replicas: {{ … $.Values.server.replicas
+}}`.
 """
 
 import re
@@ -26,17 +27,17 @@ from chartgen.values import tree
 from chartgen.values.placeholders import expressions, go_entry
 from chartgen.values.reads import touches
 
-# the chart's named templates make the names of objects from these settings
-_NAMES: tuple[Path, ...] = (("fullnameOverride",), ("nameOverride",), ("global", "name"))
+# the chart's named templates derive object names from these values
+_NAME_PATHS: tuple[Path, ...] = (("fullnameOverride",), ("nameOverride",), ("global", "name"))
 _NAME_SCHEMA = {"pattern": "^[A-Za-z0-9._-]*$"}
 
 
 def added(
     rendered: Rendered, found: Checked, options: Options
 ) -> tuple[Rendered, Mapping[Path, Any], tuple[Finding, ...]]:
-    """The documents as the chart contains them, the JSON Schema of each install-time value, and the findings about these values.
+    """Render with install-time values; return the documents, the JSON Schemas of each value and any findings.
 
-    Raises Rejected with the settings that a template needs at the build.
+    Raise `Rejected` if a template needs one of these values at build time.
     """
     paths: list[Path] = [tuple(name.split(".")) for name in sorted(set(options.late))]
     if errors := [*_check_parents(paths, schema.settled(found.merged.effective))]:
@@ -48,12 +49,15 @@ def added(
         if not limits.reasons:
             raise
     if limits.reasons:
-        raise Rejected([_needed_at_build(path, reason) for path, reason in limits.reasons.items()])
-    changed, _, _ = adjustments.adjusted(installed, found, at_install=True)
+        raise Rejected([_report_needed_at_build(path, reason) for path, reason in limits.reasons.items()])
+    patched, _, _ = adjustments.adjusted(installed, found, at_install=True)
     schemas = {path: [nodes.at(path) or {}, *limits.schemas.get(path, ())] for path in paths}
-    documents = tuple(combined(rendered.documents, changed.documents))
-    findings = (*_not_repeated(found, paths), *_without_effect(paths, installed.documents, changed.documents))
-    return rendered._replace(documents=documents, texts=changed.texts), schemas, findings
+    documents = tuple(combined(rendered.documents, patched.documents))
+    findings = (
+        *_report_build_only_rules(found, paths),
+        *_report_ineffective_values(paths, installed.documents, patched.documents),
+    )
+    return rendered._replace(documents=documents, texts=patched.texts), schemas, findings
 
 
 def _check_parents(paths: Iterable[Path], values: Mapping[str, Any]) -> Iterator[Finding]:
@@ -70,7 +74,7 @@ def _check_parents(paths: Iterable[Path], values: Mapping[str, Any]) -> Iterator
             )
 
 
-def _needed_at_build(path: Path, reason: Reason) -> Finding:
+def _report_needed_at_build(path: Path, reason: Reason) -> Finding:
     return Finding(
         "install-value-decides",
         f"{dotted(path)} cannot be set at the installation: {reason.text}",
@@ -80,9 +84,13 @@ def _needed_at_build(path: Path, reason: Reason) -> Finding:
     )
 
 
-def _not_repeated(found: Checked, paths: Sequence[Path]) -> Iterator[Finding]:
-    """A note about the rules that only look at the values at the build."""
-    codes = [code for code, read in found.reads.items() if any(touches(each, path) for each in read for path in paths)]
+def _report_build_only_rules(checked: Checked, paths: Sequence[Path]) -> Iterator[Finding]:
+    """Yield a note that lists the rules that read install-time values but only run at build time."""
+    codes = [
+        code
+        for code, read_paths in checked.reads.items()
+        if any(touches(read_path, path) for read_path in read_paths for path in paths)
+    ]
     if codes:
         yield Finding(
             "install-value-unchecked",
@@ -90,29 +98,29 @@ def _not_repeated(found: Checked, paths: Sequence[Path]) -> Iterator[Finding]:
         )
 
 
-def _without_effect(
+def _report_ineffective_values(
     paths: Iterable[Path], documents: Iterable[Document], patched: Iterable[Document]
 ) -> Iterator[Finding]:
-    """Warnings about settings that change no object at the installation, or not all that they would change without patches."""
-    before, after = _expressions(documents), _expressions(patched)
+    """Warn about install-time values that no object contains, or that a patch replaces in some object."""
+    before, after = _join_expressions(documents), _join_expressions(patched)
     for path in paths:
-        name = re.compile(rf"{re.escape(go_name(path))}(?!\w)")
-        uses, left = len(name.findall(before)), len(name.findall(after))
-        if path in _NAMES or (uses and left == uses):
+        pattern = re.compile(rf"{re.escape(go_name(path))}(?!\w)")
+        uses, remaining = len(pattern.findall(before)), len(pattern.findall(after))
+        if path in _NAME_PATHS or (uses and remaining == uses):
             continue
-        why = "a patch replaces it in an object" if uses else "no object contains it"
+        reason = "a patch replaces it in an object" if uses else "no object contains it"
         yield Finding(
             "install-value-without-effect",
-            f"{dotted(path)} changes {'less' if left else 'nothing'} at the installation: {why}",
+            f"{dotted(path)} changes {'less' if remaining else 'nothing'} at the installation: {reason}",
             path=path,
             spans=(Span("--late", 0, 0),),
             hint="remove the patch, or leave out --late" if uses else "switch on what reads it, or leave out --late",
         )
 
 
-def _expressions(documents: Iterable[Document]) -> str:
-    """The Helm expressions in the documents, as one text."""
-    return "\n".join(each.text for document in documents for each in expressions(json_text(document.head)))
+def _join_expressions(documents: Iterable[Document]) -> str:
+    """Return the Helm expressions in the documents as one string."""
+    return "\n".join(expression.text for document in documents for expression in expressions(json_text(document.head)))
 
 
 def go_name(path: Path) -> str:
@@ -131,21 +139,23 @@ def with_values(
     only: str = "",
     kube_version: tuple[int, int] | None = None,
 ) -> Rendered:
-    """The documents with install-time values at the paths. `limits` gets what the templates need to know about these."""
+    """Render the documents with install-time values at `paths`, recording the templates' constraints in `limits`."""
     complete = schema.complete(effective)
     for path in paths:
         built = tree.at(complete, path)
         value = InstallValue(go_name(path), built, {path: built}, limits, is_setting=True)
         complete = tree.replaced(complete, path, value)
-        if path in _NAMES:
+        if path in _NAME_PATHS:
             limits.schemas[path] = [_NAME_SCHEMA]
     view = schema.view(complete)
     return render.render(view, Facts(view), only, kube_version, templates.shared())
 
 
 def combined(documents: Sequence[Document], installed: Sequence[Document]) -> Iterator[Document]:
-    """The documents, each with its data for the chart if Helm fills in a part."""
-    for document, other in zip(documents, installed, strict=True):
+    """Yield the documents, with `template_data` set on those that contain install-time values."""
+    for document, counterpart in zip(documents, installed, strict=True):
         yield (
-            replace(document, template_data=omit_null_entries(other.head)) if other.head != document.head else document
+            replace(document, template_data=omit_null_entries(counterpart.head))
+            if counterpart.head != document.head
+            else document
         )

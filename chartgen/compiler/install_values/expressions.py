@@ -1,4 +1,4 @@
-"""Go expressions for data that contains install-time values, and the placeholders with which templates write them."""
+"""Go template expressions for data that contains install-time values, and the placeholders that stand for them."""
 
 import json
 import re
@@ -12,14 +12,14 @@ from chartgen.values import placeholders
 from chartgen.values.placeholders import placeholder
 
 NOT_NULL: Mapping[str, Any] = {"not": {"type": "null"}}
-# the value of a key that is a map which is set at the installation
+# marks a dict key as an install-time map whose entries belong in the dict
 _ENTRIES = object()
 _AS_YAML = 'include "consul.yaml" '
 _STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 
 def expression(data: Any) -> str:
-    """The Go expression for data, which may contain install-time values: `(list "a" $.Values.b)` for a list."""
+    """Return the Go expression for data that may contain install-time values, such as `(list "a" $.Values.b)`."""
     data = merged(data)
     if isinstance(data, InstallValue):
         return data.go
@@ -35,54 +35,55 @@ def expression(data: Any) -> str:
 
 
 def include(helper: str, *arguments: str) -> str:
-    """A call of one of the chart's named templates."""
-    given = arguments[0] if len(arguments) == 1 else f"(list {' '.join(arguments)})"
-    return f'(include "consul.{helper}" {given})'
+    """Return an expression that calls one of the chart's named templates."""
+    argument = arguments[0] if len(arguments) == 1 else f"(list {' '.join(arguments)})"
+    return f'(include "consul.{helper}" {argument})'
 
 
 def at_build(data: Any) -> Any:
-    """`data` with the values at the build."""
+    """Return `data` with each install-time value replaced by its build-time value."""
     data = merged(data)
-    return data.at_build if isinstance(data, InstallValue) else _with_each(data, at_build)
+    return data.at_build if isinstance(data, InstallValue) else _map_children(data, at_build)
 
 
-def _with_each(data: Any, change: Callable[[Any], Any]) -> Any:
-    """`data` with `change` applied to what a map or list contains."""
+def _map_children(data: Any, transform: Callable[[Any], Any]) -> Any:
+    """Apply `transform` to the keys and values of a map or the items of a list; return other data unchanged."""
     if isinstance(data, dict):
-        return {change(key): change(item) for key, item in data.items()}
-    return [change(item) for item in data] if isinstance(data, (list, tuple)) else data
+        return {transform(key): transform(item) for key, item in data.items()}
+    return [transform(item) for item in data] if isinstance(data, (list, tuple)) else data
 
 
 # ---------------------------------------------------------------- maps
 
 
 def merge(*maps: Any) -> InstallValue:
-    """The entries of all maps, of which one is set at the installation; later ones override earlier ones."""
-    given = [each for each in maps if isinstance(each, InstallValue) or each]
+    """Merge maps, at least one of which is an install-time value. Later maps override earlier ones."""
+    operands = [operand for operand in maps if isinstance(operand, InstallValue) or operand]
     entries: dict[Any, Any] = {}
-    for each in given:
-        entries |= at_build(each) or {}
-    texts = " ".join(
-        f"({each.go} | default dict)" if isinstance(each, InstallValue) else expression(each) for each in given
+    for operand in operands:
+        entries |= at_build(operand) or {}
+    arguments = " ".join(
+        f"({operand.go} | default dict)" if isinstance(operand, InstallValue) else expression(operand)
+        for operand in operands
     )
-    first = next(install_values_in(given))
-    return first.result(f'(include "consul.merged" (list {texts}) | fromJson)', entries, given)
+    first = next(install_values_in(operands))
+    return first.result(f'(include "consul.merged" (list {arguments}) | fromJson)', entries, operands)
 
 
 def update(into: dict[Any, Any], more: Any) -> None:
-    """`into.update(more)` for templates. A map that is set at the installation becomes a key, which `merged` replaces."""
+    """Implement `into.update(more)` for templates. An install-time map is stored as a key, which `merged` resolves."""
     if isinstance(more, InstallValue):
         into[more] = _ENTRIES
         return
     if any(item is _ENTRIES for item in into.values()):
-        # move the keys behind the install-time maps, which they override
+        # move the keys after the install-time maps, which they override
         for key in more:
             into.pop(key, None)
     into.update(more)
 
 
 def merged(data: Any) -> Any:
-    """`data`; if `update` has put install-time maps into it, one install-time value for all its entries."""
+    """Collapse a dict to one install-time value if `update` added install-time maps to it; otherwise return `data`."""
     if not isinstance(data, dict) or all(item is not _ENTRIES for item in data.values()):
         return data
     maps: list[Any] = [{}]
@@ -98,28 +99,30 @@ def merged(data: Any) -> Any:
 
 
 def with_placeholders(data: Any) -> Any:
-    """Data in which a placeholder stands for each install-time value; Helm writes it as JSON, which is also YAML."""
+    """Replace each install-time value with a placeholder that Helm renders as JSON, which is also valid YAML."""
     data = merged(data)
     if isinstance(data, InstallValue):
         return placeholder(f"{_AS_YAML}{data.go}", plain=True, yields="line")
-    return _with_each(data, with_placeholders)
+    return _map_children(data, with_placeholders)
 
 
 def omit_null_entries(data: Any) -> Any:
     """Rewrite a rendered object so that Helm omits each key whose install-time value is null, as the compiler does."""
     if not isinstance(data, dict):
-        return _with_each(data, omit_null_entries)
-    late = {key: go for key, item in data.items() if (go := _get_expression(item))}
-    if late and len(late) == len(data):
+        return _map_children(data, omit_null_entries)
+    late_expressions = {key: go for key, item in data.items() if (go := _get_expression(item))}
+    if late_expressions and len(late_expressions) == len(data):
         # without any entry, a block map would be null instead of empty
-        entries = " ".join(f"{expression(key)} {go}" for key, go in late.items())
+        entries = " ".join(f"{expression(key)} {go}" for key, go in late_expressions.items())
         return placeholder(f"{_AS_YAML}(dict {entries})", plain=True, yields="line")
     rewritten = {}
     for key, item in data.items():
-        if key in late:
-            rewritten[placeholders.make_entries_key(f'include "consul.entry" (list {expression(key)} {late[key]})')] = (
-                ""
-            )
+        if key in late_expressions:
+            rewritten[
+                placeholders.make_entries_key(
+                    f'include "consul.entry" (list {expression(key)} {late_expressions[key]})'
+                )
+            ] = ""
         else:
             rewritten[key] = omit_null_entries(item)
     return rewritten
@@ -129,31 +132,31 @@ def _get_expression(data: Any) -> str:
     """Return the Go expression behind a placeholder of `with_placeholders`; "" for any other data."""
     if not isinstance(data, str) or not placeholders.PLACEHOLDER.fullmatch(data):
         return ""
-    whole = placeholders.expression(data)
-    return whole.text.removeprefix(_AS_YAML) if whole.plain and whole.text.startswith(_AS_YAML) else ""
+    parsed = placeholders.expression(data)
+    return parsed.text.removeprefix(_AS_YAML) if parsed.plain and parsed.text.startswith(_AS_YAML) else ""
 
 
 def finalize(value: Any) -> Any:
-    """The text that a template writes for an `{{ expression }}`."""
+    """Return the string that a template outputs for an `{{ expression }}`."""
     if isinstance(value, InstallValue) and value.yields in ("line", "lines"):
         return Markup(value)
     return scalar.finalize(with_placeholders(value))
 
 
 def json_text(text: str) -> str:
-    """JSON in which Helm writes each scalar with an install-time value."""
+    """Rewrite JSON so that Helm renders each string that contains an install-time value."""
 
-    def written(found: re.Match[str]) -> str:
+    def replace_string(found: re.Match[str]) -> str:
         if not placeholders.yields_more_than("word", found[0]):
             return found[0]
         action = placeholders.scalar_as_template(found[0])
         return placeholder(action.removeprefix("{{ ").removesuffix(" }}"), yields="line")
 
-    return _STRING.sub(written, text)
+    return _STRING.sub(replace_string, text)
 
 
 def in_json(data: Any) -> Any:
-    """`data` for JSON in a text. There, a key without a value must be missing, which is decided at the build."""
+    """Prepare `data` for JSON embedded in a string, where null keys must be omitted at build time."""
     data = merged(data)
     if isinstance(data, InstallValue):
         return with_placeholders(data)
@@ -163,4 +166,4 @@ def in_json(data: Any) -> Any:
                 item.refuse(OPTIONAL_KEY)
             elif item.is_setting:
                 item.limits.require(next(iter(item.settings)), NOT_NULL)
-    return _with_each(data, in_json)
+    return _map_children(data, in_json)

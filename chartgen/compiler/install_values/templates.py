@@ -1,7 +1,7 @@
-"""The Jinja environment of templates with install-time values.
+"""The Jinja environment for rendering templates with install-time values.
 
-It has the same filters, operators and functions as that of other charts. Each has a counterpart for install-time values, which
-writes a Go expression. What has none needs the value at the build.
+It has the same filters, operators and functions as the regular environment. Where possible, each has a counterpart that
+produces a Go expression; the others need their value at build time.
 """
 
 from collections.abc import Callable, Mapping
@@ -17,24 +17,24 @@ from chartgen.render.scalar import Markup
 
 
 def either(left: Any, right: Callable[[], Any]) -> Any:
-    """`left or right`, in Go `(left | default right)`: a value that is not set at the build may be set at the installation."""
+    """Evaluate `left or right`, in Go `(left | default right)`, since an empty value may be set at install time."""
     if not isinstance(left, InstallValue) or (left.at_build and not isinstance(left.at_build, bool)):
         return left or right()
-    other = right()
-    return left.result(f"({left.go} | default {expression(other)})", left.at_build or at_build(other), other)
+    fallback = right()
+    return left.result(f"({left.go} | default {expression(fallback)})", left.at_build or at_build(fallback), fallback)
 
 
 def chosen(test: Any, yes: Callable[[], Any], no: Callable[[], Any]) -> Any:
-    """`yes if test else no`, in Go `(ternary yes no test)` if the test is a switch or a comparison."""
+    """Evaluate `yes if test else no`, in Go `(ternary yes no test)` if the test is an install-time boolean."""
     if not isinstance(test, InstallValue) or not isinstance(test.at_build, bool):
         return yes() if test else no()
-    first, second = yes(), no()
-    go = f"(ternary {expression(first)} {expression(second)} (not (empty {test.go})))"
-    return test.result(go, at_build(first if test.at_build else second), first, second)
+    if_true, if_false = yes(), no()
+    go = f"(ternary {expression(if_true)} {expression(if_false)} (not (empty {test.go})))"
+    return test.result(go, at_build(if_true if test.at_build else if_false), if_true, if_false)
 
 
 class Environment(environment.ValuesEnvironment):
-    """The environment of templates with install-time values."""
+    """The Jinja environment that supports install-time values."""
 
     joined = staticmethod(functions.joined)
     either = staticmethod(either)
@@ -52,13 +52,13 @@ class Environment(environment.ValuesEnvironment):
 
 @cache
 def shared() -> environment.ValuesEnvironment:
-    """The environment of all templates with install-time values, once per process."""
+    """Return the environment for install-time values, created once per process."""
     env = environment.of_kind(Environment)
     env.filters.update({name: functions.extended(name, env.filters[name]) for name in {*FILTERS, *functions.OWN}})
     env.filters["indented"] = lambda value, width: Markup(str(finalize(value)).replace("\n", "\n" + " " * width))
     env.tests.update(
         {
-            name: _test(cast(Any, usual))
+            name: _wrap_test(cast(Any, usual))
             for name, usual in env.tests.items()
             if name in ("mapping", "none", "sequence", "string")
         }
@@ -66,12 +66,12 @@ def shared() -> environment.ValuesEnvironment:
     return env
 
 
-def _test(usual: Callable[[Any], bool]) -> Callable[[Any], bool]:
+def _wrap_test(usual: Callable[[Any], bool]) -> Callable[[Any], bool]:
     def test(value: Any) -> bool:
         if isinstance(value, InstallValue) and value.at_build is None:
             value.refuse(MISSING)
         elif isinstance(value, InstallValue) and value.is_setting and usual(None):
-            # the template takes the branch for a value that is set, so it must stay set
+            # the template takes the branch for a non-null value, so it must stay non-null
             value.limits.require(next(iter(value.settings)), NOT_NULL)
         return usual(at_build(value))
 

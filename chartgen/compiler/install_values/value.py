@@ -1,10 +1,10 @@
-"""A value that is set when a chart is installed.
+"""A value that is set at install time.
 
-A template uses it like any other value, and each step becomes part of a Go expression, which Helm evaluates: `server.replicas + 1`
-becomes `(add $.Values.server.replicas 1)`.
+A template uses it like any other value, and each operation becomes part of a Go expression that Helm evaluates:
+`server.replicas + 1` becomes `(add $.Values.server.replicas 1)`.
 
-If a template needs the value itself, for example to decide whether it writes a line, it gets the value at the build. `Limits`
-notes what must therefore stay the same at the installation.
+If a template needs the actual value, for example to decide whether to output a line, it gets the build-time value.
+`Limits` records what must therefore still hold at install time.
 """
 
 import json
@@ -17,11 +17,11 @@ from typing import Any, NamedTuple
 from chartgen.findings import Path
 from chartgen.values import placeholders
 
-# the JSON Schema of a value that counts as set in a Go template
+# the JSON Schema of a value that is truthy in a Go template
 SET: Mapping[str, Any] = {
     "minLength": 1, "minItems": 1, "minProperties": 1, "not": {"enum": [None, False, 0]},
 }  # fmt: skip
-# why templates need a value at the build; @ is the place in a template
+# reasons why a template needs a value at build time; @ stands for the template location
 SWITCH = "it decides in @"
 PARTS = "@ takes its value apart"
 MISSING = "it has no value at the build, and @ writes a part only if it has one"
@@ -31,14 +31,14 @@ _COMPONENTS = "components"
 
 
 class Reason(NamedTuple):
-    """Why a setting cannot be an install-time value: what a template does with it, and where."""
+    """The reason why a value cannot be set at install time: what a template does with it, and where."""
 
     why: str
     place: str
 
     @property
     def is_missing(self) -> bool:
-        """Whether it can be one if it has a value at the build."""
+        """Whether specifying a value at build time would remove this reason."""
         return self.why == MISSING
 
     @property
@@ -49,9 +49,10 @@ class Reason(NamedTuple):
 
 
 class Limits:
-    """What templates need to know about install-time values at the build.
+    """The constraints that templates place on install-time values.
 
-    `reasons` are those for which a setting cannot be one. `schemas` are what its value must fit at the installation.
+    `reasons` has the values that cannot be set at install time. `schemas` has the JSON Schemas that each value must
+    satisfy at install time.
     """
 
     def __init__(self) -> None:
@@ -59,17 +60,17 @@ class Limits:
         self.schemas: dict[Path, list[Mapping[str, Any]]] = {}
 
     def refuse(self, setting: Path, why: str) -> None:
-        if place := _place():
-            self.reasons.setdefault(setting, Reason(why, place))
+        if location := _find_template_location():
+            self.reasons.setdefault(setting, Reason(why, location))
 
     def require(self, setting: Path, schema: Mapping[str, Any]) -> None:
         schemas = self.schemas.setdefault(setting, [])
-        if schema not in schemas and _place():
+        if schema not in schemas and _find_template_location():
             schemas.append(schema)
 
 
-def _place() -> str:
-    """The file and line of the template that is being rendered; "" for files that are not objects, such as NOTES.txt."""
+def _find_template_location() -> str:
+    """Return the file and line of the template being rendered; "" for files without objects, such as NOTES.txt."""
     frames = [(frame.f_globals.get("__jinja_template__"), line) for frame, line in walk_stack(None)]
     templates = [(template, line) for template, line in frames if template is not None]
     if not templates or any(template.name.endswith((".txt.j2", ".tpl.j2")) for template, _ in templates):
@@ -82,31 +83,31 @@ def _place() -> str:
     )
 
 
-def _at_build(operation: Callable[..., Any]) -> Callable[..., Any]:
-    """An operator that needs the value itself."""
+def _make_build_time_operator(operation: Callable[..., Any]) -> Callable[..., Any]:
+    """Create an operator method that needs the build-time value."""
     return lambda value, *others: operation(value.needed(), *others)
 
 
 @dataclass(eq=False, slots=True)
 class InstallValue:
-    """The result of a Go expression."""
+    """A Go expression that Helm evaluates at install time."""
 
     go: str
-    # the result for the values at the build
+    # the result of the expression for the build-time values
     at_build: Any
-    # the settings in the expression, with their values at the build
+    # the chart values in the expression, with their build-time values
     settings: Mapping[Path, Any]
     limits: Limits
     _: KW_ONLY
-    # whether the expression is only the setting
+    # whether the expression is just one chart value
     is_setting: bool = False
-    # the kind of text, as in `placeholders`; "" for a value of any type
+    # the kind of string, as in `placeholders`; "" for a value of any type
     yields: str = ""
 
     def result(
         self, go: str, at_build: Any, *others: Any, yields: str = "", is_setting: bool = False
     ) -> "InstallValue":
-        """The result of an expression that contains this one and `others`."""
+        """Return the `InstallValue` for the expression `go`, which is built from this value and `others`."""
         settings = dict(self.settings)
         for other in install_values_in(others):
             settings |= other.settings
@@ -114,16 +115,16 @@ class InstallValue:
 
     @property
     def text(self) -> str:
-        """The Go expression of the value as text."""
+        """The Go expression that converts the value to a string."""
         return self.go if self.yields else f'(include "consul.text" (list {self.go}))'
 
     def refuse(self, why: str) -> None:
-        """Notes for each setting in the expression why it cannot be an install-time value."""
+        """Record why the chart values in this expression cannot be set at install time."""
         for setting in self.settings:
             self.limits.refuse(setting, why)
 
     def needed(self) -> Any:
-        """The value at the build, for a template that takes it apart. So the setting cannot be an install-time value."""
+        """Return the build-time value for a template that inspects it, and reject it as an install-time value."""
         self.refuse(PARTS)
         return self.at_build
 
@@ -131,7 +132,7 @@ class InstallValue:
         return placeholders.placeholder(self.text, yields=self.yields or "text")
 
     def __bool__(self) -> bool:
-        """Whether the value is set. If it is at the build, it must be at the installation."""
+        """Return whether the value is truthy at build time; if so, require it to be truthy at install time too."""
         for setting, at_build in self.settings.items():
             if isinstance(at_build, bool):
                 self.limits.refuse(setting, SWITCH)
@@ -142,7 +143,10 @@ class InstallValue:
         return bool(self.at_build)
 
     def __eq__(self, other: object) -> Any:
-        """A comparison, which Helm can make. If a template needs its result, the setting must not be `other` later."""
+        """Return a `Comparison` for Helm to evaluate, or compare at build time and reject the value if Helm cannot.
+
+        If a template branches on the `Comparison`, the value must differ from `other` at install time.
+        """
         if isinstance(other, (InstallValue, dict, list)) or not self.is_setting:
             self.refuse(SWITCH)
             return self.at_build == (other.at_build if isinstance(other, InstallValue) else other)
@@ -166,8 +170,10 @@ class InstallValue:
 
     def __radd__(self, other: Any) -> Any:
         if isinstance(other, list) and not any(isinstance(item, (dict, list)) for item in other):
-            texts = (item.text if isinstance(item, InstallValue) else placeholders.go_text(str(item)) for item in other)
-            go = f"(concat (list {' '.join(texts)}) ({self.go} | default list))"
+            operands = (
+                item.text if isinstance(item, InstallValue) else placeholders.go_text(str(item)) for item in other
+            )
+            go = f"(concat (list {' '.join(operands)}) ({self.go} | default list))"
             return self.result(go, other + list(self.at_build or []), other)
         return other + self.needed()
 
@@ -178,7 +184,7 @@ class InstallValue:
         return self.result(f"(div {self.go} {other})", self.at_build // other)
 
     def __lt__(self, other: Any) -> bool:
-        """Whether the value is below a limit. It must stay on that side of it."""
+        """Compare the build-time value with a bound, and require the same result at install time."""
         is_below = bool(self.at_build < other)
         if self.is_setting and isinstance(self.at_build, int) and isinstance(other, int):
             self.limits.require(next(iter(self.settings)), {"maximum": other - 1} if is_below else {"minimum": other})
@@ -186,18 +192,18 @@ class InstallValue:
             self.refuse(PARTS)
         return is_below
 
-    __iter__ = _at_build(iter)
-    __len__ = _at_build(len)
-    __contains__ = _at_build(operator.contains)
-    __index__ = _at_build(operator.index)
-    __gt__ = _at_build(operator.gt)
-    __le__ = _at_build(operator.le)
-    __ge__ = _at_build(operator.ge)
+    __iter__ = _make_build_time_operator(iter)
+    __len__ = _make_build_time_operator(len)
+    __contains__ = _make_build_time_operator(operator.contains)
+    __index__ = _make_build_time_operator(operator.index)
+    __gt__ = _make_build_time_operator(operator.gt)
+    __le__ = _make_build_time_operator(operator.le)
+    __ge__ = _make_build_time_operator(operator.ge)
 
 
 @dataclass(eq=False, slots=True)
 class Comparison(InstallValue):
-    """Whether a setting is equal to a constant."""
+    """A test of whether an install-time value equals a constant."""
 
     constant: Any
 
@@ -210,7 +216,7 @@ class Comparison(InstallValue):
 
 
 def install_values_in(data: Any) -> Iterator[InstallValue]:
-    """All install-time values in `data`."""
+    """Yield every install-time value in `data`, recursively."""
     if isinstance(data, InstallValue):
         yield data
     for item in data.values() if isinstance(data, dict) else data if isinstance(data, (list, tuple)) else ():
