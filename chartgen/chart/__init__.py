@@ -1,4 +1,4 @@
-"""A compiled chart: its files, its archive, its objects as Helm installs them."""
+"""A compiled chart: its files, its archive and its objects as Helm installs them."""
 
 import hashlib
 import os
@@ -21,14 +21,14 @@ from chartgen.target.inputs import inspect_values
 
 T = TypeVar("T")
 
-# the named templates for values that are set at the installation
+# the named templates for install-time values
 _INSTALL_VALUES = "_install-values.tpl"
 _HELPERS = "_helpers.tpl"
 
 
 @cache
-def _common_files() -> Mapping[str, str]:
-    """The files that are the same in all charts."""
+def _read_common_files() -> Mapping[str, str]:
+    """Return the files that are identical in all charts."""
     return {
         ".helmignore": (paths.TEMPLATES / ".helmignore").read_text(encoding="utf-8"),
         "LICENSE": bundle.read("LICENSE").decode(),
@@ -39,35 +39,35 @@ def _read_install_helpers() -> str:
     return (paths.TEMPLATES / _INSTALL_VALUES).read_text(encoding="utf-8")
 
 
-def _with_its_schema(method: Callable[..., T]) -> Callable[..., T]:
-    """Runs a method of a chart with the schema of the Consul release that the chart installs."""
+def _use_chart_schema(method: Callable[..., T]) -> Callable[..., T]:
+    """Decorate a chart method to use the schema of the chart's Consul version and to export its rejections."""
 
     @wraps(method)
-    def applied(chart: "Chart", *args: Any, **named: Any) -> T:
+    def wrapper(chart: "Chart", *args: Any, **kwargs: Any) -> T:
         with releases.use(chart.consul), exporting_rejections():
-            return method(chart, *args, **named)
+            return method(chart, *args, **kwargs)
 
-    return applied
+    return wrapper
 
 
 class Chart(Fields):
-    """A compiled chart. Nothing is written before `write`, `write_archive` or `publish`."""
+    """A compiled chart. Nothing is written to disk until `write`, `write_archive` or `publish` is called."""
 
     @cached_property
     def release_name(self) -> release_name.ReleaseName | None:
-        """The longest possible release name, or None if Helm's own limit is enough."""
+        """The limit on the length of the release name, or None if the chart needs no guard for it."""
         if not self.guarded or names.given(self.values):
             return None
         return release_name.longest(self.documents, names.app(self.values))
 
     @cached_property
-    @_with_its_schema
+    @_use_chart_schema
     def files(self) -> dict[str, str]:
-        """The text of each file, by its path in the chart, sorted."""
+        """The content of each file, keyed and sorted by its path in the chart."""
         renamed_images = self.done.renamed if self.done is not None else {}
         files = {
             "Chart.yaml": block_yaml(self.chart_yaml),
-            **_common_files(),
+            **_read_common_files(),
             components.NAMES["frozen_file"]: frozen.frozen_text(self.values, self.late, renamed_images),
             "README.md": readme.text(
                 self.chart_yaml, self._build_command, self.values, self.listed(), self.late, self._diagram
@@ -83,17 +83,17 @@ class Chart(Fields):
         if self.release_name is not None:
             files[f"templates/{release_name.FILE}"] = self.release_name.guard()
         manifests: dict[str, list[str]] = {}
-        for each in self.documents:
-            manifests.setdefault(f"templates/{each.template}", []).append(document.chart_text(each))
+        for manifest in self.documents:
+            manifests.setdefault(f"templates/{manifest.template}", []).append(document.chart_text(manifest))
         files |= {path: "---\n".join(texts) for path, texts in manifests.items()}
         files[checksums.FILE] = checksums.format_checksums(files)
         return dict(sorted(files.items()))
 
     @property
     def _build_command(self) -> str:
-        """The command that compiles the unpacked chart again. The images in its values already have their digests."""
+        """The command that rebuilds the unpacked chart. The images in its values already have their digests."""
         name = f" --name {self.name}" if self.name != names.CHART else ""
-        # without flags for files that are not in the chart, such as `--digests sha256:…`
+        # omit flags for files that are not in the chart, such as `--digests sha256:…`
         flags = re.sub(r" --[a-z]+ sha256:[0-9a-f]+", "", "".join(f" {word}" for word in self.flags))
         if "--consul" not in self.flags and inspect_values(self.values).consul not in (None, self.consul):
             flags += f" --consul {self.consul}"
@@ -103,53 +103,57 @@ class Chart(Fields):
         return f"chartgen build -f {self.name}/values.yaml{name}{flags}{patches}{about}"
 
     @cached_property
-    @_with_its_schema
+    @_use_chart_schema
     def chart_yaml(self) -> dict[str, Any]:
-        """The data of Chart.yaml."""
+        """The content of Chart.yaml, as data."""
         return metadata.of_chart(self)
 
-    @_with_its_schema
+    @_use_chart_schema
     def listed(self) -> list[dict[str, str]]:
-        """The kind, name and file of each object, for a release with the name RELEASE."""
+        """Return the kind, name and file of each object, for a Helm release named RELEASE."""
         evaluate = install_time.named(self.values, "RELEASE", "NAMESPACE")
         return [
             {
-                "kind": each.kind,
-                "name": document.resolved(each.name, evaluate),
-                "file": f"templates/{each.template}",
+                "kind": manifest.kind,
+                "name": document.resolved(manifest.name, evaluate),
+                "file": f"templates/{manifest.template}",
             }
-            for each in self.documents
+            for manifest in self.documents
         ]
 
     def rows(self) -> list[tuple[str, str]]:
-        """The kind and name of each object, as `listed` has them."""
-        return [(each["kind"], each["name"]) for each in self.listed()]
+        """Return the kind and name of each object, as in `listed`."""
+        return [(row["kind"], row["name"]) for row in self.listed()]
 
     @property
     def _diagram(self) -> str:
-        """What runs, for the README.md; "" if only Helm can evaluate a template in the values."""
-        # a check writes no README.md
+        """The Mermaid diagram for README.md; "" if only Helm can evaluate a template in the values."""
+        # imported lazily, because `check` writes no README.md
         from chartgen.picture import mermaid, parts
 
         try:
-            evaluate = self._evaluator(names.CHART, names.CHART, upgrade=False)
-            objects = [document.resolved(each.data, evaluate) for each in self.documents if each.kind in parts.KINDS]
+            evaluate = self._make_evaluator(names.CHART, names.CHART, upgrade=False)
+            objects = [
+                document.resolved(manifest.data, evaluate)
+                for manifest in self.documents
+                if manifest.kind in parts.KINDS
+            ]
         except Rejected:
             return ""
         return mermaid.diagram(parts.installation(objects))
 
-    @_with_its_schema
+    @_use_chart_schema
     def objects(self, release: str = "consul", namespace: str = "default", *, upgrade: bool = False) -> Iterator[Any]:
-        """The template and the data of each object as Helm installs it.
+        """Return an iterator over the template name and data of each object as Helm installs it.
 
-        Raises Rejected if the values contain a template that only Helm can evaluate.
+        Raise `Rejected` if the values contain a template that only Helm can evaluate.
         """
-        evaluate = self._evaluator(release, namespace, upgrade)
+        evaluate = self._make_evaluator(release, namespace, upgrade)
         installed = self._installed(release, namespace, upgrade)
-        # a list, because the schema is in use only until this method returns
-        return iter([(each.template, document.resolved(each.data, evaluate)) for each in installed])
+        # evaluate eagerly, because the schema is active only until this method returns
+        return iter([(manifest.template, document.resolved(manifest.data, evaluate)) for manifest in installed])
 
-    def _evaluator(self, release: str, namespace: str, upgrade: bool) -> Answer:
+    def _make_evaluator(self, release: str, namespace: str, upgrade: bool) -> Answer:
         helpers = (self.texts.get(_HELPERS, ""), _read_install_helpers()) if self.late else ()
         return install_time.at_install(
             self.values, release, namespace, upgrade=upgrade, chart=self.name, version=self.version, helpers=helpers
@@ -157,9 +161,9 @@ class Chart(Fields):
 
     def _installed(self, release: str, namespace: str, upgrade: bool) -> Iterator[Document]:
         return (
-            each.for_release(release, namespace)
-            for each in self.documents
-            if upgrade or each.only_if != ".Release.IsUpgrade"
+            manifest.for_release(release, namespace)
+            for manifest in self.documents
+            if upgrade or manifest.only_if != ".Release.IsUpgrade"
         )
 
     def manifests(
@@ -170,15 +174,15 @@ class Chart(Fields):
         upgrade: bool = False,
         every_hook: bool = False,
     ) -> str:
-        """The objects that an installation (or an upgrade) creates, in Helm's order, as YAML for `kubectl apply`.
+        """Return the objects that an install or upgrade creates, in Helm's order, as YAML for `kubectl apply`.
 
-        Hooks that run at other times, such as clean-up jobs, are only included with `every_hook`. Raises Rejected as
+        Hooks that run at other times, such as cleanup jobs, are included only with `every_hook`. Raise `Rejected` as
         `objects` does.
         """
         parts = self.manifests_by_file(release, namespace, upgrade=upgrade, every_hook=every_hook)
         return "---\n" + "---\n".join(f"# {file}\n{text}" for file, text in parts)
 
-    @_with_its_schema
+    @_use_chart_schema
     def manifests_by_file(
         self,
         release: str = "consul",
@@ -187,15 +191,15 @@ class Chart(Fields):
         upgrade: bool = False,
         every_hook: bool = False,
     ) -> list[tuple[str, str]]:
-        """The template and the text of each manifest of `manifests`."""
-        evaluate = self._evaluator(release, namespace, upgrade)
+        """Return the template name and YAML of each object in `manifests`."""
+        evaluate = self._make_evaluator(release, namespace, upgrade)
         entries = [
             (
-                document.install_order(document.resolved(each.head, evaluate), upgrade=upgrade),
-                each.template,
-                document.installed_text(each, evaluate),
+                document.install_order(document.resolved(manifest.head, evaluate), upgrade=upgrade),
+                manifest.template,
+                document.installed_text(manifest, evaluate),
             )
-            for each in self._installed(release, namespace, upgrade)
+            for manifest in self._installed(release, namespace, upgrade)
         ]
         return [(file, text) for order, file, text in sorted(entries) if every_hook or order[0] != document.ELSE]
 
@@ -204,17 +208,18 @@ class Chart(Fields):
 
         Raise FileExistsError if anything else is there.
         """
-        # here, as a check writes nothing
+        # imported lazily, because `check` writes nothing
         from chartgen.chart import publish
 
         return publish.write_folder(self.files, directory, self.inputs)
 
     def publish(self, directory: str | os.PathLike[str], *, folder: Folder = "version") -> Published:
-        """Writes the chart to a folder of charts: the folder NAME/VERSION (or NAME, or none, as `folder` says), the archive
-        NAME-VERSION.tgz and the entry in index.yaml. They appear together or not at all.
+        """Write the chart's directory, NAME-VERSION.tgz and index.yaml entry to `directory`, all or nothing.
 
-        Raises Rejected if this version is released with different content, and FileExistsError if something else than a
-        chart is in its place.
+        `folder` selects the chart directory: NAME/VERSION, NAME or none.
+
+        Raise `Rejected` if this version is already published with different content, and FileExistsError if something
+        other than a compiled chart is in the way.
         """
         from chartgen.chart import publish
 
@@ -233,7 +238,7 @@ class Chart(Fields):
         return tgz(self.name, self.files)
 
     def archive(self) -> bytes:
-        """The .tgz that Helm installs. The same input makes the same bytes on any machine."""
+        """Return the .tgz that Helm installs. The same input produces the same bytes on any machine."""
         return self._packed
 
     @cached_property
@@ -242,7 +247,7 @@ class Chart(Fields):
         return hashlib.sha256(self.archive()).hexdigest()
 
     def write_archive(self, path: str | os.PathLike[str]) -> Path:
-        """Writes the .tgz to `path`, and returns the path."""
+        """Write the .tgz to `path`, and return the path."""
         from chartgen.chart import publish
 
         return publish.write_archive(self.name, self.files, path)

@@ -1,4 +1,4 @@
-"""The archive of a chart. The same input makes the same bytes on any machine."""
+"""Build reproducible chart archives: the same input produces the same bytes on any machine."""
 
 import io
 import tarfile
@@ -6,24 +6,24 @@ from collections.abc import Mapping
 
 import deflate
 
-_LEVEL = 4
+_COMPRESSION_LEVEL = 4
 
 
 def tgz(name: str, files: Mapping[str, str]) -> bytes:
-    """The chart called `name` as the .tgz that Helm installs."""
-    packed = io.BytesIO()
-    with tarfile.open(fileobj=packed, mode="w", format=tarfile.USTAR_FORMAT) as tar:
+    """Pack the files of the chart `name` into the .tgz that Helm installs."""
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=buffer, mode="w", format=tarfile.USTAR_FORMAT) as tar:
         for path, text in files.items():
             content = text.encode()
             member = tarfile.TarInfo(f"{name}/{path}")
             member.size = len(content)
             tar.addfile(member, io.BytesIO(content))
-    return gzipped(packed.getvalue())
+    return gzipped(buffer.getvalue())
 
 
 def gzipped(data: bytes) -> bytes:
-    """`data` as gzip, without name, time and operating system.
+    """Compress `data` with gzip, omitting the file name, timestamp and operating system.
 
-    The output of Python's zlib depends on the machine. That of libdeflate, which is in the wheel of `deflate`, does not.
+    The output of Python's zlib depends on the machine; that of libdeflate, bundled in the `deflate` wheel, does not.
     """
-    return bytes(deflate.gzip_compress(data, _LEVEL))
+    return bytes(deflate.gzip_compress(data, _COMPRESSION_LEVEL))

@@ -1,6 +1,6 @@
-"""Writes files and folders so that each appears whole or not at all.
+"""Write files and directories atomically.
 
-New content is written to a hidden staging folder on the same disk, and then renamed.
+New content is written to a hidden staging directory on the same file system, and then renamed.
 """
 
 import errno
@@ -16,38 +16,38 @@ from pathlib import Path
 if sys.platform != "win32":
     import fcntl
 
-_STAGING = ".chartgen-"
-# killed processes leave staging folders behind; after an hour nobody uses them
-_STALE = 3600
+_STAGING_PREFIX = ".chartgen-"
+# killed processes leave staging directories behind; after an hour, they are assumed to be unused
+_STALE_SECONDS = 3600
 
 
 def make_folder(path: Path) -> None:
-    """Creates a folder and its parents, if they do not exist."""
+    """Create a directory and its parents if they do not exist."""
     try:
         path.mkdir(parents=True, exist_ok=True)
     except FileExistsError:
         if not path.is_symlink() or path.exists():
             raise
-        why = f"is a link to {path.readlink()}, which does not exist"
-        raise FileNotFoundError(errno.ENOENT, why, str(path)) from None
+        problem = f"is a link to {path.readlink()}, which does not exist"
+        raise FileNotFoundError(errno.ENOENT, problem, str(path)) from None
 
 
 def write_files(files: Mapping[str, str], folder: Path) -> None:
-    """Writes texts to a new folder, by their paths in it."""
+    """Write files to a new directory, by their relative paths."""
     for parent in {name.rpartition("/")[0] for name in files}:
         (folder / parent).mkdir(parents=True, exist_ok=True)
     for name, text in files.items():
-        # a chart has more than a hundred files, and a Path takes a third of the time of writing one
+        # a chart has over a hundred files, and creating a Path takes a third as long as writing a file
         with open(f"{folder}/{name}", "wb") as file:  # noqa: PTH123
             file.write(text.encode())
 
 
 @contextmanager
 def staging_in(parent: Path) -> Iterator[Path]:
-    """The path of a hidden folder in `parent`, for the caller to create. It is deleted at the end."""
+    """Yield the path of a hidden directory in `parent` for the caller to create, and delete it on exit."""
     with signals_blocked():
         _delete_stale(parent)
-    staging = parent / f"{_STAGING}{os.urandom(8).hex()}"
+    staging = parent / f"{_STAGING_PREFIX}{os.urandom(8).hex()}"
     try:
         yield staging
     finally:
@@ -57,19 +57,19 @@ def staging_in(parent: Path) -> Iterator[Path]:
 
 def _delete_stale(parent: Path) -> None:
     with suppress(OSError):
-        for folder in parent.glob(_STAGING + "[0-9a-f]" * 16):
-            if time.time() - folder.stat().st_mtime > _STALE:
-                shutil.rmtree(folder, ignore_errors=True)
+        for directory in parent.glob(_STAGING_PREFIX + "[0-9a-f]" * 16):
+            if time.time() - directory.stat().st_mtime > _STALE_SECONDS:
+                shutil.rmtree(directory, ignore_errors=True)
 
 
 @contextmanager
 def replaced(target: Path, new: Path, old: Path) -> Iterator[None]:
-    """Renames `new` to `target`. If the block fails, `target` is again what it was.
+    """Rename `new` to `target`, and roll back if the block raises.
 
-    What was at `target` is at `old` in the meantime.
+    The previous content of `target` is kept at `old`.
     """
     if target.is_dir():
-        # a folder cannot replace another folder at once
+        # a directory cannot replace another directory atomically
         target.rename(old)
     elif target.exists():
         shutil.copy2(target, old)
@@ -86,10 +86,10 @@ def replaced(target: Path, new: Path, old: Path) -> Iterator[None]:
 
 @contextmanager
 def locked(folder: Path) -> Iterator[None]:
-    """Waits until no other process has locked the folder, and locks it for the block.
+    """Hold an exclusive lock on a directory for the block, waiting for other processes to release it.
 
-    The lock is on the folder itself, so that no file is left in it. Windows and some file systems cannot do that and get a
-    lock file.
+    The lock is on the directory itself, so that no file is left behind. Windows and some file systems do not support
+    that and get a lock file.
     """
     if sys.platform != "win32":
         handle = os.open(folder, os.O_RDONLY)
@@ -104,7 +104,7 @@ def locked(folder: Path) -> Iterator[None]:
                 return
         finally:
             os.close(handle)
-    # it imports asyncio, which takes longer than writing a chart
+    # imported lazily: it imports asyncio, which takes longer than writing a chart
     import filelock
 
     with filelock.FileLock(folder / ".chartgen.lock"):
@@ -113,12 +113,12 @@ def locked(folder: Path) -> Iterator[None]:
 
 @contextmanager
 def signals_blocked() -> Iterator[None]:
-    """Delays Ctrl+C and termination until the block has ended, where the system can do so."""
+    """Defer SIGINT and SIGTERM until the block ends, on platforms that support it."""
     if not hasattr(signal, "pthread_sigmask"):
         yield
         return
-    before = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM})
+    old_mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM})
     try:
         yield
     finally:
-        signal.pthread_sigmask(signal.SIG_SETMASK, before)
+        signal.pthread_sigmask(signal.SIG_SETMASK, old_mask)

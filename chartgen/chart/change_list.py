@@ -1,4 +1,4 @@
-"""Remove secrets from the change lists that chartgen 0.1 and 0.2 wrote, which quoted old and new values of any field."""
+"""Remove secrets from the change lists of chartgen 0.1 and 0.2, which quoted the old and new value of any field."""
 
 import re
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""Reads the files of an existing chart from a folder or an archive."""
+"""Read the files of an existing chart from a directory or an archive."""
 
 import tarfile
 import zlib
@@ -7,60 +7,60 @@ from pathlib import Path
 from chartgen.values import files as user_files
 from chartgen.values.findings import reject
 
-# larger than any chart, so that a tiny archive of zeros cannot fill the memory
+# larger than any real chart; keeps a decompression bomb from exhausting memory
 _MAX_BYTES = 200_000_000
 
 
 def files(path: Path) -> dict[str, bytes]:
-    """The content of each file, by its path in the chart. Raises Rejected if there is no chart."""
+    """Return the content of each file, by its path in the chart. Raise `Rejected` if `path` is not a chart."""
     if not path.exists():
         # raises Rejected with a hint
         user_files.read(str(path))
-    found: dict[str, bytes] = {}
+    contents: dict[str, bytes] = {}
     if not path.is_dir():
-        found = _in_archive(path)
+        contents = _read_archive(path)
     elif (path / "Chart.yaml").is_file():
-        # a folder without a chart may be as large as a home folder
-        found = in_folder(path)
-    if "Chart.yaml" not in found:
+        # check first, because a directory without a chart may be as large as a home directory
+        contents = in_folder(path)
+    if "Chart.yaml" not in contents:
         hint = "a chart has a Chart.yaml; in a folder of charts, name one of them"
         reject("no-chart", f"{path} is not a chart", str(path), hint=hint)
-    return found
+    return contents
 
 
 def is_ours(chart_yaml: str) -> bool:
-    """Whether any version of chartgen compiled the chart with this Chart.yaml."""
+    """Return whether any version of chartgen compiled the chart with this Chart.yaml."""
     # the first versions wrote no annotations
     return "chartgen/name" in chart_yaml or "compiled from values by chartgen" in chart_yaml
 
 
 def in_folder(path: Path) -> dict[str, bytes]:
-    """The content of each file in a folder, by its path there; nothing if there is no such folder."""
+    """Return the content of each file under a directory, by relative path; empty if the directory does not exist."""
     return {file.relative_to(path).as_posix(): file.read_bytes() for file in sorted(path.rglob("*")) if file.is_file()}
 
 
-def _in_archive(path: Path) -> dict[str, bytes]:
-    found: dict[str, bytes] = {}
-    left = _MAX_BYTES
+def _read_archive(path: Path) -> dict[str, bytes]:
+    contents: dict[str, bytes] = {}
+    remaining = _MAX_BYTES
     try:
         with tarfile.open(path, "r:gz") as archive:
             for member in archive:
-                left -= member.size
-                if left < 0:
+                remaining -= member.size
+                if remaining < 0:
                     reject("no-chart", f"{path} is too large for a chart when unpacked", str(path))
                 file = archive.extractfile(member) if member.isfile() else None
                 if file is not None:
-                    # the first folder in an archive is the chart itself
-                    found[member.name.removeprefix("./").partition("/")[2]] = file.read()
+                    # the top-level directory of an archive is the chart itself
+                    contents[member.name.removeprefix("./").partition("/")[2]] = file.read()
             _check_end(archive)
     except (tarfile.TarError, EOFError, OSError, zlib.error) as error:
         reject("no-chart", f"{path} is not an archive of a chart: {error}", str(path))
-    return found
+    return contents
 
 
 def _check_end(archive: tarfile.TarFile) -> None:
-    """Raises an error if the end of an archive is missing, which tarfile does not notice if the last file is complete."""
+    """Raise ReadError if an archive is truncated, which tarfile misses when the last member is complete."""
     if archive.fileobj is None or archive.fileobj.tell() == archive.offset:
         raise tarfile.ReadError("unexpected end of data")
-    # reads the padding, after which gzip compares the checksum
+    # read the padding, so that gzip verifies its checksum
     archive.fileobj.read(tarfile.RECORDSIZE)

@@ -1,4 +1,4 @@
-"""What a chart is made of, and how it is written."""
+"""Data types for compiled and published charts."""
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -12,7 +12,7 @@ from chartgen.target import Target, resolve_target
 PATCHES = "patches"
 # the kind and description of each change since the previous version, which Artifact Hub shows
 Changes = Sequence[tuple[str, str]]
-# the fingerprint of the key that signs a chart, and the address of the public key
+# the fingerprint of a chart's signing key and the URL of the public key
 SignKey = tuple[str, str]
 
 
@@ -23,12 +23,12 @@ class Fields(NamedTuple):
     version: str
     values: Mapping[str, Any]
     documents: tuple[Document, ...]
-    # files in `templates/` that create no objects, by their names there
+    # the files in `templates/` that create no objects, by name
     texts: Mapping[str, str] = {}
     diagnostics: tuple[Any, ...] = ()
-    # whether Helm is to refuse a release name that is too long for the names of the objects
+    # whether Helm should reject a release name that is too long for the object names
     guarded: bool = True
-    # the flags of `build` that change the chart
+    # the `build` flags that affect the chart
     flags: tuple[str, ...] = ()
     # what has changed since the previous version
     changes: Changes = ()
@@ -36,13 +36,13 @@ class Fields(NamedTuple):
     done: Done | None = None
     # the key that signs the chart
     sign_key: SignKey | None = None
-    # fields of Chart.yaml that users write themselves
+    # the user-supplied fields of Chart.yaml
     about: Mapping[str, Any] = {}
-    # the release of Consul that it is for
+    # the Consul version that the chart is for
     consul: str | None = None
-    # the files of values that it was compiled from
+    # the values files that the chart was compiled from
     values_files: tuple[str, ...] = ()
-    # the settings that users can still change at the installation, each with JSON Schemas that its value must fit
+    # the install-time values, each with the JSON Schemas that it must satisfy
     late: Mapping[Any, Any] = {}
     # the paths of the values files as they were given; writing the chart never replaces them
     inputs: tuple[str, ...] = ()
@@ -50,13 +50,13 @@ class Fields(NamedTuple):
     target: Target = resolve_target()
 
 
-# Where a chart's folder is, beside its archive: NAME/VERSION, NAME (always the last build), or nowhere. True and False are what
-# `folder` was in older build files
+# The location of a chart's directory, next to its archive: NAME/VERSION, NAME (always the latest build) or none. Older
+# build files used True and False for `folder`.
 Folder: TypeAlias = Literal["version", "name", "none"] | bool
 
 
 class Content(NamedTuple):
-    """A chart as it is written: the text of each file, the data of Chart.yaml, the archive and its SHA-256."""
+    """A chart ready to be written: its files, the data of Chart.yaml, the archive and the archive's SHA-256."""
 
     name: str
     version: str
@@ -68,8 +68,11 @@ class Content(NamedTuple):
 
 
 class Published(NamedTuple):
-    """A chart in a folder of charts. `folder` is its own folder, or the one with the archive if it has none. `written` is false
-    if it was there already."""
+    """A chart in an output directory.
+
+    `folder` is the chart directory or, if there is none, the directory that contains the archive. `written` is false if
+    the chart was already there.
+    """
 
     folder: Path
     archive: Path
@@ -78,5 +81,5 @@ class Published(NamedTuple):
 
     @property
     def place(self) -> Path:
-        """Where people can look at the chart: its own folder, or else its archive."""
+        """The path to show to users: the chart directory, or the archive if there is none."""
         return self.archive if self.folder == self.archive.parent else self.folder

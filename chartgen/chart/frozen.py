@@ -1,10 +1,11 @@
-"""The frozen values of a chart: `values.yaml`, and the file with which Helm refuses to change them.
+"""The frozen values of a chart: `values.yaml`, and the file that makes Helm reject changes to them.
 
-A template of the chart (`templates/zzz-frozen.yaml.j2`) compares the values of an installation with `frozen.json`, and says what is
-different. A schema could only say "value must be 3", so `values.schema.json` describes these values and refuses nothing.
+A guard template (`templates/zzz-frozen.yaml.j2`) compares an installation's values with `frozen.json` and reports the
+differences. A schema could only report "value must be 3", so `values.schema.json` describes these values without
+enforcing them.
 
-`install_values` are the settings with install-time values, each with the schemas that its value must fit. Helm
-checks these with `values.schema.json`.
+`install_values` maps each install-time value to the schemas that it must satisfy. Helm enforces these through
+`values.schema.json`.
 """
 
 import json
@@ -23,30 +24,30 @@ from chartgen.values.reads import touches
 
 _FIXED = "The values are fixed: to change one, compile the chart again. README.md has the command."
 _PARTLY_FIXED = "Settings with a type can be changed when the chart is installed; to change others, compile it again."
-# in the file with the frozen values, this stands for an install-time value
+# stands for an install-time value in frozen.json
 _ANY = "any"
 
 InstallValues: TypeAlias = Mapping[Path, Sequence[Mapping[str, Any]]]
 
 
 def values_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
-    """The text of `values.yaml`."""
-    others = f", except {', '.join(map(dotted, install_values))}" if install_values else ""
-    head = f"# Fixed when this chart was compiled{others}: to change one, compile again.\n"
-    return head + block_yaml(without_nulls(values))
+    """Return the content of `values.yaml`."""
+    exceptions = f", except {', '.join(map(dotted, install_values))}" if install_values else ""
+    header = f"# Fixed when this chart was compiled{exceptions}: to change one, compile again.\n"
+    return header + block_yaml(without_nulls(values))
 
 
 def schema_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
-    """A draft-07 schema with each value as a default."""
+    """Return the content of `values.schema.json`: a draft-07 schema with each value as a default."""
     values = _restore_install_values(values, install_values)
-    head = {"$schema": "http://json-schema.org/draft-07/schema#"}
-    about = {"$defs": install_time.definitions([*install_values.values()])} if install_values else {"readOnly": True}
+    header = {"$schema": "http://json-schema.org/draft-07/schema#"}
+    keywords = {"$defs": install_time.definitions([*install_values.values()])} if install_values else {"readOnly": True}
     description = _PARTLY_FIXED if install_values else _FIXED
-    return _by_line({**head, **about, "description": description, **_described(values, install_values, ())})
+    return _format_json({**header, **keywords, "description": description, **_build_schema(values, install_values, ())})
 
 
 def frozen_text(values: Mapping[str, Any], install_values: InstallValues, renamed_images: Mapping[str, str]) -> str:
-    """Return the JSON that the guard compares an installation's values with: a list of accepted forms for each value.
+    """Return the JSON that the guard compares an installation's values with: the accepted forms of each value.
 
     The values file of the build has the original image names, so these are accepted as well as the new ones.
     """
@@ -55,13 +56,13 @@ def frozen_text(values: Mapping[str, Any], install_values: InstallValues, rename
     original = (
         images.replaced(values, lambda use: original_names.get(use.image, use.image)) if renamed_images else values
     )
-    return _by_line(_list_accepted(values, original, schema.sections(), install_values, ()))
+    return _format_json(_list_accepted(values, original, schema.sections(), install_values, ()))
 
 
 def are_accepted(
     values: Mapping[str, Any], built: Mapping[str, Any], install_paths: Sequence[Path], chart_schema: Mapping[str, Any]
 ) -> bool:
-    """Return whether effective values differ from the built ones only in install-time values that fit the chart's schema."""
+    """Return whether effective values differ from the built ones only in valid install-time values."""
     for path in install_paths:
         section = tree.at(chart_schema, [step for key in path[:-1] for step in ("properties", key)])
         limits = {"allOf": tree.at(section, ("properties", path[-1], "allOf")) or []}
@@ -95,19 +96,19 @@ def _find_unaccepted(value: Any, accepted: Any, path: Path) -> Iterator[Path]:
 
 
 def _restore_install_values(values: Mapping[str, Any], install_values: InstallValues) -> Mapping[str, Any]:
-    """Add a null for each install-time value whose default the build removed, so that an installation can still set it."""
+    """Add a null for each install-time value whose default the build removed, so that it can still be set."""
     for path in install_values:
         if not tree.has(values, path):
             values = tree.replaced(values, path, None)
     return values
 
 
-def _by_line(data: Any) -> str:
-    """JSON with one value in each line, so that people can compare two versions of a chart."""
+def _format_json(data: Any) -> str:
+    """Format JSON with one value per line, so that two chart versions are easy to diff."""
     return json.dumps(data, separators=(",\n", ": ")) + "\n"
 
 
-def _described(value: Any, install_values: InstallValues, path: Path) -> dict[str, Any]:
+def _build_schema(value: Any, install_values: InstallValues, path: Path) -> dict[str, Any]:
     if not isinstance(value, dict) or not value or path in install_values:
         # Helm drops nulls in lists of a chart's own values
         default = {"default": without_nulls(value)}
@@ -117,22 +118,22 @@ def _described(value: Any, install_values: InstallValues, path: Path) -> dict[st
         # Helm validates a null that removes no default, such as the one in the values file of the build
         return {**default, "allOf": [{"anyOf": [{"type": "null"}, {"allOf": limits}]}] if value is None else limits}
     if not install_values:
-        return {"properties": {key: _described(item, install_values, path) for key, item in value.items()}}
-    found: dict[str, Any] = {
-        "properties": {key: _described(item, install_values, (*path, key)) for key, item in value.items()}
+        return {"properties": {key: _build_schema(item, install_values, path) for key, item in value.items()}}
+    node: dict[str, Any] = {
+        "properties": {key: _build_schema(item, install_values, (*path, key)) for key, item in value.items()}
     }
-    if needed := [key for key in value if _is_needed((*path, key), install_values)]:
-        found["required"] = needed
-    return found
+    if required := [key for key in value if _is_required((*path, key), install_values)]:
+        node["required"] = required
+    return node
 
 
-def _is_needed(path: Path, install_values: InstallValues) -> bool:
-    """Whether templates need the key: a section with settings that can change, or a setting that cannot be empty.
+def _is_required(path: Path, install_values: InstallValues) -> bool:
+    """Return whether templates require a key: a section with install-time values, or a value that cannot be empty.
 
-    A null removes a key, which is how users empty a setting.
+    Users clear a value by setting it to null, which removes its key.
     """
-    is_section = any(each[: len(path)] == path != each for each in install_values)
-    return is_section or any("not" in each for each in install_values.get(path, ())[1:])
+    is_section = any(entry[: len(path)] == path != entry for entry in install_values)
+    return is_section or any("not" in entry for entry in install_values.get(path, ())[1:])
 
 
 def _list_accepted(
@@ -140,7 +141,9 @@ def _list_accepted(
 ) -> Any:
     if path in install_values:
         return _ANY
-    if not isinstance(value, dict) or (sections is None and not any(touches(path, each) for each in install_values)):
+    if not isinstance(value, dict) or (
+        sections is None and not any(touches(path, install_path) for install_path in install_values)
+    ):
         return [*map(without_nulls, [value] if value == original else [value, original])]
     return {
         key: _list_accepted(item, original[key], (sections or {}).get(key), install_values, (*path, key))

@@ -1,4 +1,4 @@
-"""The container images in the objects of a chart, for mirrors and scanners."""
+"""List the container images in a chart's objects, for mirrors and scanners."""
 
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
@@ -12,7 +12,7 @@ from chartgen.values.placeholders import OPEN
 
 
 class Use(NamedTuple):
-    """Where an image is used: the object, such as `Deployment/consul-gateway`, the place, such as `container consul`, and its path."""
+    """A use of an image: its object (`Deployment/consul-gateway`), its location (`container consul`) and its path."""
 
     object: str
     by: str
@@ -20,7 +20,7 @@ class Use(NamedTuple):
 
 
 class Image(NamedTuple):
-    """The name of an image, its parts (None if the name is invalid), and where it is used."""
+    """An image name, its parsed reference (None if the name is invalid) and its uses."""
 
     name: str
     reference: Reference | None
@@ -28,7 +28,7 @@ class Image(NamedTuple):
 
     @property
     def objects(self) -> list[str]:
-        """The objects that use the image, each once."""
+        """The objects that use the image, without duplicates."""
         return list(dict.fromkeys(use.object for use in self.uses))
 
     @property
@@ -37,26 +37,26 @@ class Image(NamedTuple):
 
 
 def images(objects: Iterable[Mapping[str, Any]]) -> tuple[Image, ...]:
-    """The images in the objects, sorted by name, with their uses.
+    """Return the images in the objects, sorted by name, with their uses.
 
-    They are in containers and volumes, and in the flags, variables and configuration of programs that create pods, such as the
-    injector.
+    Images occur in containers and volumes, and in the flags, environment variables and configuration of programs that
+    create pods, such as the injector.
     """
-    found: dict[str, list[Use]] = {}
+    uses_by_image: dict[str, list[Use]] = {}
     for data in objects:
         owner = f"{data['kind']}/{data['metadata']['name']}"
         for use in in_objects.uses(data):
-            found.setdefault(use.image, []).append(Use(owner, use.by, use.path))
-    return tuple(Image(image, reference(image), tuple(uses)) for image, uses in sorted(found.items()))
+            uses_by_image.setdefault(use.image, []).append(Use(owner, use.by, use.path))
+    return tuple(Image(image, reference(image), tuple(uses)) for image, uses in sorted(uses_by_image.items()))
 
 
 def named(documents: Iterable[Document]) -> list[str]:
-    """The images in the documents, sorted, except those with install-time values in their names."""
-    return sorted({image for document in documents for image in _in_document(document) if OPEN not in image})
+    """Return the sorted image names in the documents, except those that contain install-time values."""
+    return sorted({image for document in documents for image in _find_images(document) if OPEN not in image})
 
 
-# charts of a fleet share most objects
+# the charts of a fleet share most objects
 @lru_cache(2000)
-def _in_document(document: Document) -> frozenset[str]:
-    # documents with a ready text are definitions of custom resources, which use no images
+def _find_images(document: Document) -> frozenset[str]:
+    # documents with pregenerated text are CRDs, which use no images
     return frozenset() if document.text else frozenset(use.image for use in in_objects.uses(document.data))

@@ -1,7 +1,7 @@
-"""The index.yaml of a folder of charts, in the format of `helm repo index`.
+"""Read and write the index.yaml of an output directory, in the format of `helm repo index`.
 
-Source: "The Chart Repository Guide" in Helm's documentation. Helm writes the current time into an index. chartgen writes a time
-only if SOURCE_DATE_EPOCH is set, so that the same charts make the same index.
+Source: "The Chart Repository Guide" in Helm's documentation. Helm writes the current time into an index. chartgen
+writes a timestamp only if SOURCE_DATE_EPOCH is set, so that the same charts produce the same index.
 """
 
 import os
@@ -20,50 +20,57 @@ from chartgen.values.findings import reject
 
 FILE = "index.yaml"
 EPOCH = "SOURCE_DATE_EPOCH"
-# about 100,000 charts: an index may be much larger than a file of values
+# about 100,000 charts: an index may be much larger than a values file
 _MAX_NODES = 5_000_000
 Entry: TypeAlias = Mapping[str, Any]
 
 
 class Index(NamedTuple):
-    """The charts of a folder: the entries of each chart by its name, the newest version first."""
+    """A chart repository index: the entries of each chart by name, newest version first."""
 
     entries: Mapping[str, tuple[Entry, ...]] = {}
-    # further keys of the file
+    # the file's other top-level keys
     other: Mapping[str, Any] = {}
 
     def entry(self, name: str, version: str) -> Entry | None:
-        """The entry of a version, if there is one."""
+        """Return the entry of a chart version, if there is one."""
         return next((entry for entry in self.entries.get(name, ()) if entry["version"] == version), None)
 
     def find_previous(self, name: str, version: str) -> Entry | None:
-        """Return the chart that a build of `version` follows: the newest one up to that version, or the newest for `auto`."""
+        """Return the chart that a build of `version` follows: the newest up to that version, or overall for `auto`."""
         limit = parsed_if_any(version)
         versions = ((parsed_if_any(entry["version"]), entry) for entry in self.entries.get(name, ()))
-        return next((entry for own, entry in versions if own is not None and (limit is None or own <= limit)), None)
+        return next(
+            (
+                entry
+                for parsed_version, entry in versions
+                if parsed_version is not None and (limit is None or parsed_version <= limit)
+            ),
+            None,
+        )
 
     def with_entries(self, entries: Iterable[Entry]) -> "Index":
-        """The index with more entries. They replace entries of the same chart and version."""
+        """Return a copy with `entries` added, replacing any of the same chart and version."""
         versions: dict[str, dict[str, Entry]] = {}
         for entry in entries:
             name = entry["name"]
             if name not in versions:
                 versions[name] = {old["version"]: old for old in self.entries.get(name, ())}
             versions[name][entry["version"]] = entry
-        changed = {name: _newest_first(each.values()) for name, each in versions.items()}
+        changed = {name: _sort_newest_first(by_version.values()) for name, by_version in versions.items()}
         return self._replace(entries={**self.entries, **changed})
 
     def text(self) -> str:
-        """The text of the file, with sorted keys."""
-        entries = {name: [_sorted(entry) for entry in self.entries[name]] for name in sorted(self.entries)}
-        whole = {**self.other, "apiVersion": "v1", "entries": entries}
-        if (made := made_at()) is not None:
-            whole["generated"] = made
-        return block_yaml(_sorted(whole))
+        """Format the index as YAML with sorted keys."""
+        entries = {name: [_sort_keys(entry) for entry in self.entries[name]] for name in sorted(self.entries)}
+        data = {**self.other, "apiVersion": "v1", "entries": entries}
+        if (timestamp := made_at()) is not None:
+            data["generated"] = timestamp
+        return block_yaml(_sort_keys(data))
 
 
 def read(directory: Path) -> Index:
-    """The index of a folder, or an empty one if there is none. Raises Rejected if the file is no index."""
+    """Read a directory's index, or return an empty index if it has none. Raise `Rejected` if the file is invalid."""
     path = directory / FILE
     if not path.exists():
         return Index()
@@ -71,45 +78,45 @@ def read(directory: Path) -> Index:
 
 
 def parse(content: bytes, path: str | Path) -> Index:
-    """Parse the index file at `path`. Raise `Rejected` if it is no index."""
+    """Parse the content of the index file at `path`. Raise `Rejected` if it is not a valid index."""
     try:
         text = content.decode("utf-8")
     except UnicodeDecodeError:
-        raise _unreadable(path, "the text", "UTF-8") from None
+        raise _make_index_error(path, "the text", "UTF-8") from None
     try:
         data = source.read_text(text, str(path), max_nodes=_MAX_NODES).data
     except Rejected as rejected:
         raise Rejected(
-            [*rejected.diagnostics, *_unreadable(path, "the text", "a map with entries").diagnostics]
+            [*rejected.diagnostics, *_make_index_error(path, "the text", "a map with entries").diagnostics]
         ) from None
     charts = data.pop("entries", None) or {}
     if not isinstance(charts, dict):
-        raise _unreadable(path, "entries", "a map of charts")
+        raise _make_index_error(path, "entries", "a map of charts")
     for name, entries in charts.items():
         if not isinstance(entries, list) or not all(map(is_entry, entries)):
-            raise _unreadable(path, f"entries.{name}", "a list of charts, each with name, version and digest")
-    return Index({name: _newest_first(map(redact_entry, entries)) for name, entries in charts.items()}, data)
+            raise _make_index_error(path, f"entries.{name}", "a list of charts, each with name, version and digest")
+    return Index({name: _sort_newest_first(map(redact_entry, entries)) for name, entries in charts.items()}, data)
 
 
 def entry(metadata: Mapping[str, Any], digest: str, url: str) -> Entry:
-    """The entry of a chart: the data of its Chart.yaml, with the SHA-256 and the address of its archive."""
-    made = made_at()
-    created = {} if made is None else {"created": made}
+    """Build a chart's index entry: the data of its Chart.yaml, with the SHA-256 and URL of its archive."""
+    timestamp = made_at()
+    created = {} if timestamp is None else {"created": timestamp}
     return {**redact_entry(metadata), **created, "digest": digest, "urls": [url]}
 
 
 def parsed(version: str) -> Version:
-    """A semantic version, with or without a `v` before it. Raises ValueError for anything else."""
+    """Parse a semantic version with an optional `v` prefix. Raise ValueError if it is invalid."""
     return Version.parse(version.removeprefix("v"))
 
 
 def parsed_if_any(text: str) -> Version | None:
-    """The same; None for anything else."""
+    """Parse a semantic version with an optional `v` prefix; return None if it is invalid."""
     return parsed(text) if Version.is_valid(text.removeprefix("v")) else None
 
 
 def made_at() -> str | None:
-    """The time in SOURCE_DATE_EPOCH, if it is set. Raises Rejected if it is not a time."""
+    """Return SOURCE_DATE_EPOCH as an RFC 3339 timestamp, if it is set. Raise `Rejected` if it is invalid."""
     seconds = epoch()
     if seconds is None:
         return None
@@ -117,16 +124,16 @@ def made_at() -> str | None:
 
 
 def epoch() -> int | None:
-    """The seconds since 1970 in SOURCE_DATE_EPOCH, if it is set. Raises Rejected if it is not a time."""
-    given = os.environ.get(EPOCH)
-    if not given:
+    """Return SOURCE_DATE_EPOCH as seconds since 1970, if it is set. Raise `Rejected` if it is invalid."""
+    seconds = os.environ.get(EPOCH)
+    if not seconds:
         return None
     try:
-        datetime.fromtimestamp(int(given), UTC)
+        datetime.fromtimestamp(int(seconds), UTC)
     except (ValueError, OverflowError, OSError):
         expected = "seconds since 1970, such as 1767225600"
-        reject("bad-epoch", f"{EPOCH} is not a time", EPOCH, found=given, expected=expected)
-    return int(given)
+        reject("bad-epoch", f"{EPOCH} is not a time", EPOCH, found=seconds, expected=expected)
+    return int(seconds)
 
 
 def is_file_name(text: str) -> bool:
@@ -135,30 +142,30 @@ def is_file_name(text: str) -> bool:
 
 
 def is_entry(entry: Any) -> bool:
-    """Whether this is an index entry or the data of a Chart.yaml: both have a name and a version."""
+    """Return whether data has a name and a version, as index entries and Chart.yaml do."""
     return isinstance(entry, dict) and all(isinstance(entry.get(key), str) for key in ("name", "version"))
 
 
-def _newest_first(entries: Iterable[Entry]) -> tuple[Entry, ...]:
-    """The entries in Helm's order. Those without a semantic version come last."""
+def _sort_newest_first(entries: Iterable[Entry]) -> tuple[Entry, ...]:
+    """Sort entries as Helm does: newest first, and those without a semantic version last."""
 
-    def order(entry: Entry) -> tuple[bool, Any, str]:
+    def sort_key(entry: Entry) -> tuple[bool, Any, str]:
         version = parsed_if_any(entry["version"])
         return version is not None, version or 0, entry["version"]
 
-    return tuple(sorted(entries, key=order, reverse=True))
+    return tuple(sorted(entries, key=sort_key, reverse=True))
 
 
-def _sorted(data: Mapping[str, Any]) -> dict[str, Any]:
-    return {key: _sorted(value) if isinstance(value, Mapping) else value for key, value in sorted(data.items())}
+def _sort_keys(data: Mapping[str, Any]) -> dict[str, Any]:
+    return {key: _sort_keys(value) if isinstance(value, Mapping) else value for key, value in sorted(data.items())}
 
 
-def _unreadable(path: str | Path, place: str, expected: str) -> Rejected:
-    found = Finding(
+def _make_index_error(path: str | Path, location: str, expected: str) -> Rejected:
+    finding = Finding(
         "bad-index",
-        f"{path} is not an index of charts: {place} has the wrong form",
+        f"{path} is not an index of charts: {location} has the wrong form",
         spans=(Span(str(path), 0, 0),),
         expected=expected,
         hint="`helm repo index FOLDER` makes a new index from the archives in a folder",
     )
-    return Rejected([found])
+    return Rejected([finding])

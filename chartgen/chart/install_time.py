@@ -1,4 +1,4 @@
-"""Evaluates the placeholders of a chart for a release, as Helm does at install time."""
+"""Evaluate a chart's placeholders for a Helm release, as Helm does at install time."""
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import cache, partial
@@ -15,9 +15,9 @@ Renderer: TypeAlias = Callable[[str], str | None]
 
 
 def named(values: Mapping[str, Any], release: str, namespace: str) -> Answer:
-    """Evaluates placeholders in names of objects."""
-    texts = _texts(values, release, namespace)
-    return lambda expression: texts[expression.text]
+    """Return a function that evaluates the placeholders in object names."""
+    results = _texts(values, release, namespace)
+    return lambda expression: results[expression.text]
 
 
 def at_install(
@@ -30,11 +30,11 @@ def at_install(
     version: str,
     helpers: Sequence[str] = (),
 ) -> Answer:
-    """Return a function that evaluates placeholders, and raises `Rejected` for a template that only Helm can evaluate.
+    """Return a function that evaluates placeholders and raises `Rejected` for templates that need Helm.
 
-    `helpers` are the texts of the chart's `.tpl` files, which the placeholders of install-time values call.
+    `helpers` are the contents of the chart's `.tpl` files, which the placeholders of install-time values call.
     """
-    texts = _texts(values, release, namespace) | {".Chart.Name": chart, ".Chart.Version": version}
+    known = _texts(values, release, namespace) | {".Chart.Name": chart, ".Chart.Version": version}
     results: dict[Expression, Any] = {}
 
     @cache
@@ -43,43 +43,45 @@ def at_install(
             without_nulls(values), helpers, release, namespace, upgrade=upgrade, chart=chart, version=version
         )
 
-    def answer(expression: Expression) -> Any:
+    def evaluate(expression: Expression) -> Any:
         if expression not in results:
-            results[expression] = expanded(expression) if expression.template else plain(expression)
+            results[expression] = (
+                evaluate_template(expression) if expression.template else evaluate_expression(expression)
+            )
         return results[expression]
 
-    def plain(expression: Expression) -> Any:
-        if expression.text not in texts:
+    def evaluate_expression(expression: Expression) -> Any:
+        if expression.text not in known:
             return evaluate_install_value(expression)
-        text = texts[expression.text]
+        text = known[expression.text]
         return helm_scalar.plain(text) if expression.plain else text
 
     def evaluate_install_value(expression: Expression) -> Any:
         text = load_renderer()(f"{{{{ {expression.text} }}}}")
         if text is None:
             culprits = (template for _, template in templated.texts(values) if load_renderer()(template) is None)
-            raise Rejected([_only_helm(values, next(culprits, expression.text))])
+            raise Rejected([_report_needs_helm(values, next(culprits, expression.text))])
         return source.read_text(text, "text", any_shape=True).data if expression.plain else text
 
-    def expanded(expression: Expression) -> Any:
-        # few values contain templates
+    def evaluate_template(expression: Expression) -> Any:
+        # imported lazily, because few values contain templates
         from chartgen.schema import template_results
 
         text = expression.template
         installed = template_results.install_data(
             values, release, namespace, upgrade=upgrade, chart=chart, version=version
         )
-        made = template_results.result(text, installed)
-        if made is None:
-            raise Rejected([_only_helm(values, text)])
+        output = template_results.result(text, installed)
+        if output is None:
+            raise Rejected([_report_needs_helm(values, text)])
         if expression.plain:
-            return templated.stripped(made)
+            return templated.stripped(output)
         try:
-            return source.read_text(made, "text", any_shape=True).data
+            return source.read_text(output, "text", any_shape=True).data
         except Rejected:
-            raise Rejected([_only_helm(values, text)]) from None
+            raise Rejected([_report_needs_helm(values, text)]) from None
 
-    return answer
+    return evaluate
 
 
 def make_renderer(
@@ -93,7 +95,7 @@ def make_renderer(
     version: str,
 ) -> Renderer:
     """Return a function that renders a template of a compiled chart as Helm does."""
-    # most builds evaluate no template
+    # imported lazily, because most builds evaluate no template
     from chartgen.gotemplate import interpreter
     from chartgen.schema import template_results
 
@@ -112,7 +114,7 @@ def _texts(values: Mapping[str, Any], release: str, namespace: str) -> dict[str,
     }
 
 
-def _only_helm(values: Mapping[str, Any], text: str) -> Finding:
+def _report_needs_helm(values: Mapping[str, Any], text: str) -> Finding:
     path = next((path for path, template_text in templated.texts(values) if template_text == text), ())
     return Finding(
         "needs-helm",

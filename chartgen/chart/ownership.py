@@ -1,4 +1,4 @@
-"""Decides whether a build may replace an existing chart directory or archive.
+"""Decide whether a build may replace an existing chart directory or archive.
 
 chartgen replaces only what it can prove it wrote. Each check raises FileExistsError, naming what would be lost.
 """
@@ -40,7 +40,9 @@ def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Itera
     if not directory.is_dir():
         _reject(directory, f"is a file, not a chart directory. Move it, {_CHOOSE_ANOTHER}")
     if inside := [name for name in inputs if Path(name).resolve().is_relative_to(directory.resolve())]:
-        _reject(directory, f"contains {_join(inside)}, an input of this build. Move the input, {_CHOOSE_ANOTHER}")
+        _reject(
+            directory, f"contains {_format_names(inside)}, an input of this build. Move the input, {_CHOOSE_ANOTHER}"
+        )
     if all(entry.name in _LITTER for entry in directory.iterdir()):
         return
     chart_yaml = directory / "Chart.yaml"
@@ -49,7 +51,7 @@ def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Itera
     if foreign := _find_foreign_files(directory, archives):
         _reject(
             directory,
-            f"contains files that were added or edited after the build: {_join(foreign)}. Move or delete those files "
+            f"contains files that were added or edited after the build: {_format_names(foreign)}. Move or delete those files "
             "and build again; to keep a change, put it in your values or in a --patches file",
         )
 
@@ -109,7 +111,7 @@ def _read_archive(archive: Path) -> Mapping[str, bytes]:
         return {}
 
 
-def _join(names: Sequence[str]) -> str:
+def _format_names(names: Sequence[str]) -> str:
     more = len(names) - _MAX_LISTED
     return ", ".join(names[:_MAX_LISTED]) + (f" and {more} more" if more > 0 else "")
 

@@ -1,4 +1,4 @@
-"""Writes a chart into a folder of charts: its folder, its archive and its entry in index.yaml appear together."""
+"""Publish a chart to an output directory: its directory, archive and index.yaml entry appear together."""
 
 import errno
 import os
@@ -18,13 +18,16 @@ from chartgen.values import files as user_files
 from chartgen.values.findings import reject
 from chartgen.values.writing import write_file
 
-# in the folder of a staged chart
-_ARCHIVE, _FOLDER = "chart.tgz", "chart"
+# file names in a chart's staging directory
+_ARCHIVE, _DIRECTORY = "chart.tgz", "chart"
 
 
 class Staged(NamedTuple):
-    """A chart that is ready to be renamed into its place: its index entry, where its archive and folder are, and where the folder
-    goes. `inputs` are the files that the build read."""
+    """A chart that is ready to be moved into the output directory.
+
+    `staging` holds its archive and chart directory, `folder` selects the layout, and `inputs` are the files that the
+    build read.
+    """
 
     entry: index.Entry
     staging: Path
@@ -41,15 +44,15 @@ def write_folder(files: Mapping[str, str], directory: str | os.PathLike[str], in
     atomic.make_folder(target.parent)
     with atomic.locked(target.parent), atomic.staging_in(target.parent) as staging:
         staging.mkdir(mode=0o700)
-        atomic.write_files(files, staging / _FOLDER)
+        atomic.write_files(files, staging / _DIRECTORY)
         ownership.check_directory(target, inputs)
-        with atomic.signals_blocked(), atomic.replaced(target, staging / _FOLDER, staging / "old"):
+        with atomic.signals_blocked(), atomic.replaced(target, staging / _DIRECTORY, staging / "old"):
             pass
     return target
 
 
 def write_archive(name: str, files: Mapping[str, str], path: str | os.PathLike[str]) -> Path:
-    """Writes the archive of the chart `name` to `path`, and returns the path."""
+    """Write the archive of the chart `name` to `path`, and return the path."""
     target = Path(path)
     atomic.make_folder(target.parent)
     write_file(target, tgz(name, files))
@@ -57,19 +60,19 @@ def write_archive(name: str, files: Mapping[str, str], path: str | os.PathLike[s
 
 
 def publish(chart: Content, directory: str | os.PathLike[str], *, folder: Folder = "version") -> Published:
-    """Writes a chart into a folder of charts: its archive, its index entry, and its folder at the place that `folder` names.
+    """Write a chart's archive, index entry and, as `folder` specifies, chart directory to an output directory.
 
-    Raises Rejected if this version is released with different content, and FileExistsError if something else than a chart is
-    in its place.
+    Raise `Rejected` if this version is already published with different content, and FileExistsError if something other
+    than a compiled chart is in the way.
     """
     root = Path(directory)
     atomic.make_folder(root)
     with user_files.naming(root), atomic.locked(root), atomic.staging_in(root) as staging:
-        before = released(root)
-        staged = stage(chart, before.entry(chart.name, chart.version), staging, root, folder=folder)
+        old_index = released(root)
+        staged = stage(chart, old_index.entry(chart.name, chart.version), staging, root, folder=folder)
         if isinstance(staged, Published):
             return staged
-        (result,) = _place([staged], root, before)
+        (result,) = _place_charts([staged], root, old_index)
     if isinstance(result, Exception):
         raise result
     return result
@@ -78,88 +81,90 @@ def publish(chart: Content, directory: str | os.PathLike[str], *, folder: Folder
 def stage(
     chart: Content, entry: index.Entry | None, staging: Path, root: Path, *, folder: Folder = "version"
 ) -> Staged | Published:
-    """Writes a chart below the folder `staging`, from where `place` renames it into the folder `root`.
+    """Write a chart under `staging`, from where `place` moves it into `root`.
 
-    `entry` is the index entry of this version, if it is released. Returns Published if the chart is there completely. Raises
-    Rejected if it is released with different content.
+    `entry` is the index entry of this version if it is already published. Return `Published` if the chart is already
+    complete in `root`. Raise `Rejected` if it is published with different content.
     """
     if entry is not None:
-        _check_same(entry, chart.digest, root)
+        _check_digest(entry, chart.digest, root)
         if _is_complete(chart, root, folder=folder):
             return Published(*places(entry, root, folder), chart.digest, written=False)
     atomic.make_folder(root)
     with user_files.naming(root):
         staging.mkdir(mode=0o700, exist_ok=True)
-        own = Path(tempfile.mkdtemp(dir=staging))
-        (own / _ARCHIVE).write_bytes(chart.archive)
+        chart_staging = Path(tempfile.mkdtemp(dir=staging))
+        (chart_staging / _ARCHIVE).write_bytes(chart.archive)
         if folder not in ("none", False):
-            atomic.write_files(chart.files, own / _FOLDER)
+            atomic.write_files(chart.files, chart_staging / _DIRECTORY)
     entry = entry or index.entry(chart.metadata, chart.digest, f"{chart.name}-{chart.version}.tgz")
-    return Staged(entry, own, folder, chart.inputs)
+    return Staged(entry, chart_staging, folder, chart.inputs)
 
 
 def stage_copy(entry: index.Entry, root: Path, staging: Path) -> Staged:
-    """Copies a chart of another folder of charts to `staging`, for `place`. Its folder is optional."""
-    own = Path(tempfile.mkdtemp(dir=staging))
+    """Copy a chart from another output directory to `staging`, for `place`. Its chart directory is optional."""
+    chart_staging = Path(tempfile.mkdtemp(dir=staging))
     _, archive = places(entry, root)
-    shutil.copyfile(archive, own / _ARCHIVE)
-    # a chart at NAME is the last build, and other versions have no folder
-    place: Folder = "name" if (root / entry["name"] / "Chart.yaml").is_file() else "version"
-    folder, _ = places(entry, root, place)
-    if folder.is_dir() and (place == "version" or existing.files(folder) == existing.files(archive)):
-        shutil.copytree(folder, own / _FOLDER)
-    return Staged(entry, own, place)
+    shutil.copyfile(archive, chart_staging / _ARCHIVE)
+    # a chart at NAME is the latest build; other versions have no directory
+    layout: Folder = "name" if (root / entry["name"] / "Chart.yaml").is_file() else "version"
+    folder, _ = places(entry, root, layout)
+    if folder.is_dir() and (layout == "version" or existing.files(folder) == existing.files(archive)):
+        shutil.copytree(folder, chart_staging / _DIRECTORY)
+    return Staged(entry, chart_staging, layout)
 
 
 def place(charts: Sequence[Staged], directory: str | os.PathLike[str]) -> list[Published | OSError | Rejected]:
-    """Renames staged charts into a folder of charts, and adds them to its index.
+    """Move staged charts into an output directory, and add them to its index.
 
-    Returns for each chart what became of it: Rejected if the version was released with different content in the meantime,
-    OSError if it cannot be written. If the index cannot be written, no chart changes, and the error is raised.
+    Return each chart's outcome: `Published`, `Rejected` if the version was published with different content in the
+    meantime, or OSError if it cannot be written. If the index cannot be written, roll back all charts and raise.
     """
     root = Path(directory)
     with user_files.naming(root), atomic.locked(root):
-        return _place(charts, root, released(root))
+        return _place_charts(charts, root, released(root))
 
 
-def _place(charts: Sequence[Staged], root: Path, before: index.Index) -> list[Published | OSError | Rejected]:
-    with atomic.signals_blocked(), ExitStack() as changes:
-        results = [_placed(chart, root, before, changes) for chart in charts]
+def _place_charts(charts: Sequence[Staged], root: Path, old_index: index.Index) -> list[Published | OSError | Rejected]:
+    with atomic.signals_blocked(), ExitStack() as rollback:
+        results = [_place_chart(chart, root, old_index, rollback) for chart in charts]
         entries = [
-            before.entry(chart.entry["name"], chart.entry["version"]) or chart.entry
+            old_index.entry(chart.entry["name"], chart.entry["version"]) or chart.entry
             for chart, result in zip(charts, results, strict=True)
             if isinstance(result, Published)
         ]
         if entries:
-            write_file(root / index.FILE, before.with_entries(entries).text().encode())
+            write_file(root / index.FILE, old_index.with_entries(entries).text().encode())
     return results
 
 
-def _placed(chart: Staged, root: Path, before: index.Index, changes: ExitStack) -> Published | OSError | Rejected:
-    """Renames a chart into its place. `changes` takes it back if a later step fails."""
+def _place_chart(
+    chart: Staged, root: Path, old_index: index.Index, rollback: ExitStack
+) -> Published | OSError | Rejected:
+    """Move one chart into the output directory. `rollback` undoes the move if a later step fails."""
     digest = str(chart.entry["digest"])
     folder, archive = places(chart.entry, root, chart.folder)
     try:
-        if (entry := before.entry(chart.entry["name"], chart.entry["version"])) is not None:
-            _check_same(entry, digest, root)
+        if (entry := old_index.entry(chart.entry["name"], chart.entry["version"])) is not None:
+            _check_digest(entry, digest, root)
         if archive.is_dir():
             raise FileExistsError(errno.EISDIR, "is a folder, where the archive has to go", str(archive))
         if entry is None:
             ownership.check_archive(archive)
-        with ExitStack() as own:
-            if (chart.staging / _FOLDER).exists():
-                _check_place(folder, root, chart.inputs)
+        with ExitStack() as chart_rollback:
+            if (chart.staging / _DIRECTORY).exists():
+                _check_destination(folder, root, chart.inputs)
                 folder.parent.mkdir(parents=True, exist_ok=True)
-                own.enter_context(atomic.replaced(folder, chart.staging / _FOLDER, chart.staging / "old"))
-            own.enter_context(atomic.replaced(archive, chart.staging / _ARCHIVE, chart.staging / "old.tgz"))
-            changes.push(own.pop_all())
+                chart_rollback.enter_context(atomic.replaced(folder, chart.staging / _DIRECTORY, chart.staging / "old"))
+            chart_rollback.enter_context(atomic.replaced(archive, chart.staging / _ARCHIVE, chart.staging / "old.tgz"))
+            rollback.push(chart_rollback.pop_all())
     except (OSError, Rejected) as error:
         return error
     return Published(folder, archive, digest, written=True)
 
 
 def places(entry: index.Entry, root: Path, folder: Folder = "version") -> tuple[Path, Path]:
-    """Where the folder and the archive of a chart are. A chart without a folder of its own is in `root`."""
+    """Return the paths of a chart's directory and archive. For a chart without a directory, the first is `root`."""
     name, version = entry["name"], entry["version"]
     for part in (name, version):
         if not index.is_file_name(part):
@@ -170,8 +175,8 @@ def places(entry: index.Entry, root: Path, folder: Folder = "version") -> tuple[
     return root / name if folder == "name" else root / name / version, archive
 
 
-def _check_same(entry: index.Entry, digest: str, root: Path) -> None:
-    """Raises Rejected if a version is released with different content."""
+def _check_digest(entry: index.Entry, digest: str, root: Path) -> None:
+    """Raise `Rejected` if the version is already published with different content."""
     if entry.get("digest") == digest:
         return
     reject(
@@ -185,7 +190,7 @@ def _check_same(entry: index.Entry, digest: str, root: Path) -> None:
 
 
 def _is_complete(chart: Content, root: Path, *, folder: Folder) -> bool:
-    """Whether the index, the archive and the folder of a chart are there, with its content."""
+    """Return whether the index exists, and the chart's archive and directory have the expected content."""
     unpacked, archive = places(chart.metadata, root, folder)
     return (
         (root / index.FILE).exists()
@@ -198,13 +203,13 @@ def _is_complete(chart: Content, root: Path, *, folder: Folder) -> bool:
     )
 
 
-def _check_place(folder: Path, root: Path, inputs: Sequence[str]) -> None:
-    """Raise FileExistsError if writing the chart directory `folder` would destroy or alter anything but a compiled chart."""
+def _check_destination(folder: Path, root: Path, inputs: Sequence[str]) -> None:
+    """Raise FileExistsError if writing the directory `folder` would destroy or alter anything but a compiled chart."""
     if folder.parent != root:
         if (folder.parent / "Chart.yaml").is_file():
             ownership.check_directory(folder.parent)
-            why = "is a chart from a build with --folder name: add this option again, or delete the folder (its archive stays)"
-            raise FileExistsError(errno.ENOTEMPTY, why, str(folder.parent))
+            problem = "is a chart from a build with --folder name: add this option again, or delete the folder (its archive stays)"
+            raise FileExistsError(errno.ENOTEMPTY, problem, str(folder.parent))
         ownership.check_directory(folder, inputs, [root / f"{folder.parent.name}-{folder.name}.tgz"])
         return
     versions = [*folder.iterdir()] if folder.is_dir() and not folder.is_symlink() else []

@@ -1,4 +1,4 @@
-"""The README.md of a chart: its purpose, its settings and its objects."""
+"""Generate a chart's README.md: its purpose, values and objects."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
@@ -20,16 +20,21 @@ def text(
     install_values: Iterable[Path],
     diagram: str = "",
 ) -> str:
-    """The text of the README.md. `build_command` compiles the unpacked chart again, `install_values` are the settings with
-    install-time values, and `diagram` shows what runs."""
+    """Return the content of README.md.
+
+    `build_command` rebuilds the unpacked chart, `install_values` are the paths of the install-time values, and
+    `diagram` is a Mermaid diagram of what runs.
+    """
     archive = f"{chart_yaml['name']}-{chart_yaml['version']}.tgz"
-    rows = "".join(f"| {each['kind']} | {each['name']} |\n" for each in objects)
-    own = "".join(
-        f"| {code_in_cell(path)} | {code_in_cell(shown)} |\n"
-        for path, shown in _different(values, schema.defaults(), ())
+    rows = "".join(f"| {row['kind']} | {row['name']} |\n" for row in objects)
+    value_rows = "".join(
+        f"| {code_in_cell(path)} | {code_in_cell(formatted)} |\n"
+        for path, formatted in _diff_from_defaults(values, schema.defaults(), ())
     )
-    changed = (
-        f"| setting | value |\n|---|---|\n{own}" if own else "All settings are the defaults of the official chart.\n"
+    values_table = (
+        f"| setting | value |\n|---|---|\n{value_rows}"
+        if value_rows
+        else "All settings are the defaults of the official chart.\n"
     )
     return (
         f"# {chart_yaml['name']} {chart_yaml['version']}\n\n"
@@ -38,24 +43,24 @@ def text(
         f"    helm install consul ./{archive} --namespace consul --create-namespace\n\n"
         "It installs under any release name and in any namespace, also as a dependency of another chart, with or without an\n"
         "alias.\n\n"
-        f"{_what_runs(diagram)}"
-        f"{_at_installation(values, sorted(install_values))}"
+        f"{_format_diagram_section(diagram)}"
+        f"{_format_install_values_section(values, sorted(install_values))}"
         "## Change a value\n\n"
         f"The {'other ' if install_values else ''}values are fixed: Helm refuses to change or remove them. To change one, compile the chart again. Put the archive\n"
         "into a folder `charts`, unpack it beside that folder, edit `values.yaml`, and build:\n\n"
         f"    tar -xzf charts/{archive}\n"
         f"    {build_command}\n\n"
         "The new chart is in `charts`, with the next version, for `helm upgrade`.\n\n"
-        f"## Settings that differ from the defaults\n\n{changed}\n"
+        f"## Settings that differ from the defaults\n\n{values_table}\n"
         f"## Objects\n\n| kind | name |\n|---|---|\n{rows}"
     )
 
 
-def _what_runs(diagram: str) -> str:
+def _format_diagram_section(diagram: str) -> str:
     return f"## What runs\n\n```mermaid\n{diagram}```\n\n" if diagram else ""
 
 
-def _at_installation(values: Mapping[str, Any], install_values: Sequence[Path]) -> str:
+def _format_install_values_section(values: Mapping[str, Any], install_values: Sequence[Path]) -> str:
     if not install_values:
         return ""
     rows = "".join(
@@ -68,13 +73,13 @@ def _at_installation(values: Mapping[str, Any], install_values: Sequence[Path]) 
     )
 
 
-def _different(node: Any, standard: Any, path: tuple[str, ...]) -> Iterator[tuple[str, str]]:
-    """The dotted path and the shortened text of each value that differs."""
-    if node is standard:
+def _diff_from_defaults(node: Any, default: Any, path: tuple[str, ...]) -> Iterator[tuple[str, str]]:
+    """Yield the dotted path and the redacted, shortened form of each value that differs from its default."""
+    if node is default:
         return
-    if isinstance(node, dict) and node and isinstance(standard, dict):
+    if isinstance(node, dict) and node and isinstance(default, dict):
         for key, item in node.items():
-            yield from _different(item, standard.get(key), (*path, key))
+            yield from _diff_from_defaults(item, default.get(key), (*path, key))
     # Helm drops nulls from a chart's own values
-    elif without_nulls(node) != without_nulls(standard):
+    elif without_nulls(node) != without_nulls(default):
         yield dotted(path), scalar.shortened(redact(node, path))

@@ -1,6 +1,6 @@
-"""The longest possible release name of a chart, and a template with which Helm refuses longer ones.
+"""The maximum length of a chart's release name, and a template that makes Helm reject longer names.
 
-The names of the objects begin with the release name, and Kubernetes limits their length.
+Object names start with the release name, and Kubernetes limits their length.
 """
 
 from collections.abc import Iterable
@@ -15,8 +15,8 @@ FILE = "release-name.yaml"
 _FULLNAME = 'include "consul.fullname" .'
 _RELEASE = ".Release.Name"
 # Helm's own limit
-_MOST = 53
-# This template creates no object. The chart's name, or its alias, is between the release name and the rest of a name.
+_MAX_RELEASE_LENGTH = 53
+# This template creates no object. In an object name, the chart's name or alias follows the release name.
 _GUARD = """\
 {{- $name := include "consul.fullname" . }}
 {{- if gt (len $name) @FULLNAME@ }}
@@ -29,8 +29,10 @@ _GUARD = """\
 
 
 class ReleaseName(NamedTuple):
-    """The longest release name and the longest `consul.fullname`, with the object that limits them: its kind and the ending of
-    its name."""
+    """The maximum lengths of the release name and of `consul.fullname`.
+
+    `kind` and `ending` are the kind and name suffix of the object that imposes the limit.
+    """
 
     most: int
     fullname: int
@@ -38,26 +40,29 @@ class ReleaseName(NamedTuple):
     ending: str
 
     def guard(self) -> str:
-        """The text of the template with which Helm refuses longer release names."""
+        """Return the template that makes Helm reject release names that are too long or contain a dot."""
         text = _GUARD.replace("@FULLNAME@", str(self.fullname))
         return text.replace("@KIND@", self.kind).replace("@ENDING@", self.ending)
 
     def fits(self, release: str) -> bool:
-        """Whether the chart can be installed with this release name, unless it has an alias."""
+        """Return whether the chart can be installed under this release name, assuming that it has no alias."""
         return len(release) <= self.most and "." not in release
 
 
 def longest(documents: Iterable[Document], app: str) -> ReleaseName | None:
-    """The limit from the names of all documents, or None if Helm's own limit is enough. `app` follows the release name."""
+    """Return the tightest limit that the object names impose, or None if Helm's own limit is enough.
+
+    `app` is the name that follows the release name in object names.
+    """
     fullname, release = placeholder(_FULLNAME), placeholder(_RELEASE)
-    between = len(app or names.CHART) + 1
+    infix_length = len(app or names.CHART) + 1
     tightest: ReleaseName | None = None
     for document in documents:
-        for text, most in limits.lengths(document.head):
-            if text.count(OPEN) != 1 or not (fullname in text or release in text):
+        for name, max_length in limits.lengths(document.head):
+            if name.count(OPEN) != 1 or not (fullname in name or release in name):
                 continue
-            left = most - len(PLACEHOLDER.sub("", text)) - (between if fullname in text else 0)
-            if left < _MOST and (tightest is None or left < tightest.most):
-                ending = text.partition(fullname if fullname in text else release)[2]
-                tightest = ReleaseName(left, left + between, document.kind, ending)
+            available = max_length - len(PLACEHOLDER.sub("", name)) - (infix_length if fullname in name else 0)
+            if available < _MAX_RELEASE_LENGTH and (tightest is None or available < tightest.most):
+                suffix = name.partition(fullname if fullname in name else release)[2]
+                tightest = ReleaseName(available, available + infix_length, document.kind, suffix)
     return tightest

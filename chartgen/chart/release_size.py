@@ -1,7 +1,8 @@
-"""The size of the Secret in which Helm stores a release.
+"""Estimate the size of the Secret in which Helm stores a release.
 
-Helm writes chart, values and manifest as JSON, compresses it and encodes it in base64 (`helm.sh/helm/v4/pkg/storage/driver`). A
-Secret can have 1 MiB. A text in the values is in the JSON several times: in the values, their schema, a template and the manifest.
+Helm serializes the chart, values and manifest as JSON, compresses it and encodes it in base64
+(`helm.sh/helm/v4/pkg/storage/driver`). A Secret is limited to 1 MiB. A string in the values appears in that JSON
+several times: in the values, their schema, a template and the manifest.
 """
 
 import base64
@@ -16,58 +17,58 @@ from chartgen.values import Merged
 
 MOST = 1024 * 1024
 # the rest of a release: its description, notes and status
-_REST = 2048
-# from how many per cent of the largest size on a release's size is reported
-_NEAR = 80
-# characters of text from which on a release may be that large
-_LARGE = 100_000
+_OVERHEAD_BYTES = 2048
+# report a release from this percentage of the size limit
+_WARNING_PERCENT = 80
+# the total length of the strings in the values above which a release may approach the limit
+_LARGE_CHARACTERS = 100_000
 
 
 def findings(chart: Chart, merged: Merged) -> Iterator[Finding]:
-    """A finding if the Secret is nearly full, at the longest text in the values."""
+    """Report a release Secret that is near or over the limit, blaming the longest string value or the baseline."""
     has_baseline = chart.done is not None and chart.done.kept is not None
-    # other charts are far below, and to measure one takes as long as to render it
-    if sum(len(text) for _, text in values.texts(merged.user)) <= _LARGE and not has_baseline:
+    # other charts are far below the limit, and measuring takes as long as rendering
+    if sum(len(text) for _, text in values.texts(merged.user)) <= _LARGE_CHARACTERS and not has_baseline:
         return
-    size = secret_bytes(chart, within=MOST * _NEAR // 100)
-    share = round(100 * size / MOST)
-    if share < _NEAR:
+    size = secret_bytes(chart, within=MOST * _WARNING_PERCENT // 100)
+    percent = round(100 * size / MOST)
+    if percent < _WARNING_PERCENT:
         return
-    place, text = max(values.texts(merged.user), key=lambda each: len(each[1]), default=((), ""))
-    by_baseline = has_baseline and len(text) < _LARGE
-    if by_baseline:
-        place = ()
+    path, text = max(values.texts(merged.user), key=lambda entry: len(entry[1]), default=((), ""))
+    is_due_to_baseline = has_baseline and len(text) < _LARGE_CHARACTERS
+    if is_due_to_baseline:
+        path = ()
     yield Finding(
         "release-too-large",
-        f"Helm would keep this release in a Secret of {size} bytes, {share} % of what a Secret holds",
-        "harmful" if share > 100 else "unwise",
-        place,
-        values.value_spans_of(place, merged.sources),
+        f"Helm would keep this release in a Secret of {size} bytes, {percent} % of what a Secret holds",
+        "harmful" if percent > 100 else "unwise",
+        path,
+        values.value_spans_of(path, merged.sources),
         expected=f"at most {MOST} bytes",
         hint="objects of the baseline are in it twice; build without --baseline, and pods restart"
-        if by_baseline
+        if is_due_to_baseline
         else "keep long text in a ConfigMap or Secret of your own, and mount it",
     )
 
 
 def secret_bytes(chart: Chart, *, within: int = 0) -> int:
-    """The approximate size of the Secret. If a quick estimate, which is never too small, is at most `within`, it is returned."""
-    quick = _packed(chart, 1)
-    return quick if quick <= within else _packed(chart, 9)
+    """Estimate the size of the Secret. Return a quick upper bound instead if that is at most `within`."""
+    upper_bound = _packed(chart, 1)
+    return upper_bound if upper_bound <= within else _packed(chart, 9)
 
 
 def _packed(chart: Chart, level: int) -> int:
-    packer = zlib.compressobj(level)
+    compressor = zlib.compressobj(level)
     size = 0
-    # in parts, because the whole text is many times larger than the values
-    for part in _parts(chart):
-        size += len(packer.compress(part))
-    size += len(packer.flush())
-    return _REST + (size + 2) // 3 * 4
+    # compress incrementally, because the whole payload is many times larger than the values
+    for payload in _iter_payloads(chart):
+        size += len(compressor.compress(payload))
+    size += len(compressor.flush())
+    return _OVERHEAD_BYTES + (size + 2) // 3 * 4
 
 
-def _parts(chart: Chart) -> Iterator[bytes]:
-    """The texts in a release, without the syntax of JSON."""
+def _iter_payloads(chart: Chart) -> Iterator[bytes]:
+    """Yield the payloads that Helm stores in a release, without the enclosing JSON syntax."""
     for name, text in chart.files.items():
         # Helm stores the data of values.yaml, not its text
         if name != "values.yaml":
