@@ -1,4 +1,4 @@
-"""Renders the templates of all components into Kubernetes objects."""
+"""Render the templates of all components into Kubernetes objects."""
 
 import re
 from collections.abc import Callable, Hashable, Mapping, Sequence
@@ -41,8 +41,8 @@ class Rendered(NamedTuple):
 class Conditions(NamedTuple):
     """The results of the expressions in the `component.yaml` files.
 
-    By component: whether it is on, the values that its expressions read, and the suffixes of the Secrets that its programs
-    create. By condition: whether it is true (`holds`).
+    By component: whether it is enabled (`on`), the values that its expressions read, and the name suffixes of the
+    Secrets that its programs create. By condition: whether it is true (`holds`).
     """
 
     on: Mapping[str, bool]
@@ -60,12 +60,12 @@ def render(
     *,
     partly: bool = False,
 ) -> Rendered:
-    """Renders the components that are on, in the order of their folders and files.
+    """Render the enabled components, ordered by directory and file name.
 
-    `templates` is the environment for install-time values, if there are some. With `partly`, templates that fail are left out.
+    `templates` is the environment for install-time values, if there are any. With `partly`, templates that fail are
+    skipped. With `only`, just the templates whose output file name contains that string are rendered.
 
-    With `only`, renders just the templates whose output file name contains this text. Raises Rejected if a template cannot
-    write a value; the finding names the line of the template.
+    Raise `Rejected` if a template cannot write a value; the finding points to the template line.
     """
     findings = [*failures.invalid_names(values)]
     if findings and partly:
@@ -75,107 +75,111 @@ def render(
 
     def list_crds() -> list[str]:
         """Return the names of the chart's CRDs. The calling template depends on every value that selects them."""
-        for each in crds.expanded(releases.current().name):
-            values.reads.paths |= conditions.reads[components.condition("crds", each.when)]
-        return sorted(each.name for each in _select_crds(conditions, facts))
+        for crd in crds.expanded(releases.current().name):
+            values.reads.paths |= conditions.reads[components.condition("crds", crd.when)]
+        return sorted(crd.name for crd in _select_crds(conditions, facts))
 
-    variables, everywhere = values.reads.of(
+    variables, common_reads = values.reads.of(
         lambda: context.variables(values, facts, kube_version, templates, list_crds)
     )
 
-    def cached(template: Hashable, make: Callable[[], T], read: frozenset[Path] = everywhere) -> T:
-        """The result of `make`, cached for all values that it reads. `read` are values that were read for it before."""
+    def cached(template: Hashable, make: Callable[[], T], read: frozenset[Path] = common_reads) -> T:
+        """Return the result of `make`, cached by the values that it reads and the paths in `read`, read earlier."""
 
-        def with_reads() -> T:
+        def make_with_reads() -> T:
             values.reads.paths |= read
             return make()
 
         if templates is not None:
             return make()
-        return _CACHE.get((template, releases.current(), kube_version, read), values, with_reads)
+        return _CACHE.get((template, releases.current(), kube_version, read), values, make_with_reads)
 
     conditions = cached(
-        components.EXPRESSIONS, partial(_conditions, templates or environment.shared(), variables, values.reads)
+        components.EXPRESSIONS,
+        partial(_evaluate_conditions, templates or environment.shared(), variables, values.reads),
     )
     documents: list[Document] = []
     for component in components.shipped():
         for template in component.templates if conditions.on[component.name] else ():
             if only not in template.output:
                 continue
-            read = everywhere | conditions.reads[component.name]
+            read = common_reads | conditions.reads[component.name]
             try:
-                documents += cached(template, partial(_documents, template, variables, values.reads, read), read)
+                documents += cached(template, partial(_render_documents, template, variables, values.reads, read), read)
             except Exception as error:
-                # reported at the line of the template, not as a traceback
+                # report it at the template line instead of as a traceback
                 findings.append(failures.finding(template, error, values))
     if conditions.on["crds"]:
-        wanted = tuple(each for each in _select_crds(conditions, facts) if only in each.file)
-        read = everywhere | conditions.reads["crds"]
-        reads = [read | conditions.reads[components.condition("crds", each.when)] for each in wanted]
-        files = tuple(each.file for each in wanted)
-        documents += cached(files, partial(_definitions, wanted, variables, reads), read.union(*reads))
-    texts, with_objects = {}, {document.template for document in documents}
+        selected_crds = tuple(crd for crd in _select_crds(conditions, facts) if only in crd.file)
+        read = common_reads | conditions.reads["crds"]
+        reads = [read | conditions.reads[components.condition("crds", crd.when)] for crd in selected_crds]
+        files = tuple(crd.file for crd in selected_crds)
+        documents += cached(files, partial(_render_crds, selected_crds, variables, reads), read.union(*reads))
+    texts, object_files = {}, {document.template for document in documents}
     for template in components.texts() if not only and not findings and not partly else ():
         try:
-            texts[template.output] = _text(templates, template, variables, with_objects)
+            texts[template.output] = _text(templates, template, variables, object_files)
         except Exception as error:
             findings.append(failures.finding(template, error, values))
     if findings and not partly:
         raise Rejected(findings)
-    secrets = frozenset(variables["name"](end) for ends in conditions.secrets.values() for end in ends)
+    secrets = frozenset(variables["name"](suffix) for suffixes in conditions.secrets.values() for suffix in suffixes)
     return Rendered(pods.applied(documents, values.get(pods.KEY)), secrets, texts)
 
 
-def _conditions(templates: ValuesEnvironment, variables: Mapping[str, Any], reads: Reads) -> Conditions:
-    read: dict[str, frozenset[Path]] = {}
+def _evaluate_conditions(templates: ValuesEnvironment, variables: Mapping[str, Any], reads: Reads) -> Conditions:
+    paths_by_name: dict[str, frozenset[Path]] = {}
 
-    def noted(name: str, value: Any) -> bool:
-        read[name] = reads.taken()
+    def record_reads(name: str, value: Any) -> bool:
+        paths_by_name[name] = reads.taken()
         return bool(value)
 
     template = templates.get_template(components.EXPRESSIONS)
-    module: Any = template.make_module({**variables, "noted": noted})
-    reads.paths.update(*read.values())
-    return Conditions(module.when, read, module.secrets, module.conditions)
+    module: Any = template.make_module({**variables, "noted": record_reads})
+    reads.paths.update(*paths_by_name.values())
+    return Conditions(module.when, paths_by_name, module.secrets, module.conditions)
 
 
 def _select_crds(conditions: Conditions, facts: Facts) -> list[crds.CrdFile]:
     """Return the CRDs that are enabled and that the cluster does not already have from another owner."""
     return [
-        each
-        for each in crds.expanded(releases.current().name)
-        if conditions.holds[each.when] and each.name not in facts.existing_definitions
+        crd
+        for crd in crds.expanded(releases.current().name)
+        if conditions.holds[crd.when] and crd.name not in facts.existing_definitions
     ]
 
 
-def _documents(
-    template: Template, variables: Mapping[str, Any], reads: Reads, besides: frozenset[Path]
+def _render_documents(
+    template: Template, variables: Mapping[str, Any], reads: Reads, earlier_reads: frozenset[Path]
 ) -> tuple[Document, ...]:
-    """The documents of a template. `besides` are the values that were read for it before."""
-    text, read = reads.of(partial(variables["script"], template.source))
+    """Render a template into documents. `earlier_reads` are the paths that were read for it beforehand."""
+    text, read_paths = reads.of(partial(variables["script"], template.source))
     documents = []
-    for piece in _SEPARATOR.split(text):
-        data = data_of(piece) if piece.strip() else None
+    for manifest in _SEPARATOR.split(text):
+        data = data_of(manifest) if manifest.strip() else None
         if isinstance(data, dict) and data:
-            _check_form(data)
-            condition = _ONLY_IF.search(piece)
-            documents.append(Document(data, template.output, condition[1] if condition else "", reads=read | besides))
+            _check_metadata_types(data)
+            condition = _ONLY_IF.search(manifest)
+            documents.append(
+                Document(data, template.output, condition[1] if condition else "", reads=read_paths | earlier_reads)
+            )
     return tuple(documents)
 
 
-def _definitions(
+def _render_crds(
     definitions: Sequence[crds.CrdFile], variables: Mapping[str, Any], reads: Sequence[frozenset[Path]]
 ) -> tuple[Document, ...]:
     labels = variables["labels"]("crd")
     return tuple(
-        replace(crds.document(each, labels), reads=read) for each, read in zip(definitions, reads, strict=True)
+        replace(crds.document(crd, labels), reads=read_paths)
+        for crd, read_paths in zip(definitions, reads, strict=True)
     )
 
 
 def _text(
     templates: ValuesEnvironment | None, template: Template, variables: Mapping[str, Any], files: set[str]
 ) -> str:
-    """A file in the chart's `templates/` that is not an object. `files` are the names of the files with objects."""
+    """Render a file in the chart's `templates/` that has no objects. `files` names the files that have objects."""
     app_version = components.app_version(variables["values"])
     chart = {**components.chart(), **components.NAMES, "appVersion": app_version}
     chart |= {"suspect_pattern": policy.SUSPECT, "reference_pattern": policy.REFERENCE_KEYS}
@@ -184,14 +188,14 @@ def _text(
     )
 
 
-def _check_form(data: Mapping[str, Any]) -> None:
-    """Raises WrongForm if annotations or labels are not maps, because all later code relies on that."""
+def _check_metadata_types(data: Mapping[str, Any]) -> None:
+    """Raise `WrongForm` if annotations or labels are not maps, because all later code relies on that."""
     spec = data.get("spec")
     for holder in (data, spec.get("template") if isinstance(spec, Mapping) else None):
         metadata = holder.get("metadata") if isinstance(holder, Mapping) else None
         if not isinstance(metadata, Mapping):
             continue
         for key in ("annotations", "labels"):
-            given = metadata.get(key) or {}
-            if not isinstance(given, Mapping) and not PLACEHOLDER.fullmatch(str(given)):
+            entries = metadata.get(key) or {}
+            if not isinstance(entries, Mapping) and not PLACEHOLDER.fullmatch(str(entries)):
                 raise WrongForm(f"the {key} of an object must be a map, not {scalar.json_text(metadata[key])[:80]}")

@@ -1,7 +1,7 @@
-"""All templates as one Python module, because it takes Jinja a second to compile them.
+"""Precompile all templates into one Python module, because Jinja takes a second to compile them.
 
-The wheel contains the module (`hatch_build.py`). In a checkout it is in `build/`, and is written again when a template has
-changed.
+The wheel contains the module (`hatch_build.py`). In a checkout, it is in `build/` and is regenerated when a template
+changes.
 """
 
 import contextlib
@@ -21,28 +21,28 @@ import jinja2
 from chartgen import bundle
 from chartgen.schema import paths
 
-_FOLDER = paths.ROOT if bundle.INSTALLED else paths.ROOT / "build"
-FILE = _FOLDER / "compiled_templates.py"
+_DIRECTORY = paths.ROOT if bundle.INSTALLED else paths.ROOT / "build"
+FILE = _DIRECTORY / "compiled_templates.py"
 
 
 def module(templates: Mapping[str, str]) -> str:
-    """The text of the module. `templates` has the Python code of each template, as Jinja writes it."""
+    """Return the module's source. `templates` maps each template name to the Python code that Jinja generated."""
     lines, table = [], []
     for number, (name, code) in enumerate(templates.items()):
         lines.append(f"def template_{number}(environment):")
         *code_lines, debug_info = textwrap.indent(code, "    ").splitlines()
-        lines += [*code_lines, _moved(debug_info, len(lines)), "    return locals()"]
+        lines += [*code_lines, _shift_debug_info(debug_info, len(lines)), "    return locals()"]
         table.append(f"    {name!r}: template_{number},")
     return "\n".join([*lines, "TEMPLATES = {", *table, "}", ""])
 
 
-def _moved(debug_info: str, lines: int) -> str:
-    """Jinja's table `line of the template=line of its code`, for code that is further down."""
-    return re.sub(r"(?<==)\d+", lambda line: str(lines + int(line[0])), debug_info)
+def _shift_debug_info(debug_info: str, offset: int) -> str:
+    """Shift the Python line numbers in Jinja's `debug_info` by `offset`."""
+    return re.sub(r"(?<==)\d+", lambda match: str(offset + int(match[0])), debug_info)
 
 
 class Loader(jinja2.BaseLoader):
-    """Loads templates from the module. In a checkout, `make` returns its text if it has to be written."""
+    """A Jinja loader for the precompiled module. In a checkout, `make` returns its source when it is out of date."""
 
     def __init__(self, make: Callable[[], str]) -> None:
         self.make = make
@@ -50,57 +50,57 @@ class Loader(jinja2.BaseLoader):
     def load(
         self, environment: jinja2.Environment, name: str, globals: MutableMapping[str, Any] | None = None
     ) -> jinja2.Template:
-        function = _functions(self.make).get(name)
+        function = _load_functions(self.make).get(name)
         if function is None:
             raise jinja2.TemplateNotFound(name)
-        # Jinja looks for the template of a line of code in the code's globals, so each template needs its own
+        # Jinja finds the template for a line of code in the code's globals, so each template needs its own
         namespace: dict[str, Any] = {"__file__": str(paths.TEMPLATES / name)}
         namespace.update(FunctionType(function.__code__, namespace)(environment))
         return environment.template_class.from_module_dict(environment, namespace, globals or {})
 
 
 @cache
-def _functions(make: Callable[[], str]) -> Mapping[str, FunctionType]:
-    """The functions of the module by the names of their templates."""
+def _load_functions(make: Callable[[], str]) -> Mapping[str, FunctionType]:
+    """Load the module, regenerating it if it is out of date; return its functions by template name."""
     spec: Any = importlib.util.spec_from_file_location("compiled_templates", FILE)
-    loaded: Any = importlib.util.module_from_spec(spec)
-    changed = None if bundle.INSTALLED else _last_change()
-    if changed is None or (FILE.is_file() and FILE.stat().st_mtime_ns == changed):
-        spec.loader.exec_module(loaded)
+    loaded_module: Any = importlib.util.module_from_spec(spec)
+    mtime = None if bundle.INSTALLED else _find_latest_mtime()
+    if mtime is None or (FILE.is_file() and FILE.stat().st_mtime_ns == mtime):
+        spec.loader.exec_module(loaded_module)
     else:
-        text = make()
-        exec(text, loaded.__dict__)
+        source = make()
+        exec(source, loaded_module.__dict__)
         # a checkout may be read-only
         with contextlib.suppress(OSError):
-            _write(text, changed)
-    functions: Mapping[str, FunctionType] = loaded.TEMPLATES
+            _write_module(source, mtime)
+    functions: Mapping[str, FunctionType] = loaded_module.TEMPLATES
     return functions
 
 
-def _last_change() -> int:
-    """When the templates, or what compiles them, were changed last."""
+def _find_latest_mtime() -> int:
+    """Return the latest modification time of the templates and of the code that compiles them."""
     return max(
         Path(jinja2.__file__).stat().st_mtime_ns,
-        _last_change_in(Path(__file__).parent),
-        _last_change_in(paths.TEMPLATES),
+        _find_latest_mtime_in(Path(__file__).parent),
+        _find_latest_mtime_in(paths.TEMPLATES),
     )
 
 
-def _last_change_in(folder: Path | str) -> int:
-    # pathlib would take longer than to load the templates
-    changed = os.stat(folder).st_mtime_ns  # noqa: PTH116
-    with os.scandir(folder) as entries:
+def _find_latest_mtime_in(directory: Path | str) -> int:
+    # with pathlib, this would take longer than loading the templates
+    mtime = os.stat(directory).st_mtime_ns  # noqa: PTH116
+    with os.scandir(directory) as entries:
         for entry in entries:
             if entry.name != "__pycache__":
-                changed = max(changed, _last_change_in(entry.path) if entry.is_dir() else entry.stat().st_mtime_ns)
-    return changed
+                mtime = max(mtime, _find_latest_mtime_in(entry.path) if entry.is_dir() else entry.stat().st_mtime_ns)
+    return mtime
 
 
-def _write(text: str, changed: int) -> None:
-    """Writes the module, with the time of the last change."""
-    new = FILE.with_suffix(f".{os.getpid()}")
+def _write_module(source: str, mtime: int) -> None:
+    """Write the module atomically with the given modification time, and byte-compile it."""
+    temporary = FILE.with_suffix(f".{os.getpid()}")
     FILE.parent.mkdir(exist_ok=True)
-    new.write_text(text, encoding="utf-8")
-    os.utime(new, ns=(changed, changed))
-    new.replace(FILE)
+    temporary.write_text(source, encoding="utf-8")
+    os.utime(temporary, ns=(mtime, mtime))
+    temporary.replace(FILE)
     py_compile.compile(str(FILE), doraise=True, invalidation_mode=py_compile.PycInvalidationMode.CHECKED_HASH)

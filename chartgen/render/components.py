@@ -1,4 +1,4 @@
-"""Reads the components: the folders of `templates/`, each with a `component.yaml` that says when the component is on."""
+"""Read the components: the directories in `templates/` whose `component.yaml` specifies when they are enabled."""
 
 import os
 import re
@@ -12,8 +12,7 @@ from chartgen.kubernetes import image_name
 from chartgen.render import scalar
 from chartgen.schema import paths, releases
 
-# names that the chart's text templates use: the annotation with the chart's original name, and the file with the frozen
-# values
+# names used by the templates without objects: the annotation with the chart's original name, and the frozen values file
 NAMES = {"name_annotation": "chartgen/name", "frozen_file": "frozen.json"}
 # the name of the generated template with the expressions of all components
 EXPRESSIONS = "components"
@@ -28,10 +27,11 @@ class Template(NamedTuple):
 
 
 class Component(NamedTuple):
-    """A folder of templates with its `component.yaml`.
+    """A directory of templates with its `component.yaml`.
 
-    `when`, `secrets` and `conditions` are Jinja expressions: whether the component is on, the Secrets that its programs
-    create, and conditions for parts of it. `dangling` are references to objects that do not exist: (chart file, object).
+    `when`, `secrets` and `conditions` are Jinja expressions: whether the component is enabled, the Secrets that its
+    programs create, and conditions for parts of it. `dangling` lists references to objects that do not exist, as (chart
+    file, object).
     """
 
     name: str
@@ -44,59 +44,61 @@ class Component(NamedTuple):
 
 @cache
 def shipped() -> tuple[Component, ...]:
-    """All components, sorted by folder."""
-    folders = sorted(each.name for each in os.scandir(paths.TEMPLATES) if each.is_dir())
-    files = {folder: os.listdir(f"{paths.TEMPLATES}/{folder}") for folder in folders}
-    return tuple(_component(folder, names) for folder, names in files.items() if _DECLARATION in names)
+    """Return all components, sorted by directory name."""
+    directories = sorted(entry.name for entry in os.scandir(paths.TEMPLATES) if entry.is_dir())
+    files = {directory: os.listdir(f"{paths.TEMPLATES}/{directory}") for directory in directories}
+    return tuple(_read_component(directory, names) for directory, names in files.items() if _DECLARATION in names)
 
 
-def _component(folder: str, files: Iterable[str]) -> Component:
-    with open(f"{paths.TEMPLATES}/{folder}/{_DECLARATION}", "rb", buffering=0) as file:
-        declared: Any = yaml12.parse_yaml(file.read().decode())
-    names = declared.get("files", {})
+def _read_component(directory: str, files: Iterable[str]) -> Component:
+    with open(f"{paths.TEMPLATES}/{directory}/{_DECLARATION}", "rb", buffering=0) as file:
+        declaration: Any = yaml12.parse_yaml(file.read().decode())
+    names = declaration.get("files", {})
 
-    def output(stem: str) -> str:
-        return str(names.get(stem, f"{folder}-{stem}.yaml"))
+    def get_output_name(stem: str) -> str:
+        return str(names.get(stem, f"{directory}-{stem}.yaml"))
 
     sources = [file for file in sorted(files) if file.endswith(".yaml.j2")]
     return Component(
-        name=folder,
-        when=declared["when"],
-        templates=tuple(Template(f"{folder}/{file}", output(file.removesuffix(".yaml.j2"))) for file in sources),
-        secrets=declared.get("secrets", "[]"),
-        conditions=declared.get("conditions", {}),
-        dangling=tuple((output(stem), what) for stem, what in declared.get("dangling", {}).items()),
+        name=directory,
+        when=declaration["when"],
+        templates=tuple(
+            Template(f"{directory}/{file}", get_output_name(file.removesuffix(".yaml.j2"))) for file in sources
+        ),
+        secrets=declaration.get("secrets", "[]"),
+        conditions=declaration.get("conditions", {}),
+        dangling=tuple((get_output_name(stem), target) for stem, target in declaration.get("dangling", {}).items()),
     )
 
 
 @cache
 def texts() -> tuple[Template, ...]:
-    """The templates of files that are not Kubernetes objects. They are in no component's folder."""
+    """Return the templates of the files without Kubernetes objects, which belong to no component."""
     files = sorted(file for file in os.listdir(paths.TEMPLATES) if file.endswith(".j2"))
     return tuple(Template(file, file.removesuffix(".j2")) for file in files)
 
 
 @releases.cached
 def chart() -> Mapping[str, Any]:
-    """The metadata of every chart, from `templates/chart.yaml`."""
-    declared: Any = yaml12.parse_yaml((paths.TEMPLATES / "chart.yaml").read_text(encoding="utf-8"))
-    return {"appVersion": releases.current().version, **declared}
+    """Return the metadata common to all charts, from `templates/chart.yaml`."""
+    metadata: Any = yaml12.parse_yaml((paths.TEMPLATES / "chart.yaml").read_text(encoding="utf-8"))
+    return {"appVersion": releases.current().version, **metadata}
 
 
 def app_version(values: Mapping[str, Any]) -> str:
-    """The version of Consul that runs: that of its image, or the release's if the tag of the image is not a version."""
+    """Return the Consul version in the image tag, or the target Consul version if the tag is not a version."""
     image = image_name.reference(str(values["server"].get("image") or values["global"].get("image")))
     tag = re.fullmatch(r"v?([0-9]+\.[0-9]+\..+)", image.tag) if image is not None else None
     return tag[1] if tag is not None else releases.current().version
 
 
 def expressions() -> str:
-    """The source of the template `EXPRESSIONS`, which evaluates the expressions of all components."""
+    """Return the source of the `EXPRESSIONS` template, which evaluates the expressions of all components."""
     tables = {
         # each expression is wrapped in `noted`, which records the values that it reads
-        "when": {component.name: _noted(component.name, component.when) for component in shipped()},
+        "when": {component.name: _wrap_in_noted(component.name, component.when) for component in shipped()},
         "conditions": {
-            name: _noted(condition(component.name, name), text)
+            name: _wrap_in_noted(condition(component.name, name), text)
             for component in shipped()
             for name, text in component.conditions.items()
         },
@@ -111,9 +113,9 @@ def expressions() -> str:
 
 
 def condition(component: str, name: str) -> str:
-    """The key for the reads of a component's condition."""
+    """Return the key under which the reads of a component's condition are recorded."""
     return f"{component}: {name}"
 
 
-def _noted(name: str, expression: str) -> str:
+def _wrap_in_noted(name: str, expression: str) -> str:
     return f"noted({scalar.json_text(name)}, ({expression.strip()}))"

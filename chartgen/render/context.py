@@ -1,4 +1,4 @@
-"""The variables and functions of the templates."""
+"""The variables and functions available to templates."""
 
 import hashlib
 from collections.abc import Callable, Mapping, Sequence
@@ -18,7 +18,7 @@ from chartgen.values.reads import Section
 
 
 class WrongForm(Exception):
-    """A text contains a different type of YAML than expected, such as a list instead of a map."""
+    """A string contains the wrong type of YAML, such as a list instead of a map."""
 
 
 def variables(
@@ -28,9 +28,10 @@ def variables(
     templates: ValuesEnvironment | None = None,
     list_crds: Callable[[], Sequence[str]] = tuple,
 ) -> Mapping[str, Any]:
-    """The variables and functions of the templates, by name.
+    """Return the template variables and functions, by name.
 
-    Without `kube_version`, all maintained versions of Kubernetes count. `list_crds` returns the names of the chart's CRDs.
+    Without `kube_version`, the result is for all maintained Kubernetes versions. `list_crds` returns the names of the
+    chart's CRDs.
     """
     jinja = templates or environment.shared()
     fullname = names.given(values) or placeholder('include "consul.fullname" .')
@@ -43,22 +44,22 @@ def variables(
         "short_namespace": placeholder("trunc 58 .Release.Namespace"),
         "service": placeholder(".Release.Service"),
     }
-    texts: dict[str, tuple[str, frozenset[Path]]] = {}
+    outputs: dict[str, tuple[str, frozenset[Path]]] = {}
 
-    def rendered(source: str) -> str:
-        """The text of a template, rendered only once. The values that it reads count as read by each caller."""
-        if source not in texts:
+    def render_once(source: str) -> str:
+        """Render a template once, and count the values that it read as read by every caller."""
+        if source not in outputs:
             template = jinja.get_template(source)
-            texts[source] = values.reads.of(lambda: template.render(context))
-        text, read = texts[source]
-        values.reads.paths |= read
+            outputs[source] = values.reads.of(lambda: template.render(context))
+        text, read_paths = outputs[source]
+        values.reads.paths |= read_paths
         return text
 
     def objects(source: str) -> Any:
-        return data_of(rendered(source))
+        return data_of(render_once(source))
 
     def checksum(*sources: str) -> str:
-        """The digest of the objects of these templates, for pods that must be replaced when the objects change."""
+        """Return the digest of these templates' objects, for pods that must restart when the objects change."""
         text = scalar.json_text([objects(source) for source in sources])
         return hashlib.sha256(as_template(text).encode()).hexdigest()
 
@@ -98,37 +99,37 @@ def variables(
         "of_api_gateways": lambda key, own: pods.for_api_gateways(key, own, values.get(pods.KEY)),
         "checksum": checksum,
         "objects": objects,
-        # the text of a shell script, for a container's command
-        "script": rendered,
+        # renders a shell script for a container's command
+        "script": render_once,
         "chart": components.chart(),
         "control_plane_version": releases.current().control_plane,
         "consul_at_least": releases.at_least,
         "kube_at_least": lambda minor: kube_version is None or kube_version >= (1, minor),
-        "merge": _merged,
+        "merge": _merge_maps,
         "numbers": range,
-        "image_tag": _tag,
-        "refuse": _refuse,
+        "image_tag": _parse_image_tag,
+        "refuse": _reject_value,
     }
     # for install-time values, the environment replaces some functions
     context.update(jinja.functions(context))
     return context
 
 
-def _merged(*maps: Any) -> dict[Any, Any]:
-    """The entries of all `maps`; later ones override earlier ones. None and empty maps are skipped."""
+def _merge_maps(*maps: Any) -> dict[Any, Any]:
+    """Merge maps, with later ones overriding earlier ones. None and empty maps are skipped."""
     merged: dict[Any, Any] = {}
-    for each in filter(None, maps):
-        if not isinstance(each, dict):
-            raise WrongForm(f"the text must contain a map, not {each!r}")
-        merged |= each
+    for entries in filter(None, maps):
+        if not isinstance(entries, dict):
+            raise WrongForm(f"the text must contain a map, not {entries!r}")
+        merged |= entries
     return merged
 
 
-def _tag(image: str) -> str:
-    """The tag of an image, without a digest; "" if there is none."""
+def _parse_image_tag(image: str) -> str:
+    """Return an image's tag, without the digest; "" if there is none."""
     parts = image_name.reference(image)
     return parts.tag if parts is not None else image.partition(":")[2].partition(":")[0]
 
 
-def _refuse(message: str, text: str) -> None:
+def _reject_value(message: str, text: str) -> None:
     raise scalar.Unwritable(message, text)

@@ -1,13 +1,13 @@
-"""Reads the custom resource definitions, whose texts are generated in advance.
+"""Read the pregenerated CRDs.
 
 `templates/crds/<kind>.yaml` is written by hand in the notation of `docs/crds.md`. `make generate` expands it to
-`templates/crds/_expanded/<release>/<output file>`, with an index for each release of Consul. A definition that did not change
-is only in the folder of the first release that has it.
+`templates/crds/_expanded/<Consul version>/<output file>`, with an index for each Consul version. An unchanged CRD is
+stored only in the directory of the first version that has it.
 
-Most definitions have the labels of the chart (`app`, `chart`, `heritage`, `release`, `component: crd`) and their own
-`CrdFile.labels`. These replace `@LABELS@` in the text. Some definitions of the group gateway.networking.k8s.io have only
-labels of their own, which are already in the text: HTTPRoute and ReferenceGrant for Consul 2.0, and all five since 2.1.
-`global.extraLabels` does not apply to definitions.
+Most CRDs have the chart's labels (`app`, `chart`, `heritage`, `release`, `component: crd`) and their own
+`CrdFile.labels`, which together replace `@LABELS@` in the text. Some CRDs of the group gateway.networking.k8s.io have
+only their own labels, which are already in the text: HTTPRoute and ReferenceGrant for Consul 2.0, and all five since
+2.1. `global.extraLabels` does not apply to CRDs.
 """
 
 import json
@@ -25,7 +25,7 @@ LABELS_LINE = "  labels: @LABELS@"
 
 
 class CrdFile(NamedTuple):
-    """One definition, expanded: its output file, its text, the labels that it adds to the chart's own.
+    """An expanded CRD: its output file, its YAML text and the labels that it adds to the chart's.
 
     `when` names one of the conditions in `templates/crds/component.yaml`.
     """
@@ -40,7 +40,7 @@ class CrdFile(NamedTuple):
 
 @cache
 def expanded(release: str) -> tuple[CrdFile, ...]:
-    """Every definition of a release of Consul, read once per process; no YAML is parsed."""
+    """Return all CRDs of a Consul version. They are read once per process, without parsing any YAML."""
     index = json.loads((EXPANDED / release / "index.json").read_text("utf-8"))
     return tuple(
         CrdFile(text=(EXPANDED / entry.pop("folder") / entry["file"]).read_text("utf-8"), **entry) for entry in index
@@ -48,7 +48,7 @@ def expanded(release: str) -> tuple[CrdFile, ...]:
 
 
 def document(definition: CrdFile, labels: Mapping[str, Any]) -> Document:
-    """The definition as a document, with the chart's `labels`."""
+    """Return a CRD as a document, with the chart's `labels`."""
     head = {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",

@@ -1,4 +1,4 @@
-"""A Kubernetes object in a chart. Install-time values, such as the name of the release, are placeholders in its data."""
+"""A Kubernetes object in a chart. Install-time values, such as the release name, are placeholders in its data."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -13,7 +13,7 @@ from chartgen.render.yaml_writer import block_yaml
 from chartgen.values import placeholders
 from chartgen.values.placeholders import OPEN, PLACEHOLDER, Expression, go_quote, is_entries
 
-# returns the value of a Helm expression: text, or data for entries that Helm writes
+# evaluates a Helm expression: to a string, or to data for entries that Helm renders
 Answer: TypeAlias = Callable[[Expression], Any]
 
 
@@ -26,7 +26,7 @@ class Mark(NamedTuple):
 
 
 class BaselineObject(NamedTuple):
-    """An object of a baseline: the chart has it as it runs in that release."""
+    """A live object from a baseline, which the chart reproduces in that Helm release."""
 
     release: str
     namespace: str
@@ -35,12 +35,17 @@ class BaselineObject(NamedTuple):
 
 @dataclass(frozen=True, eq=False, slots=True)
 class Document:
-    """An object, its template, and the Helm condition for installing it (or "").
+    """An object, its template file, and the Helm condition for installing it (or "").
 
-    `head` is the whole object. Definitions of custom resources also have a ready `text`; their `head` has only the kind and
-    the metadata. `reads` are the values that the template read, `marks` the fields that patches and flags changed.
-    `template_data` is the object as the chart contains it, if Helm fills in install-time values. `written` has the places of the
-    fields of an object that the user wrote in a file of patches.
+    `head` is the whole object, except for CRDs: they have a pregenerated `text`, and their `head` has only the kind and
+    metadata. `reads` are the paths of the values that the template read, and `marks` the fields that patches and flags
+    changed. `template_data` is the object as the chart contains it, if it has install-time values. `written` has the
+    source location of each field of an extra manifest from a patches file.
+
+    `head` is the whole object. Definitions of custom resources also have a ready `text`; their `head` has only the kind
+    and the metadata. `reads` are the values that the template read, `marks` the fields that patches and flags changed.
+    `template_data` is the object as the chart contains it, if Helm fills in install-time values. `written` has the
+    places of the fields of an object that the user wrote in a file of patches.
 
     Documents are never modified, so functions can cache results for them.
     """
@@ -71,7 +76,7 @@ class Document:
     @property
     def data(self) -> dict[str, Any]:
         """The whole object. Do not modify it."""
-        return _parsed(self.text) if self.text else self.head
+        return _parse_yaml(self.text) if self.text else self.head
 
     def for_release(self, release: str, namespace: str) -> "Document":
         """Return the document as the chart's template renders it for a release."""
@@ -87,7 +92,7 @@ def name_of(data: Mapping[str, Any]) -> str:
 
 
 @lru_cache(256)
-def _parsed(text: str) -> dict[str, Any]:
+def _parse_yaml(text: str) -> dict[str, Any]:
     data: Any = yaml12.parse_yaml(text)
     return dict(data)
 
@@ -105,10 +110,10 @@ BEFORE, WITH, AFTER, ELSE = range(4)
 
 
 def install_order(data: Mapping[str, Any], *, upgrade: bool = False) -> tuple[int, int, int, str]:
-    """A sort key for the order in which an install or an upgrade creates objects.
+    """Return a sort key for the order in which an install or upgrade creates objects.
 
-    The first part is BEFORE for hooks that run before the release, WITH for the release, AFTER for hooks that run after it,
-    and ELSE for all other hooks, such as tests.
+    The first element is BEFORE for hooks that run before the action, WITH for regular objects, AFTER for hooks that run
+    after it, and ELSE for all other hooks, such as tests.
     """
     kind, name = str(data.get("kind")), name_of(data)
     annotations = data.get("metadata", {}).get("annotations") or {}
@@ -117,15 +122,15 @@ def install_order(data: Mapping[str, Any], *, upgrade: bool = False) -> tuple[in
     if hook is None:
         return WITH, 0, rank, name
     events = {event.strip() for event in str(hook).split(",")}
-    moment = "upgrade" if upgrade else "install"
-    when = BEFORE if f"pre-{moment}" in events else AFTER if f"post-{moment}" in events else ELSE
+    action = "upgrade" if upgrade else "install"
+    phase = BEFORE if f"pre-{action}" in events else AFTER if f"post-{action}" in events else ELSE
     weight = str(annotations.get("helm.sh/hook-weight"))
-    # for Helm, text that is not a number is 0
-    return when, int(weight) if re.fullmatch(r"[+-]?[0-9]+", weight) else 0, rank, name
+    # Helm treats a non-numeric weight as 0
+    return phase, int(weight) if re.fullmatch(r"[+-]?[0-9]+", weight) else 0, rank, name
 
 
 def without_nulls(value: Any) -> Any:
-    """`value` without keys whose value is null, because Kubernetes treats these as missing."""
+    """Return `value` without null-valued keys, recursively, because Kubernetes treats them as missing."""
     if isinstance(value, dict):
         return {
             key: without_nulls(item) if isinstance(item, (dict, list)) else item
@@ -136,64 +141,68 @@ def without_nulls(value: Any) -> Any:
 
 
 def data_of(text: str) -> Any:
-    """The data of YAML text, without nulls in maps. Raises ValueError if it is not YAML."""
+    """Parse YAML, dropping null-valued keys. Raise ValueError if it is invalid."""
     return without_nulls(yaml12.parse_yaml(text))
 
 
 @lru_cache(2000)
 def chart_text(document: Document) -> str:
-    """The document as Helm template source."""
+    """Format a document as Helm template source."""
     if document.text:
         text = placeholders.as_template(document.text)
     else:
         data = document.template_data or document.data
-        text = _with_last_line_break(block_yaml(data, placeholders.scalar_as_template), data)
+        text = _protect_trailing_newline(block_yaml(data, placeholders.scalar_as_template), data)
     if document.baseline is not None:
-        text = _by_release(document.baseline, text)
+        text = _format_baseline_branch(document.baseline, text)
     return f"{{{{- if {document.only_if} }}}}\n{text}{{{{- end }}}}\n" if document.only_if else text
 
 
-def _with_last_line_break(text: str, data: Any) -> str:
-    """Adds a comment if the last text ends with a line break, because Helm strips the end of a document."""
+def _protect_trailing_newline(text: str, data: Any) -> str:
+    """Append a comment if the last string ends with a newline, because Helm strips the end of a document."""
     while isinstance(data, (dict, list)) and data:
         data = next(reversed(data.values())) if isinstance(data, dict) else data[-1]
     return text + "# end\n" if isinstance(data, str) and data.endswith("\n") else text
 
 
-def _by_release(baseline: BaselineObject, own: str) -> str:
-    """Template source with the object of the baseline in its release, and the chart's own in all others."""
+def _format_baseline_branch(baseline: BaselineObject, default_text: str) -> str:
+    """Return template source that renders the baseline's object in its Helm release, and `default_text` otherwise."""
     release, namespace = go_quote(baseline.release), go_quote(baseline.namespace)
-    text = _with_last_line_break(block_yaml(baseline.data, placeholders.as_template), baseline.data)
+    text = _protect_trailing_newline(block_yaml(baseline.data, placeholders.as_template), baseline.data)
     return (
         f"{{{{- if and (eq .Release.Name {release}) (eq .Release.Namespace {namespace}) }}}}\n"
-        f"{text}{{{{- else }}}}\n{own}{{{{- end }}}}\n"
+        f"{text}{{{{- else }}}}\n{default_text}{{{{- end }}}}\n"
     )
 
 
 def installed_text(document: Document, answer: Answer) -> str:
-    """The document as plain YAML, with the placeholders replaced."""
+    """Format a document as plain YAML, with its placeholders evaluated."""
     if document.text:
         return str(resolved(document.text, answer))
     return block_yaml(resolved(document.data, answer))
 
 
 def resolved(data: Any, answer: Answer) -> Any:
-    """`data` with the placeholders replaced: with text inside a longer text, else with data."""
+    """Evaluate the placeholders in `data`: to a string within a longer string, and to data otherwise."""
     if isinstance(data, str):
         if OPEN not in data:
             return data
         if PLACEHOLDER.fullmatch(data):
             return answer(placeholders.expression(data))
-        return placeholders.replaced(data, lambda found: str(answer(found)))
+        return placeholders.replaced(data, lambda expression: str(answer(expression)))
     if isinstance(data, dict):
-        out: dict[Any, Any] = {}
+        entries: dict[Any, Any] = {}
         for key, item in data.items():
             if is_entries(key):
-                out.update(answer(placeholders.expression(key)) or {})
+                entries.update(answer(placeholders.expression(key)) or {})
             else:
-                name = placeholders.replaced(key, lambda found: str(answer(found))) if isinstance(key, str) else key
-                out[name] = resolved(item, answer)
-        return out
+                name = (
+                    placeholders.replaced(key, lambda expression: str(answer(expression)))
+                    if isinstance(key, str)
+                    else key
+                )
+                entries[name] = resolved(item, answer)
+        return entries
     if isinstance(data, list):
         items: list[Any] = []
         for item in data:

@@ -1,4 +1,4 @@
-"""The Jinja environments of the templates. Expressions are written as safe YAML scalars, and `a.b` reads the key `b`."""
+"""The Jinja environments. Expressions are output as safe YAML scalars, and `a.b` reads the key `b`."""
 
 import re
 from collections.abc import Mapping
@@ -17,15 +17,16 @@ from chartgen.schema import paths
 from chartgen.values import helm_scalar, placeholders
 from chartgen.values.reads import Section
 
-# the methods of maps that templates use
+# the dict methods that templates use
 _METHODS = frozenset(("get", "items", "keys", "values", "update", "pop"))
-_ALONE = re.compile(r"^( +)\{\{ ((?:(?!\}\}).)+?) \}\}$", re.MULTILINE | re.DOTALL)
+_STANDALONE_EXPRESSION = re.compile(r"^( +)\{\{ ((?:(?!\}\}).)+?) \}\}$", re.MULTILINE | re.DOTALL)
 
 
 class _Generator(CodeGenerator):
-    """Compiles `or`, the inline `if` and `~` to functions of the environment, which also take install-time values.
+    """A code generator that compiles `or`, inline `if` and `~` to calls of environment functions.
 
-    `~` joins text as Helm does: `true` instead of "True", and "" for null.
+    Those functions can also accept install-time values. `~` concatenates as Helm does: `true` instead of "True", and ""
+    for null.
     """
 
     def _output_child_to_const(self, node: jinja2.nodes.Expr, frame: Frame, finalize: Any) -> str:
@@ -60,16 +61,18 @@ class _Generator(CodeGenerator):
         self.write("))")
 
 
-class _WholeLines(Extension):
-    """If an expression is alone on its line, indents all lines of its result like the first one.
+class _IndentExtension(Extension):
+    """An extension that indents every output line of an expression that is alone on its line.
 
-    So a macro with several lines can be used at any depth.
+    This lets a multiline macro be used at any depth.
     """
 
     def preprocess(self, source: str, name: str | None, filename: str | None = None) -> str:
         if self.environment.variable_start_string != "{{":
             return source
-        return _ALONE.sub(lambda line: f"{line[1]}{{{{ ({line[2]}) | indented({len(line[1])}) }}}}", source)
+        return _STANDALONE_EXPRESSION.sub(
+            lambda match: f"{match[1]}{{{{ ({match[2]}) | indented({len(match[1])}) }}}}", source
+        )
 
 
 class ValuesEnvironment(jinja2.Environment):
@@ -82,7 +85,7 @@ class ValuesEnvironment(jinja2.Environment):
     finalized = staticmethod(scalar.finalize)
 
     def functions(self, usual: Mapping[str, Any]) -> Mapping[str, Any]:
-        """The variables and functions of the templates."""
+        """Return the template variables and functions. Subclasses override this to replace some of `usual`."""
         return usual
 
     def getattr(self, obj: Any, attribute: str) -> Any:
@@ -97,7 +100,7 @@ class ValuesEnvironment(jinja2.Environment):
 
 
 def compiled() -> str:
-    """All templates as one Python module."""
+    """Compile all templates into the source of one Python module."""
     code = {components.EXPRESSIONS: shared().compile(components.expressions(), components.EXPRESSIONS, raw=True)}
     for file in sorted(paths.TEMPLATES.rglob("*.j2")):
         name = file.relative_to(paths.TEMPLATES).as_posix()
@@ -108,12 +111,12 @@ def compiled() -> str:
 
 @cache
 def shared() -> ValuesEnvironment:
-    """The environment of all templates, once per process."""
+    """Return the regular template environment, created once per process."""
     return of_kind(ValuesEnvironment)
 
 
 def of_kind(kind: type[ValuesEnvironment]) -> ValuesEnvironment:
-    """An environment with all templates and filters."""
+    """Create an environment of the given class, with all templates and filters."""
     env = kind(
         loader=compiled_templates.Loader(compiled),
         undefined=jinja2.StrictUndefined,
@@ -125,7 +128,7 @@ def of_kind(kind: type[ValuesEnvironment]) -> ValuesEnvironment:
         keep_trailing_newline=True,
         auto_reload=False,
         cache_size=-1,
-        extensions=[do_extension, _WholeLines],
+        extensions=[do_extension, _IndentExtension],
     )
     env.filters.update(FILTERS)
     return env
@@ -133,7 +136,7 @@ def of_kind(kind: type[ValuesEnvironment]) -> ValuesEnvironment:
 
 @cache
 def plain(templates: ValuesEnvironment | None = None) -> ValuesEnvironment:
-    """The environment of files that are Helm templates themselves: `{{ action }}` is for Helm, `[[ expression ]]` for Jinja."""
+    """Return the environment for Helm template files: `{{ action }}` is for Helm, and `[[ expression ]]` for Jinja."""
     env: ValuesEnvironment = (templates or shared()).overlay(
         variable_start_string="[[",
         variable_end_string="]]",

@@ -1,4 +1,4 @@
-"""Caches the results of templates. A result is reused if none of the values that the template read has changed."""
+"""Cache template results. A result is reused if none of the values that the template read has changed."""
 
 import marshal
 import threading
@@ -12,23 +12,23 @@ from chartgen.values.reads import Section
 T = TypeVar("T")
 _Paths = tuple[Path, ...]
 
-# of a template that read the same paths
+# per template and set of paths read
 _MAX_RESULTS = 24
 
 
 class TemplateCache(threading.local):
-    """The results of the templates that this thread has rendered."""
+    """A per-thread LRU cache of template results."""
 
     def __init__(self) -> None:
-        # by template, by the paths that it read, and by what was at each of them
+        # keyed by template, then by the paths that it read, then by the values at those paths
         self._results: dict[Hashable, dict[_Paths, dict[tuple[bytes, ...], Any]]] = {}
         self._values: Section | None = None
         self._content_at: Callable[[Path], bytes]
 
     def get(self, template: Hashable, values: Section, make: Callable[[], T]) -> T:
-        """The result of `make`, or a cached result for the same values."""
+        """Return the cached result for these values, or call `make` and cache its result."""
         if values is not self._values:
-            # as bytes, 1, 1.0 and true differ
+            # serialize to bytes, so that 1, 1.0 and true differ
             self._values, self._content_at = values, cache(lambda path: marshal.dumps(values.content(path), 2))
         content_at = self._content_at
         by_paths = self._results.setdefault(template, {})
@@ -38,12 +38,12 @@ class TemplateCache(threading.local):
                 values.reads.paths.update(paths)
                 # move it to the end: the first result is the least recently used one
                 results[key] = results.pop(key)
-                found: T = results[key]
-                return found
-        made, read = values.reads.of(make)
-        paths = tuple(sorted(read))
+                cached: T = results[key]
+                return cached
+        result, read_paths = values.reads.of(make)
+        paths = tuple(sorted(read_paths))
         results = by_paths.setdefault(paths, {})
-        results[tuple(map(content_at, paths))] = made
+        results[tuple(map(content_at, paths))] = result
         if len(results) > _MAX_RESULTS:
             del results[next(iter(results))]
-        return made
+        return result

@@ -1,7 +1,7 @@
-"""Settings whose values are text with Helm templates, such as `server.nodeSelector` and `server.extraConfig`.
+"""Evaluate string values that contain Helm templates, such as `server.nodeSelector` and `server.extraConfig`.
 
-Templates that depend only on the values are evaluated here (`chartgen.schema.templated`). The names of the release and its
-namespace become placeholders. If the YAML structure depends on an install-time value, Helm evaluates the whole text.
+Templates that depend only on the values are evaluated here (`chartgen.schema.templated`). The release name and
+namespace become placeholders. If the YAML structure depends on an install-time value, Helm evaluates the whole string.
 """
 
 from collections.abc import Mapping
@@ -14,11 +14,11 @@ from chartgen.values import source
 from chartgen.values.placeholders import OPEN, PLACEHOLDER, entries, expression, go_quote, only_names, placeholder
 
 _NUMBER_CHARACTERS = frozenset("0123456789abcdefABCDEFxXoO_+-.")
-# all other words are text in YAML
-_WORDS = (
+# all other words are strings in YAML
+_YAML_KEYWORDS = (
     "y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", ".nan", "inf", ".inf", "-.inf", "+.inf", "~",
 )  # fmt: skip
-# the data of a text that only Helm can read
+# the result for a string that only Helm can parse
 _UNKNOWN: Any = object()
 
 
@@ -27,62 +27,64 @@ class _TypeUnknown(Exception):
 
 
 def structure(value: Any, values: Mapping[str, Any], *, is_list: bool = False) -> Any:
-    """The map or list of a setting, which may also be a text of YAML. None if it is empty.
+    """Return the map or list in a value that may also be a YAML string; None if the value is empty.
 
-    If only Helm can evaluate the text, the only entry is a Helm expression.
+    If only Helm can evaluate the string, the result's only entry is a Helm expression.
     """
     if not isinstance(value, str) or not value.strip():
         return value or None
-    # also after a tab, which YAML refuses
+    # accept these even after a tab, which YAML rejects
     if value.strip() in ("{}", "[]"):
         return {} if value.strip() == "{}" else []
     data = _data(only_names(value))
     if data is _UNKNOWN:
-        # few values contain templates with more than names
+        # imported lazily, because few values contain templates with more than names
         from chartgen.schema import template_results
 
         data = _data(template_results.result(value, template_results.compile_data(values)))
         if data is _UNKNOWN:
-            by_helm = entries(value, is_list=is_list, as_is=template_results.is_at_margin(values, value))
-            return [by_helm] if is_list else {by_helm: ""}
+            helm_entries = entries(value, is_list=is_list, as_is=template_results.is_at_margin(values, value))
+            return [helm_entries] if is_list else {helm_entries: ""}
     return data
 
 
 def config(value: Any, values: Mapping[str, Any]) -> str:
-    """The text of a configuration file with its templates evaluated, without quotes around the whole text."""
+    """Return the content of a configuration file, with its templates evaluated and enclosing quotes stripped."""
     if not isinstance(value, str):
         return json_text(value)
-    used = templated.config(values, value)
-    if used is not None:
-        return used.text
+    evaluated = templated.config(values, value)
+    if evaluated is not None:
+        return evaluated.text
     return placeholder(f'tpl {go_quote(value)} . | trimAll "\\" \\n" | toJson', plain=True, template=value)
 
 
 def _data(text: str | None) -> Any:
-    """The data of YAML text with placeholders, or _UNKNOWN."""
+    """Parse YAML that contains placeholders; return `_UNKNOWN` if only Helm can."""
 
-    def scalar(text: str, style: str | None) -> str:
+    def read_scalar(text: str, style: str | None) -> str:
         if style:
             return text
         if PLACEHOLDER.fullmatch(text):
-            # without quotes, as in the user's text: its type depends on the value that Helm inserts
+            # unquoted, as the user wrote it: its type depends on the value that Helm inserts
             return placeholder(expression(text).text, plain=True)
-        if _may_be_no_text(text):
+        if _can_be_non_string(text):
             raise _TypeUnknown
         return text
 
     if text is None:
         return _UNKNOWN
     try:
-        return source.read_text(text, "text", any_shape=True, read_placeholder=scalar if OPEN in text else None).data
+        return source.read_text(
+            text, "text", any_shape=True, read_placeholder=read_scalar if OPEN in text else None
+        ).data
     except (_TypeUnknown, Rejected):
         return _UNKNOWN
 
 
-def _may_be_no_text(text: str) -> bool:
-    """Whether the text could be a number, a boolean or null once Helm has replaced its placeholders."""
-    # what is between the placeholders: `split` also returns their expressions
-    fixed = PLACEHOLDER.split(text)[::2]
-    if set("".join(fixed)) <= _NUMBER_CHARACTERS:
+def _can_be_non_string(text: str) -> bool:
+    """Return whether a scalar could be a number, a boolean or null once Helm has replaced its placeholders."""
+    # the parts between the placeholders; `split` also returns their expressions
+    literals = PLACEHOLDER.split(text)[::2]
+    if set("".join(literals)) <= _NUMBER_CHARACTERS:
         return True
-    return any(word.startswith(fixed[0]) and word.endswith(fixed[-1]) for word in _WORDS)
+    return any(word.startswith(literals[0]) and word.endswith(literals[-1]) for word in _YAML_KEYWORDS)
