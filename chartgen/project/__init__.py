@@ -1,6 +1,6 @@
-"""Reads `chartgen.yaml`, which lists the charts of a folder and the findings that count.
+"""Read the build file, `chartgen.yaml`, which lists a directory's charts and selects the findings to report.
 
-`reader` compares the file with its schema, `entries` makes the list of charts, `patterns` finds the files of values.
+`reader` validates the file against its schema, `entries` expands it into charts, and `patterns` matches values files.
 """
 
 import os.path
@@ -16,7 +16,7 @@ FAIL_ON = ("error", "warning", "never")
 
 
 class BuildFile(NamedTuple):
-    """The settings in `chartgen.yaml`, or the defaults if there is none. `source` has the data of the file."""
+    """The settings in `chartgen.yaml`, or the defaults if there is no such file. `source` holds the parsed file."""
 
     selection: Selection = Selection()
     fail_on: str = "error"
@@ -24,22 +24,22 @@ class BuildFile(NamedTuple):
 
     @property
     def has_charts(self) -> bool:
-        """True if the file lists charts."""
+        """Whether the file lists any charts."""
         return bool(self.source.data.get("charts"))
 
 
 def there() -> bool:
-    """True if the current folder has the file."""
+    """Return whether the current directory has a build file."""
     return os.path.exists(FILE)
 
 
 def read(path: str = FILE) -> BuildFile:
-    """Reads the file. Raises Rejected with everything that is wrong in it."""
+    """Read and validate a build file. Raise `Rejected` with all of its errors."""
     return of(files.read(path), path)
 
 
 def of(text: bytes, name: str = FILE) -> BuildFile:
-    """The build file with the text of a file called `name`. Raises Rejected as `read` does."""
+    """Parse and validate the content of the build file `name`. Raise `Rejected` with all of its errors."""
     source = reader.read(text, name)
     section = source.data.get("findings") or {}
     select, ignore = (tuple(section.get(key) or ()) for key in ("select", "ignore"))

@@ -1,4 +1,4 @@
-"""A chart to build, and all charts of a build file."""
+"""Data types for the charts that a build file lists."""
 
 import os
 import re
@@ -27,11 +27,11 @@ T = TypeVar("T")
 
 
 class Build(NamedTuple):
-    """A chart to build, with its files of values and its settings in `chartgen.yaml`.
+    """A chart to build, with its values files and its settings from `chartgen.yaml`.
 
-    `sets` has the values of `set`, which win over those of the files. `variables` are those of the paths. `span` is the chart's place
-    in `chartgen.yaml`, and `findings` are the errors there. `candidates` are what flags and the previous version know about the
-    target.
+    `sets` holds the values under `set`, which override the files. `variables` are the chart's path variables. `span` is
+    its location in `chartgen.yaml`, and `findings` are the errors in its entry. `candidates` hold what flags and the
+    previous chart version specify about the target.
     """
 
     name: str
@@ -64,7 +64,7 @@ class Build(NamedTuple):
 
     @property
     def configured_target(self) -> Candidate:
-        """What `chartgen.yaml` says about the chart's target."""
+        """The target that `chartgen.yaml` specifies for the chart."""
         return Candidate(Origin.BUILD_FILE, consul=self.consul, release=self.release, namespace=self.namespace)
 
     def with_candidates(self, *candidates: Candidate) -> "Build":
@@ -72,49 +72,51 @@ class Build(NamedTuple):
         return self._replace(candidates=(*self.candidates, *candidates))
 
     def with_previous_version(self, index: "Index", pulled: Sequence["Entry"] = ()) -> "Build":
-        """Return the build with what the previous version of its chart knows, in the output directory or a registry."""
+        """Add the target of the previous chart version, from the output directory or a registry, as a candidate."""
         previous = index.with_entries(pulled).find_previous(self.name, self.version)
         if previous is None:
             return self
         return self.with_candidates(metadata.inspect_chart(previous, Origin.PREVIOUS_VERSION))
 
     def options(self, selection: Selection) -> Options:
-        """The options for the compiler. Raises Rejected if a file with patches, digests or a baseline is invalid."""
+        """Return the compiler options. Raise `Rejected` on an invalid mirror, patch, digests file or baseline."""
         return Options(
             strict=self.strict, kube_version=self.kube_version, validate=self.validate, name=self.name,
-            late=self.late, selection=selection, alterations=self._alterations(),
+            late=self.late, selection=selection, alterations=self._load_alterations(),
             sign_key=(self.sign_key["fingerprint"], self.sign_key["url"]) if self.sign_key else None,
             values_files=self.files, candidates=(*self.candidates, self.configured_target),
             about={"maintainers": self.maintainers, "home": self.home, "sources": self.sources, "icon": self.icon},
         )  # fmt: skip
 
-    def _alterations(self) -> Alterations | None:
+    def _load_alterations(self) -> Alterations | None:
         if not (self.mirror or self.digests or self.patches or self.baseline):
             return None
         try:
             registry = images.mirror(self.mirror) if self.mirror else ""
         except ValueError as error:
             spans = (self.span,) if self.span is not None else ()
-            wrong = Finding("bad-format", str(error), path=("mirror",), spans=spans, found=str(self.mirror))
-            raise Rejected([wrong]) from None
-        digests = _cached(images.read_digests, self.digests) if self.digests else None
+            finding = Finding("bad-format", str(error), path=("mirror",), spans=spans, found=str(self.mirror))
+            raise Rejected([finding]) from None
+        digests = _read_if_changed(images.read_digests, self.digests) if self.digests else None
         renaming = images.Renaming(registry, digests) if registry or digests is not None else None
-        kept = _cached(baseline.read, self.baseline) if self.baseline else None
-        return Alterations(renaming, tuple(_cached(patches.read, path) for path in self.patches), kept)
+        loaded_baseline = _read_if_changed(baseline.read, self.baseline) if self.baseline else None
+        return Alterations(
+            renaming, tuple(_read_if_changed(patches.read, path) for path in self.patches), loaded_baseline
+        )
 
     def read(self, values_files: ValuesFiles) -> Read:
-        """The chart's values, with the errors about files that cannot be read."""
-        read = read_each(partial(values_files.source, path) for path in self.files)
-        return Read((*read.sources, *self.sets), (*self.findings, *read.findings))
+        """Load the chart's values; return the sources, along with the entry's findings and any read errors."""
+        loaded = read_each(partial(values_files.source, path) for path in self.files)
+        return Read((*loaded.sources, *self.sets), (*self.findings, *loaded.findings))
 
 
-def _cached(read: Callable[[str], T], path: str) -> T:
-    """The result of `read(path)`. Many charts use the same files, so a file is read again only if it has changed."""
+def _read_if_changed(read: Callable[[str], T], path: str) -> T:
+    """Return `read(path)`, cached until the file changes, because many charts share the same files."""
     try:
-        state = os.stat(path)
+        stat = os.stat(path)
     except OSError:
         return read(path)
-    result: T = _read(read, path, os.path.abspath(path), state.st_mtime_ns, state.st_size)
+    result: T = _read(read, path, os.path.abspath(path), stat.st_mtime_ns, stat.st_size)
     return result
 
 
@@ -123,17 +125,17 @@ def _read(read: Callable[[str], T], path: str, *_: object) -> T:
     return read(path)
 
 
-# The fields of a Build by their keys in `charts` and `defaults`: kubeVersion is kube_version.
+# Maps each key of `charts` and `defaults` to its Build field, such as kubeVersion to kube_version.
 KEYS: Mapping[str, str] = {
     re.sub("_(.)", lambda letter: letter[1].upper(), field): field
     for field in Build._fields[Build._fields.index("consul") :]
 }
-# those whose values are paths of files
+# the fields that hold file paths
 FILE_FIELDS = ("digests", "patches", "baseline")
 
 
 class Charts(NamedTuple):
-    """All charts of a build file, in the order of the file. `findings` are those that do not belong to one chart."""
+    """All charts of a build file, in file order. `findings` are not specific to any one chart."""
 
     builds: tuple[Build, ...] = ()
     findings: tuple[Finding, ...] = ()
@@ -141,5 +143,5 @@ class Charts(NamedTuple):
     fail_on: str = "error"
 
     def named(self, globs: Sequence[str]) -> tuple[Build, ...]:
-        """The builds whose names match one of these globs."""
+        """Return the builds whose names match any of the globs."""
         return tuple(build for build in self.builds if any(fnmatchcase(build.name, glob) for glob in globs))

@@ -1,4 +1,4 @@
-"""Finds the charts of `chartgen.yaml` that have changed since a git revision."""
+"""Find the charts of `chartgen.yaml` that have changed since a git revision."""
 
 import posixpath
 from collections.abc import Iterable, Sequence
@@ -17,14 +17,14 @@ from chartgen.values.tree import same
 
 
 class ChangedChart(NamedTuple):
-    """A chart, and what it was at the revision: None if it is new, and a chart with another name if it was renamed."""
+    """A chart and its counterpart at the revision. `old` is None for a new chart; a rename changes the name."""
 
     new: Build
     old: Build | None
 
 
 class Changes(NamedTuple):
-    """The changed and the removed charts. `old_errors` say why the charts at the revision are not all known."""
+    """The changed and removed charts. `old_errors` explain why the list of charts at the revision is incomplete."""
 
     changed: Sequence[ChangedChart]
     removed: Sequence[Build]
@@ -32,21 +32,22 @@ class Changes(NamedTuple):
 
 
 def find_changes(now: Charts, revision: Revision) -> Changes:
-    """Compare the inputs of all charts with those at a revision. If `chartgen.yaml` has moved, point `revision` at its old directory.
+    """Compare the inputs of all charts with their inputs at a revision.
 
-    The inputs are the merged values, the chart's keys in `chartgen.yaml` and the selection of findings. A value that only moved
-    to a different file is no change, and neither is a comment that ignores no finding.
+    The inputs are the merged values, the chart's keys in `chartgen.yaml` and the selection of findings. Moving a value
+    to another file is not a change, and neither is editing a comment that ignores no finding. If `chartgen.yaml` has
+    moved, `revision` is pointed at its old directory.
     """
     directory = revision.directory
-    before = _read_old_charts(revision)
+    old_charts = _read_old_charts(revision)
     has_moved = revision.directory != directory
-    all_differ = has_moved or (now.selection, now.fail_on) != (before.selection, before.fail_on)
-    pairs, removed = _pair_by_name(now.builds, before.builds)
+    all_differ = has_moved or (now.selection, now.fail_on) != (old_charts.selection, old_charts.fail_on)
+    pairs, removed = _pair_by_name(now.builds, old_charts.builds)
     files, old_files = ValuesFiles(Disk()), ValuesFiles(revision)
-    changed = [pair for pair in pairs if all_differ or not _is_same(pair.new, files, pair.old, old_files)]
+    changed = [pair for pair in pairs if all_differ or not _has_same_inputs(pair.new, files, pair.old, old_files)]
     if removed and not has_moved:
         changed = _pair_renamed(changed, removed, revision)
-    return Changes(changed, removed, [finding for finding in before.findings if finding.severity == "error"])
+    return Changes(changed, removed, [finding for finding in old_charts.findings if finding.severity == "error"])
 
 
 def _read_old_charts(revision: Revision) -> Charts:
@@ -67,13 +68,16 @@ def _read_old_charts(revision: Revision) -> Charts:
 
 
 def _pair_by_name(builds: Sequence[Build], old_builds: Sequence[Build]) -> tuple[list[ChangedChart], list[Build]]:
-    """Pair each chart with the old one of its name, preferably in the same output directory. Also return the unpaired old ones."""
-    places = {_place(build) for build in builds}
-    old_by_place = {_place(old): old for old in old_builds}
-    unpaired = [old for place, old in old_by_place.items() if place not in places]
+    """Pair each chart with the old chart of the same name, preferably in the same output directory.
+
+    Return the pairs and the old charts that remain unpaired.
+    """
+    keys = {_get_chart_key(build) for build in builds}
+    old_by_key = {_get_chart_key(old): old for old in old_builds}
+    unpaired = [old for key, old in old_by_key.items() if key not in keys]
     pairs = []
     for build in builds:
-        old = old_by_place.get(_place(build))
+        old = old_by_key.get(_get_chart_key(build))
         if old is None and (namesakes := [other for other in unpaired if other.name == build.name]):
             old = next((other for other in namesakes if other.files == build.files), namesakes[0])
             unpaired.remove(old)
@@ -82,43 +86,43 @@ def _pair_by_name(builds: Sequence[Build], old_builds: Sequence[Build]) -> tuple
 
 
 def _pair_renamed(pairs: Sequence[ChangedChart], removed: Sequence[Build], revision: Revision) -> list[ChangedChart]:
-    """Pair each new chart with a removed one that had the same values files, following the renames of these."""
+    """Pair each new chart with a removed chart that had the same values files, following file renames."""
     find_old_path = cache(revision.find_old_path)
     by_files: dict[tuple[str | None, ...], Build] = {old.files: old for old in removed}
     return [ChangedChart(new, old or by_files.get(tuple(map(find_old_path, new.files)))) for new, old in pairs]
 
 
-def _place(build: Build) -> tuple[str, str]:
+def _get_chart_key(build: Build) -> tuple[str, str]:
     return normal(build.output), build.name
 
 
-def _is_same(build: Build, files: ValuesFiles, old: Build | None, old_files: ValuesFiles) -> bool:
-    """Whether a build has the same inputs as an old one. With errors, it counts as changed."""
+def _has_same_inputs(build: Build, files: ValuesFiles, old: Build | None, old_files: ValuesFiles) -> bool:
+    """Return whether a build has the same inputs as an old build. A build with errors counts as changed."""
     if old is None or build.findings or old.findings:
         return False
     if any(getattr(build, field) != getattr(old, field) for field in KEYS.values()):
         return False
-    if not all(_same_files(getattr(build, field), files.tree, old_files.tree) for field in FILE_FIELDS):
+    if not all(_has_same_content(getattr(build, field), files.tree, old_files.tree) for field in FILE_FIELDS):
         return False
-    if build.files == old.files and _same_files(build.files, files.tree, old_files.tree):
-        return same([each.data for each in build.sets], [each.data for each in old.sets])
-    read, old_read = build.read(files), old.read(old_files)
-    if read.findings or old_read.findings:
+    if build.files == old.files and _has_same_content(build.files, files.tree, old_files.tree):
+        return same([source.data for source in build.sets], [source.data for source in old.sets])
+    loaded, old_loaded = build.read(files), old.read(old_files)
+    if loaded.findings or old_loaded.findings:
         return False
-    same_ignores = _ignored(read.sources) == _ignored(old_read.sources)
-    return same_ignores and same(layer(read.sources), layer(old_read.sources))
+    same_ignores = _list_ignores(loaded.sources) == _list_ignores(old_loaded.sources)
+    return same_ignores and same(layer(loaded.sources), layer(old_loaded.sources))
 
 
-def _ignored(sources: Iterable[Source]) -> list[tuple[tuple[str, ...], str]]:
-    """The codes in `ignore` comments, each with the text of its line; "" if the comment is for the whole file."""
+def _list_ignores(sources: Iterable[Source]) -> list[tuple[tuple[str, ...], str]]:
+    """Return the codes of each `ignore` comment with the text of its line, or with "" for a file-wide comment."""
     return sorted(
-        (ignore.codes, each.lines[ignore.line - 1].strip() if ignore.line else "")
-        for each in sources
-        for ignore in comments.ignores(each)[0]
+        (ignore.codes, source.lines[ignore.line - 1].strip() if ignore.line else "")
+        for source in sources
+        for ignore in comments.ignores(source)[0]
     )
 
 
-def _same_files(files: str | Iterable[str] | None, new: Tree, old: Tree) -> bool:
-    """Whether one or several files have the same content in both trees."""
+def _has_same_content(files: str | Iterable[str] | None, new: Tree, old: Tree) -> bool:
+    """Return whether the given file or files have the same content in both trees."""
     paths = [files] if isinstance(files, str) else files or ()
     return all(new.has(path) and old.has(path) and new.read(path) == old.read(path) for path in paths)

@@ -1,6 +1,6 @@
-"""Has the workers of a Dask scheduler compile the charts, on other machines.
+"""Compile charts on the workers of a Dask scheduler.
 
-Source: "Client" and "Resilience" in the documentation of Dask.distributed. A different worker repeats the work of one that is lost.
+If a worker is lost, another one repeats its work. See "Client" and "Resilience" in the Dask.distributed documentation.
 """
 
 import pickle
@@ -24,77 +24,77 @@ from chartgen.publishing import version as versions
 from chartgen.values import files as user_files
 from chartgen.version import __version__
 
-# seconds in which a scheduler has to answer, and to have a worker
+# seconds to wait for the scheduler to respond, and again for its first worker
 _PATIENCE = 20
-# portions for each thread of a worker that are under way
-_AHEAD = 2
-# characters of a worker's error that a finding shows
-_SHOWN = 300
+# batches in flight per worker thread
+_BATCHES_PER_THREAD = 2
+# maximum length of a worker's error message in a finding
+_MAX_ERROR_LENGTH = 300
 
 
 class OtherProgram(Exception):
-    """The worker has a different chartgen or Python; the message says which."""
+    """The worker runs a different version of chartgen or Python. The message holds its versions."""
 
 
 def program() -> str:
-    """The versions of chartgen and Python, which have to be the same everywhere."""
+    """Describe the chartgen and Python versions, which must match on every machine."""
     return f"chartgen {__version__} on Python {platform.python_version()}"
 
 
 def connect(address: str) -> Client:
-    """The scheduler at an address. Raises ConnectionError if there is none, or if it has no workers that fit."""
+    """Connect to a scheduler. Raise `ConnectionError` if it is unreachable, or has no or incompatible workers."""
     try:
         client = Client(address, timeout=_PATIENCE, set_as_default=False)
     except (OSError, ValueError, TypeError) as error:
         raise ConnectionError(f"no scheduler answers at {address}: {error}") from None
     try:
         client.wait_for_workers(1, timeout=_PATIENCE)
-        answers = client.run(program, on_error="return")
+        responses = client.run(program, on_error="return")
     except TimeoutError:
         client.close()
         raise ConnectionError(f"the scheduler at {address} has no worker") from None
-    # a worker that is lost by now raises OSError
-    wrong = {
-        worker: answer if isinstance(answer, str) else "no chartgen that fits"
-        for worker, answer in sorted(answers.items())
-        if answer != program() and not isinstance(answer, OSError)
+    # a worker that has been lost in the meantime yields an OSError
+    incompatible = {
+        worker: response if isinstance(response, str) else "no chartgen that fits"
+        for worker, response in sorted(responses.items())
+        if response != program() and not isinstance(response, OSError)
     }
-    if wrong:
+    if incompatible:
         client.close()
-        found = ", ".join(f"{worker} has {answer}" for worker, answer in wrong.items())
-        raise ConnectionError(f"all workers need {program()}: {found}")
+        details = ", ".join(f"{worker} has {response}" for worker, response in incompatible.items())
+        raise ConnectionError(f"all workers need {program()}: {details}")
     return client
 
 
 def run(portions: Sequence[Portion], client: Client) -> Generator[Result, None, None]:
-    """The result of each build, in order."""
+    """Compile the batches on the workers and yield each build's result in order. Close the client afterward."""
     executor = client.get_executor(pure=False)
 
     def submit(some: Portion) -> Future[bytes]:
         files = _files(some)
         if files is not None:
-            sent: Future[bytes] = executor.submit(compile_sent, program(), pickle.dumps(some), files)
-            return sent
-        here: Future[bytes] = Future()
-        here.set_result(pickle.dumps(portion.for_each(portion.compile_build, some)))
-        return here
+            remote_future: Future[bytes] = executor.submit(compile_sent, program(), pickle.dumps(some), files)
+            return remote_future
+        local_future: Future[bytes] = Future()
+        local_future.set_result(pickle.dumps(portion.for_each(portion.compile_build, some)))
+        return local_future
 
     try:
-        ahead = _AHEAD * max(1, sum(client.nthreads().values()))
-        for some, future in pool.in_order(submit, portions, ahead):
-            yield from _received(some, future)
+        max_pending = _BATCHES_PER_THREAD * max(1, sum(client.nthreads().values()))
+        for some, future in pool.in_order(submit, portions, max_pending):
+            yield from _receive_results(some, future)
     finally:
         executor.shutdown(wait=False)
         client.close()
 
 
-def _files(some: Portion) -> dict[str, bytes] | None:
-    """The content of each file that the builds read, by its path from the folder of the build file.
+def _files(batch: Portion) -> dict[str, bytes] | None:
+    """Return the content of each file that a batch reads, keyed by its path relative to the build file.
 
-    None if a file cannot be read, or if a path is absolute: then only this machine can compile the builds.
+    Return None if a file is unreadable or a path is absolute; such a batch can only be compiled locally.
     """
-    paths = {path for build in some.builds for path in _paths(build, some)}
-    if any(Path(path).is_absolute() for path in paths | some.indexes.keys()):
+    paths = {path for build in batch.builds for path in _iter_input_paths(build, batch)}
+    if any(Path(path).is_absolute() for path in paths | batch.indexes.keys()):
         return None
     try:
         return {normal(path): user_files.read(path) for path in paths}
@@ -102,46 +102,47 @@ def _files(some: Portion) -> dict[str, bytes] | None:
         return None
 
 
-def _paths(build: Build, some: Portion) -> Iterator[str]:
-    """The values, the files that change the chart, and the archives that it is compared with."""
+def _iter_input_paths(build: Build, batch: Portion) -> Iterator[str]:
+    """Yield the paths of a build's values files, digests, patches, baseline, and the archives it is compared with."""
     yield from build.files
-    for named in (getattr(build, field) for field in FILE_FIELDS):
-        yield from [named] if isinstance(named, str) else named or ()
-    index = some.indexes[build.output]
+    for field_value in (getattr(build, field) for field in FILE_FIELDS):
+        yield from [field_value] if isinstance(field_value, str) else field_value or ()
+    index = batch.indexes[build.output]
     for entry in versions.compared_with(index, build.name, build.version) if isinstance(index, Index) else ():
         archive = Path(build.output, f"{build.name}-{entry['version']}.tgz")
         if archive.is_file():
             yield str(archive)
-    pulled = some.pulled.get((build.output, build.name), ())
+    pulled = batch.pulled.get((build.output, build.name), ())
     for entry in () if isinstance(pulled, Rejected) else pulled:
         yield from (str(Path(build.output, url)) for url in entry["urls"])
 
 
-def compile_sent(wanted: str, some: bytes, files: Mapping[str, bytes]) -> bytes:
-    """Compiles a pickled Portion on a worker, and returns the pickled results.
+def compile_sent(expected_versions: str, some: bytes, files: Mapping[str, bytes]) -> bytes:
+    """Compile a pickled `Portion` on a worker and return the pickled results.
 
-    It runs in its own process, as paths are relative to the folder of the build file, and a process has only one current folder.
+    This uses a subprocess, because paths are relative to the build file and a process has only one working directory.
     """
-    if wanted != program():
+    if expected_versions != program():
         raise OtherProgram(program())
     with tempfile.TemporaryDirectory(prefix="chartgen-") as root:
-        # some files are above the folder of the build file
+        # nest the directory, because some files are above the directory of the build file
         levels = max((path.split("/").count("..") for path in files), default=0)
-        folder = Path(root, *["project"] * (levels + 1))
-        folder.mkdir(parents=True)
+        directory = Path(root, *["project"] * (levels + 1))
+        directory.mkdir(parents=True)
         for path, content in files.items():
-            (folder / path).parent.mkdir(parents=True, exist_ok=True)
-            (folder / path).write_bytes(content)
-        # -P: Python imports no modules from the project's folder
+            (directory / path).parent.mkdir(parents=True, exist_ok=True)
+            (directory / path).write_bytes(content)
+        # -P keeps Python from importing modules from the project directory
         command = [sys.executable, "-P", "-c", f"from {portion.__name__} import main; main()"]
-        done = subprocess.run(command, input=some, capture_output=True, check=False, cwd=folder)
-    if done.returncode:
-        error = done.stderr.decode(errors="replace").strip()
-        raise ChildProcessError(error[-_SHOWN:] or f"exit code {done.returncode}")
-    return done.stdout
+        process = subprocess.run(command, input=some, capture_output=True, check=False, cwd=directory)
+    if process.returncode:
+        error = process.stderr.decode(errors="replace").strip()
+        raise ChildProcessError(error[-_MAX_ERROR_LENGTH:] or f"exit code {process.returncode}")
+    return process.stdout
 
 
-def _received(some: Portion, future: Future[bytes]) -> list[Result]:
+def _receive_results(batch: Portion, future: Future[bytes]) -> list[Result]:
+    """Wait for a batch's results. If the worker failed, return an error finding for each build."""
     try:
         results: list[Result] = pickle.loads(future.result())
         return results
@@ -157,6 +158,6 @@ def _received(some: Portion, future: Future[bytes]) -> list[Result]:
         finding = Finding(
             "worker-failed",
             "no worker of the scheduler could build this",
-            found=f"{type(error).__name__}: {error}"[:_SHOWN],
+            found=f"{type(error).__name__}: {error}"[:_MAX_ERROR_LENGTH],
         )
-    return [Result(build, (finding,)) for build in some.builds]
+    return [Result(build, (finding,)) for build in batch.builds]

@@ -1,7 +1,7 @@
-"""Checks or builds all charts of a build file.
+"""Check or build all charts of a build file.
 
-The builds are divided into portions. `portion` compiles the charts of one, `pool` distributes the portions to processes, and `dask`
-to other machines. Only this process moves charts into their folders.
+The builds are split into batches. `portion` compiles one batch, `pool` distributes batches to local processes, and
+`dask` distributes them to other machines. Only the main process moves charts into their output directories.
 """
 
 import tempfile
@@ -26,31 +26,31 @@ from chartgen.publishing import version as versions
 from chartgen.publishing.version import Step
 
 T = TypeVar("T")
-# The number of builds in a portion for a process, and for another machine. Files that they share are read only once, but an
-# interruption waits for the whole portion.
-_LOCAL, _REMOTE = 4, 8
+# Builds per batch, for a local process and for a remote worker. A batch reads shared files only once, but an interrupt
+# has to wait for the whole batch.
+_LOCAL_BATCH_SIZE, _REMOTE_BATCH_SIZE = 4, 8
 
 
 class NoScheduler(Exception):
-    """There is no Dask scheduler with workers that can build the charts; the message says why."""
+    """No Dask scheduler with compatible workers is available. The message gives the reason."""
 
 
 def check(charts: Charts, *, workers: int | None = None) -> Iterator[Result]:
-    """Checks the charts, and yields their results in order.
+    """Check the charts and yield their results in order.
 
-    `workers` is the number of processes; by default, there is one for each processor.
+    `workers` is the number of processes, by default one per CPU.
     """
     builds = [*map(TargetFinder().add_previous_version, charts.builds)]
-    return _run(portion.check, _portions(builds, Portion((), charts.selection)), workers)
+    return _run(portion.check, _split_into_batches(builds, Portion((), charts.selection)), workers)
 
 
 def compared(charts: Charts, *, workers: int | None = None) -> Iterator[Compared]:
-    """Compares the charts with what is published in their folders, yields the results in order, and writes nothing.
+    """Compare the charts with those in their output directories and yield the results in order. Write nothing.
 
-    Raises OSError if what is published cannot be read.
+    Raise `OSError` if the published charts cannot be read.
     """
-    common = Portion((), charts.selection, indexes=_indexes(charts.builds))
-    return _run(portion.compare, _portions(charts.builds, common), workers)
+    template = Portion((), charts.selection, indexes=_indexes(charts.builds))
+    return _run(portion.compare, _split_into_batches(charts.builds, template), workers)
 
 
 def build(
@@ -63,28 +63,30 @@ def build(
     plain_http: bool = False,
     done: Callable[[Build], object] = lambda build: None,
 ) -> list[Result]:
-    """Builds all charts and writes them into their folders, except those that are rejected.
+    """Build all charts and write those that are not rejected to their output directories.
 
-    All charts of a folder appear at the end, together with its index. After an interruption, the charts that were ready appear.
-    `done` is called after each build. `scheduler` is the address of a Dask scheduler whose workers compile the charts.
-    Raises OSError after the others are written if a chart cannot be written, and NoScheduler if there is no such scheduler.
+    All charts of a directory appear at the end, together with its index. After an interrupt, the finished charts still
+    appear. `done` is called after each build. `scheduler` is the address of a Dask scheduler to compile on.
+
+    If a chart cannot be written, write the others and then raise `OSError`. Raise `NoScheduler` if the scheduler is
+    unavailable.
     """
-    common = Portion((), charts.selection, step, fail_on, _indexes(charts.builds))
+    template = Portion((), charts.selection, step, fail_on, _indexes(charts.builds))
     ready: list[Result] = []
     with ExitStack() as stack:
         if any(build.registry for build in charts.builds):
-            folder = stack.enter_context(tempfile.TemporaryDirectory())
-            found = pulls.newest(charts.builds, folder, plain_http=plain_http)
-            common = common._replace(pulled=dict(zip(map(_place, charts.builds), found, strict=True)))
-        stagings = {output: stack.enter_context(atomic.staging_in(Path(output))) for output in common.indexes}
-        common = common._replace(stagings=stagings)
-        compiled = stack.enter_context(closing(_compiled(charts.builds, common, workers, scheduler)))
+            pull_directory = stack.enter_context(tempfile.TemporaryDirectory())
+            pulled = pulls.newest(charts.builds, pull_directory, plain_http=plain_http)
+            template = template._replace(pulled=dict(zip(map(_get_chart_key, charts.builds), pulled, strict=True)))
+        stagings = {output: stack.enter_context(atomic.staging_in(Path(output))) for output in template.indexes}
+        template = template._replace(stagings=stagings)
+        compiled = stack.enter_context(closing(_compile_builds(charts.builds, template, workers, scheduler)))
         try:
             for result in compiled:
-                ready.append(portion.staged(result, common))
+                ready.append(portion.staged(result, template))
                 done(result.build)
         finally:
-            results = _moved(ready, common)
+            results = _move_staged_charts(ready, template)
     failed = next((result.failed for result in results if result.failed is not None), None)
     if failed is not None:
         raise failed
@@ -92,113 +94,115 @@ def build(
 
 
 def _indexes(builds: Iterable[Build]) -> dict[str, Index | Rejected | OSError]:
-    """The published charts of each output folder, or the reason why its index cannot be read."""
-    found: dict[str, Index | Rejected | OSError] = {}
+    """Return the index of each output directory, or the error that reading it raised."""
+    indexes: dict[str, Index | Rejected | OSError] = {}
     for output in dict.fromkeys(build.output for build in builds):
         try:
-            found[output] = released(Path(output))
+            indexes[output] = released(Path(output))
         except (Rejected, OSError) as error:
-            found[output] = error
-    return found
+            indexes[output] = error
+    return indexes
 
 
-def _place(build: Build) -> tuple[str, str]:
+def _get_chart_key(build: Build) -> tuple[str, str]:
     return build.output, build.name
 
 
-def _portions(builds: Sequence[Build], common: Portion, size: int = _LOCAL) -> list[Portion]:
-    """Divides the builds into portions. Each is `common` with some of the builds and the published versions of their charts."""
+def _split_into_batches(builds: Sequence[Build], template: Portion, size: int = _LOCAL_BATCH_SIZE) -> list[Portion]:
+    """Split the builds into batches: copies of `template` with a few builds and only their published versions."""
     return [
-        common._replace(
-            builds=some,
-            indexes=_with_entries_of(some, common.indexes),
-            pulled={place: newest for place, newest in common.pulled.items() if place in map(_place, some)},
+        template._replace(
+            builds=batch,
+            indexes=_filter_indexes(batch, template.indexes),
+            pulled={key: newest for key, newest in template.pulled.items() if key in map(_get_chart_key, batch)},
         )
-        for some in (tuple(builds[start : start + size]) for start in range(0, len(builds), size))
+        for batch in (tuple(builds[start : start + size]) for start in range(0, len(builds), size))
     ]
 
 
-def _with_entries_of(
+def _filter_indexes(
     builds: Sequence[Build], indexes: Mapping[str, Index | Rejected | OSError]
 ) -> dict[str, Index | Rejected | OSError]:
-    """The indexes of the builds' output folders, without the entries of other charts."""
-    found = {}
+    """Return the indexes of the builds' output directories, without the entries of other charts."""
+    filtered = {}
     for output in {build.output for build in builds} & indexes.keys():
         index = indexes[output]
         if isinstance(index, Index):
             names = {build.name for build in builds} & index.entries.keys()
             index = Index({name: index.entries[name] for name in names})
-        found[output] = index
-    return found
+        filtered[output] = index
+    return filtered
 
 
 def _run(
-    function: Callable[[Build, Portion, ValuesFiles], T], portions: Sequence[Portion], workers: int | None
+    function: Callable[[Build, Portion, ValuesFiles], T], batches: Sequence[Portion], workers: int | None
 ) -> Generator[T, None, None]:
-    """What a function of `portion` returns for each build, in order."""
+    """Call a function of the `portion` module for each build and yield the results in order."""
     # `build --check` of one chart imports this module, but starts no processes
     from chartgen.project import pool
 
-    for results in pool.run(partial(portion.for_each, function), portions, workers or pool.processors()):
+    for results in pool.run(partial(portion.for_each, function), batches, workers or pool.processors()):
         yield from results
 
 
-def _compiled(
-    builds: Sequence[Build], common: Portion, workers: int | None, scheduler: str | None
+def _compile_builds(
+    builds: Sequence[Build], template: Portion, workers: int | None, scheduler: str | None
 ) -> Generator[Result, None, None]:
     if scheduler is None:
-        return _run(portion.compile_build, _portions(builds, common), workers)
+        return _run(portion.compile_build, _split_into_batches(builds, template), workers)
     try:
         from chartgen.project import dask
     except ImportError:
         raise NoScheduler(f"it needs Dask; {extras.install('dask')}") from None
     try:
-        # other machines cannot write into a folder here
-        return dask.run(_portions(builds, common._replace(stagings={}), _REMOTE), dask.connect(scheduler))
+        # remote workers cannot write to local staging directories
+        return dask.run(
+            _split_into_batches(builds, template._replace(stagings={}), _REMOTE_BATCH_SIZE), dask.connect(scheduler)
+        )
     except ConnectionError as error:
         raise NoScheduler(str(error)) from None
 
 
-def _moved(ready: Sequence[Result], common: Portion) -> list[Result]:
-    """Moves the staged charts into their output folders. Returns all charts, with the errors of those that cannot be written."""
+def _move_staged_charts(ready: Sequence[Result], template: Portion) -> list[Result]:
+    """Move staged charts to their output directories. Return all results, updated with any write errors."""
     results = [*ready]
-    for output in common.stagings:
+    for output in template.stagings:
         staged = {
-            number: chart.staged
-            for number, chart in enumerate(ready)
+            position: chart.staged
+            for position, chart in enumerate(ready)
             if chart.staged is not None and chart.build.output == output
         }
         placed = publish.place([*staged.values()], output) if staged else []
-        for number, result in zip(staged, placed, strict=True):
-            summary = results[number].summary
+        for position, result in zip(staged, placed, strict=True):
+            summary = results[position].summary
             if isinstance(result, Rejected):
-                # a different process has written this version in the meantime
-                results[number] = _built_again(results[number].build, common)
+                # another process has published this version in the meantime
+                results[position] = _rebuild(results[position].build, template)
             elif isinstance(result, OSError):
-                results[number] = results[number]._replace(summary=None, failed=result)
+                results[position] = results[position]._replace(summary=None, failed=result)
             elif summary is not None:
-                results[number] = results[number]._replace(summary=summary._replace(published=result))
+                results[position] = results[position]._replace(summary=summary._replace(published=result))
     return results
 
 
-def _built_again(build: Build, common: Portion) -> Result:
-    """Builds one chart and writes it into its output folder, as the next version."""
+def _rebuild(build: Build, template: Portion) -> Result:
+    """Build one chart again and write it to its output directory, choosing its version anew."""
     try:
-        chart = portion.chart(build, common, ValuesFiles(Disk()))
+        chart = portion.chart(build, template, ValuesFiles(Disk()))
         outcome = versions.published(
-            chart, build.output, build.version, common.step, folder=build.folder, pulled=common.newest(build)
+            chart, build.output, build.version, template.step, folder=build.folder, pulled=template.newest(build)
         )
     except Rejected as rejected:
         return Result(build, rejected.diagnostics)
     except OSError as error:
         return Result(build, failed=error)
-    return Result(build, outcome.decision.findings(common.selection), versions.summary(outcome))
+    return Result(build, outcome.decision.findings(template.selection), versions.summary(outcome))
 
 
 def merged_findings(results: Iterable[Result | Compared]) -> tuple[Finding, ...]:
-    """The findings of several builds, each once with the names of its charts.
+    """Deduplicate the findings of several builds, and label each with the names of its charts.
 
-    An ignore comment without effect is reported only if it has none in any chart of its file.
+    An unused ignore comment is reported only if it is unused in every chart that reads its file.
     """
     charts_by_finding: dict[str, tuple[Finding, list[str]]] = {}
     charts_of_file: Counter[str] = Counter()

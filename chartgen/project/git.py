@@ -1,4 +1,4 @@
-"""Asks git about the history of the current directory: commits, merge bases and renames."""
+"""Query git for the history of the current directory: commits, merge bases and renames."""
 
 import os
 import subprocess
@@ -10,7 +10,7 @@ class GitError(Exception):
 
 
 class Base(NamedTuple):
-    """The commit that `--changed-since` compares with. `is_fallback` means that the merge base was wanted but is unknown."""
+    """The commit that `--changed-since` compares with. `is_fallback` means that it replaces an unknown merge base."""
 
     commit: str
     is_fallback: bool = False
@@ -71,7 +71,10 @@ def find_merge_base(commit: str) -> str | None:
 
 
 def find_base(revision: str) -> Base:
-    """Return the merge base of a revision and HEAD. As in `git diff`, `REV...` means the same, and `REV..` the revision itself."""
+    """Return the merge base of a revision and HEAD.
+
+    As in `git diff`, `REV...` also means the merge base, and `REV..` means the revision itself.
+    """
     name, dots, end = revision.rpartition("..")
     if not dots or end not in ("", "HEAD"):
         name = revision

@@ -1,7 +1,7 @@
-"""Paths with variables and globs: `clusters/{region}/{cluster}.yaml`, `shared/*.yaml`.
+"""Path patterns with variables and globs, such as `clusters/{region}/{cluster}.yaml` and `shared/*.yaml`.
 
-`*`, `?`, `[a-z]` and `**` work as in a shell. A variable matches at least one character of a name. Hidden files only match if the
-pattern has the dot.
+`*`, `?`, `[a-z]` and `**` work as in a shell. A variable matches one or more characters within a path segment. Hidden
+files match only if the pattern spells out the leading dot.
 """
 
 import glob
@@ -14,34 +14,34 @@ Variables = tuple[tuple[str, str], ...]
 # not ${…} and {{ … }}, which belong to other tools
 VARIABLE = re.compile(r"(?<![{$])\{([A-Za-z][A-Za-z0-9_]*)\}(?!\})")
 _GLOB = r"[*?[]"
-# a variable, or what has a meaning in a shell, or a single character
-_PIECE = re.compile(rf"{VARIABLE.pattern}|\[(?P<characters>.[^]]*)\]|.", re.DOTALL)
+# a variable, a character class or a single character
+_TOKEN = re.compile(rf"{VARIABLE.pattern}|\[(?P<characters>.[^]]*)\]|.", re.DOTALL)
 
 
 def variables(text: str) -> tuple[str, ...]:
-    """The names of the variables in a text, in their order, without repetitions."""
+    """Return the distinct variable names in a string, in order of appearance."""
     return tuple(dict.fromkeys(VARIABLE.findall(text)))
 
 
 def is_glob(pattern: str) -> bool:
-    """Whether a pattern can match several files with the same variables."""
+    """Return whether a pattern has wildcards, so that it can match several files with the same variable values."""
     return re.search(_GLOB, pattern) is not None
 
 
 def filled(text: str, values: Mapping[str, str]) -> str:
-    """Replaces the variables in a text. Those without a value stay."""
-    return VARIABLE.sub(lambda found: values.get(found[1], found[0]), text)
+    """Substitute the variables in a string, leaving those without a value unchanged."""
+    return VARIABLE.sub(lambda match: values.get(match[1], match[0]), text)
 
 
 def filled_path(pattern: str, values: Mapping[str, str]) -> str:
-    """Replaces the variables in a pattern. Special characters in their values lose their meaning."""
+    """Substitute the variables in a path pattern. If it is a glob, escape wildcards in their values."""
     if not is_glob(pattern):
         return filled(pattern, values)
     return filled(pattern, {name: glob.escape(value) for name, value in values.items()})
 
 
 def filled_in(data: Any, values: Mapping[str, str]) -> Any:
-    """Replaces the variables in all texts in some data, except in keys."""
+    """Substitute the variables in all strings of nested data, except in keys."""
     if isinstance(data, str):
         return filled(data, values)
     if isinstance(data, dict):
@@ -50,55 +50,60 @@ def filled_in(data: Any, values: Mapping[str, str]) -> Any:
 
 
 def as_glob(pattern: str) -> str:
-    """A glob that matches at least the files that the pattern matches."""
+    """Return a glob that matches a superset of the files that the pattern matches."""
     return VARIABLE.sub("*", pattern)
 
 
 @cache
-def _expression(pattern: str, few: str) -> re.Pattern[str]:
+def _compile_pattern(pattern: str, lazy_suffix: str) -> re.Pattern[str]:
+    """Compile a pattern to a regular expression. `lazy_suffix` is "?" for non-greedy variables, otherwise ""."""
     names: set[str] = set()
     parts = []
-    steps = pattern.split("/")
-    for number, step in enumerate(steps):
-        last = number == len(steps) - 1
-        if step == "**":
-            parts.append(r"(?:(?!\.)[^/]+/)*" + (r"(?!\.)[^/]+" if last else ""))
+    segments = pattern.split("/")
+    for position, segment in enumerate(segments):
+        is_last = position == len(segments) - 1
+        if segment == "**":
+            parts.append(r"(?:(?!\.)[^/]+/)*" + (r"(?!\.)[^/]+" if is_last else ""))
             continue
-        first = re.match(r"[*?[]|" + VARIABLE.pattern, step)
-        parts.append((r"(?!\.)" if first else "") + _step(step, names, few) + ("" if last else "/"))
+        leading_wildcard = re.match(r"[*?[]|" + VARIABLE.pattern, segment)
+        parts.append(
+            (r"(?!\.)" if leading_wildcard else "")
+            + _translate_segment(segment, names, lazy_suffix)
+            + ("" if is_last else "/")
+        )
     return re.compile("".join(parts))
 
 
-def _step(step: str, names: set[str], few: str) -> str:
-    """The regular expression for a part of a path between slashes."""
+def _translate_segment(segment: str, names: set[str], lazy_suffix: str) -> str:
+    """Translate one path segment to a regular expression, and add its variables to `names`."""
 
-    def expression(piece: re.Match[str]) -> str:
-        if name := piece[1]:
+    def translate(token: re.Match[str]) -> str:
+        if name := token[1]:
             is_known = name in names
             names.add(name)
-            return f"(?P={name})" if is_known else f"(?P<{name}>[^/]+{few})"
-        if characters := piece["characters"]:
+            return f"(?P={name})" if is_known else f"(?P<{name}>[^/]+{lazy_suffix})"
+        if characters := token["characters"]:
             negated = "^" if characters[0] == "!" else ""
             return f"(?!/)[{negated}{re.escape(characters.removeprefix('!')).replace(chr(92) + '-', '-')}]"
-        return {"*": "[^/]*", "?": "[^/]"}.get(piece[0], re.escape(piece[0]))
+        return {"*": "[^/]*", "?": "[^/]"}.get(token[0], re.escape(token[0]))
 
-    return _PIECE.sub(expression, step)
+    return _TOKEN.sub(translate, segment)
 
 
 def matches(pattern: str, path: str) -> bool:
-    """Whether a pattern matches a path."""
-    return _expression(pattern, "?").fullmatch(path) is not None
+    """Return whether a pattern matches a path."""
+    return _compile_pattern(pattern, "?").fullmatch(path) is not None
 
 
 def extracted(pattern: str, path: str, *, shortest: bool = True) -> Variables | None:
-    """The variables and their values in a path, sorted by name, or None if the pattern does not match.
+    """Return the variable bindings for a path, sorted by name, or None if the pattern does not match.
 
-    The first variables get the shortest possible values, or else the longest.
+    Earlier variables take the shortest possible values, or the longest if `shortest` is false.
     """
-    found = _expression(pattern, "?" if shortest else "").fullmatch(path)
-    return None if found is None else tuple(sorted(found.groupdict().items()))
+    match = _compile_pattern(pattern, "?" if shortest else "").fullmatch(path)
+    return None if match is None else tuple(sorted(match.groupdict().items()))
 
 
 def is_ambiguous(pattern: str, path: str) -> bool:
-    """True if the variables could have different values, as with `{a}-{b}` and `x-y-z`."""
+    """Return whether a path matches with more than one set of bindings, as `x-y-z` does for `{a}-{b}`."""
     return extracted(pattern, path, shortest=False) != extracted(pattern, path)

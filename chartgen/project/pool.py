@@ -1,4 +1,4 @@
-"""Runs a function on many portions of work at once, in processes of this machine."""
+"""Run a function on batches of work in parallel, in local processes."""
 
 import multiprocessing
 import os
@@ -16,29 +16,31 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 R = TypeVar("R")
-# portions for each process that are under way or wait for the caller: more would only fill the memory
-_AHEAD = 3
+# batches per process that are in flight or waiting for the caller; more would only waste memory
+_BATCHES_PER_PROCESS = 3
 
 
 def processors() -> int:
-    """How many processors this process may use."""
+    """Return the number of CPUs that this process may use."""
     if hasattr(os, "sched_getaffinity"):
         return len(os.sched_getaffinity(0))
     return os.cpu_count() or 1
 
 
-def run(function: Callable[[T], R], portions: Sequence[T], processes: int) -> Generator[R, None, None]:
-    """The result of `function` for each portion, in order.
+def run(function: Callable[[T], R], batches: Sequence[T], processes: int) -> Generator[R, None, None]:
+    """Yield the result of `function` for each batch, in order.
 
-    Raises what the function raises, and ChildProcessError if a process ends before its work is done.
+    Exceptions from the function propagate. Raise `ChildProcessError` if a process exits before it finishes its work.
     """
-    processes = min(processes, len(portions))
+    processes = min(processes, len(batches))
     if processes < 2:
-        yield from map(function, portions)
+        yield from map(function, batches)
         return
     pool = ProcessPoolExecutor(processes, context(), initializer=prepare)
     try:
-        for _, future in in_order(lambda each: pool.submit(function, each), portions, processes * _AHEAD):
+        for _, future in in_order(
+            lambda batch: pool.submit(function, batch), batches, processes * _BATCHES_PER_PROCESS
+        ):
             yield future.result()
     except BrokenProcessPool:
         raise ChildProcessError("a process that compiles charts ended before its work was done") from None
@@ -47,31 +49,31 @@ def run(function: Callable[[T], R], portions: Sequence[T], processes: int) -> Ge
 
 
 def context() -> "ForkContext | SpawnContext":
-    """How processes are started here."""
+    """Return the multiprocessing context: fork where that is safe, otherwise spawn."""
     # a fork copies the locks of other threads, but not the threads that release them
     can_fork = sys.platform == "linux" and threading.active_count() == 1
     return multiprocessing.get_context("fork") if can_fork else multiprocessing.get_context("spawn")
 
 
-def in_order(submit: Callable[[T], Future[R]], portions: Iterable[T], ahead: int) -> Iterator[tuple[T, Future[R]]]:
-    """Each portion with the future of its result. The next `ahead` portions are under way meanwhile."""
-    waiting: deque[tuple[T, Future[R]]] = deque()
-    for portion in portions:
-        waiting.append((portion, submit(portion)))
-        if len(waiting) > ahead:
-            yield waiting.popleft()
-    while waiting:
-        yield waiting.popleft()
+def in_order(submit: Callable[[T], Future[R]], batches: Iterable[T], ahead: int) -> Iterator[tuple[T, Future[R]]]:
+    """Submit the batches and yield each with its future, in order, keeping the next `ahead` batches in flight."""
+    pending: deque[tuple[T, Future[R]]] = deque()
+    for batch in batches:
+        pending.append((batch, submit(batch)))
+        if len(pending) > ahead:
+            yield pending.popleft()
+    while pending:
+        yield pending.popleft()
 
 
 def prepare() -> None:
-    """Prepares a process that was started here: it leaves interruptions to its parent, and ends when the parent has ended."""
+    """Initialize a child process: leave interrupts to the parent, and exit when the parent does."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
-    threading.Thread(target=_end_with_parent, daemon=True).start()
+    threading.Thread(target=_exit_with_parent, daemon=True).start()
 
 
-def _end_with_parent() -> None:
+def _exit_with_parent() -> None:
     parent = multiprocessing.parent_process()
     assert parent is not None
     parent.join()

@@ -1,4 +1,4 @@
-"""Checks, compares or compiles a few builds of a fleet. New charts are written beside their places."""
+"""Check, compare or compile a batch of builds. New charts are staged next to their destinations."""
 
 import gc
 import pickle
@@ -27,11 +27,11 @@ T = TypeVar("T")
 
 
 class Portion(NamedTuple):
-    """A few builds, and what the build file and the command line say about all of them.
+    """A batch of builds, with the settings from the build file and the command line that apply to all of them.
 
-    `indexes` has the published charts of each output folder, or the reason why its index cannot be read. `pulled` has the newest
-    charts of the registry for each output folder and name, or the reason why the registry cannot be read. `stagings` are the
-    folders for new charts, by output folder; on other machines there are none.
+    `indexes` maps each output directory to its index, or to the error from reading it. `pulled` maps an output
+    directory and chart name to the newest charts in the registry, or to the error from pulling them. `stagings` maps
+    each output directory to its staging directory, and is empty on remote workers.
     """
 
     builds: tuple[Build, ...]
@@ -43,30 +43,30 @@ class Portion(NamedTuple):
     stagings: Mapping[str, Path] = {}
 
     def published(self, output: str) -> Index:
-        """The published charts of an output folder. Raises the reason why its index cannot be read."""
-        found = self.indexes[output]
-        if isinstance(found, Index):
-            return found
-        raise found
+        """Return the index of an output directory, or raise the error from reading it."""
+        index = self.indexes[output]
+        if isinstance(index, Index):
+            return index
+        raise index
 
     def newest(self, build: Build) -> tuple[Entry, ...]:
-        """The newest charts of a build's registry; none if it cannot be read."""
-        found = self.pulled.get((build.output, build.name), ())
-        return () if isinstance(found, Rejected) else found
+        """Return the newest charts in a build's registry, or none if the registry could not be read."""
+        pulled = self.pulled.get((build.output, build.name), ())
+        return () if isinstance(pulled, Rejected) else pulled
 
     def about_registry(self, build: Build) -> tuple[Finding, ...]:
-        """Errors if a build's registry cannot be read, but the version has to be found there. Otherwise warnings.
+        """Report an unreadable registry: as errors if the chart version depends on it, otherwise as warnings.
 
-        A build file may name a registry for `push` alone, and be built without a network. Then the charts that were built before
-        are in the output folder, and the next version follows them. If there is none, only the registry knows the next version:
-        a build that guessed 0.1.0 would succeed, and fail at the push. Without Helm's engine nothing here can push to the
-        registry, so it is there for other machines.
+        A build file may specify a registry only for `push` and be built offline. The next version then follows the
+        earlier charts in the output directory. If there are none, only the registry knows the next version: a build
+        that guessed 0.1.0 would succeed, but its push would fail. Without Helm's engine this machine cannot push, so
+        the registry is assumed to be meant for other machines.
         """
-        found = self.pulled.get((build.output, build.name), ())
-        if not isinstance(found, Rejected):
+        pulled = self.pulled.get((build.output, build.name), ())
+        if not isinstance(pulled, Rejected):
             return ()
         is_known = build.name in self.published(build.output).entries
-        is_for_others = any(finding.code == "needs-helm-engine" for finding in found.diagnostics)
+        is_for_others = any(finding.code == "needs-helm-engine" for finding in pulled.diagnostics)
         if is_known or is_for_others:
             weight: Weight = "unwise"
             hint = f"the version follows the charts in {build.output}"
@@ -75,15 +75,15 @@ class Portion(NamedTuple):
             hint = f"to build {FIRST} without the registry, add --version {FIRST}"
         return tuple(
             finding._replace(weight=weight, hint="; ".join(filter(None, (finding.hint, hint))))
-            for finding in found.diagnostics
+            for finding in pulled.diagnostics
         )
 
 
 class Result(NamedTuple):
-    """What came of a build: the findings about it, and its chart.
+    """The outcome of a build: its findings and its chart.
 
-    `summary` describes the chart; it is None if the chart was rejected. `content` is what has to be written, and `staged` says
-    where it was written. `failed` is the reason why a file could not be read or written.
+    `summary` describes the chart, and is None if it was rejected. `content` is what remains to be written, and `staged`
+    is where it was staged. `failed` is the error if a file could not be read or written.
     """
 
     build: Build
@@ -94,51 +94,51 @@ class Result(NamedTuple):
     failed: OSError | None = None
 
 
-def for_each(function: Callable[[Build, Portion, ValuesFiles], T], portion: Portion) -> list[T]:
-    """What a function of this module returns for each build. Files that several builds use are read once."""
+def for_each(function: Callable[[Build, Portion, ValuesFiles], T], batch: Portion) -> list[T]:
+    """Call a function of this module for each build and return the results. Shared files are read once."""
     files = ValuesFiles(Disk())
     results = []
-    for build in portion.builds:
-        results.append(function(build, portion, files))
-        # Jinja's macros refer to themselves; to free them at once takes less time and memory than to search for them later
+    for build in batch.builds:
+        results.append(function(build, batch, files))
+        # Jinja macros form reference cycles; collecting them now takes less time and memory than doing so later
         gc.collect(0)
     return results
 
 
-def check(build: Build, portion: Portion, files: ValuesFiles) -> Result:
-    """The findings about a build."""
+def check(build: Build, batch: Portion, files: ValuesFiles) -> Result:
+    """Validate a build and return its findings."""
     try:
-        return Result(build, pipeline.check(build.read(files), build.options(portion.selection)).findings)
+        return Result(build, pipeline.check(build.read(files), build.options(batch.selection)).findings)
     except Rejected as rejected:
         return Result(build, rejected.diagnostics)
 
 
-def compare(build: Build, portion: Portion, files: ValuesFiles) -> Compared:
-    """A build compared with what is published. Raises OSError if that cannot be read."""
+def compare(build: Build, batch: Portion, files: ValuesFiles) -> Compared:
+    """Compare a build with its published chart. Raise `OSError` if that chart cannot be read."""
     try:
-        return stale.compare(chart(build, portion, files), build, portion.published(build.output))
+        return stale.compare(chart(build, batch, files), build, batch.published(build.output))
     except Rejected as rejected:
         return Compared(build, rejected.diagnostics, rejected=True)
 
 
-def chart(build: Build, portion: Portion, files: ValuesFiles) -> Chart:
-    """The chart of a build, without its version. Raises Rejected."""
+def chart(build: Build, batch: Portion, files: ValuesFiles) -> Chart:
+    """Compile a build into a chart whose version is not chosen yet. Raise `Rejected` on errors."""
     # an unreadable index is reported when the version is chosen, after the findings about the values
-    index = portion.indexes[build.output]
+    index = batch.indexes[build.output]
     if isinstance(index, Index):
-        build = build.with_previous_version(index, portion.newest(build))
-    return pipeline.compile_sources(build.read(files), build.options(portion.selection))
+        build = build.with_previous_version(index, batch.newest(build))
+    return pipeline.compile_sources(build.read(files), build.options(batch.selection))
 
 
-def compile_build(build: Build, portion: Portion, files: ValuesFiles) -> Result:
-    """The chart of a build, with its version, or what went wrong."""
+def compile_build(build: Build, batch: Portion, files: ValuesFiles) -> Result:
+    """Compile a build, choose its chart version and stage it. Errors are returned in the result."""
     try:
-        made = chart(build, portion, files)
-        index = portion.published(build.output)
-        decision = versions.decided(made, build.output, build.version, portion.step, index, portion.newest(build))
-        findings = (*portion.about_registry(build), *decision.findings(portion.selection))
+        compiled = chart(build, batch, files)
+        index = batch.published(build.output)
+        decision = versions.decided(compiled, build.output, build.version, batch.step, index, batch.newest(build))
+        findings = (*batch.about_registry(build), *decision.findings(batch.selection))
         # errors always keep a chart from being written
-        severities = ("error", "warning") if portion.fail_on == "warning" else ("error",)
+        severities = ("error", "warning") if batch.fail_on == "warning" else ("error",)
         if any(finding.severity in severities for finding in findings):
             return Result(build, findings)
     except Rejected as rejected:
@@ -146,29 +146,29 @@ def compile_build(build: Build, portion: Portion, files: ValuesFiles) -> Result:
     except OSError as error:
         return Result(build, failed=error)
     content = decision.content
-    places = publish.places(content.metadata, Path(build.output), build.folder)
-    place = Published(*places, content.digest, written=True)
-    return staged(Result(build, findings, versions.summary(versions.Outcome(decision, place)), content), portion)
+    destinations = publish.places(content.metadata, Path(build.output), build.folder)
+    published = Published(*destinations, content.digest, written=True)
+    return staged(Result(build, findings, versions.summary(versions.Outcome(decision, published)), content), batch)
 
 
-def staged(result: Result, portion: Portion) -> Result:
-    """The chart, written beside its place if there is a folder for that, so that `publish.place` only has to rename it."""
+def staged(result: Result, batch: Portion) -> Result:
+    """Write a chart to its staging directory, if there is one, so that `publish.place` only has to rename it."""
     build, findings, summary, content, *_ = result
-    staging = portion.stagings.get(build.output)
+    staging = batch.stagings.get(build.output)
     if content is None or summary is None or staging is None:
         return result
-    known = portion.published(build.output).entry(content.name, content.version)
+    index_entry = batch.published(build.output).entry(content.name, content.version)
     try:
-        place = publish.stage(content, known, staging, Path(build.output), folder=build.folder)
+        outcome = publish.stage(content, index_entry, staging, Path(build.output), folder=build.folder)
     except Rejected as rejected:
         return Result(build, rejected.diagnostics)
     except OSError as error:
         return Result(build, findings, failed=error)
-    if isinstance(place, Published):
-        return Result(build, findings, summary._replace(published=place))
-    return Result(build, findings, summary, staged=place)
+    if isinstance(outcome, Published):
+        return Result(build, findings, summary._replace(published=outcome))
+    return Result(build, findings, summary, staged=outcome)
 
 
 def main() -> None:
-    """Reads a pickled Portion from standard input, and writes its pickled results."""
+    """Compile a pickled `Portion` from standard input and write the pickled results to standard output."""
     sys.stdout.buffer.write(pickle.dumps(for_each(compile_build, pickle.load(sys.stdin.buffer))))

@@ -1,7 +1,7 @@
-"""Pulls the newest versions of charts from their registries, and gives up if a registry is silent.
+"""Pull the newest chart versions from their registries, with a timeout.
 
-Helm's engine waits more than a minute for a registry that accepts a connection and then says nothing, and nobody can interrupt it.
-So it runs in a process of its own, which ends when no chart has arrived for a few seconds.
+If a registry accepts a connection but never responds, Helm's engine blocks for more than a minute and cannot be
+interrupted. It therefore runs in a separate process, which is killed once no result has arrived for a few seconds.
 """
 
 import tempfile
@@ -18,68 +18,77 @@ from chartgen.project.build import Build
 from chartgen.publishing import registry
 from chartgen.publishing.version import AUTO
 
-# what a registry has of a chart: the newest versions, or the reason why it cannot be read
+# the newest versions of a chart in a registry, or the error from pulling them
 Pulled: TypeAlias = tuple[Entry, ...] | Rejected
-# seconds without a chart after which the remaining ones are given up
+# seconds without a result after which the remaining pulls are abandoned
 _PATIENCE = 5
-# charts of one registry that are pulled at the same time
-_AT_ONCE = 8
+# concurrent pulls per registry
+_MAX_CONCURRENT_PULLS = 8
 
 
 def newest(builds: Sequence[Build], folder: str, *, plain_http: bool) -> list[Pulled]:
-    """The newest charts in the registry of each build, which are pulled into `folder`; none for a build without a registry, and for
-    one whose version does not follow the registry."""
-    found: dict[int, Pulled] = {}
-    asked = [
-        number for number, build in enumerate(builds) if build.registry and build.version == AUTO and not build.findings
+    """Pull the newest charts from each build's registry into `folder`, and return one result per build.
+
+    The result is empty for a build that has no registry, has a fixed version, or has errors in its entry.
+    """
+    results: dict[int, Pulled] = {}
+    requested = [
+        position
+        for position, build in enumerate(builds)
+        if build.registry and build.version == AUTO and not build.findings
     ]
-    if asked:
+    if requested:
         context = pool.context()
         receiver, sender = context.Pipe(duplex=False)
-        arguments = ([(number, builds[number]) for number in asked], folder, plain_http, sender)
+        arguments = ([(position, builds[position]) for position in requested], folder, plain_http, sender)
         process = context.Process(target=_pull_all, args=arguments, daemon=True)
         process.start()
-        # only the other process may have it open, so that its end is noticed
+        # close the parent's copy, so that the child's exit raises EOFError
         sender.close()
         try:
-            # a busy machine may take long to start it
+            # wait for "ready" without a timeout: a busy machine may be slow to start the process
             receiver.recv()
-            while len(found) < len(asked) and receiver.poll(_PATIENCE):
-                number, result = receiver.recv()
+            while len(results) < len(requested) and receiver.poll(_PATIENCE):
+                position, result = receiver.recv()
                 if not isinstance(result, (tuple, Rejected)):
                     raise result
-                found[number] = result
+                results[position] = result
         except EOFError:
             raise ChildProcessError("the process that asks registries ended before its work was done") from None
         finally:
             process.kill()
             process.join()
-    return [found.get(number, _silent(build) if number in asked else ()) for number, build in enumerate(builds)]
+    return [
+        results.get(position, _create_timeout_error(build) if position in requested else ())
+        for position, build in enumerate(builds)
+    ]
 
 
-def _pull_all(builds: Sequence[tuple[int, Build]], folder: str, plain_http: bool, sender: Connection) -> None:
-    """Sends what each registry has. One that is silent does not keep the others waiting."""
+def _pull_all(builds: Sequence[tuple[int, Build]], directory: str, plain_http: bool, sender: Connection) -> None:
+    """Pull each chart and send the results as they arrive. An unresponsive registry does not block the others."""
     pool.prepare()
     with suppress(Rejected):
         registry.load_engine()
     sender.send("ready")
-    pools = {build.registry: ThreadPoolExecutor(_AT_ONCE) for _, build in builds}
+    pools = {build.registry: ThreadPoolExecutor(_MAX_CONCURRENT_PULLS) for _, build in builds}
     futures: dict[Future[Pulled], int] = {
-        pools[build.registry].submit(_pull, build, folder, plain_http): number for number, build in builds
+        pools[build.registry].submit(_pull, build, directory, plain_http): position for position, build in builds
     }
     for future in as_completed(futures):
         sender.send((futures[future], future.exception() or future.result()))
 
 
-def _pull(build: Build, folder: str, plain_http: bool) -> Pulled:
-    own = tempfile.mkdtemp(dir=folder)
+def _pull(build: Build, directory: str, plain_http: bool) -> Pulled:
+    destination = tempfile.mkdtemp(dir=directory)
     try:
-        return registry.pull_newest(str(build.registry), build.name, own, root=build.output, plain_http=plain_http)
+        return registry.pull_newest(
+            str(build.registry), build.name, destination, root=build.output, plain_http=plain_http
+        )
     except Rejected as rejected:
         return rejected
 
 
-def _silent(build: Build) -> Rejected:
+def _create_timeout_error(build: Build) -> Rejected:
     host = str(build.registry).removeprefix(registry.SCHEME).partition("/")[0]
     finding = Finding(
         "registry-unreachable",

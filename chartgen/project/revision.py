@@ -1,4 +1,4 @@
-"""Reads the files of a git commit as a checkout would have them, through symbolic links and submodules."""
+"""Read the files of a git commit as a checkout would have them, following symbolic links and submodules."""
 
 import os
 import posixpath
@@ -21,7 +21,7 @@ _MAX_LINKS = 20
 
 
 class _Entry(NamedTuple):
-    """A file, link or submodule in the repository at the path `repository`. Without `object_id`, its content is unavailable."""
+    """A file, link or submodule in the repository at `repository`. Without `object_id`, its content is unavailable."""
 
     mode: str
     object_id: str
@@ -29,9 +29,9 @@ class _Entry(NamedTuple):
 
 
 class Revision:
-    """The files of a commit. Paths are relative to `directory`, which starts as the current one.
+    """The files of a commit. Paths are relative to `directory`, which is initially the current directory.
 
-    Raises GitError if there is no such commit.
+    The constructor raises `GitError` if there is no such commit.
     """
 
     def __init__(self, name: str) -> None:
@@ -44,11 +44,11 @@ class Revision:
         self._add_commit(self.commit, ".")
 
     def matching(self, pattern: str) -> Iterable[str]:
-        wanted = normal(pattern)
-        *directories, _ = wanted.split("/")
+        normalized = normal(pattern)
+        *directories, _ = normalized.split("/")
         start = [*takewhile(lambda name: not patterns.is_glob(name), directories)]
-        depth = None if "**" in wanted else len(directories) - len(start)
-        return sorted(path for path in self._walk("/".join(start), depth) if patterns.matches(wanted, path))
+        depth = None if "**" in normalized else len(directories) - len(start)
+        return sorted(path for path in self._walk("/".join(start), depth) if patterns.matches(normalized, path))
 
     def has(self, path: str) -> bool:
         return self._resolve(path) in self._entries
@@ -62,7 +62,7 @@ class Revision:
         return _read_blob(entry)
 
     def find_old_path(self, path: str) -> str | None:
-        """Return the path that a file or directory of the working tree had in this commit, or None if it did not exist."""
+        """Return the path that a working tree file or directory had in this commit, or None if it did not exist."""
         if self.has(path) or self._resolve(path) in self._children:
             return path
         in_repository = self._locate(path)
@@ -76,46 +76,46 @@ class Revision:
         return [posixpath.relpath(path, self.directory) for path in deleted]
 
     def is_unversioned(self, path: str) -> bool:
-        """Return whether git cannot know a file of the working tree, because it is ignored or outside the repository."""
+        """Return whether a working tree file is ignored by git or is outside the repository."""
         is_outside = not Path(path).resolve().is_relative_to(Path(self._root).resolve())
         return is_outside or git.succeeds("check-ignore", "--quiet", "--", path)
 
     @contextmanager
     def check_out(self, old_paths: Mapping[str, str | None], empty: Sequence[str] = ()) -> Iterator[None]:
-        """Run the block in a temporary directory where each relative path has the content of its old path in this commit.
+        """Run the block in a temporary directory where each relative path has the content of its old path.
 
-        A path whose old path is None keeps its current content, and those in `empty` become empty values files. Raise
-        `Rejected` if a file cannot be read.
+        A path whose old path is None keeps its current content, and the paths in `empty` become empty values files.
+        Raise `Rejected` if a file cannot be read.
         """
         with tempfile.TemporaryDirectory() as temporary:
             # nested so that no path with `..` leaves the temporary one
             depth = max((normal(path).split("/").count("..") for path in (*old_paths, *empty)), default=0)
-            here = Path(temporary, *["_"] * depth)
-            here.mkdir(parents=True, exist_ok=True)
+            directory = Path(temporary, *["_"] * depth)
+            directory.mkdir(parents=True, exist_ok=True)
             for path, old_path in old_paths.items():
                 if not os.path.isabs(path):
-                    self._export(path, old_path, here)
+                    self._export(path, old_path, directory)
             for path in filterfalse(os.path.isabs, empty):
-                _create_file(here / path, b"{}")
-            with chdir(here):
+                _create_file(directory / path, b"{}")
+            with chdir(directory):
                 yield
 
-    def _export(self, path: str, old_path: str | None, here: Path) -> None:
+    def _export(self, path: str, old_path: str | None, destination: Path) -> None:
         if old_path is None:
-            _create_file(here / path, files.read(path))
+            _create_file(destination / path, files.read(path))
         elif self._resolve(old_path) not in self._children:
-            _create_file(here / path, self.read(old_path))
+            _create_file(destination / path, self.read(old_path))
         else:
             for file in self._walk(normal(old_path), None):
-                _create_file(here / path / posixpath.relpath(file, old_path), self.read(file))
+                _create_file(destination / path / posixpath.relpath(file, old_path), self.read(file))
 
     def _add_commit(self, commit: str, prefix: str) -> None:
         """Add the files of the repository, or of the submodule at `prefix`."""
         repository = os.path.join(self._root, prefix)
         for row in git.read_fields("-C", repository, "ls-tree", "-r", "-z", "--full-tree", commit):
             # `100644 blob 8baef1b4…<tab>values.yaml`
-            about, _, name = row.partition("\t")
-            mode, _, object_id = about.split(" ")
+            header, _, name = row.partition("\t")
+            mode, _, object_id = header.split(" ")
             if ".." in name.split("/"):
                 # git stores such a name, but never checks it out
                 continue
@@ -150,7 +150,7 @@ class Revision:
         return normal(posixpath.join(self.directory, normal(path)))
 
     def _resolve(self, path: str) -> str:
-        """Return a path relative to the root of the repository, with every link in it followed; "" for a cycle of links."""
+        """Return a path relative to the repository root with all links followed, or "" if the links form a cycle."""
         resolved, remaining, links = ".", self._locate(path).split("/"), 0
         while remaining:
             candidate = normal(posixpath.join(resolved, remaining.pop(0)))

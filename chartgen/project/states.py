@@ -1,4 +1,4 @@
-"""Compiles the charts of `chartgen.yaml` into states that `diff` compares, each for its own target."""
+"""Compile the charts of `chartgen.yaml` into states that `diff` compares, each for its own target."""
 
 from contextlib import suppress
 
@@ -24,27 +24,29 @@ def compile_state(
 
 
 class RevisionTargets:
-    """Prepares the targets for comparing charts with their counterparts at a git revision."""
+    """A resolver of targets for comparing charts with their counterparts at a git revision."""
 
     def __init__(self, revision: Tree) -> None:
         self._revision, self._finder = revision, TargetFinder()
         self._indexes: dict[str, Index] = {}
 
     def prepare_new(self, new: Build, old: Build | None) -> Build:
-        """Return today's build with the candidates for its target."""
+        """Return the current build with the candidates for its target."""
         return self._finder.add_previous_version(new if old is None else _share_helm_release(new, old))
 
     def prepare_old(self, old: Build, new: Build) -> Build:
         """Return the revision's build with the candidates for its target.
 
-        --consul does not override the version that the revision states. Charts that were committed at the revision come
-        before those on disk, which may already have the change.
+        --consul does not override the Consul version that the revision specifies. Charts committed at the revision take
+          precedence over those on disk, which may already include the change.
         """
-        flags = [each._replace(consul=old.consul) for each in new.candidates if each.origin is Origin.FLAG]
-        old = _share_helm_release(old, new).with_candidates(*flags, *self._inspect_committed_folder(old))
+        flags = [
+            candidate._replace(consul=old.consul) for candidate in new.candidates if candidate.origin is Origin.FLAG
+        ]
+        old = _share_helm_release(old, new).with_candidates(*flags, *self._inspect_committed_chart(old))
         return self._finder.add_previous_version(old.with_previous_version(self._read_index(old.output)))
 
-    def _inspect_committed_folder(self, build: Build) -> list[Candidate]:
+    def _inspect_committed_chart(self, build: Build) -> list[Candidate]:
         with suppress(Rejected):
             if self._revision.has(path := normal(f"{build.output}/{build.name}/Chart.yaml")):
                 chart_yaml = source.read_text(self._revision.read(path), path).data

@@ -1,4 +1,4 @@
-"""What `chartgen.yaml` and previously built charts know about the target of some values."""
+"""Infer the target of values files from `chartgen.yaml` and previously built charts."""
 
 import os.path
 from collections.abc import Iterable, Sequence
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class TargetFinder:
-    """Finds candidates for the targets in the directory `root`. Reads each directory of charts once."""
+    """A finder of target candidates for the project in `root`. It reads each output directory once."""
 
     def __init__(self, build_file: BuildFile | None = None, root: str = ".") -> None:
         self._build_file, self._root = build_file or BuildFile(), root
@@ -28,16 +28,16 @@ class TargetFinder:
         self._indexes: dict[str, Index] = {}
 
     def add_previous_version(self, build: Build, pulled: Sequence["Entry"] = ()) -> Build:
-        """Return the build with what the previous version of its chart knows, in the output directory or a registry."""
+        """Add the target of the previous chart version, from the output directory or a registry, as a candidate."""
         return build.with_previous_version(self._read_index(build.output), pulled)
 
     def inspect_files(self, *file_lists: Sequence[str]) -> list[Candidate]:
-        """Return the candidates for values files that a command line names; one list of files for each state."""
+        """Return the candidates for values files given on the command line, as one list of files per state."""
         of_charts_first = sorted(file_lists, key=lambda files: not self._find_builds(files))
         return [*map(self.inspect_build_file, of_charts_first), *map(self._inspect_previous_version, file_lists)]
 
     def inspect_build_file(self, files: Sequence[str]) -> Candidate:
-        """Return what the charts that use the last file agree on; for a file of no chart, the `defaults`."""
+        """Return the target that all charts using the last file agree on, or `defaults` if no chart uses it."""
         if builds := self._find_builds(files):
             return find_agreement([build.configured_target for build in builds])
         consul, release, namespace = (self._get_default(key) for key in ("consul", "release", "namespace"))

@@ -1,4 +1,4 @@
-"""Access to the files that a build file names, on the disk or in a git revision."""
+"""Access to the files that a build file refers to, on disk or in a git revision."""
 
 import glob
 import os.path
@@ -12,20 +12,20 @@ from chartgen.values.source import Source
 
 
 class Tree(Protocol):
-    """Files on the disk or in a revision. Paths are relative to the folder of the build file and have slashes."""
+    """Files on disk or in a revision. Paths are relative to the build file's directory and use forward slashes."""
 
     def matching(self, pattern: str) -> Iterable[str]:
-        """The files that a glob matches, sorted."""
+        """Return the sorted paths of the files that match a glob."""
 
     def has(self, path: str) -> bool:
-        """Whether a file exists."""
+        """Return whether a file exists."""
 
     def read(self, path: str) -> bytes:
-        """The content of a file. Raises Rejected if it cannot be read."""
+        """Return the content of a file. Raise `Rejected` if it cannot be read."""
 
 
 class Disk:
-    """The files on the disk. Paths are relative to `folder`."""
+    """The files on disk. Paths are relative to `folder`."""
 
     def __init__(self, folder: str = "") -> None:
         self.folder = folder
@@ -49,17 +49,17 @@ class CachedTree:
 
 
 class ValuesFiles:
-    """The files of values in a tree. A file that several charts use is read once."""
+    """The values files in a tree. A file that several charts share is read once."""
 
     def __init__(self, tree: Tree) -> None:
         self.tree = tree
         self._sources: dict[str, Source | Rejected] = {}
 
     def source(self, path: str) -> Source:
-        """The values in a file. Raises Rejected if it cannot be read."""
+        """Load a values file. Raise `Rejected` if it cannot be read or parsed."""
         return remembered(self._sources, path, lambda: source.read_text(self.tree.read(path), path))
 
 
 def normal(path: str) -> str:
-    """A path in its shortest form, with slashes, as findings name it."""
+    """Normalize a path and use forward slashes, as findings print it."""
     return os.path.normpath(path).replace(os.sep, "/")

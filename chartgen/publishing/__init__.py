@@ -1,1 +1,1 @@
-"""What happens to a compiled chart: it gets a version, is compared with older ones, verified, merged and pushed."""
+"""Version, compare, verify, merge and push compiled charts."""

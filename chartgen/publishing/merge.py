@@ -1,4 +1,4 @@
-"""Merges folders of charts, such as those that parallel CI jobs built, into one with one index."""
+"""Merge chart directories, such as the outputs of parallel CI jobs, into one directory with one index."""
 
 import hashlib
 from collections.abc import Iterator, Sequence
@@ -14,86 +14,86 @@ from chartgen.values.findings import reject
 
 @dataclass(frozen=True, slots=True)
 class Merged:
-    """The index of a folder after a merge, and the entries that the merge added."""
+    """The index of a directory after a merge, and the entries that the merge added."""
 
     index: index.Index
     added: tuple[Entry, ...]
 
 
 def merge(folders: Sequence[str], into: str) -> Merged:
-    """Copies the charts of some folders into another one. Charts that are the same are copied once.
+    """Copy the charts of several directories into `into`. Identical charts are copied once.
 
-    Raises Rejected with everything that is wrong before it writes anything: a folder without an index, an archive that is
-    missing or does not match its index, a version that has different content in two folders.
+    Before writing anything, raise `Rejected` with all errors: a directory without an index, an archive that is missing
+    or does not match its index, or a chart version whose content differs between two directories.
     """
     root = Path(into)
     findings: list[Finding] = []
-    # the first folder that has a version, and its entry there
+    # for each chart version, the first directory that has it and its index entry there
     charts = {
         (entry["name"], entry["version"]): (root, entry)
         for entries in released(root).entries.values()
         for entry in entries
     }
-    for folder in map(Path, folders):
-        if folder.resolve() == root.resolve():
+    for directory in map(Path, folders):
+        if directory.resolve() == root.resolve():
             continue
         try:
-            entries = _entries(folder)
+            entries = _entries(directory)
         except Rejected as rejected:
             findings += rejected.diagnostics
             continue
         for entry in entries:
-            first_folder, first = charts.setdefault((entry["name"], entry["version"]), (folder, entry))
+            first_directory, first = charts.setdefault((entry["name"], entry["version"]), (directory, entry))
             if first is entry:
-                findings += _archive_findings(entry, folder)
+                findings += _validate_archive(entry, directory)
             elif first.get("digest") != entry.get("digest"):
-                findings.append(_different(entry, folder, first, first_folder))
+                findings.append(_report_conflict(entry, directory, first, first_directory))
     if findings:
         raise Rejected(findings)
-    added = [(folder, entry) for folder, entry in charts.values() if folder is not root]
+    added = [(directory, entry) for directory, entry in charts.values() if directory is not root]
     if added:
-        _copy(added, root)
+        _copy_charts(added, root)
     return Merged(index.read(root), tuple(entry for _, entry in added))
 
 
-def _copy(charts: Sequence[tuple[Path, Entry]], root: Path) -> None:
+def _copy_charts(charts: Sequence[tuple[Path, Entry]], root: Path) -> None:
     atomic.make_folder(root)
     with atomic.staging_in(root) as staging:
         staging.mkdir(mode=0o700)
-        staged = [publish.stage_copy(entry, folder, staging) for folder, entry in charts]
+        staged = [publish.stage_copy(entry, directory, staging) for directory, entry in charts]
         for result in publish.place(staged, root):
             if isinstance(result, Exception):
                 raise result
 
 
-def _entries(folder: Path) -> list[Entry]:
-    """The entries of a folder's index. Raises Rejected if there is none, or if it cannot be read."""
-    if not (folder / index.FILE).is_file():
+def _entries(directory: Path) -> list[Entry]:
+    """Return the entries of a directory's index. Raise `Rejected` if the index is missing or unreadable."""
+    if not (directory / index.FILE).is_file():
         reject(
             "bad-index",
-            f"there is no {index.FILE} in {folder}",
-            str(folder),
+            f"there is no {index.FILE} in {directory}",
+            str(directory),
             hint="name folders into which `chartgen build` wrote charts",
         )
-    return [entry for entries in index.read(folder).entries.values() for entry in entries]
+    return [entry for entries in index.read(directory).entries.values() for entry in entries]
 
 
-def _archive_findings(entry: Entry, folder: Path) -> Iterator[Finding]:
-    """What is wrong with the archive of an entry."""
+def _validate_archive(entry: Entry, directory: Path) -> Iterator[Finding]:
+    """Validate that an entry's archive exists in the directory and matches its digest."""
     name, version = entry["name"], entry["version"]
     if Path(name).name != name or Path(version).name != version:
         yield Finding(
             "bad-index",
-            f"{folder / index.FILE} has an entry whose name or version is a path",
-            spans=(Span(str(folder / index.FILE), 0, 0),),
+            f"{directory / index.FILE} has an entry whose name or version is a path",
+            spans=(Span(str(directory / index.FILE), 0, 0),),
             found=f"{name} {version}",
         )
         return
-    _, archive = publish.places(entry, folder)
+    _, archive = publish.places(entry, directory)
     if not archive.is_file():
         yield Finding(
             "archive-missing",
-            f"{folder / index.FILE} lists {name} {version}, but its archive is missing",
+            f"{directory / index.FILE} lists {name} {version}, but its archive is missing",
             spans=(Span(str(archive), 0, 0),),
         )
         return
@@ -101,18 +101,18 @@ def _archive_findings(entry: Entry, folder: Path) -> Iterator[Finding]:
     if entry.get("digest") != digest:
         yield Finding(
             "archive-differs",
-            f"the archive of {name} {version} does not match {folder / index.FILE}",
+            f"the archive of {name} {version} does not match {directory / index.FILE}",
             spans=(Span(str(archive), 0, 0),),
             found=f"sha256 {digest}",
             expected=f"sha256 {entry.get('digest')}",
         )
 
 
-def _different(entry: Entry, folder: Path, first: Entry, first_folder: Path) -> Finding:
+def _report_conflict(entry: Entry, directory: Path, first: Entry, first_directory: Path) -> Finding:
     return Finding(
         "version-published",
         f"{entry['name']} {entry['version']} has different content in two folders",
-        spans=(Span(str(folder / index.FILE), 0, 0), Span(str(first_folder / index.FILE), 0, 0)),
+        spans=(Span(str(directory / index.FILE), 0, 0), Span(str(first_directory / index.FILE), 0, 0)),
         found=f"sha256 {entry.get('digest')}",
         expected=f"sha256 {first.get('digest')}",
         hint="build each chart in one job only: give all jobs the same commit and each its own --shard",

@@ -1,4 +1,4 @@
-"""The next step after a build: to install the chart, to upgrade to it, or to see first what the upgrade does."""
+"""The step to suggest after a build: install the chart, upgrade to it, or preview the upgrade."""
 
 import shlex
 from pathlib import Path
@@ -12,32 +12,32 @@ _PROPOSED_NAME = "consul"
 
 
 class NextStep(NamedTuple):
-    """What to do next, and for which target. `has_install_values` means that the chart has install-time values."""
+    """The suggested action and its target. `has_install_values` means that the chart has install-time values."""
 
     action: Action
     target: Target = resolve_target()
     has_install_values: bool = False
 
     def command(self, archive: str | Path, *, comment: bool = True) -> str:
-        """Return the command line for a chart, with placeholders for an existing release's unknown name and namespace."""
+        """Return the command line for a chart, with placeholders for an unknown Helm release name or namespace."""
         chart, target = shlex.quote(str(archive)), self.target
         if self.action == "install":
             release = target.release if target.is_known("release") else _PROPOSED_NAME
             namespace = target.namespace if target.is_known("namespace") else _PROPOSED_NAME
             return f"helm install {release} {chart} --namespace {namespace} --create-namespace"
         if self.action == "upgrade":
-            # Helm passes the values of the last installation to the new chart, which refuses those that it has itself
+            # Helm reuses the previous values, and the new chart rejects values that are baked into it
             reset = "" if self.has_install_values else " --reset-values"
             return f"helm upgrade {target.printed_release} {chart} --namespace {target.printed_namespace}{reset}"
-        running = f"helm get manifest {target.printed_release} --namespace {target.printed_namespace}"
+        get_manifest = f"helm get manifest {target.printed_release} --namespace {target.printed_namespace}"
         values = f" {format_install_values_flag(target)}" if self.has_install_values else ""
-        explained = "   # says what the upgrade does" if comment else ""
+        trailing_comment = "   # says what the upgrade does" if comment else ""
         # the manifests tell `diff` the release name and namespace, but they are empty if the release does not exist
         release = (
             f" --release {target.release}" if target.is_known("release") and target.release != _PROPOSED_NAME else ""
         )
         namespace = f" --namespace {target.namespace}" if target.is_known("namespace") else ""
-        return f"{running} | chartgen diff - {chart}{release}{namespace}{values}{explained}"
+        return f"{get_manifest} | chartgen diff - {chart}{release}{namespace}{values}{trailing_comment}"
 
 
 def format_install_values_flag(target: Target) -> str:

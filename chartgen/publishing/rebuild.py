@@ -1,7 +1,7 @@
-"""Compiles a chart again and compares it with what is there.
+"""Verify a chart by recompiling it and comparing the result with its files.
 
-A chart contains what it was compiled from: its values in values.yaml; the flags, the version of chartgen and the list of
-changes in the annotations of its Chart.yaml. Its checksums tell an altered chart from one that another chartgen compiled.
+A chart contains its own inputs: the values are in values.yaml, and the flags, chartgen version and changelog are in the
+annotations of Chart.yaml. Its checksums distinguish a modified chart from one that another chartgen compiled.
 """
 
 import difflib
@@ -17,11 +17,11 @@ from chartgen.values import source
 from chartgen.values.findings import reject
 from chartgen.version import __version__
 
-_LONGEST = 120
+_MAX_LINE_LENGTH = 120
 
 
 class Verified(NamedTuple):
-    """A chart that was compiled again: the digest of its inputs, the flags of its build, and a finding for each difference."""
+    """The result of verifying a chart: the digest of its inputs, its build flags, and a finding per difference."""
 
     name: str
     version: str
@@ -31,14 +31,14 @@ class Verified(NamedTuple):
 
     @property
     def same(self) -> bool:
-        """Whether the chart is exactly what its inputs make."""
+        """Whether the chart is exactly what its inputs compile to."""
         return not self.findings
 
 
 def verified(path: str) -> Verified:
-    """Compiles the chart in a folder or archive again from its own values, and compares each byte.
+    """Recompile a chart directory or archive from its own values, and compare the result byte for byte.
 
-    Raises Rejected if there is no chart, or if only another version of chartgen can compile it.
+    Raise `Rejected` if there is no chart, or if only another version of chartgen can reproduce it.
     """
     files = existing.files(Path(path))
     chart_yaml = source.read_text(files["Chart.yaml"], f"{path}/Chart.yaml").data
@@ -61,16 +61,16 @@ def verified(path: str) -> Verified:
     is_intact = checksums.FILE in files and not altered
     other_build = f"another build of chartgen {compiler}"
     try:
-        chart = _compiled(path, files, chart_yaml, annotations)
+        chart = _recompile_chart(path, files, chart_yaml, annotations)
     except Rejected:
         if is_intact:
             _reject_other_compiler(other_build, path)
         raise
-    findings = [*_differences(path, files, {name: text.encode() for name, text in chart.files.items()})]
+    findings = [*_compare_files(path, files, {name: text.encode() for name, text in chart.files.items()})]
     if findings and is_intact:
         _reject_other_compiler(other_build, path)
     if not findings and Path(path).is_file() and Path(path).read_bytes() != chart.archive():
-        findings = [_finding(path, "the archive has the right files, but another tool packed it")]
+        findings = [_report_difference(path, "the archive has the right files, but another tool packed it")]
     inputs = chart.chart_yaml["annotations"][metadata.INPUTS]
     return Verified(chart.name, chart.version, inputs, tuple(findings), chart.flags)
 
@@ -85,7 +85,7 @@ def _find_altered_files(path: str, files: Mapping[str, bytes]) -> list[Finding]:
         if name not in files or name not in recorded:
             findings.append(_report_missing_or_extra(path, name, files))
         elif checksums.hash_content(files[name]) != recorded[name]:
-            findings.append(_finding(f"{path}/{name}", f"{name} was changed after the chart was built"))
+            findings.append(_report_difference(f"{path}/{name}", f"{name} was changed after the chart was built"))
     return findings
 
 
@@ -111,7 +111,7 @@ def _reject_other_compiler(compiler: str, path: str) -> NoReturn:
     )
 
 
-def _compiled(
+def _recompile_chart(
     path: str, files: Mapping[str, bytes], chart_yaml: Mapping[str, Any], annotations: Mapping[str, Any]
 ) -> Chart:
     release = metadata.baseline_of(annotations)
@@ -129,27 +129,29 @@ def _compiled(
     )
 
 
-def _differences(path: str, files: Mapping[str, bytes], expected: Mapping[str, bytes]) -> Iterator[Finding]:
+def _compare_files(path: str, files: Mapping[str, bytes], expected: Mapping[str, bytes]) -> Iterator[Finding]:
     names = [name for name in sorted({*files, *expected}) if files.get(name) != expected.get(name)]
     for name in names:
         if name not in files or name not in expected:
             yield _report_missing_or_extra(path, name, files)
         # the checksums differ whenever another file does
         elif name != checksums.FILE or len(names) == 1:
-            yield _changed_lines(path, name, files[name], expected[name])
+            yield _report_changed_lines(path, name, files[name], expected[name])
 
 
 def _report_missing_or_extra(path: str, name: str, files: Mapping[str, bytes]) -> Finding:
-    return _finding(f"{path}/{name}", f"{name} does not belong to the chart" if name in files else f"{name} is missing")
+    return _report_difference(
+        f"{path}/{name}", f"{name} does not belong to the chart" if name in files else f"{name} is missing"
+    )
 
 
-def _changed_lines(path: str, name: str, found: bytes, expected: bytes) -> Finding:
-    """A finding with the first line that differs, and the number of such lines."""
+def _report_changed_lines(path: str, name: str, found: bytes, expected: bytes) -> Finding:
+    """Return a finding with the first differing line and the number of lines that differ."""
     old, new = (data.decode("utf-8", errors="replace").splitlines() for data in (found, expected))
     matcher = difflib.SequenceMatcher(None, old, new, autojunk=False)
     blocks = [block for block in matcher.get_opcodes() if block[0] != "equal"]
     if not blocks:
-        return _finding(f"{path}/{name}", f"{name} has different line endings")
+        return _report_difference(f"{path}/{name}", f"{name} has different line endings")
     _, first, last, start, end = blocks[0]
     count = sum(max(block[2] - block[1], block[4] - block[3]) for block in blocks)
     line = old[first] if first < len(old) else ""
@@ -157,14 +159,14 @@ def _changed_lines(path: str, name: str, found: bytes, expected: bytes) -> Findi
         "chart-differs",
         f"{name} differs in {count} {'line' if count == 1 else 'lines'} from what the chart's values make",
         spans=(Span(f"{path}/{name}", first + 1, 1, len(line) + 1, line),),
-        found=_first_line(old[first:last]),
-        expected=_first_line(new[start:end]),
+        found=_format_first_line(old[first:last]),
+        expected=_format_first_line(new[start:end]),
     )
 
 
-def _first_line(lines: list[str]) -> str:
-    return shortened(lines[0].strip(), _LONGEST) if lines else "no line here"
+def _format_first_line(lines: list[str]) -> str:
+    return shortened(lines[0].strip(), _MAX_LINE_LENGTH) if lines else "no line here"
 
 
-def _finding(place: str, message: str) -> Finding:
-    return Finding("chart-differs", message, spans=(Span(place, 0, 0),))
+def _report_difference(location: str, message: str) -> Finding:
+    return Finding("chart-differs", message, spans=(Span(location, 0, 0),))

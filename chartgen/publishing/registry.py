@@ -1,6 +1,6 @@
-"""Pushes an archive to an OCI registry with Helm's own engine, which uses the logins of Helm and Docker.
+"""Push charts to and pull them from OCI registries with Helm's engine, which uses Helm and Docker credentials.
 
-A version in a registry is never overwritten with different content.
+A chart version in a registry is never overwritten with different content.
 """
 
 import base64
@@ -30,17 +30,17 @@ SCHEME = "oci://"
 # the name of a repository in the "Distribution Specification" of the Open Container Initiative
 _REPOSITORY = re.compile(r"[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:/[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*)*")
 _HOST = re.compile(r"(?:[A-Za-z0-9.-]+|\[[0-9a-fA-F:]+\])(?::[0-9]{1,5})?")
-_NOBODY = ("credential not found",)
-_NOT_LET_IN = (*_NOBODY, "status code 401", "status code 403")
-# parts of messages about connections; none of them can be part of an address, which is in the message, too
-_UNREACHED = (
+_NO_CREDENTIALS_ERRORS = ("credential not found",)
+_AUTH_ERRORS = (*_NO_CREDENTIALS_ERRORS, "status code 401", "status code 403")
+# substrings of connection errors; none can occur in a URL, which the error message also contains
+_CONNECTION_ERRORS = (
     "dial tcp", "server gave HTTP response to HTTPS client", "tls: ", "x509: ", "i/o timeout", "handshake timeout",
     "deadline exceeded", "connection reset", ": EOF",
 )  # fmt: skip
 
 
 class Key(NamedTuple):
-    """The key that signs a chart, with the options of `helm package --sign`."""
+    """A signing key, as specified by the options of `helm package --sign`."""
 
     name: str
     keyring: str
@@ -48,8 +48,11 @@ class Key(NamedTuple):
 
 
 class Pushed(NamedTuple):
-    """A chart in a registry: its reference, the digest of its manifest, the SHA-256 of its archive, its signature file, and
-    whether this push changed the registry."""
+    """A chart in a registry.
+
+    `manifest` is the digest of its manifest, `digest` the SHA-256 of its archive, and `provenance` the path of its
+    signature file. `written` is true if this push changed the registry.
+    """
 
     reference: str
     manifest: str
@@ -59,14 +62,14 @@ class Pushed(NamedTuple):
 
 
 def push(archive: str, remote: str, *, plain_http: bool = False, key: Key | None = None) -> Pushed:
-    """Pushes an archive to `remote`, such as oci://registry.example.com/charts, with its signature.
+    """Push an archive and its signature to `remote`, such as oci://registry.example.com/charts.
 
-    The signature is made with `key`, or is in a .prov file beside the archive. Raises Rejected if the chart, registry, login,
-    permission or key is missing, or if the registry has this version with different content.
+    The signature is created with `key`, or taken from a .prov file next to the archive. Raise `Rejected` if the chart,
+    registry, credentials, permission or key is missing, or if the registry has this version with different content.
     """
     remote = _address(remote)
-    about = _about(archive)
-    name, version = about["name"], about["version"]
+    chart_yaml = _read_chart_yaml(archive)
+    name, version = chart_yaml["name"], chart_yaml["version"]
     engine = load_engine(remote)
     for path in (key.keyring, key.passphrase_file) if key else ():
         if path is not None and not Path(path).is_file():
@@ -74,90 +77,102 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: Key | None
     reference = f"{remote}/{name}"
     # a tag cannot contain a plus sign: Helm replaces it
     tagged = f"{reference}:{version.replace('+', '_')}"
-    with tempfile.TemporaryDirectory() as folder:
-        copy, digest = _copied(archive, Path(folder) / f"{name}-{version}.tgz")
-        signed = Path(f"{archive}.prov")
-        if key is None and signed.is_file():
-            _check_signed(signed, digest)
-            shutil.copyfile(signed, f"{copy}.prov")
+    with tempfile.TemporaryDirectory() as directory:
+        copy, digest = _copy_archive(archive, Path(directory) / f"{name}-{version}.tgz")
+        provenance_file = Path(f"{archive}.prov")
+        if key is None and provenance_file.is_file():
+            _validate_provenance(provenance_file, digest)
+            shutil.copyfile(provenance_file, f"{copy}.prov")
         with _registry(engine, remote, plain_http) as client:
-            before = _manifest(engine, client, tagged, plain_http)
-            if before is not None and (there := _published(client, reference, version, plain_http)) != digest:
+            old_manifest = _resolve_manifest(engine, client, tagged, plain_http)
+            if (
+                old_manifest is not None
+                and (remote_digest := _published(client, reference, version, plain_http)) != digest
+            ):
                 reject(
                     "version-published",
                     f"{tagged} exists with different content",
                     archive,
                     found=f"sha256 {digest}",
-                    expected=f"sha256 {there}",
+                    expected=f"sha256 {remote_digest}",
                     hint="build the next version, with the options of the last build, and push it: "
-                    f"`{_build_command(about, remote, plain_http)}`",
+                    f"`{_build_command(chart_yaml, remote, plain_http)}`",
                 )
             if key is not None:
                 _sign(engine, archive, copy, key)
-            provenance = Path(f"{copy}.prov").is_file()
-            if (said := metadata.sign_key_in(about.get("annotations") or {})) is not None:
-                _check_signer(archive, said[0], Path(f"{copy}.prov") if provenance else None, key)
-            manifest = before
-            if manifest is None or provenance:
-                with _explained(engine, remote, plain_http, pushing=True):
+            has_provenance = Path(f"{copy}.prov").is_file()
+            if (declared_key := metadata.sign_key_in(chart_yaml.get("annotations") or {})) is not None:
+                _validate_signer(archive, declared_key[0], Path(f"{copy}.prov") if has_provenance else None, key)
+            manifest = old_manifest
+            if manifest is None or has_provenance:
+                with _translate_errors(engine, remote, plain_http, pushing=True):
                     client.push(str(copy), remote, plain_http=plain_http)
                     manifest = str(client.resolve(tagged)["digest"])
         if key is not None:
-            write_file(signed, Path(f"{copy}.prov").read_bytes())
-    return Pushed(tagged, manifest, digest, str(signed) if provenance else None, written=manifest != before)
+            write_file(provenance_file, Path(f"{copy}.prov").read_bytes())
+    return Pushed(
+        tagged, manifest, digest, str(provenance_file) if has_provenance else None, written=manifest != old_manifest
+    )
 
 
-def _build_command(about: Mapping[str, Any], remote: str, plain_http: bool) -> str:
-    """The command that makes the next version of a chart after the newest one in a registry."""
-    files = metadata.values_files_in(about.get("annotations") or {}) or ("values.yaml",)
-    words = [word for file in files for word in ("-f", file)]
-    if about["name"] != names.CHART:
-        words += ["--name", about["name"]]
-    return shlex.join(["chartgen", "build", *words, "--registry", remote, *(["--plain-http"] if plain_http else [])])
+def _build_command(chart_yaml: Mapping[str, Any], remote: str, plain_http: bool) -> str:
+    """Return the command that builds the chart version after the newest one in a registry."""
+    files = metadata.values_files_in(chart_yaml.get("annotations") or {}) or ("values.yaml",)
+    arguments = [argument for file in files for argument in ("-f", file)]
+    if chart_yaml["name"] != names.CHART:
+        arguments += ["--name", chart_yaml["name"]]
+    return shlex.join(
+        ["chartgen", "build", *arguments, "--registry", remote, *(["--plain-http"] if plain_http else [])]
+    )
 
 
 def pull_newest(remote: str, name: str, folder: str, *, root: str, plain_http: bool = False) -> tuple[Entry, ...]:
-    """Pulls the newest version of a chart into `folder`. If that is a pre-release, also the newest release.
+    """Pull the newest version of a chart into `folder`, and also the newest stable version if that is a prerelease.
 
-    Returns their index entries, with addresses that are relative to `root`; none if the registry does not have the chart. Raises
-    Rejected if the registry cannot be read.
+    Return their index entries, with URLs relative to `root`, or none if the registry does not have the chart. Raise
+    `Rejected` if the registry cannot be read.
     """
     remote, engine = _address(remote), load_engine(remote)
     reference = f"{remote}/{name}"
     with _registry(engine, remote, plain_http) as client:
         versions = _versions(engine, client, reference)
-        releases = [version for version in versions if index.parsed(version).prerelease is None]
-        for version in dict.fromkeys((*versions[:1], *releases[:1])):
+        stable_versions = [version for version in versions if index.parsed(version).prerelease is None]
+        for version in dict.fromkeys((*versions[:1], *stable_versions[:1])):
             client.pull(reference, version=version, destination=folder, plain_http=plain_http)
     return tuple(
-        index.entry(_about(str(path)), hashlib.sha256(path.read_bytes()).hexdigest(), os.path.relpath(path, root))
+        index.entry(
+            _read_chart_yaml(str(path)), hashlib.sha256(path.read_bytes()).hexdigest(), os.path.relpath(path, root)
+        )
         for path in Path(folder).glob("*.tgz")
     )
 
 
 def _versions(engine: Any, client: Any, reference: str) -> list[str]:
-    """The versions of a chart in a registry, the newest first."""
+    """Return the versions of a chart in a registry, newest first."""
     try:
         return list(client.tags(reference.removeprefix(SCHEME)))
     except engine.HelmError as error:
-        if "status code 404" in _line(error):
+        if "status code 404" in _format_error(error):
             return []
         raise
 
 
 def built(folder: str, name: str, version: str = AUTO) -> str:
-    """The path of a chart's archive in a folder of charts; `auto` is its newest version. Raises Rejected if it is not there."""
-    # without what other branches left there
+    """Return the path of a chart's archive in an output directory. Raise `Rejected` if the chart is not listed.
+
+    The version `auto` selects the newest one.
+    """
+    # ignore charts that other branches left behind
     charts = released.listed(Path(folder))
     if version == AUTO:
         entry = next(iter(charts.entries.get(name, ())), None)
     else:
         entry = charts.entry(name, str(index.parsed(version)))
     if entry is None:
-        which = name if version == AUTO else f"{name} {version}"
+        label = name if version == AUTO else f"{name} {version}"
         reject(
             "not-built",
-            f"{which} is not in {folder}",
+            f"{label} is not in {folder}",
             f"{folder}/{index.FILE}",
             hint=f"`chartgen build --chart {name}` writes it",
         )
@@ -165,7 +180,7 @@ def built(folder: str, name: str, version: str = AUTO) -> str:
 
 
 def _address(remote: str) -> str:
-    """The address `oci://HOST/REPOSITORY` in a text. Raises Rejected if it is invalid."""
+    """Validate and normalize an `oci://HOST/REPOSITORY` URL. Raise `Rejected` if it is invalid."""
     scheme, _, rest = remote.partition("://")
     host, _, repository = rest.rstrip("/").partition("/")
     if f"{scheme}://" != SCHEME or not _HOST.fullmatch(host) or not _REPOSITORY.fullmatch(repository):
@@ -173,15 +188,15 @@ def _address(remote: str) -> str:
     return f"{SCHEME}{host}/{repository}"
 
 
-def _about(archive: str) -> Mapping[str, Any]:
-    """The data of an archive's Chart.yaml. Raises Rejected if it has no name or no version."""
+def _read_chart_yaml(archive: str) -> Mapping[str, Any]:
+    """Parse an archive's Chart.yaml. Raise `Rejected` unless it has a valid name and version."""
     if Path(archive).is_dir():
         hint = "name the .tgz, which `chartgen build` writes beside it"
         reject("no-chart", f"{archive} is a folder, but only archives can be pushed", archive, hint=hint)
-    about: Mapping[str, Any] = source.read_text(
+    chart_yaml: Mapping[str, Any] = source.read_text(
         existing.files(Path(archive))["Chart.yaml"], f"{archive}/Chart.yaml"
     ).data
-    name, version = about.get("name"), about.get("version")
+    name, version = chart_yaml.get("name"), chart_yaml.get("version")
     if not isinstance(name, str) or not isinstance(version, str) or index.parsed_if_any(version) is None:
         reject(
             "no-chart",
@@ -190,70 +205,70 @@ def _about(archive: str) -> Mapping[str, Any]:
             found=f"name {name}, version {version}",
             expected="a name, and a semantic version such as 1.4.0",
         )
-    return about
+    return chart_yaml
 
 
-def _copied(archive: str, copy: Path) -> tuple[Path, str]:
-    """Copies an archive, so that it cannot change during the push, and returns the copy and its SHA-256.
+def _copy_archive(archive: str, copy: Path) -> tuple[Path, str]:
+    """Copy an archive so that it cannot change during the push, and return the copy and its SHA-256.
 
-    Helm tells the registry the time of the file. SOURCE_DATE_EPOCH replaces it.
+    Helm sends the file's modification time to the registry. SOURCE_DATE_EPOCH overrides that time.
     """
     shutil.copy2(archive, copy)
-    made = index.epoch()
-    if made is not None:
-        os.utime(copy, (made, made))
+    timestamp = index.epoch()
+    if timestamp is not None:
+        os.utime(copy, (timestamp, timestamp))
     return copy, hashlib.sha256(copy.read_bytes()).hexdigest()
 
 
-def _check_signed(signed: Path, digest: str) -> None:
-    if digest not in signed.read_text(encoding="utf-8", errors="replace"):
+def _validate_provenance(provenance_file: Path, digest: str) -> None:
+    if digest not in provenance_file.read_text(encoding="utf-8", errors="replace"):
         reject(
             "signature-of-another",
-            f"{signed} is the signature of a different archive",
-            str(signed),
+            f"{provenance_file} is the signature of a different archive",
+            str(provenance_file),
             expected=f"sha256 {digest} in it",
             hint="sign the archive again with --sign, or delete the file",
         )
 
 
-def _manifest(engine: Any, client: Any, tagged: str, plain_http: bool) -> str | None:
-    """The digest of the manifest with a tag, or None if the tag does not exist."""
+def _resolve_manifest(engine: Any, client: Any, tagged: str, plain_http: bool) -> str | None:
+    """Return the manifest digest of a tag, or None if there is no such tag. On a 401, try to create the repository."""
     try:
         try:
             return str(client.resolve(tagged)["digest"])
         except engine.HelmError as error:
-            # 401 means a wrong login, or a repository that does not exist yet
-            hidden = "status code 401" in _line(error)
+            # 401 means invalid credentials, or a repository that does not exist yet
+            is_unauthorized = "status code 401" in _format_error(error)
             host, _, name = tagged.removeprefix(SCHEME).rpartition(":")[0].partition("/")
-            if not hidden or not repository.create(host, name, plain_http=plain_http):
+            if not is_unauthorized or not repository.create(host, name, plain_http=plain_http):
                 raise
             return str(client.resolve(tagged)["digest"])
     except engine.HelmError as error:
         # messages about a host or login that is not found end differently
-        if _line(error).endswith(f"{tagged.removeprefix(SCHEME)}: not found"):
+        if _format_error(error).endswith(f"{tagged.removeprefix(SCHEME)}: not found"):
             return None
         raise
 
 
 def _published(client: Any, reference: str, version: str, plain_http: bool) -> str:
-    """The SHA-256 of a version's archive in the registry."""
-    with tempfile.TemporaryDirectory() as folder:
-        client.pull(reference, version=version, destination=folder, plain_http=plain_http)
-        (pulled,) = Path(folder).glob("*.tgz")
+    """Pull a chart version and return the SHA-256 of its archive."""
+    with tempfile.TemporaryDirectory() as directory:
+        client.pull(reference, version=version, destination=directory, plain_http=plain_http)
+        (pulled,) = Path(directory).glob("*.tgz")
         return hashlib.sha256(pulled.read_bytes()).hexdigest()
 
 
 def _sign(engine: Any, archive: str, copy: Path, key: Key) -> None:
-    """Signs the copy, and writes the signature to a .prov file beside it."""
+    """Sign the copy, and write the signature to a .prov file next to it."""
     try:
         engine.sign(str(copy), key=key.name, keyring=key.keyring, passphrase_file=key.passphrase_file)
     except engine.HelmError as error:
-        reject("cannot-be-signed", f"{archive} cannot be signed: {_line(error)}", key.keyring, found=key.name)
+        reject("cannot-be-signed", f"{archive} cannot be signed: {_format_error(error)}", key.keyring, found=key.name)
 
 
-def _check_signer(archive: str, fingerprint: str, signed: Path | None, key: Key | None) -> None:
-    """Raises Rejected if a chart names the key that signs it, but is not signed with that key."""
-    if signed is None:
+def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | None, key: Key | None) -> None:
+    """Reject a chart that declares a signing key but is unsigned, or was just signed with a different `key`."""
+    if provenance_file is None:
         reject(
             "signature-missing",
             f"{archive} names a key that signs it, but is not signed",
@@ -262,7 +277,7 @@ def _check_signer(archive: str, fingerprint: str, signed: Path | None, key: Key 
             expected=f"a signature in {archive}.prov",
         )
     # Helm signs with the primary key, which has the fingerprint; other tools may sign with a subkey
-    if key is not None and not _signed_by(signed.read_text(encoding="utf-8"), fingerprint):
+    if key is not None and not _is_signed_by(provenance_file.read_text(encoding="utf-8"), fingerprint):
         reject(
             "signature-of-another",
             f"{archive} names a different key",
@@ -272,52 +287,52 @@ def _check_signer(archive: str, fingerprint: str, signed: Path | None, key: Key 
         )
 
 
-def _signed_by(signed: str, fingerprint: str) -> bool:
-    """Whether a key made a signature, which contains the end of the key's fingerprint ("OpenPGP", RFC 9580, 5.2.3.12)."""
-    _, _, armoured = signed.partition("-----BEGIN PGP SIGNATURE-----")
+def _is_signed_by(provenance: str, fingerprint: str) -> bool:
+    """Return whether a signature contains a key's ID, the end of its fingerprint (OpenPGP, RFC 9580, 5.2.3.12)."""
+    _, _, armored = provenance.partition("-----BEGIN PGP SIGNATURE-----")
     # an empty line ends the headers, and the checksum begins with =
-    lines = armoured.partition("-----END")[0].partition("\n\n")[2].split("\n")
+    lines = armored.partition("-----END")[0].partition("\n\n")[2].split("\n")
     try:
-        made = base64.b64decode("".join(line for line in lines if not line.startswith("=")))
+        signature = base64.b64decode("".join(line for line in lines if not line.startswith("=")))
     except binascii.Error:
         return False
-    return bytes.fromhex(fingerprint)[-8:] in made
+    return bytes.fromhex(fingerprint)[-8:] in signature
 
 
 @contextmanager
 def _registry(engine: Any, remote: str, plain_http: bool) -> Iterator[Any]:
-    # the engine finds the login files of Helm and Docker, but does not read this variable
-    logins = os.environ.get("HELM_REGISTRY_CONFIG")
+    # the engine finds the credentials files of Helm and Docker, but ignores this variable
+    credentials_file = os.environ.get("HELM_REGISTRY_CONFIG")
     with (
-        _explained(engine, remote, plain_http),
-        engine.RegistryClient(plain_http=plain_http, credentials_file=logins) as client,
+        _translate_errors(engine, remote, plain_http),
+        engine.RegistryClient(plain_http=plain_http, credentials_file=credentials_file) as client,
     ):
         yield client
 
 
 @contextmanager
-def _explained(engine: Any, remote: str, plain_http: bool, *, pushing: bool = False) -> Iterator[None]:
-    """Turns errors of Helm's engine into findings with hints."""
+def _translate_errors(engine: Any, remote: str, plain_http: bool, *, pushing: bool = False) -> Iterator[None]:
+    """Convert errors from Helm's engine into `Rejected`, with hints."""
     try:
         yield
     except engine.HelmError as error:
-        code, message, hint = _explanation(_line(error), remote, plain_http, pushing)
-        reject(code, message, remote, found=_line(error), hint=hint)
+        code, message, hint = _explain_error(_format_error(error), remote, plain_http, pushing)
+        reject(code, message, remote, found=_format_error(error), hint=hint)
 
 
-def _explanation(text: str, remote: str, plain_http: bool, pushing: bool) -> tuple[str, str, str]:
-    """The code, message and hint of a finding for an error message of Helm's engine."""
+def _explain_error(text: str, remote: str, plain_http: bool, pushing: bool) -> tuple[str, str, str]:
+    """Return the finding code, message and hint for an error message from Helm's engine."""
     host = remote.removeprefix(SCHEME).partition("/")[0]
     login = f"`helm registry login {host}`, or `docker login {host}`"
-    if any(words in text for words in _NOT_LET_IN):
+    if any(fragment in text for fragment in _AUTH_ERRORS):
         # reading worked before, so only the permission to push is missing
         if pushing or "status code 403" in text:
             message = f"{host} does not let this login push to {remote}"
             return "registry-denied", message, f"log in with an account that may push: {login}"
-        nobody = any(words in text for words in _NOBODY)
-        message = f"{host} requires a login" if nobody else f"{host} refuses the stored login"
+        lacks_credentials = any(fragment in text for fragment in _NO_CREDENTIALS_ERRORS)
+        message = f"{host} requires a login" if lacks_credentials else f"{host} refuses the stored login"
         return "registry-login", message, login
-    if any(words in text for words in _UNREACHED):
+    if any(fragment in text for fragment in _CONNECTION_ERRORS):
         hint = f"is there a registry at {host}?"
         if "HTTP response to HTTPS" in text:
             hint = f"{host} does not use TLS; if that is intended, add --plain-http"
@@ -333,7 +348,7 @@ def _explanation(text: str, remote: str, plain_http: bool, pushing: bool) -> tup
 
 
 def load_engine(remote: str = "") -> Any:
-    """Helm's engine. Raises Rejected with the address of the registry if it is not installed."""
+    """Import and return Helm's engine. If it is not installed, raise `Rejected` with `remote` as the location."""
     try:
         import helm_python
     except ImportError:
@@ -346,5 +361,5 @@ def load_engine(remote: str = "") -> Any:
     return helm_python
 
 
-def _line(error: Exception) -> str:
+def _format_error(error: Exception) -> str:
     return " ".join(str(error).split())

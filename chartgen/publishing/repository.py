@@ -1,7 +1,7 @@
-"""Creates a repository in a registry that hides those that do not exist.
+"""Create a repository in a registry that does not reveal whether repositories exist.
 
-Some registries, such as quay.io, answer 401 to a request for a tag if the repository does not exist. They create the repository
-when a push begins. Helm's engine requests the tag first and then gives up (helm/helm#32144).
+Some registries, such as quay.io, respond to a tag request with 401 if the repository does not exist, and create the
+repository when a push starts. Helm's engine requests the tag first and then gives up (helm/helm#32144).
 """
 
 import json
@@ -18,50 +18,49 @@ from email.message import Message
 from pathlib import Path
 from typing import Any
 
-_TIMEOUT = 30
+_TIMEOUT_SECONDS = 30
 
 
 def create(host: str, name: str, *, plain_http: bool = False) -> bool:
-    """Starts an upload to a repository and cancels it. Returns False if this login must not push.
+    """Create a repository by starting an upload and canceling it. Return False if that is denied or fails.
 
-    The requests are those of the "OCI Distribution Specification", the token that of Docker's "Token Authentication
-    Specification".
+    The requests follow the "OCI Distribution Specification" and Docker's "Token Authentication Specification".
     """
-    address = f"{'http' if plain_http else 'https'}://{host}/v2/{name}/blobs/uploads/"
+    url = f"{'http' if plain_http else 'https'}://{host}/v2/{name}/blobs/uploads/"
     try:
-        status, headers, _ = _request("POST", address)
+        status, headers, _ = _request("POST", url)
         authorization = ""
         if status == 401:
             challenge = headers.get("WWW-Authenticate", "")
-            authorization = _authorization(challenge, _login(host), plain_http=plain_http)
-            status, headers, _ = _request("POST", address, authorization)
+            authorization = _fetch_authorization(challenge, _find_credentials(host), plain_http=plain_http)
+            status, headers, _ = _request("POST", url, authorization)
         if status != 202:
             return False
         if upload := headers.get("Location"):
-            _request("DELETE", urllib.parse.urljoin(address, upload), authorization)
+            _request("DELETE", urllib.parse.urljoin(url, upload), authorization)
     except (OSError, ValueError):
         return False
     return True
 
 
-def _request(method: str, address: str, authorization: str = "") -> tuple[int, Message, bytes]:
-    """The status, headers and body of the response from an address."""
-    request = urllib.request.Request(address, data=b"" if method == "POST" else None, method=method)
+def _request(method: str, url: str, authorization: str = "") -> tuple[int, Message, bytes]:
+    """Send an HTTP request and return the status, headers and body of the response."""
+    request = urllib.request.Request(url, data=b"" if method == "POST" else None, method=method)
     if authorization:
-        # redirects to other hosts do not get it
+        # do not forward credentials on redirects, which may lead to other hosts
         request.add_unredirected_header("Authorization", authorization)
     try:
-        with urllib.request.urlopen(request, timeout=_TIMEOUT) as answer:
-            return answer.status, answer.headers, answer.read()
+        with urllib.request.urlopen(request, timeout=_TIMEOUT_SECONDS) as response:
+            return response.status, response.headers, response.read()
     except urllib.error.HTTPError as error:
         with error:
             return error.code, error.headers, b""
 
 
-def _authorization(challenge: str, login: str, *, plain_http: bool) -> str:
-    """The Authorization header for a registry, with a token from the service that its challenge names; "" without a token.
+def _fetch_authorization(challenge: str, credentials: str, *, plain_http: bool) -> str:
+    """Fetch a token from the service that a challenge specifies. Return the Authorization header, or "" on failure.
 
-    A challenge is `Bearer realm="https://auth.example.com/token",service="registry",scope="repository:charts/consul:push"`.
+    Example: `Bearer realm="https://auth.example.com/token",service="registry",scope="repository:charts/consul:push"`.
     """
     fields = dict(re.findall(r'(\w+)="([^"]*)"', challenge))
     service = fields.get("realm", "")
@@ -69,40 +68,40 @@ def _authorization(challenge: str, login: str, *, plain_http: bool) -> str:
     if not challenge.startswith("Bearer ") or not service.startswith(allowed):
         return ""
     query = urllib.parse.urlencode({key: fields[key] for key in ("service", "scope") if key in fields})
-    status, _, body = _request("GET", f"{service}?{query}", f"Basic {login}" if login else "")
-    answer = json.loads(body) if status == 200 else {}
-    token = answer.get("token") or answer.get("access_token")
+    status, _, body = _request("GET", f"{service}?{query}", f"Basic {credentials}" if credentials else "")
+    response = json.loads(body) if status == 200 else {}
+    token = response.get("token") or response.get("access_token")
     return f"Bearer {token}" if token else ""
 
 
-def _login(host: str) -> str:
-    """The login for a host from the files of Helm and Docker, for HTTP's Basic scheme; "" if there is none."""
-    for config in _login_files():
-        if login := config.get("auths", {}).get(host, {}).get("auth"):
-            return str(login)
+def _find_credentials(host: str) -> str:
+    """Return the credentials that Helm or Docker has for a host, encoded for HTTP Basic authentication, or ""."""
+    for config in _read_credentials_files():
+        if encoded := config.get("auths", {}).get(host, {}).get("auth"):
+            return str(encoded)
         helper = config.get("credHelpers", {}).get(host) or config.get("credsStore")
         if helper:
             command = [f"docker-credential-{helper}", "get"]
-            done = subprocess.run(command, input=host, text=True, capture_output=True, check=False)
-            if done.returncode == 0:
-                found = json.loads(done.stdout)
-                return b64encode(f"{found['Username']}:{found['Secret']}".encode()).decode()
+            process = subprocess.run(command, input=host, text=True, capture_output=True, check=False)
+            if process.returncode == 0:
+                credentials = json.loads(process.stdout)
+                return b64encode(f"{credentials['Username']}:{credentials['Secret']}".encode()).decode()
     return ""
 
 
-def _login_files() -> Iterator[dict[str, Any]]:
-    """The data of Helm's login file, then of Docker's, if they exist."""
-    helm = Path(os.environ.get("HELM_REGISTRY_CONFIG") or _helm_folder() / "registry" / "config.json")
+def _read_credentials_files() -> Iterator[dict[str, Any]]:
+    """Yield Helm's parsed credentials file and then Docker's, if they exist."""
+    helm = Path(os.environ.get("HELM_REGISTRY_CONFIG") or _find_helm_config_directory() / "registry" / "config.json")
     docker = Path(os.environ.get("DOCKER_CONFIG") or Path.home() / ".docker") / "config.json"
     for file in (helm, docker):
         if file.is_file():
             yield json.loads(file.read_text(encoding="utf-8"))
 
 
-def _helm_folder() -> Path:
-    """Helm's configuration folder."""
-    if folder := os.environ.get("HELM_CONFIG_HOME"):
-        return Path(folder)
+def _find_helm_config_directory() -> Path:
+    """Return Helm's configuration directory."""
+    if directory := os.environ.get("HELM_CONFIG_HOME"):
+        return Path(directory)
     home = Path.home()
     parents = {"darwin": home / "Library" / "Preferences", "win32": Path(os.environ.get("APPDATA", ""))}
     parent = os.environ.get("XDG_CONFIG_HOME") or parents.get(sys.platform, home / ".config")

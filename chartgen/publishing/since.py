@@ -1,4 +1,4 @@
-"""What has changed since a released chart."""
+"""Determine what has changed since a published chart version."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
@@ -16,15 +16,15 @@ from chartgen.secrets.redact import is_redacted
 from chartgen.target import Target
 from chartgen.values import tree
 
-# how many changed fields of an object, and how many objects, Chart.yaml lists
-_FIELDS, _CHANGES = 5, 60
+# the maximum number of changed fields per object, and of objects, that Chart.yaml lists
+_MAX_FIELDS, _MAX_CHANGES = 5, 60
 
 
 class Since(NamedTuple):
-    """What changed since a released chart.
+    """The changes since a published chart version.
 
-    `changes` is None if another tool made that chart and Helm's engine cannot render it. `opened` and `closed` are the settings
-    that can, or can no longer, be set at the installation.
+    `changes` is None if another tool built that chart and Helm's engine cannot render it. `opened` lists the values
+    that became install-time values, and `closed` those that no longer are.
     """
 
     changes: tuple[Change, ...] | None
@@ -35,7 +35,7 @@ class Since(NamedTuple):
 
     @property
     def step(self) -> Bump | None:
-        """The step between versions with these changes. Unknown changes may be incompatible."""
+        """The version bump that these changes require. Unknown changes count as breaking."""
         if self.changes is None or self.closed or self.consul_change:
             return "major"
         step = bump(self.changes)
@@ -43,7 +43,7 @@ class Since(NamedTuple):
 
     @property
     def reason(self) -> str:
-        """Why it is this step, in a few words."""
+        """A short explanation of the version bump."""
         if self.consul_change:
             return str(self.consul_change)
         if self.closed:
@@ -51,39 +51,40 @@ class Since(NamedTuple):
         return reason(self.changes) if self.changes is not None else "the previous chart cannot be compared"
 
     def listed(self) -> Changes:
-        """The changes as text for Artifact Hub."""
+        """Return the changes as changelog entries for Artifact Hub."""
         return (
             *((("changed", str(self.consul_change)),) if self.consul_change else ()),
             *(("removed", f"{name} can no longer be set at the installation") for name in self.closed),
             *(("added", f"{name} can be set at the installation") for name in self.opened),
-            *_change_list(self.changes),
+            *_list_changes(self.changes),
         )
 
 
 def compared(chart: Chart, path: str, entry: Entry) -> Since:
-    """The changes since the released chart at a path."""
+    """Compare a chart with the published chart at `path`, whose index entry is `entry`."""
     target = Target("RELEASE", "NAMESPACE")
     try:
         old = charts.state(path, target)
     except Rejected as rejected:
-        if {found.code for found in rejected.diagnostics} <= {"needs-helm-engine", "helm-refuses"}:
+        if {finding.code for finding in rejected.diagnostics} <= {"needs-helm-engine", "helm-refuses"}:
             return Since(None, ())
         raise
     new = [data for _, data in chart.objects(target.release, target.namespace, upgrade=True)]
-    before, now = recompile.install_values(entry), sorted(map(dotted, chart.late))
+    old_names, new_names = recompile.install_values(entry), sorted(map(dotted, chart.late))
     opened, closed = (
-        tuple(name for name in some if name not in others) for some, others in ((now, before), (before, now))
+        tuple(name for name in names if name not in others)
+        for names, others in ((new_names, old_names), (old_names, new_names))
     )
-    warnings = _different_cluster(chart, entry, old.values)
+    warnings = _check_same_cluster(chart, entry, old.values)
     differences = changes(old.objects, new, target.namespace)
     new_state = State(chart.name, "values", tuple(new), target=target.with_consul_of(chart.target))
     return Since(differences, warnings, opened, closed, find_consul_change(differences, old, new_state))
 
 
-def _different_cluster(chart: Chart, released: Entry, old_values: Mapping[str, Any] | None) -> tuple[Finding, ...]:
-    """A warning if the chart seems to be for a different cluster, which has a different datacenter.
+def _check_same_cluster(chart: Chart, released: Entry, old_values: Mapping[str, Any] | None) -> tuple[Finding, ...]:
+    """Return a warning if the datacenter has changed, which suggests that the chart is for a different cluster.
 
-    The names of the values files say nothing: people rename them, and scripts write them into temporary folders.
+    The names of values files are no evidence: users rename them, and scripts write them to temporary directories.
     """
     old, new = (str(tree.at(values or {}, ("global", "datacenter")) or "") for values in (old_values, chart.values))
     if not old or old == new:
@@ -96,31 +97,33 @@ def _different_cluster(chart: Chart, released: Entry, old_values: Mapping[str, A
     return (finding,)
 
 
-def _change_list(changes: Iterable[Change] | None) -> Changes:
-    """The changes as text for Artifact Hub, without secrets."""
-    rows = [(change.what, _described(change)) for change in changes or () if change.weight != "stored"]
-    if len(rows) > _CHANGES:
-        rows = [*rows[:_CHANGES], ("changed", f"and {len(rows) - _CHANGES} more objects")]
+def _list_changes(changes: Iterable[Change] | None) -> Changes:
+    """Return changelog entries for Artifact Hub, without secrets."""
+    rows = [(change.what, _describe_change(change)) for change in changes or () if change.weight != "stored"]
+    if len(rows) > _MAX_CHANGES:
+        rows = [*rows[:_MAX_CHANGES], ("changed", f"and {len(rows) - _MAX_CHANGES} more objects")]
     return tuple(rows)
 
 
-def _described(change: Change) -> str:
-    fields = [changed for changed in change.fields if changed.weight == change.weight]
+def _describe_change(change: Change) -> str:
+    fields = [field for field in change.fields if field.weight == change.weight]
     if change.what != "changed" or not fields:
         return change.title
-    if change.weight == "spelling" and all("checksum" in str(changed.path[-1]) for changed in fields):
+    if change.weight == "spelling" and all("checksum" in str(field.path[-1]) for field in fields):
         return f"{change.title}: its pods restart with the new configuration"
     if change.weight == "spelling":
         return f"{change.title} has a different format and the same meaning"
-    parts = [_field(change, changed.path, changed.old, changed.new) for changed in fields[:_FIELDS]]
-    more = f" and {len(fields) - _FIELDS} more" if len(fields) > _FIELDS else ""
+    parts = [_describe_field(change, field.path, field.old, field.new) for field in fields[:_MAX_FIELDS]]
+    more = f" and {len(fields) - _MAX_FIELDS} more" if len(fields) > _MAX_FIELDS else ""
     return f"{change.title}: {', '.join(parts)}{more}"
 
 
-def _field(change: Change, path: Any, old: Any, new: Any) -> str:
+def _describe_field(change: Change, path: Any, old: Any, new: Any) -> str:
     name = dotted(path)
-    plain = (str, int, float, bool)
-    short = all(isinstance(side, plain) and len(str(side)) <= 40 and "\n" not in str(side) for side in (old, new))
-    if change.kind == "Secret" or not short or is_redacted(old) or is_redacted(new) or "checksum" in name:
+    scalar_types = (str, int, float, bool)
+    is_short = all(
+        isinstance(side, scalar_types) and len(str(side)) <= 40 and "\n" not in str(side) for side in (old, new)
+    )
+    if change.kind == "Secret" or not is_short or is_redacted(old) or is_redacted(new) or "checksum" in name:
         return name
     return f"{name} from {old} to {new}"

@@ -1,6 +1,6 @@
-"""Which version a chart gets: the newest one if nothing has changed, otherwise the next one.
+"""Choose a chart's version: the newest published one if nothing has changed, otherwise the next one.
 
-`chartgen.changes` says how important the changes are, and the semver library counts up.
+`chartgen.changes` determines the size of the bump, and the semver library applies it.
 """
 
 import os
@@ -30,19 +30,19 @@ Step: TypeAlias = Literal["major", "minor", "patch", "prerelease"]
 STEPS: tuple[Step, ...] = ("major", "minor", "patch", "prerelease")
 AUTO, FIRST = "auto", "0.1.0"
 # files of a chart that do not change what it installs; the last two are in charts of chartgen 0.1
-_DESCRIPTION = (
+_DESCRIPTIVE_FILES = (
     "Chart.yaml", "README.md", "LICENSE", ".helmignore", "values.schema.json", "frozen.json", "templates/zzz-frozen.yaml",
     "templates/NOTES.txt", "SHA256SUMS", "global.json", "templates/frozen.yaml",
 )  # fmt: skip
-# how often another build may take the chosen version first
-_TRIES = 20
+# attempts to publish, since concurrent builds may take the chosen version first
+_MAX_ATTEMPTS = 20
 
 
 class Decision(NamedTuple):
-    """A chart with its version, the previous version, the step between them, and the reason for the step.
+    """A chart with its chosen version, the previous version, the bump between them, and the reason for the bump.
 
-    `unchanged` is true if the newest version is the same chart. `released` is that version if only its description differs.
-    `warnings` are about the previous version and the running release.
+    `unchanged` is true if the newest published version is the same chart. `released` holds that version if only its
+    descriptive files differ. `warnings` concern the previous version and the running Helm release.
     """
 
     chart: Chart
@@ -56,24 +56,26 @@ class Decision(NamedTuple):
 
     @property
     def content(self) -> Content:
-        """The chart as it is written."""
+        """The chart content to write."""
         return self.released or self.chart.content
 
     def findings(self, selection: Selection) -> tuple[Finding, ...]:
-        """The findings about the chart, and the warnings that count."""
+        """Return the chart's findings, plus the warnings that the selection includes."""
         return (*self.chart.diagnostics, *filter(Selector(selection, ()).counts, self.warnings))
 
 
 class Outcome(NamedTuple):
-    """The decision about a version, and the chart in its folder."""
+    """A version decision and the location of the published chart."""
 
     decision: Decision
     published: Published
 
 
 class Summary(NamedTuple):
-    """What commands print about a chart that was built: `objects` has the kind, name and file of each object, `reason` says why
-    it is this step."""
+    """What commands print about a built chart.
+
+    `objects` holds the kind, name and file of each object. `reason` explains the version bump.
+    """
 
     name: str
     version: str
@@ -88,12 +90,12 @@ class Summary(NamedTuple):
 
     @property
     def target(self) -> Target:
-        """What the chart was built for."""
+        """The target that the chart was built for."""
         return self.next_step.target
 
 
 def summary(outcome: Outcome) -> Summary:
-    """What commands print about an outcome."""
+    """Summarize an outcome for printing."""
     decision, chart = outcome.decision, outcome.decision.chart
     return Summary(
         chart.name, chart.version, decision.previous, decision.step, chart.changes, chart.listed(), outcome.published,
@@ -111,20 +113,21 @@ def published(
     decision: Decision | None = None,
     pulled: Sequence[Entry] = (),
 ) -> Outcome:
-    """Writes a chart to a folder of charts. The version `auto` is the next one, by `step` or by what has changed.
-    `decision` is the result of `decided`, if it was called before. `pulled` are charts of a registry, as for `decided`.
+    """Write a chart to an output directory. The version `auto` is bumped by `step`, or according to the changes.
 
-    Raises Rejected if the version is invalid or is released with different content, or if the previous chart cannot be read;
-    FileExistsError if something else than a chart is in its place.
+    Pass `decision` if `decided` was already called. `pulled` are charts from a registry, as for `decided`.
+
+    Raise `Rejected` if the version is invalid or already published with different content, or if the previous chart
+    cannot be read. Raise `FileExistsError` if something other than a chart occupies the destination.
     """
-    for tried in range(_TRIES):
+    for attempt in range(_MAX_ATTEMPTS):
         decision = decision or decided(chart, directory, requested, step, pulled=pulled)
         try:
             return Outcome(decision, publish.publish(decision.content, directory, folder=folder))
         except Rejected as rejected:
             # another build has taken the version in the meantime
-            taken = [finding.code for finding in rejected.diagnostics] == ["version-published"]
-            if requested != AUTO or not taken or tried == _TRIES - 1:
+            is_taken = [finding.code for finding in rejected.diagnostics] == ["version-published"]
+            if requested != AUTO or not is_taken or attempt == _MAX_ATTEMPTS - 1:
                 raise
             decision = None
     raise AssertionError("the last try returns or raises")
@@ -138,21 +141,21 @@ def decided(
     folder_index: Index | None = None,
     pulled: Sequence[Entry] = (),
 ) -> Decision:
-    """The chart with the version that `published` writes. `folder_index` is the index of the folder, if it was read before.
+    """Choose the chart version that `published` will write. Pass `folder_index` if the index is already loaded.
 
-    `pulled` are the newest charts of a registry (`registry.pull_newest`), which the version `auto` follows, too.
+    `pulled` are the newest charts in a registry (`registry.pull_newest`), which the version `auto` also follows.
     """
     root = Path(directory)
     folder_index = released.released(root) if folder_index is None else folder_index
-    decision = _decided(chart, root, requested, step, folder_index, pulled)
+    decision = _choose_version(chart, root, requested, step, folder_index, pulled)
     versions = {entry["version"] for entry in (*folder_index.entries.get(chart.name, ()), *pulled)}
-    warnings, after = _after(decision.chart, root, is_first=versions <= {decision.chart.version})
-    return decision._replace(warnings=(*decision.warnings, *warnings), next_step=after)
+    warnings, next_step = _choose_next_step(decision.chart, root, is_first=versions <= {decision.chart.version})
+    return decision._replace(warnings=(*decision.warnings, *warnings), next_step=next_step)
 
 
-def _after(chart: Chart, root: Path, *, is_first: bool) -> tuple[tuple[Finding, ...], NextStep]:
-    """The next step after a build, with a warning if an upgrade of the running release does harm."""
-    # older versions of a chart do not say which of them runs, and Helm refuses an installation if the release exists
+def _choose_next_step(chart: Chart, root: Path, *, is_first: bool) -> tuple[tuple[Finding, ...], NextStep]:
+    """Return a warning if upgrading the running Helm release is harmful, and the step to suggest after the build."""
+    # earlier chart versions do not show which one is running, and Helm rejects installing an existing release
     step = NextStep("install" if is_first else "diff", chart.target, has_install_values=bool(chart.late))
     baseline = chart.done.baseline if chart.done is not None else None
     if baseline is None:
@@ -160,15 +163,15 @@ def _after(chart: Chart, root: Path, *, is_first: bool) -> tuple[tuple[Finding, 
     step = step._replace(action="diff")
     if not baseline.is_whole:
         return (), step
-    # few builds have a baseline
+    # imported lazily, since few builds have a baseline
     from chartgen.diff import upgrade
 
-    found = upgrade.from_baseline(baseline, chart)
-    if not found.harm:
-        return (), step._replace(action="upgrade") if found.is_simple else step
+    impact = upgrade.from_baseline(baseline, chart)
+    if not impact.harm:
+        return (), step._replace(action="upgrade") if impact.is_simple else step
     warning = Finding(
         "harmful-upgrade",
-        f"release {baseline.release} cannot simply be upgraded to this chart: {found.harm}",
+        f"release {baseline.release} cannot simply be upgraded to this chart: {impact.harm}",
         weight="unwise",
         hint=run(step.command(root / f"{chart.name}-{chart.version}.tgz", comment=False)).but(
             " says what to do before the upgrade"
@@ -177,7 +180,7 @@ def _after(chart: Chart, root: Path, *, is_first: bool) -> tuple[tuple[Finding, 
     return (warning,), step
 
 
-def _decided(
+def _choose_version(
     chart: Chart, root: Path, requested: str, step: Step | None, folder_index: Index, pulled: Sequence[Entry]
 ) -> Decision:
     if requested == AUTO:
@@ -187,58 +190,58 @@ def _decided(
             and own.get("digest") != entry["digest"]
             for entry in pulled
         )
-        return _next(chart, root, folder_index.with_entries(pulled), step, taken=taken)
-    version = _semantic(requested)
+        return _choose_auto_version(chart, root, folder_index.with_entries(pulled), step, taken=taken)
+    version = _parse_semver(requested)
     entry = folder_index.entry(chart.name, version)
     if entry is not None:
-        return Decision(_as_released(chart, entry))
-    before = compared_with(folder_index, chart.name, version)
-    if not before:
+        return Decision(_apply_published_metadata(chart, entry))
+    earlier = compared_with(folder_index, chart.name, version)
+    if not earlier:
         return Decision(chart._replace(version=version))
-    found = _compared(chart, root, before[0])
-    changed = chart._replace(version=version, changes=found.listed())
-    return Decision(changed, before[0]["version"], warnings=_list_warnings(found, before[0], version))
+    since = _compare_with_published(chart, root, earlier[0])
+    changed = chart._replace(version=version, changes=since.listed())
+    return Decision(changed, earlier[0]["version"], warnings=_list_warnings(since, earlier[0], version))
 
 
 def compared_with(folder_index: Index, name: str, requested: str = AUTO) -> list[Entry]:
-    """The index entries of the charts with which `decided` may compare a new one."""
+    """Return the index entries of the charts that `decided` may compare a new chart with."""
     entries = [entry for entry in folder_index.entries.get(name, ()) if index.parsed_if_any(entry["version"])]
     if requested == AUTO:
-        last = [entry for entry in entries if index.parsed(entry["version"]).prerelease is None]
-        return [*entries[:1], *last[:1]]
-    below = index.parsed_if_any(requested)
-    return [entry for entry in entries if below is not None and index.parsed(entry["version"]) < below][:1]
+        stable = [entry for entry in entries if index.parsed(entry["version"]).prerelease is None]
+        return [*entries[:1], *stable[:1]]
+    upper_bound = index.parsed_if_any(requested)
+    return [entry for entry in entries if upper_bound is not None and index.parsed(entry["version"]) < upper_bound][:1]
 
 
-def _next(chart: Chart, root: Path, folder_index: Index, step: Step | None, *, taken: bool) -> Decision:
-    """The next version, or the newest one if the chart is the same. If that one is `taken`, it is always the next."""
+def _choose_auto_version(chart: Chart, root: Path, folder_index: Index, step: Step | None, *, taken: bool) -> Decision:
+    """Choose the next version, or the newest if the chart is unchanged and that version is not `taken`."""
     entries = [entry for entry in folder_index.entries.get(chart.name, ()) if index.parsed_if_any(entry["version"])]
     if not entries:
-        return Decision(chart._replace(version=_first(step)), step=step)
+        return Decision(chart._replace(version=_choose_first_version(step)), step=step)
     newest = entries[0]
-    same = _as_released(chart, newest)
-    if step is None and not taken and same.digest == newest.get("digest"):
-        return Decision(same, newest["version"], unchanged=True)
-    found = _compared(chart, root, newest)
-    weight = step or found.step
-    if weight is None and not taken:
-        content = _content(root, newest)
-        if _without_description(content.files) == _without_description(same.files):
-            return Decision(same, newest["version"], unchanged=True, released=content)
-    weight = weight or "patch"
-    following = str(_following(entries, weight, step, chart, root))
-    changed = chart._replace(version=following, changes=found.listed())
+    as_newest = _apply_published_metadata(chart, newest)
+    if step is None and not taken and as_newest.digest == newest.get("digest"):
+        return Decision(as_newest, newest["version"], unchanged=True)
+    since = _compare_with_published(chart, root, newest)
+    bump = step or since.step
+    if bump is None and not taken:
+        content = _read_published_content(root, newest)
+        if _strip_descriptive_files(content.files) == _strip_descriptive_files(as_newest.files):
+            return Decision(as_newest, newest["version"], unchanged=True, released=content)
+    bump = bump or "patch"
+    next_version = str(_bump_version(entries, bump, step, chart, root))
+    changed = chart._replace(version=next_version, changes=since.listed())
     return Decision(
         changed,
         newest["version"],
-        weight,
-        "" if step else found.reason,
-        warnings=_list_warnings(found, newest, following),
+        bump,
+        "" if step else since.reason,
+        warnings=_list_warnings(since, newest, next_version),
     )
 
 
 def _list_warnings(since: "Since", previous: Entry, version: str) -> tuple[Finding, ...]:
-    """Return the warnings about the previous chart, and one if --version or --bump hides a change of Consul version."""
+    """Return the warnings about the previous chart, plus one if --version or --bump hides a Consul version change."""
     old, new = index.parsed(previous["version"]), index.parsed(version)
     # all prereleases of 2.0.0 belong to one major version, which is not published yet
     is_major = new.major > old.major or (old.prerelease is not None and (old.minor, old.patch) == (0, 0))
@@ -248,47 +251,47 @@ def _list_warnings(since: "Since", previous: Entry, version: str) -> tuple[Findi
     return (*since.warnings, Finding("consul-change-not-major", message))
 
 
-def _first(step: Step | None) -> str:
+def _choose_first_version(step: Step | None) -> str:
     if step is None:
         return FIRST
     return str(Version(0).next_version(step, "rc"))
 
 
-def _following(entries: list[Entry], weight: Step, step: Step | None, chart: Chart, root: Path) -> Version:
-    """The version after the newest.
+def _bump_version(entries: list[Entry], weight: Step, step: Step | None, chart: Chart, root: Path) -> Version:
+    """Return the version after the newest one.
 
-    After a pre-release comes the next pre-release. Its number grows if there are more important changes since the last
-    release. `step` ends the pre-releases.
+    A prerelease stays one unless `step` is given. Its base version rises if the changes since the last stable version
+    need a larger bump.
     """
     newest = index.parsed(entries[0]["version"])
     if step is not None or newest.prerelease is None:
         return newest.next_version(weight, "rc")
-    last = next((version for version in entries if index.parsed(version["version"]).prerelease is None), None)
-    if last is None:
+    last_stable = next((entry for entry in entries if index.parsed(entry["version"]).prerelease is None), None)
+    if last_stable is None:
         return newest.bump_prerelease()
-    since = _compared(chart, root, last)
-    needed = index.parsed(last["version"]).next_version(since.step or "patch")
+    since = _compare_with_published(chart, root, last_stable)
+    needed = index.parsed(last_stable["version"]).next_version(since.step or "patch")
     return newest.bump_prerelease() if newest.finalize_version() >= needed else needed.replace(prerelease="rc.1")
 
 
-def _semantic(text: str) -> str:
-    """The semantic version in a text. Raises Rejected if there is none."""
+def _parse_semver(text: str) -> str:
+    """Parse and normalize a semantic version. Raise `Rejected` if it is invalid."""
     if version := index.parsed_if_any(text):
         return str(version)
     expected = "auto, or a version such as 1.4.0 or 2.0.0-rc.1"
     return reject("bad-version", "a chart needs a semantic version", "--version", found=text, expected=expected)
 
 
-def _archive(root: Path, entry: Entry) -> Path:
-    """The archive of a released chart, or a folder with the same content.
+def _find_published_chart(root: Path, entry: Entry) -> Path:
+    """Return the archive of a published chart, or a directory with the same content.
 
-    Raises Rejected if there is no archive, and no folder with the released content.
+    Raise `Rejected` if neither exists.
     """
     name, version = str(entry["name"]), str(entry["version"])
     urls = [str(url) for url in entry.get("urls") or ()]
-    # a pulled chart is in a different folder
-    named = [Path(os.path.normpath(root / url)) for url in urls]
-    archives = [path for path in (*named, root / f"{name}-{version}.tgz") if path.is_file()]
+    # a pulled chart is in a different directory
+    url_paths = [Path(os.path.normpath(root / url)) for url in urls]
+    archives = [path for path in (*url_paths, root / f"{name}-{version}.tgz") if path.is_file()]
     renamed = [root / url.rpartition("/")[2] for url in urls]
     for path in (*archives, root / name / version, root / name, *renamed):
         is_chart = path.is_file() or (path / "Chart.yaml").is_file()
@@ -303,35 +306,35 @@ def _archive(root: Path, entry: Entry) -> Path:
     )
 
 
-def _compared(chart: Chart, root: Path, entry: Entry) -> "Since":
-    """The changes since a released chart."""
-    # the first version of a chart has nothing to compare with
+def _compare_with_published(chart: Chart, root: Path, entry: Entry) -> "Since":
+    """Return the changes since a published chart version."""
+    # imported lazily, since the first version of a chart has nothing to compare with
     from chartgen.publishing import since
 
-    return since.compared(chart, str(_archive(root, entry)), entry)
+    return since.compared(chart, str(_find_published_chart(root, entry)), entry)
 
 
-def _content(root: Path, entry: Entry) -> Content:
-    """A released chart as it was written."""
-    path = _archive(root, entry)
+def _read_published_content(root: Path, entry: Entry) -> Content:
+    """Read a published chart as it was written."""
+    path = _find_published_chart(root, entry)
     files = {name: data.decode(errors="replace") for name, data in sorted(existing.files(path).items())}
-    about = source.read_text(files["Chart.yaml"].encode(), f"{path}/Chart.yaml").data
+    chart_yaml = source.read_text(files["Chart.yaml"].encode(), f"{path}/Chart.yaml").data
     archive = path.read_bytes() if path.is_file() else tgz(entry["name"], files)
-    return Content(entry["name"], entry["version"], files, about, archive, str(entry["digest"]))
+    return Content(entry["name"], entry["version"], files, chart_yaml, archive, str(entry["digest"]))
 
 
-def _without_description(files: Mapping[str, str]) -> dict[str, Any]:
-    """The files that say what is installed. The others describe it, and each version of chartgen may write them differently.
+def _strip_descriptive_files(files: Mapping[str, str]) -> dict[str, Any]:
+    """Keep only the files that determine what is installed. The others may differ between chartgen versions.
 
-    Of the values, only those that differ from the defaults count: a new version of chartgen has new settings.
+    values.yaml is reduced to its non-default values, because new versions of chartgen add values.
     """
-    installed: dict[str, Any] = {name: text for name, text in files.items() if name not in _DESCRIPTION}
+    installed: dict[str, Any] = {name: text for name, text in files.items() if name not in _DESCRIPTIVE_FILES}
     values = source.read_text(files["values.yaml"].encode(), "values.yaml").data
     return {**installed, "values.yaml": metadata.own(values)}
 
 
-def _as_released(chart: Chart, entry: Entry) -> Chart:
-    """The chart with the version, the list of changes and the names of files that a released chart has."""
+def _apply_published_metadata(chart: Chart, entry: Entry) -> Chart:
+    """Return the chart with the version, changelog and values file names of a published chart."""
     annotations = entry.get("annotations") or {}
     return chart._replace(
         version=entry["version"],
