@@ -1,1 +1,1 @@
-"""Generates committed files: the schema, pages in `docs/`, expanded CRDs. These tools are not part of the package."""
+"""Generators for committed files: the schema, pages in `docs/` and expanded CRDs. They are not part of the package."""

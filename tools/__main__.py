@@ -1,4 +1,4 @@
-"""Generates all committed files that are derived from others, or checks them: `python -m tools [--check]`."""
+"""Generate all committed files that are derived from others, or check them: `python -m tools [--check]`."""
 
 import subprocess
 import sys
@@ -39,18 +39,18 @@ GENERATORS: tuple[Generator, ...] = (
 )
 CHARTS = "charts"
 EXAMPLE = "consul-quickstart"
-# folders with only generated files; all other files in them are deleted
+# directories that hold only generated files; any other file in them is deleted
 GENERATED_FOLDERS = ("docs/rules", "templates/crds/_expanded", f"{CHARTS}/{EXAMPLE}/0.1.0")
 _QUICKSTART = paths.ROOT / "examples" / "quickstart.yaml"
 
 
 def main(arguments: list[str]) -> int:
-    """Updates outdated files. With `--check`, only lists them, and returns 1 if there are any.
+    """Update outdated files. With `--check`, only list them, and return 1 if there are any.
 
-    Lists mistakes in the sources instead, and returns 1, if there are some.
+    If the source files have errors, print those instead and return 1.
     """
-    if wrong := mistakes.found():
-        print(*wrong, sep="\n", file=sys.stderr)
+    if errors := mistakes.found():
+        print(*errors, sep="\n", file=sys.stderr)
         return 1
     check = "--check" in arguments
     stale = []
@@ -59,17 +59,17 @@ def main(arguments: list[str]) -> int:
     for generate in generators:
         files = generate()
         generated |= files.keys()
-        stale += _updated(files, check)
-    stale += _surplus(generated, check)
+        stale += _update_files(files, check)
+    stale += _remove_obsolete_files(generated, check)
     for name in stale:
         print(f"{name} is outdated: run `make generate`" if check else name, file=sys.stderr)
     return int(check and bool(stale))
 
 
-def _updated(wanted: Mapping[str, str | bytes], check: bool) -> list[str]:
-    """The names of the outdated files. Writes them unless it is only a check."""
+def _update_files(files: Mapping[str, str | bytes], check: bool) -> list[str]:
+    """Return the names of the outdated files, and rewrite them unless `check` is true."""
     stale = []
-    for name, text in wanted.items():
+    for name, text in files.items():
         path, content = paths.ROOT / name, text.encode() if isinstance(text, str) else text
         if path.is_file() and path.read_bytes() == content:
             continue
@@ -80,31 +80,43 @@ def _updated(wanted: Mapping[str, str | bytes], check: bool) -> list[str]:
     return stale
 
 
-def _surplus(generated: set[str], check: bool) -> list[str]:
-    """The names of files that are no longer generated. Deletes them unless it is only a check."""
-    found = [
+def _remove_obsolete_files(generated: set[str], check: bool) -> list[str]:
+    """Return the names of files that are no longer generated, and delete them unless `check` is true."""
+    obsolete = [
         path
-        for folder in GENERATED_FOLDERS
-        for path in (paths.ROOT / folder).rglob("*")
+        for directory in GENERATED_FOLDERS
+        for path in (paths.ROOT / directory).rglob("*")
         if path.is_file() and path.relative_to(paths.ROOT).as_posix() not in generated
     ]
     if not check:
-        for path in found:
+        for path in obsolete:
             path.unlink()
-    return [path.relative_to(paths.ROOT).as_posix() for path in found]
+    return [path.relative_to(paths.ROOT).as_posix() for path in obsolete]
 
 
 def _quickstart() -> Mapping[str, bytes]:
-    """The chart of the quickstart, as a folder and as an archive. A new process builds it, because the generated files have changed.
+    """Build the quickstart chart and return its files, both unpacked and as an archive.
 
-    The index is not committed, because users build their own charts into the same folder.
+    The build runs in a new process, because the generated files have changed. The index is not committed, because users
+    build their own charts into the same directory.
     """
-    with tempfile.TemporaryDirectory() as folder:
-        command = [sys.executable, "-m", "chartgen", "build", "-f", str(_QUICKSTART), "--name", EXAMPLE, "-o", folder]
+    with tempfile.TemporaryDirectory() as directory:
+        command = [
+            sys.executable,
+            "-m",
+            "chartgen",
+            "build",
+            "-f",
+            str(_QUICKSTART),
+            "--name",
+            EXAMPLE,
+            "-o",
+            directory,
+        ]
         subprocess.run([*command, "--quiet"], check=True, stdout=subprocess.DEVNULL)
         return {
-            f"{CHARTS}/{path.relative_to(folder).as_posix()}": path.read_bytes()
-            for path in sorted(Path(folder).rglob("*"))
+            f"{CHARTS}/{path.relative_to(directory).as_posix()}": path.read_bytes()
+            for path in sorted(Path(directory).rglob("*"))
             if path.is_file() and path.name != index.FILE
         }
 

@@ -1,4 +1,4 @@
-"""Converts the table of Consul's agent options (`schema/_agent.yaml`) to definitions in the schema of the values."""
+"""Convert the table of Consul agent options (`schema/_agent.yaml`) to definitions in the values schema."""
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple
@@ -12,7 +12,7 @@ _KINDS: Mapping[str, Node] = {
     "int": {"type": ["integer", "null"]},
     "number": {"type": ["number", "null"]},
     "text": {"type": ["string", "null"]},
-    # the agent refuses empty text
+    # the agent rejects an empty string
     "duration": {"allOf": [{"$ref": "#/$defs/duration"}], "minLength": 1},
     "texts": {"type": ["array", "null"], "items": {"type": "string"}},
     "list": {"type": ["array", "null"]},
@@ -22,7 +22,10 @@ _KINDS: Mapping[str, Node] = {
 
 
 class Option(NamedTuple):
-    """A line of the table. `gone` is the successor of a deprecated option, "" if it has none, and None if not deprecated."""
+    """A row of the table.
+
+    `gone` is the replacement for a deprecated option, "" if it has none, and None if the option is not deprecated.
+    """
 
     kind: str
     since: str = ""
@@ -30,54 +33,54 @@ class Option(NamedTuple):
 
     @classmethod
     def read(cls, line: str) -> "Option":
-        """Parses a line. Raises ValueError for an unknown remark."""
-        kind, *remarks = line.split(", ")
-        found = cls(kind)
-        for remark in remarks:
-            word, _, rest = remark.partition(" ")
-            if word == "since":
-                found = found._replace(since=rest)
-            elif word == "gone":
-                found = found._replace(gone=rest.removeprefix("to "))
+        """Parse a row. Raise `ValueError` for an annotation other than `since` and `gone`."""
+        kind, *annotations = line.split(", ")
+        option = cls(kind)
+        for annotation in annotations:
+            keyword, _, argument = annotation.partition(" ")
+            if keyword == "since":
+                option = option._replace(since=argument)
+            elif keyword == "gone":
+                option = option._replace(gone=argument.removeprefix("to "))
             else:
-                raise ValueError(f"{line}: {remark} is neither `since` nor `gone`")
-        return found
+                raise ValueError(f"{line}: {annotation} is neither `since` nor `gone`")
+        return option
 
 
 def of_release(options: Mapping[str, Any], release: str) -> dict[str, Any]:
-    """The options of the agents in a release such as `2.0`."""
-    found: dict[str, Any] = {}
+    """Return the agent options that exist in a Consul version such as `2.0`."""
+    available: dict[str, Any] = {}
     for key, kind in options.items():
         if isinstance(kind, dict):
-            below = of_release(kind, release)
-            if below:
-                found[key] = below
+            nested = of_release(kind, release)
+            if nested:
+                available[key] = nested
         elif _number(Option.read(kind).since) <= _number(release):
-            found[key] = kind
-    return found
+            available[key] = kind
+    return available
 
 
-def _number(release: str) -> tuple[int, ...]:
-    return tuple(int(part) for part in release.split(".") if part)
+def _number(version: str) -> tuple[int, ...]:
+    return tuple(int(part) for part in version.split(".") if part)
 
 
-def _node(kind: str) -> Node:
-    """The schema for a kind of value. Raises KeyError for an unknown kind."""
+def _build_node(kind: str) -> Node:
+    """Return the schema for a kind of value. Raise `KeyError` for an unknown kind."""
     if kind.startswith("map of "):
-        return {**_KINDS["map"], "additionalProperties": _node(kind.removeprefix("map of "))}
+        return {**_KINDS["map"], "additionalProperties": _build_node(kind.removeprefix("map of "))}
     return dict(_KINDS[kind])
 
 
 def definitions(options: Mapping[str, Any]) -> dict[str, Node]:
-    """A definition for the whole configuration (`agent`), and one for each section of it (`agent.acl.tokens`).
+    """Return schema definitions for the whole configuration (`agent`) and for each section (`agent.acl.tokens`).
 
-    Raises KeyError for an unknown kind of value.
+    Raise `KeyError` for an unknown kind of value.
     """
-    found: dict[str, Node] = {}
+    schemas: dict[str, Node] = {}
 
-    def section(name: str, keys: Mapping[str, Any]) -> Node:
-        properties = {key: option(f"{name}.{key}", kind) for key, kind in keys.items()}
-        found[name] = {
+    def define_section(name: str, keys: Mapping[str, Any]) -> Node:
+        properties = {key: build_option(f"{name}.{key}", kind) for key, kind in keys.items()}
+        schemas[name] = {
             "type": ["object", "array", "null"],
             "properties": properties,
             "additionalProperties": False,
@@ -85,34 +88,34 @@ def definitions(options: Mapping[str, Any]) -> dict[str, Node]:
         }
         return {"$ref": f"#/$defs/{name}"}
 
-    def option(name: str, line: Any) -> Node:
+    def build_option(name: str, line: Any) -> Node:
         if isinstance(line, dict):
-            return section(name, line)
+            return define_section(name, line)
         parsed = Option.read(line)
         if parsed.gone is None:
-            return _node(parsed.kind)
+            return _build_node(parsed.kind)
         advice = f"use {parsed.gone}" if parsed.gone else "remove it"
-        return {**_node(parsed.kind), "deprecated": True, "deprecationMessage": advice}
+        return {**_build_node(parsed.kind), "deprecated": True, "deprecationMessage": advice}
 
-    section("agent", options)
-    # the whole configuration may also be text
-    found["agent"] = {**found["agent"], "type": ["object", "string"]}
-    del found["agent"]["items"]
-    return found
+    define_section("agent", options)
+    # the whole configuration may also be a string
+    schemas["agent"] = {**schemas["agent"], "type": ["object", "string"]}
+    del schemas["agent"]["items"]
+    return schemas
 
 
 def renamed(options: Mapping[str, Any]) -> dict[str, str]:
-    """The successor of each deprecated option; "" if it has none."""
-    found: dict[str, str] = {}
+    """Map each deprecated option to its replacement, or to "" if it has none."""
+    replacements: dict[str, str] = {}
 
     def walk(keys: Mapping[str, Any], path: str) -> None:
         for key, line in keys.items():
             if isinstance(line, dict):
                 walk(line, f"{path}{key}.")
             else:
-                gone = Option.read(line).gone
-                if gone is not None:
-                    found[path + key] = gone
+                replacement = Option.read(line).gone
+                if replacement is not None:
+                    replacements[path + key] = replacement
 
     walk(options, "")
-    return found
+    return replacements

@@ -1,11 +1,12 @@
 """Record the keys and defaults of official charts: `python -m tools.chart_versions DIRECTORY`.
 
 DIRECTORY holds charts as `helm pull` leaves them, as archives or unpacked. Their versions are added to
-`schema/chart_versions.json`, or replaced in it. Delete that file first to regenerate it from DIRECTORY alone. It has three keys:
+`schema/chart_versions.json`, or replaced in it. Delete that file first to regenerate it from DIRECTORY alone. It has
+three keys:
 
 - `consul`: the Consul version of each chart version, lowest chart version first.
-- `from_schema`: the versions that stand in for a Consul version whose official chart has not been recorded. `make generate`
-  derives them from chartgen's schema.
+- `from_schema`: the versions that stand in for a Consul version whose official chart has not been recorded. `make
+  generate` derives them from chartgen's schema.
 - `defaults`: for each dotted key, rows of `[first version, last version, default]`. A map's default is `{}`.
 """
 
@@ -124,7 +125,7 @@ def format_table(official: Iterable[ChartFacts]) -> str:
 
 def _find_rows(name: str, charts: Iterable[ChartFacts]) -> Iterator[tuple[str, str, Any]]:
     """Yield one row for each run of consecutive versions in which a key has the same default."""
-    # repr() tells true from 1, and an absent key from null
+    # repr() distinguishes true from 1, and an absent key from null
     for _, group in groupby(charts, lambda chart: name in chart.defaults and repr(chart.defaults[name])):
         run = [*group]
         if name in run[0].defaults:

@@ -1,4 +1,4 @@
-"""Expands `templates/crds/<kind>.yaml` into the definitions that builds read."""
+"""Expand `templates/crds/<kind>.yaml` into the CRDs that builds read."""
 
 import json
 from pathlib import Path
@@ -9,32 +9,34 @@ from tools.crd_notation import Definition, NotationError, load
 
 
 def sources() -> list[Path]:
-    """The files with field lists, one for each kind."""
-    others = ("_shared.yaml", "component.yaml")
-    return sorted(path for path in crds.SOURCES.glob("*.yaml") if path.name not in others)
+    """Return the source files in compact notation, one per kind."""
+    excluded = ("_shared.yaml", "component.yaml")
+    return sorted(path for path in crds.SOURCES.glob("*.yaml") if path.name not in excluded)
 
 
 def definitions(release: str) -> list[Definition]:
-    """All definitions of a release of Consul, sorted by file name."""
-    found = [definition for source in sources() for definition in load(source, release)]
-    return sorted(found, key=lambda definition: definition.file)
+    """Return all CRDs of a Consul version, sorted by file name."""
+    loaded = [definition for source in sources() for definition in load(source, release)]
+    return sorted(loaded, key=lambda definition: definition.file)
 
 
 def expansion() -> dict[str, str]:
-    """The files of `_expanded/`: path → text. Raises NotationError for an invalid list.
+    """Return the content of each file in `_expanded/`, by path. Raise `NotationError` for an invalid source file.
 
-    Each release has a folder with an index of its definitions and the texts that differ from those before.
+    Each Consul version has a directory with an index of its CRDs, and with the CRDs that differ from earlier versions.
     """
     files: dict[str, str] = {}
     for release in releases.all_releases():
         index = []
         for definition in definitions(release):
             text = _text(definition)
-            same = (before for before in releases.all_releases() if files.get(f"{before}/{definition.file}") == text)
-            folder = next(same, release)
-            files[f"{folder}/{definition.file}"] = text
+            identical = (
+                earlier for earlier in releases.all_releases() if files.get(f"{earlier}/{definition.file}") == text
+            )
+            directory = next(identical, release)
+            files[f"{directory}/{definition.file}"] = text
             entry = {
-                "folder": folder,
+                "folder": directory,
                 "file": definition.file,
                 "name": definition.name,
                 "kind": definition.kind,
@@ -47,7 +49,7 @@ def expansion() -> dict[str, str]:
 
 
 def _text(definition: Definition) -> str:
-    """The text of a definition. Raises NotationError if its condition is unknown, or if Helm would change the text."""
+    """Render a CRD. Raise `NotationError` if its condition is unknown or Helm would read part of it as a template."""
     conditions = next(component.conditions for component in components.shipped() if component.name == crds.SOURCES.name)
     if definition.when not in conditions:
         raise NotationError(f"{definition.file}: there is no condition “{definition.when}”")
@@ -58,5 +60,5 @@ def _text(definition: Definition) -> str:
 
 
 def outputs() -> dict[str, str]:
-    """The text of each derived file, by its path below the root of the project."""
+    """Return the content of each generated file, by its path relative to the project root."""
     return {f"templates/crds/_expanded/{name}": text for name, text in expansion().items()}

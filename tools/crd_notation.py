@@ -1,4 +1,4 @@
-"""The notation of `templates/crds/*.yaml`: field lists in, CustomResourceDefinitions out (`docs/crds.md`)."""
+"""Parse the compact field lists in `templates/crds/*.yaml` into CustomResourceDefinitions (see `docs/crds.md`)."""
 
 import copy
 import json
@@ -17,7 +17,7 @@ Schema = dict[str, Any]
 
 
 class NotationError(ValueError):
-    """A compact file that cannot be read; the message names file, line and what is wrong there."""
+    """An error in a compact CRD file. The message gives the problem and, where known, the file and line."""
 
 
 _SCALARS: dict[str, Schema] = {
@@ -59,7 +59,7 @@ _ORDER = {key: place for place, key in enumerate(_KEYS.split())}
 
 @dataclass(frozen=True, slots=True)
 class _Line:
-    """One line of a field list with the lines that are indented below it."""
+    """One line of a field list, with the lines indented below it. `where` is its location."""
 
     where: str
     text: str
@@ -67,7 +67,7 @@ class _Line:
 
 
 class _Scope:
-    """What a line may refer to: defaults and types; types are expanded where they are used."""
+    """The named types and defaults that a line may refer to. Types are expanded where they are used."""
 
     def __init__(self, types: tuple[_Line, ...], defaults: Mapping[str, Any]) -> None:
         self.lines = {line.text.split()[0]: line for line in types}
@@ -77,19 +77,20 @@ class _Scope:
         self.defaults = defaults
         self.open: list[str] = []
 
-    def schema(self, name: str, where: str) -> Schema:
+    def schema(self, name: str, location: str) -> Schema:
+        """Expand a named type. Raise `NotationError` if it is unknown or recursive."""
         if name in self.open:
-            raise NotationError(f"{where}: type {name} contains itself")
+            raise NotationError(f"{location}: type {name} contains itself")
         if name not in self.lines:
-            raise NotationError(f"{where}: there is no type {name}")
+            raise NotationError(f"{location}: there is no type {name}")
         self.open.append(name)
-        _, _, schema = _field(self.lines[name], self)
+        _, _, schema = _parse_field(self.lines[name], self)
         self.open.pop()
         return schema
 
 
-class _Reader:
-    """Reads the part of a line behind the field's name, from left to right."""
+class _TypeParser:
+    """A left-to-right parser for the part of a line after the field name. `place` is the current offset."""
 
     def __init__(self, text: str, where: str, scope: _Scope) -> None:
         self.text, self.where, self.scope = text, where, scope
@@ -99,16 +100,19 @@ class _Reader:
         return NotationError(f"{self.where}: {wrong} in “{self.text.strip()}”")
 
     def take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
-        found = pattern.match(self.text, self.place)
-        if found:
-            self.place = found.end()
-        return found
+        """Match a pattern at the current offset, and consume it if it matches."""
+        match = pattern.match(self.text, self.place)
+        if match:
+            self.place = match.end()
+        return match
 
     def blank(self) -> None:
+        """Skip spaces."""
         while self.text[self.place : self.place + 1] == " ":
             self.place += 1
 
     def ends(self, closing: str) -> bool:
+        """Return whether the type ends here: at `closing`, which is consumed, or else at a description or line end."""
         self.blank()
         if self.place >= len(self.text) and not closing:
             return True
@@ -118,7 +122,7 @@ class _Reader:
         return self.text.startswith("# ", self.place) and not closing
 
     def schema(self, closing: str = "") -> Schema:
-        """A type and what narrows it, up to `closing` (or the description, or the end)."""
+        """Parse a type and its constraints, up to `closing`, the description or the end of the line."""
         self.blank()
         opening = self.text[self.place : self.place + 1]
         if opening == "[":
@@ -138,16 +142,17 @@ class _Reader:
         return schema
 
     def named(self, word: str) -> Schema:
+        """Return the schema for an enum, a scalar type or a named type."""
         if "|" in word or word.startswith('"'):
-            choices = [_bare(choice) for choice in re.findall(r'"[^"]*"|[^|"]+', word)]
-            numeric = all(type(choice) is int for choice in choices)
-            return {"type": "integer" if numeric else "string", "enum": choices}
+            choices = [_parse_literal(choice) for choice in re.findall(r'"[^"]*"|[^|"]+', word)]
+            is_numeric = all(type(choice) is int for choice in choices)
+            return {"type": "integer" if is_numeric else "string", "enum": choices}
         if word in _SCALARS:
             return copy.deepcopy(_SCALARS[word])
         return self.scope.schema(word, self.where)
 
     def narrow(self, schema: Schema) -> None:
-        """One limit, pattern, default or flag."""
+        """Parse one range, pattern, default or flag, and add it to `schema`."""
         kind = schema.get("type", "")
         if self.text.startswith("= ", self.place):
             self.place += 2
@@ -161,12 +166,15 @@ class _Reader:
         elif pattern := self.take(_PATTERN):
             schema["pattern"] = pattern[1]
         elif flag := self.take(_FLAGS):
-            schema |= _flag(flag[0], kind)
+            schema |= _translate_flag(flag[0], kind)
         else:
             raise self.fail(f"“{self.text[self.place :].split()[0]}” is not understood")
 
     def value(self) -> Any:
-        """A default: JSON, a bare word, or `$name`: `$group` is the API group, others are in the file."""
+        """Parse a default: JSON, a bare word, or `$name`.
+
+        `$group` is the API group. Other names refer to the file's `defaults`.
+        """
         rest = self.text[self.place :]
         if rest[:1] in '{["':
             value, length = json.JSONDecoder().raw_decode(rest)
@@ -176,18 +184,18 @@ class _Reader:
         if not word:
             raise self.fail("no default behind =")
         if not word[0].startswith("$"):
-            return _bare(word[0])
+            return _parse_literal(word[0])
         if word[0][1:] not in self.scope.defaults:
             raise self.fail(f"there is no default {word[0]}")
         return copy.deepcopy(self.scope.defaults[word[0][1:]])
 
 
-def _bare(word: str) -> Any:
-    """`true`, `12`, `"a b"` as JSON has them; any other word is a string."""
+def _parse_literal(word: str) -> Any:
+    """Parse a boolean, number or quoted string as JSON. Return any other word as a string."""
     return json.loads(word) if re.fullmatch(r'true|false|-?\d+(\.\d+)?|".*"', word) else word
 
 
-def _flag(flag: str, kind: str) -> Schema:
+def _translate_flag(flag: str, kind: str) -> Schema:
     if flag == "open":
         return {"x-kubernetes-preserve-unknown-fields": True}
     if flag == "nullable":
@@ -199,121 +207,121 @@ def _flag(flag: str, kind: str) -> Schema:
     return {"x-kubernetes-list-type" if kind == "array" else "x-kubernetes-map-type": flag}
 
 
-def _lines(block: str, name: str, first: int = 1) -> tuple[_Line, ...]:
-    """An indented block, whose first line is line `first` of the file, as a tree; two spaces a level."""
+def _parse_lines(block: str, name: str, first_line_number: int = 1) -> tuple[_Line, ...]:
+    """Parse an indented block into a tree, with two spaces per level."""
     rows = [
         (len(row) - len(row.lstrip(" ")), row.strip(), f"{name}:{number}")
-        for number, row in enumerate(block.splitlines(), first)
+        for number, row in enumerate(block.splitlines(), first_line_number)
         if row.strip() and not row.lstrip().startswith("# ")
     ]
 
-    def level(start: int, end: int, indent: int) -> Iterator[_Line]:
-        heads = [place for place in range(start, end) if rows[place][0] == indent]
+    def parse_level(start: int, end: int, indent: int) -> Iterator[_Line]:
+        heads = [position for position in range(start, end) if rows[position][0] == indent]
         if start == end:
             return
         if not heads or heads[0] != start:
             raise NotationError(f"{rows[start][2]}: indented by {rows[start][0]} instead of {indent}")
-        for place, after in zip(heads, [*heads[1:], end], strict=True):
-            yield _Line(rows[place][2], rows[place][1], tuple(level(place + 1, after, indent + 2)))
+        for position, next_head in zip(heads, [*heads[1:], end], strict=True):
+            yield _Line(rows[position][2], rows[position][1], tuple(parse_level(position + 1, next_head, indent + 2)))
 
-    return tuple(level(0, len(rows), 0))
+    return tuple(parse_level(0, len(rows), 0))
 
 
-def _lines_of(lines: Sequence[_Line], release: str, version: str) -> tuple[_Line, ...]:
-    """The lines that count for a release of Consul and a version of the kind, by the markers behind their names."""
-    found = []
+def _filter_lines(lines: Sequence[_Line], release: str, version: str) -> tuple[_Line, ...]:
+    """Keep the lines whose markers (`since`, `until`, `in`) allow the given Consul version and API version."""
+    kept = []
     for line in lines:
-        name = _NAME.match(line.text)
-        markers = dict(marker.split(":") for marker in name[3].split()) if name else {}
-        if markers.get("in", version) == version and _is_in(release, markers, line.where):
-            found.append(replace(line, children=_lines_of(line.children, release, version)))
-    return tuple(found)
+        name_match = _NAME.match(line.text)
+        markers = dict(marker.split(":") for marker in name_match[3].split()) if name_match else {}
+        if markers.get("in", version) == version and _is_in_range(release, markers, line.where):
+            kept.append(replace(line, children=_filter_lines(line.children, release, version)))
+    return tuple(kept)
 
 
-def _is_in(release: str, markers: Mapping[str, Any], where: str) -> bool:
-    """Whether `release` is neither before `since` nor after `until`."""
+def _is_in_range(release: str, markers: Mapping[str, Any], location: str) -> bool:
+    """Return whether the Consul version `release` is between the `since` and `until` markers, inclusive."""
     known = list(releases.all_releases())
     since, until = markers.get("since", known[0]), markers.get("until", known[-1])
-    for named in (since, until):
-        if named not in known:
-            raise NotationError(f"{where}: {json.dumps(named)} is no release; there are {json.dumps(known)}")
+    for bound in (since, until):
+        if bound not in known:
+            raise NotationError(f"{location}: {json.dumps(bound)} is no release; there are {json.dumps(known)}")
     return known.index(since) <= known.index(release) <= known.index(until)
 
 
-def _field(line: _Line, scope: _Scope) -> tuple[str, bool, Schema]:
-    """(name, required, schema) of a line and what is below it."""
+def _parse_field(line: _Line, scope: _Scope) -> tuple[str, bool, Schema]:
+    """Parse a line and its children. Return the field's name, whether it is required, and its schema."""
     head = _NAME.match(line.text)
     if not head:
         raise NotationError(f"{line.where}: no field name in “{line.text}”")
-    reader = _Reader(line.text, line.where, scope)
-    reader.place = head.end()
-    schema = reader.schema()
-    if reader.text.startswith("# ", reader.place):
-        schema["description"] = reader.text[reader.place + 2 :].strip()
+    parser = _TypeParser(line.text, line.where, scope)
+    parser.place = head.end()
+    schema = parser.schema()
+    if parser.text.startswith("# ", parser.place):
+        schema["description"] = parser.text[parser.place + 2 :].strip()
     fields = [child for child in line.children if not child.text.startswith(("rule: ", "oneOf: "))]
-    rules = [_rule(child) for child in line.children if child.text.startswith("rule: ")]
+    rules = [_parse_rule(child) for child in line.children if child.text.startswith("rule: ")]
     if rules:
         schema["x-kubernetes-validations"] = rules
     for child in line.children:
         if child.text.startswith("oneOf: "):
-            schema["oneOf"] = _one_of(child)
+            schema["oneOf"] = _parse_one_of(child)
     if fields:
-        inner = _innermost(schema)
+        inner = _find_innermost_schema(schema)
         if inner.get("type") != "object":
             raise NotationError(f"{line.where}: {head[1]} is no object and has fields below it")
-        added = _properties(fields, scope)
+        added = _parse_properties(fields, scope)
         inner["properties"] = inner.get("properties", {}) | added["properties"]
         if required := [*inner.get("required", []), *added.get("required", [])]:
             inner["required"] = list(dict.fromkeys(required))
     return head[1], bool(head[2]), schema
 
 
-def _innermost(schema: Schema) -> Schema:
-    """What the fields below `[object]` or `{object}` belong to: the object inside."""
+def _find_innermost_schema(schema: Schema) -> Schema:
+    """Unwrap `[object]` and `{object}` to the inner object, which the nested fields belong to."""
     while inner := schema.get("items") or schema.get("additionalProperties"):
         schema = inner
     return schema
 
 
-def _properties(lines: Sequence[_Line], scope: _Scope) -> Schema:
+def _parse_properties(lines: Sequence[_Line], scope: _Scope) -> Schema:
     properties: Schema = {}
     required = []
     for line in lines:
-        name, needed, schema = _field(line, scope)
+        name, is_required, schema = _parse_field(line, scope)
         if name in properties:
             raise NotationError(f"{line.where}: {name} is there twice")
         properties[name] = schema
-        if needed:
+        if is_required:
             required.append(name)
     return {"properties": properties} | ({"required": required} if required else {})
 
 
-def _rule(line: _Line) -> dict[str, str]:
+def _parse_rule(line: _Line) -> dict[str, str]:
     rule, _, message = line.text.removeprefix("rule: ").partition("  # ")
     return {"rule": rule.strip()} | ({"message": message.strip()} if message else {})
 
 
-def _one_of(line: _Line) -> Any:
+def _parse_one_of(line: _Line) -> Any:
     try:
         return json.loads(line.text.removeprefix("oneOf: "))
     except ValueError as error:
         raise NotationError(f"{line.where}: oneOf is no JSON: {error}") from error
 
 
-def _ordered(schema: Schema) -> Schema:
-    """The schema with its keywords in the order of the notation, whatever way it was put together."""
+def _sort_keywords(schema: Schema) -> Schema:
+    """Return a schema with its keywords in canonical order, recursively."""
     ordered = {key: schema[key] for key in sorted(schema, key=_ORDER.__getitem__)}
     for key in ("items", "additionalProperties"):
         if key in ordered:
-            ordered[key] = _ordered(ordered[key])
+            ordered[key] = _sort_keywords(ordered[key])
     if "properties" in ordered:
-        ordered["properties"] = {name: _ordered(entry) for name, entry in ordered["properties"].items()}
+        ordered["properties"] = {name: _sort_keywords(entry) for name, entry in ordered["properties"].items()}
     return ordered
 
 
-# ---------------------------------------------------------------- the definitions of a file
+# Assembling the CRDs of a file
 
-_FILE = {
+_FILE_KEYS = {
     "kind",
     "about",
     "scope",
@@ -326,10 +334,10 @@ _FILE = {
     "since",
     "until",
 }
-_ENTRY = {"file", "when", "name", "kind", "singular", "short", "categories", "versions", "annotations"}
-_ENTRY |= {"labels", "chart-labels", "since", "until"}
-# metadata is Kubernetes' own: an API server refuses a schema that says anything about it but its type
-_FRAME = """\
+_ENTRY_KEYS = {"file", "when", "name", "kind", "singular", "short", "categories", "versions", "annotations"}
+_ENTRY_KEYS |= {"labels", "chart-labels", "since", "until"}
+# Kubernetes owns metadata: the API server rejects a schema that specifies more than its type
+_STANDARD_FIELDS = """\
 apiVersion string  # Version of the API that this object is written in, as group/version.
 kind string        # Name of the resource type; it cannot change.
 metadata object"""
@@ -337,7 +345,7 @@ metadata object"""
 
 @dataclass(frozen=True, slots=True)
 class Definition:
-    """A CustomResourceDefinition as data, with what decides whether and how it is installed."""
+    """A CustomResourceDefinition, with the condition and labels that it is installed with."""
 
     file: str
     when: str
@@ -354,7 +362,7 @@ class Definition:
         return str(self.body["spec"]["names"]["kind"])
 
     def text(self, labels_line: str) -> str:
-        """The document; `labels_line` stands for its labels, unless `labels` are all that it has."""
+        """Return the CRD as YAML, with `labels_line` in place of its labels if `chart_labels` is true."""
         body = self.body
         if not self.chart_labels:
             metadata = {"name": self.name, "labels": dict(self.labels)} | body["metadata"]
@@ -364,83 +372,85 @@ class Definition:
 
 
 def load(source: Path, release: str) -> list[Definition]:
-    """The definitions of one compact file for a release of Consul; raises NotationError with the unreadable place."""
-    common = _compact(source.with_name("_shared.yaml"))
-    given = _compact(source)
-    if unknown := given.keys() - _FILE:
+    """Load a compact file's CRDs for a Consul version. Raise `NotationError` with the location of an error."""
+    shared = _read_compact_file(source.with_name("_shared.yaml"))
+    document = _read_compact_file(source)
+    if unknown := document.keys() - _FILE_KEYS:
         raise NotationError(f"{source.name}: unknown key {min(unknown)}")
     return [
-        _definition(given, entry, common, release)
-        for entry in given["crds"]
-        if _is_in(release, {**given, **entry}, source.name)
+        _build_crd(document, entry, shared, release)
+        for entry in document["crds"]
+        if _is_in_range(release, {**document, **entry}, source.name)
     ]
 
 
-def _definition(
-    file: Mapping[str, Any], entry: Mapping[str, Any], common: Mapping[str, Any], release: str
+def _build_crd(
+    file: Mapping[str, Any], entry: Mapping[str, Any], shared: Mapping[str, Any], release: str
 ) -> Definition:
-    """One entry of `crds`; what the file says above counts unless the entry says otherwise."""
-    if unknown := entry.keys() - _ENTRY:
+    """Build the CRD for one entry of `crds`. The entry's keys override the file's top-level keys."""
+    if unknown := entry.keys() - _ENTRY_KEYS:
         raise NotationError(f"{entry.get('file')}: unknown key {min(unknown)}")
-    given = {**file, **entry}
-    plural, _, group = given["name"].partition(".")
-    kind = given["kind"]
+    settings = {**file, **entry}
+    plural, _, group = settings["name"].partition(".")
+    kind = settings["kind"]
     names = {
         "kind": kind,
         "listKind": f"{kind}List",
         "plural": plural,
-        "singular": given.get("singular", kind.lower()),
-        "shortNames": given.get("short"),
-        "categories": given.get("categories"),
+        "singular": settings.get("singular", kind.lower()),
+        "shortNames": settings.get("short"),
+        "categories": settings.get("categories"),
     }
     spec = {
         "group": group,
         "names": {key: value for key, value in names.items() if value},
-        "scope": given.get("scope", "Namespaced"),
-        "versions": [_version(given, file["kind"], version, common, release) for version in given["versions"]],
+        "scope": settings.get("scope", "Namespaced"),
+        "versions": [
+            _build_version(settings, file["kind"], version, shared, release) for version in settings["versions"]
+        ],
     }
     body = {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
-        "metadata": {"name": given["name"], "annotations": common["annotations"][given["annotations"]]},
+        "metadata": {"name": settings["name"], "annotations": shared["annotations"][settings["annotations"]]},
         "spec": spec,
     }
-    labels = {"component": "crd"} | given.get("labels", {})
-    return Definition(given["file"], given["when"], labels, given.get("chart-labels", True), body)
+    labels = {"component": "crd"} | settings.get("labels", {})
+    return Definition(settings["file"], settings["when"], labels, settings.get("chart-labels", True), body)
 
 
-def _version(
-    given: Mapping[str, Any], kind: str, version: str, common: Mapping[str, Any], release: str
+def _build_version(
+    settings: Mapping[str, Any], kind: str, version: str, shared: Mapping[str, Any], release: str
 ) -> dict[str, Any]:
-    """One version of a kind, as it is in `spec.versions`."""
-    (stored,) = (name for name, state in given["versions"].items() if "stored" in state.split())
-    state = given["versions"][version]
-    found: dict[str, Any] = {"name": version, "served": "unserved" not in state, "storage": version == stored}
+    """Build one entry of `spec.versions`."""
+    (storage_version,) = (name for name, state in settings["versions"].items() if "stored" in state.split())
+    state = settings["versions"][version]
+    entry: dict[str, Any] = {"name": version, "served": "unserved" not in state, "storage": version == storage_version}
     if "deprecated" in state:
-        warning = common["deprecation"].format(version=version, kind=kind, stored=stored)
-        found |= {"deprecated": True, "deprecationWarning": warning}
-    if columns := [_column(common["columns"].get(column, column)) for column in given.get("columns", [])]:
-        found["additionalPrinterColumns"] = columns
-    group = given["name"].partition(".")[2]
-    types = _lines_of(common["types"] + given["types"], release, version)
-    fields = _lines_of(_lines(_FRAME, "frame") + given["fields"], release, version)
-    scope = _Scope(types, given.get("defaults", {}) | {"group": group})
-    schema = _ordered({"description": given["about"], "type": "object"} | _properties(fields, scope))
-    if "subresources" in given or "status" in schema["properties"]:
-        found["subresources"] = given.get("subresources", {"status": {}})
-    return found | {"schema": {"openAPIV3Schema": schema}}
+        warning = shared["deprecation"].format(version=version, kind=kind, stored=storage_version)
+        entry |= {"deprecated": True, "deprecationWarning": warning}
+    if columns := [_parse_column(shared["columns"].get(column, column)) for column in settings.get("columns", [])]:
+        entry["additionalPrinterColumns"] = columns
+    group = settings["name"].partition(".")[2]
+    types = _filter_lines(shared["types"] + settings["types"], release, version)
+    fields = _filter_lines(_parse_lines(_STANDARD_FIELDS, "frame") + settings["fields"], release, version)
+    scope = _Scope(types, settings.get("defaults", {}) | {"group": group})
+    schema = _sort_keywords({"description": settings["about"], "type": "object"} | _parse_properties(fields, scope))
+    if "subresources" in settings or "status" in schema["properties"]:
+        entry["subresources"] = settings.get("subresources", {"status": {}})
+    return entry | {"schema": {"openAPIV3Schema": schema}}
 
 
-def _column(text: str) -> dict[str, Any]:
-    found = _COLUMN.fullmatch(text)
-    if not found:
+def _parse_column(text: str) -> dict[str, Any]:
+    match = _COLUMN.fullmatch(text)
+    if not match:
         raise NotationError(f"a printer column is “Heading type .json.path [priority N]”, not “{text}”")
-    column: dict[str, Any] = {"name": found[1], "type": found[2], "jsonPath": found[3]}
-    return column | ({"priority": int(found[4])} if found[4] else {})
+    column: dict[str, Any] = {"name": match[1], "type": match[2], "jsonPath": match[3]}
+    return column | ({"priority": int(match[4])} if match[4] else {})
 
 
-def _compact(path: Path) -> dict[str, Any]:
-    """A compact file, its blocks as lines; its YAML reader is loaded here because a build never needs it."""
+def _read_compact_file(path: Path) -> dict[str, Any]:
+    """Read a compact file, parsing its `types` and `fields` blocks into trees of lines."""
     text = path.read_text("utf-8")
     try:
         loaded: Any = yaml12.parse_yaml(text)
@@ -450,7 +460,7 @@ def _compact(path: Path) -> dict[str, Any]:
         raise NotationError(f"{path.name} is no map")
     rows = text.splitlines()
     blocks = {
-        key: _lines(loaded[key], path.name, rows.index(f"{key}: |") + 2) if key in loaded else ()
+        key: _parse_lines(loaded[key], path.name, rows.index(f"{key}: |") + 2) if key in loaded else ()
         for key in ("types", "fields")
     }
     return loaded | blocks

@@ -1,4 +1,4 @@
-"""Adds a row to the tables in docs/ for each component, report format and run-book that has none. Rows may be reworded."""
+"""Add missing rows to the tables of components, report formats and runbooks in docs/. Existing rows may be reworded."""
 
 import re
 from collections.abc import Mapping
@@ -11,36 +11,36 @@ from chartgen.schema import paths
 
 
 def with_rows(page: str, rows: Mapping[str, str]) -> str:
-    """The page with the missing ones of these rows, below the last row that is there. Their keys are the names in them."""
+    """Insert the rows that a page lacks below the last one it has. `rows` is keyed by the name in each row."""
     lines = page.splitlines(keepends=True)
-    places = {name: place for place, line in enumerate(lines) for name in rows if f"| `{name}` |" in line}
-    last = max(places.values()) + 1
-    lines[last:last] = [f"{row}\n" for name, row in rows.items() if name not in places]
+    positions = {name: position for position, line in enumerate(lines) for name in rows if f"| `{name}` |" in line}
+    insert_at = max(positions.values()) + 1
+    lines[insert_at:insert_at] = [f"{row}\n" for name, row in rows.items() if name not in positions]
     return "".join(lines)
 
 
-def _component(component: components.Component) -> str:
+def _format_component_row(component: components.Component) -> str:
     text = (paths.TEMPLATES / component.name / "component.yaml").read_text(encoding="utf-8")
-    about = text.partition("\n")[0].removeprefix("# ").rstrip(".")
-    return f"| `{component.name}` | {about} | `{component.when.replace('values.', '')}` | |"
+    description = text.partition("\n")[0].removeprefix("# ").rstrip(".")
+    return f"| `{component.name}` | {description} | `{component.when.replace('values.', '')}` | |"
 
 
-def _format(name: str) -> str:
-    about = (import_module(f"chartgen.report.{name}").__doc__ or "").partition("\n")[0]
-    return f"| `{name}` | {about.rstrip('.')} |"
+def _format_report_row(name: str) -> str:
+    description = (import_module(f"chartgen.report.{name}").__doc__ or "").partition("\n")[0]
+    return f"| `{name}` | {description.rstrip('.')} |"
 
 
-def _runbook(name: str) -> str:
+def _format_runbook_row(name: str) -> str:
     page = (paths.TEMPLATES / "_runbooks" / f"{name}.md.j2").read_text(encoding="utf-8")
     title = re.search(r'set title = "(.*)"', page)
     return f"| {title[1] if title else ''} | `{name}` |"
 
 
 def outputs() -> dict[str, str]:
-    """The text of each page with such a table, by its path below the root of the project."""
+    """Return the content of each page that has such a table, by its path relative to the project root."""
     rows = {
-        "docs/components.md": {each.name: _component(each) for each in components.shipped()},
-        "docs/findings.md": {name: _format(name) for name in FORMATS},
-        "docs/runbooks.md": {name: _runbook(name) for name in runbooks.all_names()},
+        "docs/components.md": {item.name: _format_component_row(item) for item in components.shipped()},
+        "docs/findings.md": {name: _format_report_row(name) for name in FORMATS},
+        "docs/runbooks.md": {name: _format_runbook_row(name) for name in runbooks.all_names()},
     }
-    return {file: with_rows((paths.ROOT / file).read_text(encoding="utf-8"), each) for file, each in rows.items()}
+    return {file: with_rows((paths.ROOT / file).read_text(encoding="utf-8"), item) for file, item in rows.items()}

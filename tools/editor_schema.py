@@ -1,6 +1,6 @@
-"""Adapts the schema of the values for editors. It accepts the same values, but hover texts and completion are better.
+"""Adapt the values schema for editors. The result accepts the same values, with better hover text and completion.
 
-The changes are made for yaml-language-server, which VS Code, Neovim and other editors use.
+The changes target yaml-language-server, which VS Code, Neovim and other editors use.
 """
 
 import json
@@ -36,44 +36,44 @@ def for_editors(
     gone: Mapping[str, str] = MappingProxyType({}),
     words: Mapping[str, str] = MappingProxyType({}),
 ) -> Node:
-    """The schema `whole`, adapted for editors.
+    """Return the root schema `whole`, adapted for editors.
 
-    `kind` describes in words what a node accepts. `gone` has a text about each removed value, by dotted path. `words` maps
-    keys that people often write to the right ones.
+    `kind` describes the type that a node accepts. `gone` maps the dotted path of each removed value to a message.
+    `words` maps commonly mistaken keys to the correct keys.
     """
     definitions: Mapping[str, Node] = whole["$defs"]
 
-    def adapted(given: Node, name: str) -> Node:
-        """One schema; `name` is the value's path as people write it, or "" in a shared definition."""
-        node = _inlined(_with_hover(given, name, kind(given)), definitions)
+    def adapt(given: Node, name: str) -> Node:
+        """Adapt one node. `name` is the value's dotted path, or "" in a shared definition."""
+        node = _inline_reference(_add_hover(given, name, kind(given)), definitions)
         for keyword in ("properties", "patternProperties"):
             if keyword in node:
-                below = f"{name}." if name and keyword == "properties" else ""
+                prefix = f"{name}." if name and keyword == "properties" else ""
                 node[keyword] = {
-                    key: adapted(child, f"{below}{key}" if below else "") for key, child in node[keyword].items()
+                    key: adapt(child, f"{prefix}{key}" if prefix else "") for key, child in node[keyword].items()
                 }
         if isinstance(node.get("items"), dict):
-            node["items"] = adapted(node["items"], f"{name}[]" if name else "")
+            node["items"] = adapt(node["items"], f"{name}[]" if name else "")
         if isinstance(node.get("additionalProperties"), dict):
-            node["additionalProperties"] = adapted(node["additionalProperties"], "")
+            node["additionalProperties"] = adapt(node["additionalProperties"], "")
         for keyword in ("allOf", "anyOf", "oneOf"):
             if keyword in node:
-                node[keyword] = [adapted(node_, "") for node_ in node[keyword]]
-        node = _completed(_with_messages(node))
-        return _closed(node, name, gone, words) if name else node
+                node[keyword] = [adapt(branch, "") for branch in node[keyword]]
+        node = _tune_completion(_rewrite_error_messages(node))
+        return _explain_unknown_keys(node, name, gone, words) if name else node
 
-    whole = _with_numbers_of_defaults(whole)
-    adapted_whole = {
+    whole = _add_gateway_examples(whole)
+    adapted_root = {
         **whole,
-        "properties": {key: adapted(child, key) for key, child in whole["properties"].items()},
-        "$defs": {key: adapted(child, "") for key, child in definitions.items()},
+        "properties": {key: adapt(child, key) for key, child in whole["properties"].items()},
+        "$defs": {key: adapt(child, "") for key, child in definitions.items()},
     }
-    return _closed(adapted_whole, "", gone, {})
+    return _explain_unknown_keys(adapted_root, "", gone, {})
 
 
-def _with_numbers_of_defaults(whole: Node) -> Node:
-    """Adds the numbers in a section's `defaults` as examples to the entries of its `gateways`."""
-    sections = dict(whole["properties"])
+def _add_gateway_examples(root: Node) -> Node:
+    """Add the integer defaults under a section's `defaults` as examples for the entries of its `gateways`."""
+    sections = dict(root["properties"])
     for name, section in sections.items():
         match section.get("properties"):
             case {
@@ -89,50 +89,56 @@ def _with_numbers_of_defaults(whole: Node) -> Node:
                 items = {**gateways["items"], "properties": filled}
                 properties = {**section["properties"], "gateways": {**gateways, "items": items}}
                 sections[name] = {**section, "properties": properties}
-    return {**whole, "properties": sections}
+    return {**root, "properties": sections}
 
 
-def _closed(node: Node, name: str, gone: Mapping[str, str], words: Mapping[str, str]) -> Node:
-    """Adds messages about unknown keys to a section: why a key was removed, or which key is the right one.
+def _explain_unknown_keys(
+    node: Node, name: str, removal_messages: Mapping[str, str], corrections: Mapping[str, str]
+) -> Node:
+    """Add messages for a section's unknown keys: why a key was removed, or which key is the correct one.
 
-    For an unknown key, the language server offers all keys of the section as quick fixes. In a large section, a pattern
-    refuses unknown keys instead, so that it offers none.
+    For an unknown key, the language server offers every key of the section as a quick fix. In a large section, a
+    pattern rejects unknown keys instead, so that the server offers none.
     """
     if node.get("additionalProperties") is not False or "properties" not in node:
         return node
     known = node["properties"]
-    below = f"{name}." if name else ""
+    prefix = f"{name}." if name else ""
     removed = {
-        key: told for path, told in gone.items() if path.startswith(below)
-        for key in [path.removeprefix(below)] if "." not in key and key not in known
+        key: message for path, message in removal_messages.items() if path.startswith(prefix)
+        for key in [path.removeprefix(prefix)] if "." not in key and key not in known
     }  # fmt: skip
-    meant = {word: ours for word, ours in words.items() if ours in known and word not in known and word not in removed}
-    if not removed and not meant and len(known) <= _MAX_QUICK_FIXES:
+    mistaken = {
+        word: correct_key
+        for word, correct_key in corrections.items()
+        if correct_key in known and word not in known and word not in removed
+    }
+    if not removed and not mistaken and len(known) <= _MAX_QUICK_FIXES:
         return node
     # messages must be in `propertyNames`: for the value of an unknown key, the server always uses its own message
-    said = [
-        *(({"const": key}, {"pattern": "^$", "errorMessage": told}) for key, told in removed.items()),
-        *(({"const": word}, {"enum": [ours], "errorMessage": f"{word} is called {ours} here."})
-          for word, ours in meant.items()),
+    conditions = [
+        *(({"const": key}, {"pattern": "^$", "errorMessage": message}) for key, message in removed.items()),
+        *(({"const": word}, {"enum": [correct_key], "errorMessage": f"{word} is called {correct_key} here."})
+          for word, correct_key in mistaken.items()),
     ]  # fmt: skip
-    names = "|".join(map(re.escape, (*known, *removed, *meant)))
+    names = "|".join(map(re.escape, (*known, *removed, *mistaken)))
     part: Node = {
         FOR_EDITORS: {"additionalProperties": False},
         "patternProperties": {f"^({names})$": True, **dict.fromkeys(node.get("patternProperties", ()), True)},
         "additionalProperties": False,
     }
-    if said:
-        part["propertyNames"] = {"allOf": [{"if": key, "then": told} for key, told in said]}
+    if conditions:
+        part["propertyNames"] = {"allOf": [{"if": key, "then": message} for key, message in conditions]}
     open_node = {keyword: value for keyword, value in node.items() if keyword != "additionalProperties"}
     return {**open_node, "allOf": [*node.get("allOf", ()), part]}
 
 
-def _with_hover(given: Node, name: str, kind: str) -> Node:
-    """Adds the hover text to a node: its path, description, type, default and an example."""
-    if not name and "$ref" in given:
-        return given
-    # what stands beside a reference does not count
-    node: Node = {"allOf": [given]} if "$ref" in given else dict(given)
+def _add_hover(original: Node, name: str, kind: str) -> Node:
+    """Add hover text to a node: its path, description, type, default and an example."""
+    if not name and "$ref" in original:
+        return original
+    # keywords next to a $ref are ignored
+    node: Node = {"allOf": [original]} if "$ref" in original else dict(original)
     if name:
         node["title"] = name
     if "description" not in node:
@@ -140,37 +146,39 @@ def _with_hover(given: Node, name: str, kind: str) -> Node:
     paragraphs = [node["description"]]
     if node.get("x-templated"):
         paragraphs.append(TEMPLATED)
-    section = "properties" in node and "default" not in node
-    # the server itself lists the words of an enum
-    facts = [] if section or not name or "`" in kind else [f"Type: {kind}"]
+    is_section = "properties" in node and "default" not in node
+    # the server already lists the members of an enum
+    facts = [] if is_section or not name or "`" in kind else [f"Type: {kind}"]
     if "default" in node:
-        shown = json.dumps(node["default"], ensure_ascii=False)
-        if len(shown) < 80:
-            facts.append(f"{'default' if facts else 'Default'}: `{shown}`")
+        default_json = json.dumps(node["default"], ensure_ascii=False)
+        if len(default_json) < 80:
+            facts.append(f"{'default' if facts else 'Default'}: `{default_json}`")
         else:
-            paragraphs.append(_block("Default", node["default"]))
+            paragraphs.append(_format_code_block("Default", node["default"]))
     if facts:
         paragraphs.insert(1, ", ".join(facts))
-    paragraphs += [_block("Example", example) for example in node.get("examples", ())[:1] if _nested(example)]
+    paragraphs += [
+        _format_code_block("Example", example) for example in node.get("examples", ())[:1] if _is_collection(example)
+    ]
     if "deprecationMessage" in node:
         paragraphs.append(f"**Deprecated:** {node['deprecationMessage']}")
     # where there is nothing to add, the plain description will do
     return {**node, "markdownDescription": "\n\n".join(paragraphs)} if len(paragraphs) > 1 else node
 
 
-def _block(label: str, value: Any) -> str:
+def _format_code_block(label: str, value: Any) -> str:
     text = value if isinstance(value, str) else block_yaml(value)
     return f"{label}:\n```yaml\n{text.rstrip()}\n```"
 
 
-def _nested(value: Any) -> bool:
+def _is_collection(value: Any) -> bool:
     return isinstance(value, (list, dict))
 
 
-def _inlined(node: Node, definitions: Mapping[str, Node]) -> Node:
-    """Replaces a reference by its definition, because completion needs the type in the node itself.
+def _inline_reference(node: Node, definitions: Mapping[str, Node]) -> Node:
+    """Replace a reference with its definition, because completion needs the type in the node itself.
 
-    A definition with properties stays a reference, unless the default is text.
+    A definition with properties stays a reference, unless the default is a string.
     """
     match node.get("allOf"):
         case [{"$ref": reference}]:
@@ -179,124 +187,124 @@ def _inlined(node: Node, definitions: Mapping[str, Node]) -> Node:
             return node
     if "properties" in definition and not isinstance(node.get("default"), str):
         return node if "default" in node else {**node, "type": definition["type"]}
-    whole = definition | {keyword: value for keyword, value in node.items() if keyword != "allOf"}
-    for part in whole.get("allOf", ()):
+    merged = definition | {keyword: value for keyword, value in node.items() if keyword != "allOf"}
+    for part in merged.get("allOf", ()):
         # if a part of the definition has the same type, the server would report a wrong type twice
-        if "$ref" in part and definitions[part["$ref"].removeprefix(_REF)].get("type") == whole.get("type"):
-            whole.pop("type", None)
-    return whole
+        if "$ref" in part and definitions[part["$ref"].removeprefix(_REF)].get("type") == merged.get("type"):
+            merged.pop("type", None)
+    return merged
 
 
-def _with_messages(node: Node) -> Node:
-    """Turns the messages of a node into sentences about the value."""
+def _rewrite_error_messages(node: Node) -> Node:
+    """Rewrite a node's error messages as sentences that state the expected value."""
     if "patternErrorMessage" in node:
         node["patternErrorMessage"] = EXPECTED + node["patternErrorMessage"]
     if "enum" in node:
         node["errorMessage"] = EXPECTED + "one of " + ", ".join(map(json.dumps, enum_words(node["enum"])))
-        # only text is quoted, where it must be
+        # with a type, completion quotes only strings, and only where necessary
         node.setdefault("type", list(dict.fromkeys(_TYPES[type(choice)] for choice in node["enum"])))
     match node.get("not"):
         case {"pattern": str(pattern)} if re.fullmatch(r"\^[A-Za-z=]+", pattern):
             # the server has only a general message for `not`
             del node["not"]
-            words = {"patternErrorMessage": node.pop("errorMessage")} if "errorMessage" in node else {}
-            node["allOf"] = [*node.get("allOf", []), {"pattern": _not_begun(pattern[1:]), **words}]
+            message = {"patternErrorMessage": node.pop("errorMessage")} if "errorMessage" in node else {}
+            node["allOf"] = [*node.get("allOf", []), {"pattern": _build_negated_prefix_pattern(pattern[1:]), **message}]
     if node.get("type") in ("object", "array"):
         # for a single type, the server would show the title instead of the type
         node["type"] = [node["type"]]
     return node
 
 
-def _not_begun(text: str) -> str:
-    """A pattern for texts that do not begin with `text`. Helm's engine does not support lookahead."""
+def _build_negated_prefix_pattern(prefix: str) -> str:
+    """Return a pattern for strings that do not start with `prefix`. Helm's engine does not support lookahead."""
     pattern = ""
-    for char in reversed(text):
+    for char in reversed(prefix):
         pattern = f"($|[^{char}]|{char}{pattern})" if pattern else f"($|[^{char}])"
     return f"^{pattern}"
 
 
-def _completed(node: Node) -> Node:
-    """Changes a node so that completion inserts useful values."""
+def _tune_completion(node: Node) -> Node:
+    """Adjust a node so that completion inserts useful values."""
     default = node.get("default")
-    _propose(node)
+    _convert_examples_to_snippets(node)
     types = node.get("type", ())
     if _is_number(types) and not node.keys() & {"default", "examples", "enum", "anyOf"}:
-        # for a number of which it knows nothing more the server writes 0, which is hardly ever meant
+        # for a number without a default or examples, the server inserts 0, which is rarely intended
         del node["type"]
         return {**node, "anyOf": [{FOR_EDITORS: {"type": types}, "type": types}]}
     if isinstance(node.get("type"), list) and ("default" in node or "enum" in node):
-        node["type"] = sorted(node["type"], key=lambda kind: kind != _first_type(node))
+        node["type"] = sorted(node["type"], key=lambda kind: kind != _choose_first_type(node))
     if default is None or default == {}:
         return node
     if isinstance(default, list):
         if not default or "items" not in node:
             return node
-        return _apart(node, ("items", "type"))
-    # Completing a name writes the default only where that is all there is to propose, and completing the name of the
-    # section writes every default whose type it sees. Text that has to be quoted must show its type.
-    to_quote = (
+        return _hide_from_completion(node, ("items", "type"))
+    # Completing a key inserts its default only if there is no other suggestion. Completing a section's key inserts
+    # every default whose type the server can see. A string that needs quotes must keep its type visible.
+    needs_quotes = (
         isinstance(default, str)
         and default
         and not re.search(r"[\n$]", default)
         and not helm_scalar.is_ordinary(default)
     )
     keywords = () if default == "" else ("examples", "enum")
-    return _apart(node, keywords if to_quote else (*keywords, "type"))
+    return _hide_from_completion(node, keywords if needs_quotes else (*keywords, "type"))
 
 
 def _is_number(types: str | Sequence[str]) -> bool:
     return ({types} if isinstance(types, str) else set(types)) - {"null"} in ({"integer"}, {"number"})
 
 
-def _propose(node: Node) -> None:
-    """Turns examples that contain lists or maps into snippets, because the server would insert "[object Object]"."""
-    nested = [proposal for proposal in node.get("examples", ()) if _nested(proposal)]
+def _convert_examples_to_snippets(node: Node) -> None:
+    """Convert list and map examples to snippets in place, because the server would insert "[object Object]"."""
+    nested = [proposal for proposal in node.get("examples", ()) if _is_collection(proposal)]
     snippets = list(node.get("defaultSnippets", ()))
     if nested:
         del node["examples"]
         entries = [entry for proposal in nested if isinstance(proposal, list) for entry in proposal]
-        if entries and isinstance(node.get("items"), dict) and not any(map(_nested, entries)):
+        if entries and isinstance(node.get("items"), dict) and not any(map(_is_collection, entries)):
             node["items"] = {"examples": entries, **node["items"]}
         elif not snippets:
-            snippets = [{"label": "example", "body": _snippet(proposal)} for proposal in nested]
+            snippets = [{"label": "example", "body": _to_snippet_body(proposal)} for proposal in nested]
     if isinstance(node.get("default"), list) and node["default"] and "items" in node and not snippets:
-        snippets = [{"label": "default", "body": _snippet(node["default"])}]
+        snippets = [{"label": "default", "body": _to_snippet_body(node["default"])}]
     if snippets:
-        node["defaultSnippets"] = [_of_an_entry(proposal) for proposal in snippets]
+        node["defaultSnippets"] = [_reduce_to_item_snippet(proposal) for proposal in snippets]
 
 
-def _of_an_entry(snippet: Node) -> Node:
-    """Turns a snippet for a list into one for its entry with the most keys. The server adds the dash."""
+def _reduce_to_item_snippet(snippet: Node) -> Node:
+    """Reduce a snippet for a list of maps to its item with the most keys. The server adds the dash."""
     body = snippet["body"]
-    if not isinstance(body, list) or not all(isinstance(line, dict) for line in body):
+    if not isinstance(body, list) or not all(isinstance(item, dict) for item in body):
         return snippet
     return {**snippet, "type": "array", "body": max(body, key=len)}
 
 
-def _first_type(node: Node) -> str:
-    """The type that completion uses: it quotes text if that is the first type, and writes no empty list if null is."""
+def _choose_first_type(node: Node) -> str:
+    """Return the type to list first. Completion quotes strings if it is `string`, and inserts no `[]` if `null`."""
     if "default" not in node:
         return "string"
     return "null" if node["default"] == [] and "null" in node["type"] else _TYPES[type(node["default"])]
 
 
-def _apart(node: Node, keywords: Sequence[str]) -> Node:
-    """Moves keywords into an `allOf`, where they mean the same but the server ignores them for completion."""
+def _hide_from_completion(node: Node, keywords: Sequence[str]) -> Node:
+    """Move keywords into an `allOf`, where they still validate but the server ignores them for completion."""
     inner = {keyword: node.pop(keyword) for keyword in keywords if keyword in node}
     if "enum" in inner and "type" in node:
         inner["type"] = node["type"]
     if inner.keys() & {"enum", "type"} and "errorMessage" in node:
-        # the same words where both refuse, so that they are shown once
+        # use the same message in both places, so that it is shown once
         inner["errorMessage"] = node["errorMessage"]
     return {**node, "allOf": [*node.get("allOf", []), inner]} if inner else node
 
 
-def _snippet(value: Any) -> Any:
-    """A value as the body of a snippet, in which text has the quotes that it needs."""
+def _to_snippet_body(value: Any) -> Any:
+    """Convert a value to a snippet body, quoting and escaping strings where necessary."""
     if isinstance(value, dict):
-        return {key: _snippet(item) for key, item in value.items()}
+        return {key: _to_snippet_body(item) for key, item in value.items()}
     if isinstance(value, list):
-        return [_snippet(item) for item in value]
+        return [_to_snippet_body(item) for item in value]
     if not isinstance(value, str) or helm_scalar.is_ordinary(value):
         return value
     return re.sub(r"([\\$}])", r"\\\1", json.dumps(value, ensure_ascii=False))

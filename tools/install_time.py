@@ -1,6 +1,6 @@
-"""Finds out which settings can be set at the installation, and generates their page.
+"""Determine which values can be set at install time, and generate the page that lists them.
 
-The templates are rendered with the values of all examples and test cases, each with all settings as install-time values at once.
+The templates are rendered for every example and test case, with all values treated as install-time values at once.
 """
 
 import json
@@ -17,8 +17,8 @@ from chartgen.findings import Path, any_error, dotted
 from chartgen.schema import install_time, paths
 from chartgen.values.placeholders import expressions
 
-_FOLDERS = ("examples", "tests/cases/compiled")
-_HEAD = """\
+_VALUES_DIRECTORIES = ("examples", "tests/cases/compiled")
+_PAGE_HEADER = """\
 # Settings that can change at the installation
 
 With `chartgen build -f values.yaml --late SETTING`, a setting has an install-time value: `helm install` can set it
@@ -29,48 +29,48 @@ what needs their value at the build.
 
 
 def settings() -> list[Path]:
-    """All settings that chartgen builds. Of a map with defaults, these are its entries."""
-    found = [path for path in install_time.settings() if not dotted(path).startswith(schema.not_built())]
-    above = {path[:length] for path in found for length in range(1, len(path))}
-    return [path for path in found if path not in above]
+    """Return the paths of all values that chartgen supports. A map with defaults is represented by its entries."""
+    supported = [path for path in install_time.settings() if not dotted(path).startswith(schema.not_built())]
+    parents = {path[:length] for path in supported for length in range(1, len(path))}
+    return [path for path in supported if path not in parents]
 
 
 @cache
 def reasons() -> Mapping[Path, Mapping[str, Reason | None]]:
-    """By setting and by file of values that uses it: why it cannot be set at the installation, or None if it can."""
-    found: dict[Path, dict[str, Reason | None]] = {path: {} for path in settings()}
-    for file in sorted(file for folder in _FOLDERS for file in (paths.ROOT / folder).glob("*.yaml")):
+    """Map each value, and each values file that uses it, to why it cannot be set at install time (None if it can)."""
+    by_path: dict[Path, dict[str, Reason | None]] = {path: {} for path in settings()}
+    for file in sorted(file for directory in _VALUES_DIRECTORIES for file in (paths.ROOT / directory).glob("*.yaml")):
         checked = pipeline.check(pipeline.read(file), Options())
         if any_error(checked.findings):
             continue
         limits = Limits()
-        # settings for pods cannot be merged with install-time values
+        # values under `pods` cannot be merged with install-time values
         effective = {key: value for key, value in checked.merged.effective.items() if key != "pods"}
         rendered = install_values.with_values(effective, settings(), limits)
         text = json.dumps([document.head for document in rendered.documents], ensure_ascii=False)
-        used = " ".join(each.text for each in expressions(text))
-        for path in found:
+        used = " ".join(expression.text for expression in expressions(text))
+        for path in by_path:
             if path in limits.reasons:
-                found[path][str(file)] = limits.reasons[path]
+                by_path[path][str(file)] = limits.reasons[path]
             elif install_values.go_name(path) in used:
-                found[path][str(file)] = None
-    return found
+                by_path[path][str(file)] = None
+    return by_path
 
 
-def _answer(found: Collection[Reason | None]) -> str:
-    """Why a setting cannot be set at the installation; "" if it can."""
-    hard = [reason for reason in found if reason is not None and not reason.is_missing]
-    if not hard or None in found:
+def _summarize_reasons(file_reasons: Collection[Reason | None]) -> str:
+    """Return why a value cannot be set at install time, or "" if it can."""
+    blocking = [reason for reason in file_reasons if reason is not None and not reason.is_missing]
+    if not blocking or None in file_reasons:
         return ""
-    # without the line, which often changes
-    return re.sub(r":\d+", "", hard[0].text)
+    # omit the line number, which changes often
+    return re.sub(r":\d+", "", blocking[0].text)
 
 
 def outputs() -> dict[str, str]:
-    """Each file by its path."""
-    found = {dotted(path): _answer(each.values()) for path, each in reasons().items()}
-    can = "".join(f"- `{name}`\n" for name, reason in found.items() if not reason)
-    cannot = "".join(f"| `{name}` | {reason} |\n" for name, reason in found.items() if reason)
-    page = f"{_HEAD}## Can be install-time values\n\n{can}\n## Must be known at the build\n\n| setting | why |\n|---|---|\n{cannot}"
-    data: Any = {name: reason for name, reason in found.items() if reason}
+    """Return the content of each generated file, by its path relative to the project root."""
+    reason_by_name = {dotted(path): _summarize_reasons(by_file.values()) for path, by_file in reasons().items()}
+    allowed_items = "".join(f"- `{name}`\n" for name, reason in reason_by_name.items() if not reason)
+    rejected_rows = "".join(f"| `{name}` | {reason} |\n" for name, reason in reason_by_name.items() if reason)
+    page = f"{_PAGE_HEADER}## Can be install-time values\n\n{allowed_items}\n## Must be known at the build\n\n| setting | why |\n|---|---|\n{rejected_rows}"
+    data: Any = {name: reason for name, reason in reason_by_name.items() if reason}
     return {"schema/install_time.json": json.dumps(data, indent=1) + "\n", "docs/install-time.md": page}

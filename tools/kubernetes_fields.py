@@ -1,7 +1,8 @@
-"""Generates `schema/kubernetes_fields.json`: the fields of all stable kinds of the newest Kubernetes, from its strict schemas.
+"""Generate `schema/kubernetes_fields.json` from the strict schemas of the newest Kubernetes version.
 
-The file has the fields of each type, such as `core.v1.PodSpec`, with the types of their values: `string`, `integer`, `boolean`,
-`number or text`, or a type with fields. `[string]` is a list of texts, `{string}` a map, and "" allows anything.
+The file lists the fields of each type that a stable kind uses, such as `core.v1.PodSpec`. A field's type is `string`,
+`integer`, `boolean`, `number or text`, or another listed type. `[string]` is a list of strings, `{string}` is a map,
+and "" allows anything.
 """
 
 import json
@@ -15,39 +16,39 @@ _STABLE = re.compile(r"\.v\d+\.\w+(?<!List)$")
 
 
 def outputs() -> dict[str, str]:
-    """The text of the file."""
+    """Return the content of the generated file, by its path relative to the project root."""
     newest = admission.folders()[admission.versions()[-1]]
     definitions = json.loads((newest / "_definitions.json").read_bytes())["$defs"]
-    schemas = {_short(name): schema for name, schema in definitions.items() if "properties" in schema}
+    schemas = {_shorten_name(name): schema for name, schema in definitions.items() if "properties" in schema}
     types: dict[str, dict[str, str]] = {}
-    waiting = [name for name in schemas if "x-kubernetes-group-version-kind" in schemas[name] and _STABLE.search(name)]
-    while waiting:
-        name = waiting.pop()
+    pending = [name for name in schemas if "x-kubernetes-group-version-kind" in schemas[name] and _STABLE.search(name)]
+    while pending:
+        name = pending.pop()
         if name in schemas and name not in types:
-            # nobody writes the status of an object
+            # users never write an object's status
             fields = {
-                key: "" if key == "status" else _type(item, schemas)
+                key: "" if key == "status" else _describe_type(item, schemas)
                 for key, item in schemas[name]["properties"].items()
             }
             types[name] = fields
-            waiting += [type.strip("[]{}") for type in fields.values()]
+            pending += [type.strip("[]{}") for type in fields.values()]
     lines = ",\n".join(f" {json.dumps(name)}: {json.dumps(types[name])}" for name in sorted(types))
     return {"schema/kubernetes_fields.json": f"{{\n{lines}\n}}\n"}
 
 
-def _type(schema: Mapping[str, Any], schemas: Mapping[str, Any]) -> str:
+def _describe_type(schema: Mapping[str, Any], schemas: Mapping[str, Any]) -> str:
     if "$ref" in schema:
-        name = _short(schema["$ref"])
+        name = _shorten_name(schema["$ref"])
         return name if name in schemas else "number or text" if name.endswith("IntOrString") else ""
-    given = schema.get("type", ())
-    types = [given] if isinstance(given, str) else [type for type in given if type != "null"]
+    declared = schema.get("type", ())
+    types = [declared] if isinstance(declared, str) else [type for type in declared if type != "null"]
     if types == ["array"]:
-        return f"[{_type(schema['items'], schemas)}]"
+        return f"[{_describe_type(schema['items'], schemas)}]"
     if types == ["object"]:
-        return f"{{{_type(schema.get('additionalProperties') or {}, schemas)}}}"
+        return f"{{{_describe_type(schema.get('additionalProperties') or {}, schemas)}}}"
     return types[0] if types in (["string"], ["integer"], ["boolean"]) else ""
 
 
-def _short(name: str) -> str:
-    """`core.v1.Pod` for `io.k8s.api.core.v1.Pod`."""
+def _shorten_name(name: str) -> str:
+    """Shorten a name such as `io.k8s.api.core.v1.Pod` to `core.v1.Pod`."""
     return ".".join(name.split(".")[-3:])

@@ -1,6 +1,6 @@
-"""Prints the rows that `schema/_holes.yaml` lacks, from public CVE records: `python -m tools.missing_holes FOLDER`.
+"""Print the vulnerabilities that are missing from `schema/_holes.yaml`: `python -m tools.missing_holes DIRECTORY`.
 
-The records are those of github.com/CVEProject/cvelistV5 (JSON, format 5), such as its folder `cves/2026`.
+DIRECTORY holds public CVE records (JSON, format 5) from github.com/CVEProject/cvelistV5, such as `cves/2026`.
 """
 
 import json
@@ -15,13 +15,13 @@ import yaml
 
 from chartgen.schema import paths
 
-# the kind of image that contains the program of a repository
+# the kind of image that each repository is shipped in
 _REPOSITORIES = {"consul": "consul", "consul-k8s": "control_plane", "consul-dataplane": "dataplane"}
-_NUMBER = r"\d+(?:\.\d+)+"
+_VERSION_PATTERN = r"\d+(?:\.\d+)+"
 
 
 class Row(NamedTuple):
-    """A hole in one kind of image, as a row of the table has it."""
+    """A vulnerability in one kind of image, as a row of the table."""
 
     cve: str
     image: str
@@ -29,18 +29,18 @@ class Row(NamedTuple):
     fixed: tuple[str, ...]
     cvss: float | None
     source: str
-    # what the record says, for whoever writes the row
+    # the record's description, for the person who completes the row
     text: str
     envoy: bool
 
     def __str__(self) -> str:
-        said = textwrap.fill(self.text, 130, initial_indent="  # ", subsequent_indent="  # ", break_long_words=False)
-        versions = "  # of Envoy: write those of the dataplanes that contain it" if self.envoy else ""
+        comment = textwrap.fill(self.text, 130, initial_indent="  # ", subsequent_indent="  # ", break_long_words=False)
+        envoy_note = "  # of Envoy: write those of the dataplanes that contain it" if self.envoy else ""
         lines = [
-            f"{said}\n  {self.cve}:",
+            f"{comment}\n  {self.cve}:",
             f"image: {self.image}",
-            f"from: {self.first}{versions}",
-            f"fixed: [{', '.join(self.fixed)}]{versions}",
+            f"from: {self.first}{envoy_note}",
+            f"fixed: [{', '.join(self.fixed)}]{envoy_note}",
             "when: []",
             *([f"cvss: {self.cvss}"] if self.cvss is not None else []),
             'what: ""',
@@ -50,12 +50,12 @@ class Row(NamedTuple):
 
 
 def missing(folder: Path, table: Mapping[str, Any]) -> Iterator[Row]:
-    """The holes in the records below a folder that the table neither has nor leaves out, the newest first."""
+    """Yield the vulnerabilities in a directory of CVE records that the table does not mention, newest first."""
     known = {*table["holes"], *table["left_out"]}
     files = {file.stem: file for file in folder.rglob("CVE-*.json") if file.stem not in known}
-    for cve in sorted(files, key=_digits, reverse=True):
+    for cve in sorted(files, key=_extract_numbers, reverse=True):
         content = files[cve].read_bytes()
-        # most of the records are about other programs, and reading JSON takes time
+        # most records are about other software, and parsing JSON is slow
         if re.search(rb"consul|envoy", content, re.IGNORECASE):
             try:
                 record = json.loads(content)
@@ -65,18 +65,18 @@ def missing(folder: Path, table: Mapping[str, Any]) -> Iterator[Row]:
 
 
 def rows(record: Mapping[str, Any]) -> Iterator[Row]:
-    """The rows of a record: one for each kind of image that it is about."""
-    told = record["containers"].get("cna", {})
-    found: dict[str, list[Mapping[str, Any]]] = {}
-    for product in told.get("affected", ()):
-        kind = _kind(product)
+    """Yield one row for each kind of image that a CVE record affects."""
+    cna = record["containers"].get("cna", {})
+    products_by_kind: dict[str, list[Mapping[str, Any]]] = {}
+    for product in cna.get("affected", ()):
+        kind = _classify_product(product)
         if kind:
-            found.setdefault(kind, []).append(product)
-    for kind, products in found.items():
+            products_by_kind.setdefault(kind, []).append(product)
+    for kind, products in products_by_kind.items():
         first, fixed = _versions(products)
         scores = [
             score["baseScore"]
-            for metric in told.get("metrics", ())
+            for metric in cna.get("metrics", ())
             for score in metric.values()
             if isinstance(score, dict) and "baseScore" in score
         ]
@@ -86,14 +86,21 @@ def rows(record: Mapping[str, Any]) -> Iterator[Row]:
             first,
             fixed,
             max(scores, default=None),
-            next((reference["url"] for reference in told.get("references", ())), ""),
-            next((text["value"] for text in told.get("descriptions", ()) if text["lang"].startswith("en")), ""),
+            next((reference["url"] for reference in cna.get("references", ())), ""),
+            next(
+                (
+                    description["value"]
+                    for description in cna.get("descriptions", ())
+                    if description["lang"].startswith("en")
+                ),
+                "",
+            ),
             kind == "envoy",
         )
 
 
-def _kind(product: Mapping[str, Any]) -> str:
-    """The kind of image that a product is in, `envoy` for Envoy itself; "" for products of others."""
+def _classify_product(product: Mapping[str, Any]) -> str:
+    """Return the kind of image that contains a product, `envoy` for Envoy itself, or "" for unrelated products."""
     vendor, name = (str(product.get(key, "")).lower() for key in ("vendor", "product"))
     if vendor == "envoyproxy" and name == "envoy":
         return "envoy"
@@ -105,40 +112,42 @@ def _kind(product: Mapping[str, Any]) -> str:
 
 
 def _versions(products: list[Mapping[str, Any]]) -> tuple[str, tuple[str, ...]]:
-    """The first release that has a hole, and those that close it: with -ent where only Enterprise has them."""
+    """Return the first affected version and the fixed versions, with the suffix -ent for Enterprise-only fixes."""
     first, fixed = set(), dict[str, str]()
-    # what Enterprise shares with others comes last, and stays without -ent
+    # process Enterprise first, so that a fix shared with other editions ends up without -ent
     for product in sorted(products, key=lambda product: "Enterprise" not in product["product"]):
         edition = "-ent" if "Enterprise" in product["product"] else ""
         for versions in product.get("versions", ()):
             if versions["status"] != "affected":
                 continue
-            # GitHub writes ">= 1.36.0, < 1.36.7", others have a key for each
+            # GitHub writes ">= 1.36.0, < 1.36.7"; others use a separate key for each bound
             span = versions["version"]
-            start = re.search(rf"(?:^|>=?\s*)({_NUMBER})", span)
+            start = re.search(rf"(?:^|>=?\s*)({_VERSION_PATTERN})", span)
             first.add(start[1] if start else "0.1.0")
-            ends = [*re.findall(rf"<\s*({_NUMBER})", span), versions.get("lessThan", "")]
+            ends = [*re.findall(rf"<\s*({_VERSION_PATTERN})", span), versions.get("lessThan", "")]
             ends += [change["at"] for change in versions.get("changes", ()) if change["status"] == "unaffected"]
-            fixed |= {end: end + edition for end in ends if re.match(_NUMBER, end)}
-    return min(first, key=_digits, default="0.1.0"), tuple(fixed[end] for end in sorted(fixed, key=_digits))
+            fixed |= {end: end + edition for end in ends if re.match(_VERSION_PATTERN, end)}
+    return min(first, key=_extract_numbers, default="0.1.0"), tuple(
+        fixed[end] for end in sorted(fixed, key=_extract_numbers)
+    )
 
 
-def _digits(text: str) -> tuple[int, ...]:
+def _extract_numbers(text: str) -> tuple[int, ...]:
     return tuple(map(int, re.findall(r"\d+", text)))
 
 
 def main(arguments: list[str]) -> int:
-    """Prints the rows; returns 1 if there are any, and 2 if there is no folder with records."""
-    folder = Path(arguments[0]) if len(arguments) == 1 else None
-    if folder is None or next(folder.rglob("CVE-*.json"), None) is None:
+    """Print the missing rows. Return 1 if there are any, and 2 unless given a directory with CVE records."""
+    directory = Path(arguments[0]) if len(arguments) == 1 else None
+    if directory is None or next(directory.rglob("CVE-*.json"), None) is None:
         print(
             "usage: python -m tools.missing_holes FOLDER, with CVE records such as CVE-2026-87090.json", file=sys.stderr
         )
         return 2
     table = yaml.safe_load((paths.SCHEMA / "_holes.yaml").read_text(encoding="utf-8"))
-    found = [*missing(folder, table)]
-    print("\n".join(map(str, found)) or "the table has all of them")
-    return int(bool(found))
+    missing_rows = [*missing(directory, table)]
+    print("\n".join(map(str, missing_rows)) or "the table has all of them")
+    return int(bool(missing_rows))
 
 
 if __name__ == "__main__":

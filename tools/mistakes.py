@@ -1,4 +1,4 @@
-"""Finds what is missing or wrong in the sources of generated files, before anything is generated from them."""
+"""Lint the sources of generated files before anything is generated from them."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -12,88 +12,92 @@ from tools import agent_options, schema_build
 from tools.rule_pages import CASES
 
 # a description has at least this many characters
-_SHORTEST = 40
+_MIN_DESCRIPTION_LENGTH = 40
 # a value with one of these keywords has a type
-_TYPES = ("$ref", "allOf", "anyOf", "enum", "type")
-# words that explain nothing beside the words of the setting's name
-_EMPTY = {"a", "all", "by", "default", "enables", "for", "is", "of", "on", "sets", "setting", "settings", "the"}
+_TYPE_KEYWORDS = ("$ref", "allOf", "anyOf", "enum", "type")
+# words that add nothing to the words in a value's name
+_FILLER_WORDS = {"a", "all", "by", "default", "enables", "for", "is", "of", "on", "sets", "setting", "settings", "the"}
 
 
 def found() -> list[str]:
-    """Every mistake, with its file and what to write instead."""
-    read = schema_build.sources(paths.SCHEMA)
+    """Return a message for every error, with its file and how to fix it."""
+    sources = schema_build.sources(paths.SCHEMA)
     # a schema with unknown definitions cannot be built
-    in_values = [*unknown_definitions(read)] or [
-        mistake for release in read["_releases"] for mistake in of_values(schema_build.schema(read, release), read)
+    schema_errors = [*unknown_definitions(sources)] or [
+        mistake
+        for release in sources["_releases"]
+        for mistake in of_values(schema_build.schema(sources, release), sources)
     ]
-    return [*dict.fromkeys(in_values), *of_components(), *of_rules()]
+    return [*dict.fromkeys(schema_errors), *of_components(), *of_rules()]
 
 
-def unknown_definitions(read: Mapping[str, Any]) -> Iterator[str]:
-    """References to shared definitions that do not exist."""
-    known = {*read["_defs"], *agent_options.definitions(read["_agent"])}
+def unknown_definitions(sources: Mapping[str, Any]) -> Iterator[str]:
+    """Report references to shared schema definitions that do not exist."""
+    known = {*sources["_defs"], *agent_options.definitions(sources["_agent"])}
 
-    def named(node: Any) -> Iterator[str]:
+    def iter_references(node: Any) -> Iterator[str]:
         if isinstance(node, dict) and isinstance(node.get("$ref"), str):
             yield node["$ref"].rpartition("/")[2]
-        for part in node.values() if isinstance(node, dict) else node if isinstance(node, list) else ():
-            yield from named(part)
+        for child in node.values() if isinstance(node, dict) else node if isinstance(node, list) else ():
+            yield from iter_references(child)
 
-    for file, node in read.items():
-        for name in named(node):
+    for file, node in sources.items():
+        for name in iter_references(node):
             if name not in known:
                 yield f"schema/{file}.yaml: there is no definition {name} in schema/_defs.yaml"
 
 
-def of_values(whole: dict[str, Any], read: Mapping[str, Any]) -> Iterator[str]:
-    """Values of a schema without a type, or without a description of their own."""
-    first: dict[str, str] = {}
+def of_values(whole: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[str]:
+    """Report values without a type or a distinct, meaningful description, and sections without a description."""
+    name_by_description: dict[str, str] = {}
     for leaf in schema_build.leaves(whole):
         name = ".".join(leaf.path)
-        place = f"schema/{leaf.path[0] if leaf.path[0] in read else '_top'}.yaml: {name}"
-        text = leaf.node.get("description", "")
-        if not any(keyword in leaf.node for keyword in _TYPES):
-            yield f"{place} has no type"
-        if len(text) < _SHORTEST or not text.endswith("."):
-            yield f"{place} needs a description of at least {_SHORTEST} characters that ends with a full stop"
-        elif text in first:
-            yield f"{place} has the same description as {first[text]}; say how they differ"
-        elif not _words(text) - _words(name) - _EMPTY:
-            yield f"{place} has a description that only repeats its name; say what it does"
-        first.setdefault(text, name)
-    for path, node in _sections(whole, ()):
+        location = f"schema/{leaf.path[0] if leaf.path[0] in sources else '_top'}.yaml: {name}"
+        description = leaf.node.get("description", "")
+        if not any(keyword in leaf.node for keyword in _TYPE_KEYWORDS):
+            yield f"{location} has no type"
+        if len(description) < _MIN_DESCRIPTION_LENGTH or not description.endswith("."):
+            yield f"{location} needs a description of at least {_MIN_DESCRIPTION_LENGTH} characters that ends with a full stop"
+        elif description in name_by_description:
+            yield f"{location} has the same description as {name_by_description[description]}; say how they differ"
+        elif not _words(description) - _words(name) - _FILLER_WORDS:
+            yield f"{location} has a description that only repeats its name; say what it does"
+        name_by_description.setdefault(description, name)
+    for path, node in _iter_sections(whole, ()):
         if not node.get("description"):
-            file = path[0] if path[0] in read else "_top"
+            file = path[0] if path[0] in sources else "_top"
             yield f"schema/{file}.yaml: the section {'.'.join(path)} needs a description"
 
 
 def _words(text: str) -> set[str]:
-    """The words of a text or of a setting's name, in which they begin with capital letters."""
+    """Return the lowercase words in a sentence or a camelCase name."""
     return {word.lower() for word in re.findall(r"[A-Z]?[a-z0-9]+|[A-Z]+(?![a-z])", text)}
 
 
-def _sections(node: Mapping[str, Any], path: tuple[str, ...]) -> Iterator[tuple[tuple[str, ...], Mapping[str, Any]]]:
+def _iter_sections(
+    node: Mapping[str, Any], path: tuple[str, ...]
+) -> Iterator[tuple[tuple[str, ...], Mapping[str, Any]]]:
     for key, child in node.get("properties", {}).items():
         if "properties" in child:
             yield (*path, key), child
-            yield from _sections(child, (*path, key))
+            yield from _iter_sections(child, (*path, key))
 
 
 def of_components() -> Iterator[str]:
-    """Folders of templates that do not say what they are, or when they are on."""
-    for folder in sorted(each for each in paths.TEMPLATES.iterdir() if each.is_dir() and each.name[0] != "_"):
-        file = folder / "component.yaml"
+    """Report components whose component.yaml lacks a leading comment or a `when` condition."""
+    for directory in sorted(entry for entry in paths.TEMPLATES.iterdir() if entry.is_dir() and entry.name[0] != "_"):
+        file = directory / "component.yaml"
         text = file.read_text(encoding="utf-8") if file.is_file() else ""
-        place = f"templates/{folder.name}/component.yaml"
+        location = f"templates/{directory.name}/component.yaml"
         if not text.startswith("# "):
-            yield f"{place} must begin with a comment that says what the component is"
+            yield f"{location} must begin with a comment that says what the component is"
         declared: Any = yaml12.parse_yaml(text)
         if not declared or "when" not in declared:
-            yield f"{place} needs `when`: the condition that the component is on"
+            yield f"{location} needs `when`: the condition that the component is on"
 
 
 def of_rules() -> Iterator[str]:
-    """Rules without an explanation or an example."""
+    """Report rules without a docstring or a test case."""
     for code, (_, rule) in rules.by_slug().items():
         if not rule.__doc__:
             yield f"{rule.__module__.replace('.', '/')}.py: {rule.__name__} needs a docstring, which explains the rule to users"

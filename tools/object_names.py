@@ -1,4 +1,4 @@
-"""Generates `schema/object_names.json`: the names of the components' objects that a gateway's objects could replace."""
+"""Generate `schema/object_names.json`: the names of component objects that a gateway's objects could collide with."""
 
 import json
 import re
@@ -12,8 +12,11 @@ _NAME = re.compile(
 
 
 def outputs() -> dict[str, str]:
-    """The text of the file. Templates are called like the kind of their objects, and gateways have objects of a few kinds."""
+    """Return the content of the generated file, by its path relative to the project root.
+
+    Templates are named after the kind of their objects. Only the kinds that gateways also have are scanned.
+    """
     kinds = {file.name for file in (paths.TEMPLATES / "ingress-gateways").glob("*.j2")}
-    texts = [file.read_text(encoding="utf-8") for file in paths.TEMPLATES.glob("*/*.j2") if file.name in kinds]
-    names = {one or other for text in texts for one, other in _NAME.findall(text)}
+    templates = [file.read_text(encoding="utf-8") for file in paths.TEMPLATES.glob("*/*.j2") if file.name in kinds]
+    names = {macro_name or inline_name for template in templates for macro_name, inline_name in _NAME.findall(template)}
     return {"schema/object_names.json": json.dumps(sorted(names), indent=1) + "\n"}

@@ -1,4 +1,4 @@
-"""Draws the pictures in the documentation: what the examples install."""
+"""Draw the documentation's diagrams of what the examples install."""
 
 from collections.abc import Mapping
 
@@ -7,15 +7,15 @@ from chartgen.picture.parts import installation
 from chartgen.picture.svg import svg
 from chartgen.schema import paths
 
-# the examples that pages show
-_SHOWN = ("secure", "gateways", "external-servers")
+# the examples whose diagrams appear in the documentation
+_EXAMPLES = ("secure", "gateways", "external-servers")
 
 
 def outputs() -> Mapping[str, str]:
-    """The text of each picture, by its path."""
-    found = {}
-    for name in _SHOWN:
+    """Return the SVG of each diagram, by its path relative to the project root."""
+    diagrams = {}
+    for name in _EXAMPLES:
         chart = compile(paths.ROOT / "examples" / f"{name}.yaml", strict=False)
         title = f"What examples/{name}.yaml installs"
-        found[f"docs/pictures/{name}.svg"] = svg(installation([data for _, data in chart.objects()]), title=title)
-    return found
+        diagrams[f"docs/pictures/{name}.svg"] = svg(installation([data for _, data in chart.objects()]), title=title)
+    return diagrams

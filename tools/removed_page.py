@@ -1,4 +1,4 @@
-"""Converts `schema/_removed.yaml` to the JSON that chartgen reads, and to a page in `docs/`."""
+"""Convert `schema/_removed.yaml` to the JSON that chartgen reads, and to a page in `docs/`."""
 
 import json
 from collections.abc import Mapping
@@ -13,13 +13,13 @@ from chartgen.values import tree
 
 
 def build() -> str:
-    """The text of `schema/removed.json`, made from `schema/_removed.yaml`."""
-    read = YAML(typ="safe").load(paths.SCHEMA / "_removed.yaml")
-    return json.dumps(read, indent=1, ensure_ascii=False, sort_keys=True) + "\n"
+    """Return the content of `schema/removed.json`, generated from `schema/_removed.yaml`."""
+    removed_values = YAML(typ="safe").load(paths.SCHEMA / "_removed.yaml")
+    return json.dumps(removed_values, indent=1, ensure_ascii=False, sort_keys=True) + "\n"
 
 
 def page(removed_values: Mapping[str, Mapping[str, Any]]) -> str:
-    """The text of `docs/removed.md`: removed values with what to use today, and changed defaults."""
+    """Return the content of `docs/removed.md`: removed values with their replacements, and changed defaults."""
     lines = [
         "# Removed values",
         "",
@@ -40,8 +40,8 @@ def page(removed_values: Mapping[str, Mapping[str, Any]]) -> str:
                 "| value | last in | reason | today |",
                 "|---|---|---|---|",
             ]
-        today = entry.get("today") or f"set `{entry['to']}`"
-        lines.append(f"| `{name}` | {entry['last']} | {entry['why']} | {today} |")
+        replacement = entry.get("today") or f"set `{entry['to']}`"
+        lines.append(f"| `{name}` | {entry['last']} | {entry['why']} | {replacement} |")
     lines += [
         "",
         "## Defaults that changed",
@@ -54,9 +54,9 @@ def page(removed_values: Mapping[str, Mapping[str, Any]]) -> str:
     for path, default in tree.leaves(schema.defaults()).items():
         versions = chart_versions.list_affected_versions(path, default, path)
         if versions and dotted(path) not in schema.referring("imageReference"):
-            before = chart_versions.get_default(path, versions[-1])
+            old_default = chart_versions.get_default(path, versions[-1])
             lines.append(
-                f"| `{dotted(path)}` | {versions[-1]} | {_format_default(before)} | {_format_default(default)} |"
+                f"| `{dotted(path)}` | {versions[-1]} | {_format_default(old_default)} | {_format_default(default)} |"
             )
     return "\n".join(lines) + "\n"
 
@@ -66,6 +66,6 @@ def _format_default(default: Any) -> str:
 
 
 def outputs() -> dict[str, str]:
-    """The text of each derived file, by its path below the root of the project."""
+    """Return the content of each generated file, by its path relative to the project root."""
     text = build()
     return {"schema/removed.json": text, "docs/removed.md": page(json.loads(text))}

@@ -1,4 +1,4 @@
-"""Generates docs/rules/, a page for each rule from its docstring and its rejected test case, and what each rule reads."""
+"""Generate a page in docs/rules/ for each rule, from its docstring and test case, and record the values it reads."""
 
 import json
 from functools import partial
@@ -16,7 +16,7 @@ from chartgen.values.inputs import Read
 
 CASES = paths.ROOT / "tests" / "cases" / "rejected"
 
-_WEIGHTS: dict[Weight, str] = {
+_SEVERITY_DESCRIPTIONS: dict[Weight, str] = {
     "refused": "An error in every mode: no chart can be made of these values.",
     "harmful": "An error, or a warning with `--lenient`: the official chart accepts these values, but the installation does "
     "not work.",
@@ -24,21 +24,21 @@ _WEIGHTS: dict[Weight, str] = {
 }
 
 
-def page(slug: str) -> str:
-    """The page of a rule, as Markdown.
+def page(code: str) -> str:
+    """Return a rule's page as Markdown.
 
-    Raises KeyError for an unknown rule, and ValueError if its test case does not break the rule.
+    Raise `KeyError` for an unknown rule, and `ValueError` if its test case does not violate the rule.
     """
-    weight, rule = rules.by_slug()[slug]
+    weight, rule = rules.by_slug()[code]
     reason = " ".join((rule.__doc__ or "").split())
-    text = f"# {slug}\n\n{reason}\n\n{_WEIGHTS[weight]}\n"
-    case = CASES / slug
+    text = f"# {code}\n\n{reason}\n\n{_SEVERITY_DESCRIPTIONS[weight]}\n"
+    case = CASES / code
     values = case / "values.yaml"
     if values.is_file():
         text += f"\nThese values\n\n```yaml\n{values.read_text(encoding='utf-8').rstrip()}\n```\n\n"
-        reported = _expected_report(case)
-        if f"[{slug}]" not in reported:
-            text += f"break the rule:\n\n```text\n{_own_report(slug, values)}\n```\n\n"
+        reported = _load_expected_report(case)
+        if f"[{code}]" not in reported:
+            text += f"break the rule:\n\n```text\n{_report_single_rule(code, values)}\n```\n\n"
             text += (
                 "The schema refuses them too, so `chartgen check` reports them once, with the code of the schema:\n\n"
             )
@@ -51,46 +51,46 @@ def page(slug: str) -> str:
     return text
 
 
-def _expected_report(case: Path) -> str:
-    """The report that a test expects for the values of a case. `make cases` writes it; a new rule has none yet."""
+def _load_expected_report(case: Path) -> str:
+    """Return a test case's expected report. Compute it for a new rule, for which `make cases` has not written one."""
     report = case / "report.txt"
     if report.is_file():
         return report.read_text(encoding="utf-8")
-    read = source.read_text((case / "values.yaml").read_bytes(), "values.yaml")
-    return text_report.written(pipeline.check(Read((read,)), Options()).findings)
+    values = source.read_text((case / "values.yaml").read_bytes(), "values.yaml")
+    return text_report.written(pipeline.check(Read((values,)), Options()).findings)
 
 
-def _own_report(slug: str, file: Path) -> str:
-    """The report of a rule for values that a normal check leaves to the schema."""
-    read = source.read_text(file.read_bytes(), file.name)
-    checked = pipeline.check(Read((read,)), Options(strict=False))
-    found = rules.run(slug, checked.view, checked.facts, [read])
-    if not found:
-        raise ValueError(f"{file} does not break the rule {slug}")
-    return text_report.written(found).rstrip()
+def _report_single_rule(code: str, file: Path) -> str:
+    """Return one rule's report for values that a normal check reports as a schema error instead."""
+    values = source.read_text(file.read_bytes(), file.name)
+    checked = pipeline.check(Read((values,)), Options(strict=False))
+    findings = rules.run(code, checked.view, checked.facts, [values])
+    if not findings:
+        raise ValueError(f"{file} does not break the rule {code}")
+    return text_report.written(findings).rstrip()
 
 
 def reads() -> dict[str, list[str]]:
-    """The settings that each rule reads, as far as it gets with the values of its test case."""
-    found = {}
-    for slug in rules.by_slug():
-        given = pipeline.read(CASES / slug / "values.yaml")
-        checked = pipeline.check(given, Options(strict=False))
-        run = partial(rules.run, slug, checked.view, checked.facts, given.sources)
-        found[slug] = sorted(map(dotted, checked.view.reads.of(run)[1]))
-    return found
+    """Return the values that each rule reads when it runs on its test case."""
+    paths_by_rule = {}
+    for code in rules.by_slug():
+        loaded = pipeline.read(CASES / code / "values.yaml")
+        checked = pipeline.check(loaded, Options(strict=False))
+        run = partial(rules.run, code, checked.view, checked.facts, loaded.sources)
+        paths_by_rule[code] = sorted(map(dotted, checked.view.reads.of(run)[1]))
+    return paths_by_rule
 
 
 def index() -> str:
-    """The list of all rules, as Markdown."""
+    """Return the index of all rules as Markdown."""
     rows = []
-    for slug, (weight, rule) in sorted(rules.by_slug().items()):
-        rows.append(f"| [{slug}]({slug}.md) | {weight} | {' '.join((rule.__doc__ or '').split())} |")
-    kinds = "\n".join(f"- *{weight}*: {text}" for weight, text in _WEIGHTS.items())
-    return f"# Rules\n\n{kinds}\n\n| rule | weight | why |\n|---|---|---|\n" + "\n".join(rows) + "\n"
+    for code, (weight, rule) in sorted(rules.by_slug().items()):
+        rows.append(f"| [{code}]({code}.md) | {weight} | {' '.join((rule.__doc__ or '').split())} |")
+    legend = "\n".join(f"- *{weight}*: {text}" for weight, text in _SEVERITY_DESCRIPTIONS.items())
+    return f"# Rules\n\n{legend}\n\n| rule | weight | why |\n|---|---|---|\n" + "\n".join(rows) + "\n"
 
 
 def outputs() -> dict[str, str]:
-    """The text of each page, by its path below the root of the project."""
-    pages = {f"docs/rules/{slug}.md": page(slug) for slug in rules.by_slug()}
+    """Return the content of each generated file, by its path relative to the project root."""
+    pages = {f"docs/rules/{code}.md": page(code) for code in rules.by_slug()}
     return {"docs/rules/README.md": index(), "schema/rule_reads.json": json.dumps(reads(), indent=1) + "\n", **pages}

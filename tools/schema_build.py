@@ -1,6 +1,6 @@
-"""Generates the JSON Schema, the defaults, a complete values file and `docs/values.md` from `schema/*.yaml`.
+"""Generate the JSON Schema, the defaults, a complete values file and `docs/values.md` from `schema/*.yaml`.
 
-Run it with `python -m tools.schema_build [--check]`. The source files have the type, default and description of each value.
+The source files specify the type, default and description of each value. `python -m tools` runs this generator.
 """
 
 import json
@@ -20,7 +20,7 @@ from tools.editor_schema import TEMPLATED, for_editors
 
 Node = dict[str, Any]
 
-# the permanent id of the schema, which is also its address at SchemaStore (editors/schemastore)
+# the permanent ID of the schema, which is also its URL at SchemaStore (editors/schemastore)
 ADDRESS = "https://json.schemastore.org/chartgen-consul-values.json"
 # the same for the schema of chartgen.yaml
 BUILD_FILE_ADDRESS = "https://json.schemastore.org/chartgen.json"
@@ -35,19 +35,19 @@ _ORDER = (
     "patternProperties", "propertyNames", "required", "additionalProperties", "items", "$defs",
 )  # fmt: skip
 
-# replaces `{subject}` in the texts of a shared definition
+# the keyword whose value replaces `{subject}` in the strings of a shared definition
 _SUBJECT = "x-subject"
-# texts of a definition that are copied to each reference
-_MOVED = ("description", "examples", "defaultSnippets")
+# annotations of a definition that are copied to each reference
+_COPIED_KEYWORDS = ("description", "examples", "defaultSnippets")
 # keywords that do not affect which values are valid
-_TEXTS = {
+_ANNOTATION_KEYWORDS = {
     "$id", "title", "description", "markdownDescription", "default", "examples", "defaultSnippets", "deprecated",
     "deprecationMessage", "patternErrorMessage", "enumDescriptions", "markdownEnumDescriptions", "errorMessage",
     "doNotSuggest", "x-templated", "x-holds", "not_built",
 }  # fmt: skip
 
 
-# the releases that a value is there for
+# keywords that limit a value to a range of Consul versions
 _MARKERS = ("since", "until")
 _BEFORE = "before"
 
@@ -62,7 +62,7 @@ class Leaf:
 
 
 def sources(folder: Path) -> dict[str, Node]:
-    """The data of the source files in `folder`, by file name without extension."""
+    """Load the source files in a directory, keyed by file name without extension."""
     from ruamel.yaml import YAML
 
     reader = YAML(typ="safe")
@@ -70,51 +70,53 @@ def sources(folder: Path) -> dict[str, Node]:
     return {path.stem: reader.load(path) for path in files}
 
 
-def of_release(read: Mapping[str, Node], release: str) -> dict[str, Node]:
-    """The sources for a release: without the values that it does not have, and with the versions of its images in place of
-    `{version}`, `{control_plane}` and `{dataplane}`.
+def of_release(documents: Mapping[str, Node], release: str) -> dict[str, Node]:
+    """Return the sources as they apply to one Consul version.
 
-    A value that says `since: "2.1"` is there from that release on, one that says `until: "2.0"` up to it. `before: {"2.0":
-    {default: []}}` says what is different in releases before 2.0.
+    Values that the version lacks are dropped, and its image versions replace `{version}`, `{control_plane}` and
+    `{dataplane}`. A value with `since: "2.1"` exists from that version on, and one with `until: "2.0"` up to and
+    including that version. `before: {"2.0": {default: []}}` overrides keywords for versions before 2.0.
     """
-    row = {"control_plane": read["_releases"][release]["version"], **read["_releases"][release]}
+    row = {"control_plane": documents["_releases"][release]["version"], **documents["_releases"][release]}
 
-    def is_there(node: Any) -> bool:
+    def is_available(node: Any) -> bool:
         since, until = (node.get(marker, release) if isinstance(node, dict) else release for marker in _MARKERS)
         return number(since) <= number(release) <= number(until)
 
-    def chosen(node: Any) -> Any:
+    def select(node: Any) -> Any:
         if isinstance(node, dict):
-            for later, older in node.get(_BEFORE, {}).items():
-                node = {**node, **(older if number(release) < number(later) else {})}
+            for boundary, overrides in node.get(_BEFORE, {}).items():
+                node = {**node, **(overrides if number(release) < number(boundary) else {})}
             return {
-                key: chosen(item) for key, item in node.items() if key not in (*_MARKERS, _BEFORE) and is_there(item)
+                key: select(item)
+                for key, item in node.items()
+                if key not in (*_MARKERS, _BEFORE) and is_available(item)
             }
         if isinstance(node, list):
-            return [chosen(item) for item in node]
+            return [select(item) for item in node]
         if isinstance(node, str):
             for image in ("version", "control_plane", "dataplane"):
                 node = node.replace(f"{{{image}}}", row[image])
         return node
 
     return {
-        name: node if name.startswith("_") and name not in ("_defs", "_top") else chosen(node)
-        for name, node in read.items()
-        if name.startswith("_") or is_there(node)
+        name: node if name.startswith("_") and name not in ("_defs", "_top") else select(node)
+        for name, node in documents.items()
+        if name.startswith("_") or is_available(node)
     }
 
 
-def schema(read: Mapping[str, Node], release: str) -> Node:
-    """The JSON Schema of a release's values (draft-07) from what `sources` read.
+def schema(documents: Mapping[str, Node], release: str) -> Node:
+    """Build the JSON Schema (draft-07) of the values for a Consul version from the result of `sources`.
 
-    Raises KeyError if a section or a definition is missing.
+    Raise `KeyError` if a section or a definition is missing.
     """
-    options = agent_options.of_release(read["_agent"], release)
-    read = of_release(read, release)
-    definitions = {**read["_defs"], **agent_options.definitions(options)}
-    properties = {key: _built(read[key], definitions) for key in _sections(read)}
-    properties |= {key: _built(node, definitions) for key, node in read["_top"]["properties"].items()}
-    whole: Node = _ordered(
+    options = agent_options.of_release(documents["_agent"], release)
+    documents = of_release(documents, release)
+    definitions = {**documents["_defs"], **agent_options.definitions(options)}
+    properties = {key: _built(documents[key], definitions) for key in _list_sections(documents)}
+    properties |= {key: _built(node, definitions) for key, node in documents["_top"]["properties"].items()}
+    root: Node = _sort_keywords(
         {
             "$schema": "http://json-schema.org/draft-07/schema#",
             "$id": ADDRESS,
@@ -126,36 +128,39 @@ def schema(read: Mapping[str, Node], release: str) -> Node:
                 "^x-": {"description": "A place of yours, for YAML anchors: no setting, and left out of the chart."}
             },
             "additionalProperties": False,
-            "$defs": {name: _shape(_built(_about(definitions[name]), definitions)) for name in definitions},
+            "$defs": {
+                name: _strip_copied_annotations(_built(_fill_subject(definitions[name]), definitions))
+                for name in definitions
+            },
         }
     )
-    return whole
+    return root
 
 
-def build_file(read: Mapping[str, Node]) -> Node:
-    """The JSON Schema of `chartgen.yaml`. It has no references."""
-    whole: Node = _ordered(
-        {"$schema": "http://json-schema.org/draft-07/schema#", "$id": BUILD_FILE_ADDRESS, **read["_chartgen"]}
+def build_file(documents: Mapping[str, Node]) -> Node:
+    """Build the JSON Schema of `chartgen.yaml`, which has no references."""
+    root: Node = _sort_keywords(
+        {"$schema": "http://json-schema.org/draft-07/schema#", "$id": BUILD_FILE_ADDRESS, **documents["_chartgen"]}
     )
-    return whole
+    return root
 
 
-def _sections(read: Mapping[str, Node]) -> list[str]:
-    """The top-level keys with a source file, in the order of the documentation."""
-    order = read["_top"]["order"]
-    known = [key for key in read if not key.startswith("_")]
+def _list_sections(documents: Mapping[str, Node]) -> list[str]:
+    """Return the top-level keys that have their own source file, in documentation order."""
+    order = documents["_top"]["order"]
+    known = [key for key in documents if not key.startswith("_")]
     return sorted(known, key=lambda key: (order.index(key) if key in order else len(order), key))
 
 
 def _built(source: Node, definitions: Mapping[str, Node]) -> Node:
-    """Converts a source node to JSON Schema: resolves references, forbids unknown keys, and adds defaults and descriptions."""
+    """Convert a source node to JSON Schema: resolve references, forbid unknown keys, add defaults and descriptions."""
     node = dict(source)
     if "$ref" in node:
-        node = _resolved(node, definitions)
+        node = _resolve_reference(node, definitions)
         if "$ref" in node:
             return node
         if "allOf" in node:
-            return _with_description(node, source, definitions)
+            return _add_description(node, source, definitions)
     default = node.get("default")
     if "properties" in node:
         node.setdefault("type", "object")
@@ -180,92 +185,97 @@ def _built(source: Node, definitions: Mapping[str, Node]) -> Node:
     for keyword in ("anyOf", "oneOf", "allOf"):
         if keyword in node:
             node[keyword] = [_built(item, definitions) for item in node[keyword]]
-    return _with_description(node, node, definitions)
+    return _add_description(node, node, definitions)
 
 
-def _resolved(node: Node, definitions: Mapping[str, Node]) -> Node:
-    """Converts a `$ref` with other keywords beside it, which draft-07 would ignore.
+def _resolve_reference(node: Node, definitions: Mapping[str, Node]) -> Node:
+    """Rewrite a `$ref` with sibling keywords, which draft-07 would ignore.
 
-    If the node changes defaults or descriptions of the definition's properties, the definition is copied. Otherwise the
-    reference moves into an `allOf`. The texts of the definition are copied, so that editors show them.
+    If the node overrides defaults or descriptions of the definition's properties, the definition is copied. Otherwise
+    the reference moves into an `allOf`. The definition's annotations are copied, so that editors show them.
     """
-    definition = _about(definitions[node["$ref"].removeprefix(_REF)], node.get(_SUBJECT))
-    texts = {keyword: definition[keyword] for keyword in _MOVED if keyword in definition}
-    beside = texts | {keyword: value for keyword, value in node.items() if keyword not in ("$ref", _SUBJECT)}
-    if not beside:
+    definition = _fill_subject(definitions[node["$ref"].removeprefix(_REF)], node.get(_SUBJECT))
+    annotations = {keyword: definition[keyword] for keyword in _COPIED_KEYWORDS if keyword in definition}
+    siblings = annotations | {keyword: value for keyword, value in node.items() if keyword not in ("$ref", _SUBJECT)}
+    if not siblings:
         return {"$ref": node["$ref"]}
-    if "properties" in beside or (isinstance(beside.get("default"), dict) and beside["default"]):
-        return _overlaid({key: value for key, value in definition.items() if key != "title"}, beside)
-    return {"allOf": [{"$ref": node["$ref"]}], **beside}
+    if "properties" in siblings or (isinstance(siblings.get("default"), dict) and siblings["default"]):
+        return _merge_nodes({key: value for key, value in definition.items() if key != "title"}, siblings)
+    return {"allOf": [{"$ref": node["$ref"]}], **siblings}
 
 
-def _about(definition: Node, subject: str | None = None) -> Node:
-    """The definition with `{subject}` in its texts replaced, by its own subject if none is given."""
+def _fill_subject(definition: Node, subject: str | None = None) -> Node:
+    """Replace `{subject}` in a definition's strings. `subject` defaults to the definition's own `x-subject`."""
     subject = subject or definition.get(_SUBJECT)
     if subject is None:
         return definition
 
-    def replaced(part: Any) -> Any:
+    def substitute(part: Any) -> Any:
         if isinstance(part, dict):
-            return {key: replaced(value) for key, value in part.items() if key != _SUBJECT}
+            return {key: substitute(value) for key, value in part.items() if key != _SUBJECT}
         if isinstance(part, list):
-            return [replaced(value) for value in part]
+            return [substitute(value) for value in part]
         return part.replace("{subject}", subject) if isinstance(part, str) else part
 
-    result: Node = replaced(definition)
+    result: Node = substitute(definition)
     return result
 
 
-def _shape(definition: Node) -> Node:
-    """A definition without the texts that are copied to its references."""
-    dropped = {"title", "markdownDescription", *_MOVED}
+def _strip_copied_annotations(definition: Node) -> Node:
+    """Return a definition without its title and the annotations that are copied to its references."""
+    dropped = {"title", "markdownDescription", *_COPIED_KEYWORDS}
     return {keyword: value for keyword, value in definition.items() if keyword not in dropped}
 
 
-def _overlaid(base: Node, upper: Node) -> Node:
-    """`base` merged with `upper`, property by property."""
-    whole = {**base, **upper}
-    if "properties" in base and "properties" in upper:
-        mine, theirs = base["properties"], upper["properties"]
-        order = [*mine, *(key for key in theirs if key not in mine)]
-        whole["properties"] = {key: _overlaid(mine.get(key, {}), theirs.get(key, {})) for key in order}
-    return whole
+def _merge_nodes(base: Node, override: Node) -> Node:
+    """Merge `override` into a copy of `base`, property by property."""
+    merged = {**base, **override}
+    if "properties" in base and "properties" in override:
+        base_properties, override_properties = base["properties"], override["properties"]
+        order = [*base_properties, *(key for key in override_properties if key not in base_properties)]
+        merged["properties"] = {
+            key: _merge_nodes(base_properties.get(key, {}), override_properties.get(key, {})) for key in order
+        }
+    return merged
 
 
-def _with_description(node: Node, source: Node, definitions: Mapping[str, Node]) -> Node:
-    text = _described(source, definitions)
+def _add_description(node: Node, source: Node, definitions: Mapping[str, Node]) -> Node:
+    text = _find_description(source, definitions)
     return {**node, "description": text} if text else node
 
 
-def _described(node: Node, definitions: Mapping[str, Node]) -> str:
-    own = node.get("description")
-    if own is None and "$ref" in node:
-        own = definitions[node["$ref"].removeprefix(_REF)].get("description")
-    return " ".join(own.split()) if own else ""
+def _find_description(node: Node, definitions: Mapping[str, Node]) -> str:
+    description = node.get("description")
+    if description is None and "$ref" in node:
+        description = definitions[node["$ref"].removeprefix(_REF)].get("description")
+    return " ".join(description.split()) if description else ""
 
 
-def _ordered(node: Any, *, names: bool = False) -> Any:
-    """The node with sorted keywords. The order of properties stays."""
+def _sort_keywords(node: Any, *, names: bool = False) -> Any:
+    """Sort a node's keywords recursively, preserving the order of properties.
+
+    `names` means that the node's keys are property names, not keywords.
+    """
     if isinstance(node, list):
-        return [_ordered(item) if isinstance(item, dict) else item for item in node]
+        return [_sort_keywords(item) if isinstance(item, dict) else item for item in node]
     if names:
-        return {key: _ordered(value) if isinstance(value, dict) else value for key, value in node.items()}
-    rank = {keyword: place for place, keyword in enumerate(_ORDER)}
-    # other keywords come between the texts and the properties, in the order of the source
+        return {key: _sort_keywords(value) if isinstance(value, dict) else value for key, value in node.items()}
+    rank = {keyword: position for position, keyword in enumerate(_ORDER)}
+    # other keywords go between the annotations and the properties, in source order
     middle = rank["allOf"] - 0.5
-    done: Node = {}
+    ordered: Node = {}
     for keyword in sorted(node, key=lambda keyword: rank.get(keyword, middle)):
         value = node[keyword]
         if keyword in ("properties", "patternProperties", "$defs"):
-            value = _ordered(value, names=True)
+            value = _sort_keywords(value, names=True)
         elif keyword in ("items", "additionalProperties", "allOf", "anyOf", "oneOf") and not isinstance(value, bool):
-            value = _ordered(value)
-        done[keyword] = value
-    return done
+            value = _sort_keywords(value)
+        ordered[keyword] = value
+    return ordered
 
 
-def _about_removed(name: str, entry: Mapping[str, Any]) -> str:
-    """An entry of `schema/_removed.yaml` in one line."""
+def _describe_removed_value(name: str, entry: Mapping[str, Any]) -> str:
+    """Describe an entry of `schema/_removed.yaml` in one line."""
     return (
         f"{name} was removed after release {entry['last']}: {entry['why']}. "
         f"Instead: {entry.get('today') or 'set ' + entry['to']}."
@@ -275,15 +285,15 @@ def _about_removed(name: str, entry: Mapping[str, Any]) -> str:
 def editor_form(
     whole: Node, gone: Mapping[str, Mapping[str, Any]] | None = None, words: Mapping[str, str] | None = None
 ) -> Node:
-    """The schema for editors, with messages about removed values (`gone`) and common wrong keys (`words`)."""
-    told = {path: _about_removed(path, item) for path, item in (gone or {}).items()}
-    ordered: Node = _ordered(for_editors(whole, lambda node: kind(node, whole["$defs"]), told, words or {}))
+    """Return the schema for editors, with messages for removed values (`gone`) and commonly mistaken keys (`words`)."""
+    messages = {path: _describe_removed_value(path, item) for path, item in (gone or {}).items()}
+    ordered: Node = _sort_keywords(for_editors(whole, lambda node: kind(node, whole["$defs"]), messages, words or {}))
     return ordered
 
 
 def shapes(whole: Node) -> Node:
-    """The schema without texts: only what decides which values are valid. It has a sixth of the size."""
-    kept = {keyword: value for keyword, value in whole.items() if keyword not in _TEXTS}
+    """Strip a schema of annotations, leaving only what affects validation. The result is about a sixth of the size."""
+    kept = {keyword: value for keyword, value in whole.items() if keyword not in _ANNOTATION_KEYWORDS}
     for keyword in ("properties", "patternProperties", "$defs"):
         if keyword in kept:
             kept[keyword] = {key: shapes(child) for key, child in kept[keyword].items()}
@@ -297,43 +307,43 @@ def shapes(whole: Node) -> Node:
 
 
 def unread_keywords(shape: Any) -> set[str]:
-    """The keywords in a schema that `fit` does not support."""
+    """Return the keywords in a schema that `fit` does not support."""
     if isinstance(shape, bool):
         return set()
-    found = set(shape) - fit.KEYWORDS.keys()
-    for keyword, wanted in shape.items():
+    unsupported = set(shape) - fit.KEYWORDS.keys()
+    for keyword, argument in shape.items():
         if keyword in ("properties", "patternProperties", "$defs"):
-            found.update(*map(unread_keywords, wanted.values()))
+            unsupported.update(*map(unread_keywords, argument.values()))
         elif keyword in ("allOf", "anyOf"):
-            found.update(*map(unread_keywords, wanted))
+            unsupported.update(*map(unread_keywords, argument))
         elif keyword in ("items", "additionalProperties", "propertyNames", "not"):
-            found |= unread_keywords(wanted)
-    return found
+            unsupported |= unread_keywords(argument)
+    return unsupported
 
 
-def _shapes_file(whole: Node) -> str:
-    kept = shapes(whole)
-    if unread := unread_keywords(kept):
-        sys.exit(f"schema: chartgen/schema/fit.py has to learn {', '.join(sorted(unread))}")
-    return json.dumps(kept, separators=(",", ":")) + "\n"
+def _format_shapes(root: Node) -> str:
+    stripped = shapes(root)
+    if unsupported := unread_keywords(stripped):
+        sys.exit(f"schema: chartgen/schema/fit.py has to learn {', '.join(sorted(unsupported))}")
+    return json.dumps(stripped, separators=(",", ":")) + "\n"
 
 
 def leaves(whole: Node) -> Iterator[Leaf]:
-    """All values with a default, in the order of the schema."""
+    """Yield every value that has a default, in schema order."""
 
     def walk(node: Node, path: tuple[str, ...]) -> Iterator[Leaf]:
         for key, child in node.get("properties", {}).items():
-            here = (*path, key)
+            child_path = (*path, key)
             if "default" in child:
-                yield Leaf(here, child["default"], child)
+                yield Leaf(child_path, child["default"], child)
             else:
-                yield from walk(child, here)
+                yield from walk(child, child_path)
 
     yield from walk(whole, ())
 
 
 def defaults(whole: Node) -> Node:
-    """The defaults of all values as nested maps."""
+    """Return the defaults of all values as nested maps."""
     nested: Node = {}
     for leaf in leaves(whole):
         node = nested
@@ -344,7 +354,7 @@ def defaults(whole: Node) -> Node:
 
 
 def sections(whole: Node) -> Node:
-    """The names of all sections as nested maps."""
+    """Return the names of all sections as nested maps."""
     properties: Mapping[str, Node] = whole.get("properties", {})
     return {
         key: sections(child)
@@ -355,39 +365,39 @@ def sections(whole: Node) -> Node:
 
 
 def texts(whole: Node) -> dict[str, str]:
-    """The format (`yaml` or `json`) of each map or list that may also be written as text, by dotted path.
+    """Return the format (`yaml` or `json`) of each map or list that may also be written as a string, by dotted path.
 
-    `[]` in a path means each item of a list.
+    `[]` in a path stands for every item of a list.
     """
     return {
         path: node.get("x-holds", "yaml")
-        for path, node in _whole_nodes(whole)
+        for path, node in _iter_resolved_nodes(whole)
         if {"string"} < set(node.get("type", ())) & {"string", "object", "array"}
     }
 
 
 def templated(whole: Node) -> list[str]:
-    """The dotted paths of the values that may contain Helm templates."""
-    return [path for path, node in _whole_nodes(whole) if node.get("x-templated")]
+    """Return the dotted paths of the values that may contain Helm templates."""
+    return [path for path, node in _iter_resolved_nodes(whole) if node.get("x-templated")]
 
 
 def not_built(whole: Node) -> list[str]:
-    """The dotted paths of the values that are accepted at their default only."""
-    return [path for path, node in _whole_nodes(whole) if node.get("not_built")]
+    """Return the dotted paths of the values that are only accepted at their default."""
+    return [path for path, node in _iter_resolved_nodes(whole) if node.get("not_built")]
 
 
-def _whole_nodes(whole: Node) -> Iterator[tuple[str, Node]]:
-    """(dotted path, schema with references resolved) of each value and section, without the fields of Kubernetes objects."""
-    definitions = whole["$defs"]
+def _iter_resolved_nodes(root: Node) -> Iterator[tuple[str, Node]]:
+    """Yield the dotted path and resolved schema of each value and section, skipping fields of Kubernetes objects."""
+    definitions = root["$defs"]
 
-    def whole_node(node: Node) -> Node:
+    def resolve(node: Node) -> Node:
         for inner in (*node.get("allOf", ()), *([node] if "$ref" in node else [])):
             if "$ref" in inner:
-                node = {**whole_node(definitions[inner["$ref"].removeprefix(_REF)]), **node}
+                node = {**resolve(definitions[inner["$ref"].removeprefix(_REF)]), **node}
         return node
 
     def walk(node: Node, path: str) -> Iterator[tuple[str, Node]]:
-        node = whole_node(node)
+        node = resolve(node)
         yield path, node
         if "x-holds" in node:
             return
@@ -396,12 +406,12 @@ def _whole_nodes(whole: Node) -> Iterator[tuple[str, Node]]:
         if isinstance(node.get("items"), dict):
             yield from walk(node["items"], f"{path}[]")
 
-    for key, node in whole["properties"].items():
+    for key, node in root["properties"].items():
         yield from walk(node, key)
 
 
 def values_file(whole: Node) -> str:
-    """A values file with all defaults, and the description above each value."""
+    """Return a values file with all defaults, and each value's description as a comment above it."""
     lines = [
         "# Every value of Consul on Kubernetes with its default.",
         "# Keep only what you change: a value that is left out has the default written here.",
@@ -423,7 +433,7 @@ def values_file(whole: Node) -> str:
                 text += f" {TEMPLATED}"
             comment(text, indent)
             if "default" in child:
-                lines.extend(_entry(key, child["default"], indent))
+                lines.extend(_format_entry(key, child["default"], indent))
             else:
                 lines.append(f"{indent}{_scalar(key)}:")
                 walk(child, depth + 1)
@@ -432,8 +442,8 @@ def values_file(whole: Node) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _entry(key: str, value: Any, indent: str) -> list[str]:
-    """The lines of one key. Text with several lines is a block."""
+def _format_entry(key: str, value: Any, indent: str) -> list[str]:
+    """Format one key and its value as YAML lines. A multiline string becomes a block scalar."""
     if isinstance(value, str) and "\n" in value.rstrip("\n") and value.endswith("\n"):
         block = (f"{indent}  {line}".rstrip() for line in value[:-1].split("\n"))
         return [f"{indent}{_scalar(key)}: |", *block]
@@ -441,7 +451,7 @@ def _entry(key: str, value: Any, indent: str) -> list[str]:
 
 
 def _scalar(value: Any) -> str:
-    """A value on one line that YAML 1.1 and 1.2 read alike."""
+    """Format a value on one line, so that YAML 1.1 and 1.2 parse it identically."""
     if isinstance(value, str) and helm_scalar.is_plain(value):
         return value
     return json.dumps(value, ensure_ascii=False)
@@ -451,7 +461,7 @@ _TABLE = ("", "| value | type | default | what it does |", "|---|---|---|---|")
 
 
 def reference(whole: Node) -> str:
-    """The reference of all values in Markdown, with a table for each section."""
+    """Return the reference of all values as Markdown, with a table for each section."""
     definitions = whole["$defs"]
     lines = [
         "# Values",
@@ -464,70 +474,70 @@ def reference(whole: Node) -> str:
         *(f"- [`{key}`](#{key.lower()})" for key in whole["properties"]),
     ]
 
-    def table(node: Node, path: str, level: int) -> None:
-        plain, sections = _split(node)
-        if plain:
+    def add_table(node: Node, path: str, level: int) -> None:
+        rows, sections = _split_section(node)
+        if rows:
             lines.extend(_TABLE)
-            lines.extend(_row(f"{path}.{key}", child, definitions) for key, child in plain)
+            lines.extend(_format_row(f"{path}.{key}", child, definitions) for key, child in rows)
         for key, child in sections:
             lines.extend(["", f"{'#' * min(level, 5)} {path}.{key}"])
             if child.get("description"):
                 lines.extend(["", child["description"]])
-            table(child, f"{path}.{key}", level + 1)
+            add_table(child, f"{path}.{key}", level + 1)
 
     for key, node in whole["properties"].items():
         lines.extend(["", f"## {key}", "", node.get("description", "")])
         if "default" in node:
-            lines.extend([*_TABLE, _row(key, node, definitions)])
-        table(node, key, 3)
+            lines.extend([*_TABLE, _format_row(key, node, definitions)])
+        add_table(node, key, 3)
     return "\n".join(lines) + "\n"
 
 
-def _split(node: Node) -> tuple[list[tuple[str, Node]], list[tuple[str, Node]]]:
-    """The values of a section, including those of small sections such as a secret, and its other sections."""
-    plain: list[tuple[str, Node]] = []
+def _split_section(node: Node) -> tuple[list[tuple[str, Node]], list[tuple[str, Node]]]:
+    """Split a section into table rows and subsections. Small subsections, such as a secret reference, become rows."""
+    rows: list[tuple[str, Node]] = []
     sections: list[tuple[str, Node]] = []
     for key, child in node.get("properties", {}).items():
-        below = list(leaves(child))
-        if "default" in child or not below:
-            plain.append((key, child))
-        elif len(below) <= 4 and all(len(leaf.path) <= 2 for leaf in below):
-            plain.extend((".".join((key, *leaf.path)), leaf.node) for leaf in below)
+        child_leaves = list(leaves(child))
+        if "default" in child or not child_leaves:
+            rows.append((key, child))
+        elif len(child_leaves) <= 4 and all(len(leaf.path) <= 2 for leaf in child_leaves):
+            rows.extend((".".join((key, *leaf.path)), leaf.node) for leaf in child_leaves)
         else:
             sections.append((key, child))
-    return plain, sections
+    return rows, sections
 
 
-def _row(path: str, node: Node, definitions: Mapping[str, Node]) -> str:
-    default = f"`{_shown(node['default'])}`" if "default" in node else ""
+def _format_row(path: str, node: Node, definitions: Mapping[str, Node]) -> str:
+    default = f"`{_format_default(node['default'])}`" if "default" in node else ""
     text = [node.get("description", "")]
     if node.get("x-templated"):
         text.append(TEMPLATED)
     if node.get("deprecated"):
         text.append(f"**Deprecated:** {node.get('deprecationMessage', '')}".rstrip(": "))
-    example = _example(node)
+    example = _format_example(node)
     if example:
         text.append(f"Example: `{example}`")
     cells = [f"`{path}`", kind(node, definitions), default, " ".join(text).replace("|", "\\|")]
     return "| " + " | ".join(cells) + " |"
 
 
-def _example(node: Node) -> str:
+def _format_example(node: Node) -> str:
     examples = node.get("examples", ())
-    shown = json.dumps(examples[0], ensure_ascii=False) if examples else ""
-    return shown if len(shown) <= 160 else ""
+    example_json = json.dumps(examples[0], ensure_ascii=False) if examples else ""
+    return example_json if len(example_json) <= 160 else ""
 
 
-def _shown(value: Any) -> str:
+def _format_default(value: Any) -> str:
     text = json.dumps(value, ensure_ascii=False)
     return (text if len(text) <= 60 else "(see schema/values.yaml)").replace("|", "\\|")
 
 
-def _json(value: Any) -> str:
+def _format_json(value: Any) -> str:
     return json.dumps(value, ensure_ascii=False, indent=1) + "\n"
 
 
-# source files whose data the program reads as it is
+# source files that are converted to JSON unchanged
 _TABLES = (
     "consul_changes", "effects", "fields", "findings", "helm_functions", "image_features",
     "kubernetes_types", "other_charts", "picture", "releases", "stored", "upgrades", "versions",
@@ -536,31 +546,34 @@ _TABLES = (
 
 
 def outputs() -> dict[str, str]:
-    """The text of each derived file, by its path below the root of the project.
+    """Return the content of each generated file, by its path relative to the project root.
 
-    Files of the newest release are in `schema/` and `docs/`, those of an older one in a folder there with its name.
+    Files for the newest Consul version go in `schema/` and `docs/`, and those for an older version in a subdirectory
+    named after it.
     """
-    read = sources(paths.SCHEMA)
-    found = {
-        **{f"schema/{name}.json": _json(read[f"_{name}"]) for name in _TABLES},
-        "schema/renamed_options.json": _json(agent_options.renamed(read["_agent"])),
-        "schema/holes.json": _json(read["_holes"]["holes"]),
-        "schema/chartgen.schema.json": _json(build_file(read)),
-        "schema/build_file.json": _shapes_file(build_file(read)),
+    documents = sources(paths.SCHEMA)
+    files = {
+        **{f"schema/{name}.json": _format_json(documents[f"_{name}"]) for name in _TABLES},
+        "schema/renamed_options.json": _format_json(agent_options.renamed(documents["_agent"])),
+        "schema/holes.json": _format_json(documents["_holes"]["holes"]),
+        "schema/chartgen.schema.json": _format_json(build_file(documents)),
+        "schema/build_file.json": _format_shapes(build_file(documents)),
     }
-    newest = max(read["_releases"], key=number)
-    for release in read["_releases"]:
-        folder = "" if release == newest else f"{release}/"
-        whole = schema(read, release)
-        found |= {
-            f"schema/{folder}values.schema.json": _json(editor_form(whole, read["_removed"], read["_words"]["names"])),
-            f"schema/{folder}shapes.json": _shapes_file(whole),
-            f"schema/{folder}defaults.json": _json(defaults(whole)),
-            f"schema/{folder}sections.json": _json(sections(whole)),
-            f"schema/{folder}texts.json": _json(texts(whole)),
-            f"schema/{folder}templated.json": _json(templated(whole)),
-            f"schema/{folder}not_built.json": _json(not_built(whole)),
-            f"schema/{folder}values.yaml": values_file(whole),
-            f"docs/{folder}values.md": reference(whole),
+    newest = max(documents["_releases"], key=number)
+    for release in documents["_releases"]:
+        prefix = "" if release == newest else f"{release}/"
+        root = schema(documents, release)
+        files |= {
+            f"schema/{prefix}values.schema.json": _format_json(
+                editor_form(root, documents["_removed"], documents["_words"]["names"])
+            ),
+            f"schema/{prefix}shapes.json": _format_shapes(root),
+            f"schema/{prefix}defaults.json": _format_json(defaults(root)),
+            f"schema/{prefix}sections.json": _format_json(sections(root)),
+            f"schema/{prefix}texts.json": _format_json(texts(root)),
+            f"schema/{prefix}templated.json": _format_json(templated(root)),
+            f"schema/{prefix}not_built.json": _format_json(not_built(root)),
+            f"schema/{prefix}values.yaml": values_file(root),
+            f"docs/{prefix}values.md": reference(root),
         }
-    return found
+    return files

@@ -1,4 +1,4 @@
-"""Compares official charts with chartgen: `python -m tools.official CHART... [--values FILE]... [--all]`."""
+"""Compare official charts with chartgen: `python -m tools.official CHART... [--values FILE]... [--all]`."""
 
 import sys
 from collections.abc import Sequence
@@ -23,9 +23,9 @@ def main(charts: Sequence[str], files: Sequence[str], *, whole: bool, consul: st
         official = Official(path)
         release = consul or trials.nearest(str(official.about.get("appVersion")))
         with releases.use(release):
-            different = settings.different(official.values, release)
-            found = results(path, release, [*trials.all_trials(files)])
-        click.echo(report.page(official, release, different, found, whole=whole))
+            changed_settings = settings.different(official.values, release)
+            trial_results = results(path, release, [*trials.all_trials(files)])
+        click.echo(report.page(official, release, changed_settings, trial_results, whole=whole))
 
 
 if __name__ == "__main__":

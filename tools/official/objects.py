@@ -1,4 +1,4 @@
-"""Compares the objects that an official chart and chartgen make of the same values."""
+"""Compare the objects that an official chart and chartgen render from the same values."""
 
 import json
 import re
@@ -17,18 +17,18 @@ from tools.official.trials import DEFAULTS, Trial, compiled
 RELEASE, NAMESPACE = "consul", "consul"
 DEFINITION = "CustomResourceDefinition"
 THERE = "there"
-# what docs/deviations.md lists: fields, and whole objects
-_ON_PURPOSE = re.compile(
+# the intentional deviations in docs/deviations.md: fields, and whole objects
+_DEVIATING_FIELDS = re.compile(
     r"\.ports\[https?\]\.hostPort|^spec\.hostPorts|auto-join-port|-global-image-pull-policy"
     r"|^metadata\.labels\.(chart|helm\.sh/chart)$|annotations\.\S*checksum"
-    # the words of a definition
+    # validation messages in CRDs
     r"|x-kubernetes-validations\[\d+\]\.message$"
 )
-_OWN_OBJECTS = re.compile(r"-(uninstall|uninstall-disabled|test-servers|server-acl-init-removal)$")
+_DEVIATING_OBJECTS = re.compile(r"-(uninstall|uninstall-disabled|test-servers|server-acl-init-removal)$")
 
 
 class Difference(NamedTuple):
-    """A difference with the same values: an object, or a field of it, with its text in both charts ("" if it is not there)."""
+    """An object or field that differs between the charts. `here` is chartgen's side, and "" means absent."""
 
     object: str
     template: str
@@ -38,7 +38,7 @@ class Difference(NamedTuple):
 
 
 class Result(NamedTuple):
-    """What one trial showed. `refused` is who refuses the values: "official", "here", "both" or ""."""
+    """The result of one trial. `refused` is the side that rejects the values: "official", "here", "both" or ""."""
 
     trial: str
     size: int
@@ -58,21 +58,23 @@ class Official:
 
     @property
     def images(self) -> dict[str, Any]:
-        """The images in its defaults."""
-        given = self.values.get("global") or {}
-        return {key: given[key] for key in ("image", "imageK8S", "imageConsulDataplane") if key in given}
+        """The chart's default images."""
+        global_values = self.values.get("global") or {}
+        return {
+            key: global_values[key] for key in ("image", "imageK8S", "imageConsulDataplane") if key in global_values
+        }
 
     def objects(self, values: Mapping[str, Any]) -> list[tuple[str, Mapping[str, Any]]] | None:
-        """(template, object) of each object; None if the chart refuses the values."""
+        """Render the chart and return (template, object) pairs, or None if it rejects the values."""
         import helm_python
         from helm_python import _native
 
         options = {"name": RELEASE, "namespace": NAMESPACE, "is_upgrade": False, "is_install": True}
         try:
-            out = _native.call_string("helm_render", self.chart._raw(), json.dumps(values), json.dumps(options))
+            rendered = _native.call_string("helm_render", self.chart._raw(), json.dumps(values), json.dumps(options))
         except helm_python.HelmError:
             return None
-        files = {path.partition("/")[2]: text for path, text in json.loads(out).items()}
+        files = {path.partition("/")[2]: text for path, text in json.loads(rendered).items()}
         return [
             (file, data)
             for file, text in sorted(files.items())
@@ -83,27 +85,27 @@ class Official:
 
 @cache
 def _read(file: str, text: str) -> list[Mapping[str, Any]]:
-    """Most files are the same for most values."""
+    """Parse a rendered file. Results are cached, because most files are identical across trials."""
     return manifests.objects(file, text)
 
 
-# of this process, as a chart of Helm's engine cannot be passed on
+# a cache per process, because charts loaded by Helm's engine cannot be pickled
 _charts: dict[str, Official] = {}
 
 
-def results(path: str, release: str, tried: Sequence[Trial]) -> list[Result]:
-    """What each trial of a chart shows, in their order."""
-    found = []
-    # a copy of this process would wait for ever for threads of Helm's engine, which it does not have
+def results(path: str, release: str, trials: Sequence[Trial]) -> list[Result]:
+    """Run the trials against a chart in parallel, and return their results in order."""
+    trial_results = []
+    # a forked process would wait forever for the threads of Helm's engine, which it does not inherit
     with get_context("spawn").Pool() as pool:
-        for result in pool.imap(partial(_compared, path, release), tried, chunksize=8):
-            found.append(result)
-            if len(found) % 50 == 0 or len(found) == len(tried):
-                print(f"{path}: {len(found)} of {len(tried)} sets of values", file=sys.stderr)
-    return found
+        for result in pool.imap(partial(_run_trial, path, release), trials, chunksize=8):
+            trial_results.append(result)
+            if len(trial_results) % 50 == 0 or len(trial_results) == len(trials):
+                print(f"{path}: {len(trial_results)} of {len(trials)} sets of values", file=sys.stderr)
+    return trial_results
 
 
-def _compared(path: str, release: str, trial: Trial) -> Result:
+def _run_trial(path: str, release: str, trial: Trial) -> Result:
     if path not in _charts:
         _charts[path] = Official(path)
     with releases.use(release):
@@ -111,54 +113,56 @@ def _compared(path: str, release: str, trial: Trial) -> Result:
 
 
 def compared(official: Official, trial: Trial, release: str) -> Result:
-    """Renders both charts for a trial."""
+    """Render both charts with a trial's values and compare their objects."""
     values, chart = compiled(trial, official.images, release)
-    theirs = official.objects(values)
+    official_objects = official.objects(values)
     size = len(json.dumps(values))
-    if theirs is None or chart is None:
-        refused = "both" if theirs is None and chart is None else "official" if theirs is None else "here"
+    if official_objects is None or chart is None:
+        refused = (
+            "both" if official_objects is None and chart is None else "official" if official_objects is None else "here"
+        )
         return Result(trial.name, size, refused)
-    ours = [*chart.objects(RELEASE, NAMESPACE)]
-    templates = {_title(data): template for template, data in (*theirs, *ours)}
-    only_heads = trial.name != DEFAULTS
-    found = changes(
-        (_head(data) if only_heads else data for _, data in theirs),
-        (_head(data) if only_heads else data for _, data in ours),
+    chartgen_objects = [*chart.objects(RELEASE, NAMESPACE)]
+    templates = {_format_title(data): template for template, data in (*official_objects, *chartgen_objects)}
+    skip_crd_specs = trial.name != DEFAULTS
+    object_changes = changes(
+        (_strip_crd_spec(data) if skip_crd_specs else data for _, data in official_objects),
+        (_strip_crd_spec(data) if skip_crd_specs else data for _, data in chartgen_objects),
         NAMESPACE,
     )
-    differences = [each for change in found for each in _differences(change, templates)]
+    differences = [difference for change in object_changes for difference in _iter_differences(change, templates)]
     return Result(trial.name, size, differences=tuple(differences))
 
 
-def _title(data: Mapping[str, Any]) -> str:
+def _format_title(data: Mapping[str, Any]) -> str:
     return f"{data.get('kind')}/{(data.get('metadata') or {}).get('name')}"
 
 
-def _head(data: Mapping[str, Any]) -> Mapping[str, Any]:
-    """The object; without its content if it is a definition, as values only decide whether it is there."""
+def _strip_crd_spec(data: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the object, without its spec if it is a CRD: values only determine whether a CRD is installed."""
     return {key: item for key, item in data.items() if key != "spec"} if data.get("kind") == DEFINITION else data
 
 
-def _differences(change: Change, templates: Mapping[str, str]) -> Iterator[Difference]:
+def _iter_differences(change: Change, templates: Mapping[str, str]) -> Iterator[Difference]:
     template = templates.get(change.title, "")
     if change.what != "changed":
-        if not _OWN_OBJECTS.search(change.name):
+        if not _DEVIATING_OBJECTS.search(change.name):
             sides = (THERE, "") if change.what == "removed" else ("", THERE)
             yield Difference(change.title, template, "", *sides)
         return
     for field in change.fields:
-        if field.meaning and not _ON_PURPOSE.search(field.place):
-            official, here = _apart(field.old, field.new)
+        if field.meaning and not _DEVIATING_FIELDS.search(field.place):
+            official, here = _format_both_sides(field.old, field.new)
             if official or here:
                 yield Difference(change.title, template, field.place, official, here)
 
 
-def _apart(official: Any, here: Any) -> tuple[str, str]:
-    """What is different between two values: of long ones, only the lines that the other one does not have."""
+def _format_both_sides(official: Any, here: Any) -> tuple[str, str]:
+    """Format two differing values. For strings and lists, keep only the lines that the other side lacks."""
     if isinstance(official, str | list) and isinstance(here, str | list):
         lines = lines_between(official, here)
-        found = ("; ".join(line[1:].strip() for line in lines if line.startswith(sign)) for sign in "-+")
-        return next(found), next(found)
+        sides = ("; ".join(line[1:].strip() for line in lines if line.startswith(sign)) for sign in "-+")
+        return next(sides), next(sides)
     return _text(official), _text(here)
 
 

@@ -1,4 +1,4 @@
-"""Compares the settings of an official chart with the schema."""
+"""Compare the default values of an official chart with chartgen's schema."""
 
 import json
 from collections.abc import Iterator, Mapping
@@ -14,7 +14,10 @@ IMAGES = (("global", "image"), ("global", "imageK8S"), ("global", "imageConsulDa
 
 
 class Setting(NamedTuple):
-    """A setting that is different. `what` is "new", "gone", "default" (another one) or "type" (the default is refused here)."""
+    """A value that differs between the official chart and chartgen (`here`).
+
+    `what` is "new", "gone", "default" (the defaults differ) or "type" (chartgen rejects the official default).
+    """
 
     what: str
     path: Path
@@ -32,14 +35,14 @@ class Setting(NamedTuple):
         }[self.what]
 
     def row(self, release: str) -> str:
-        """What to add to the schema's source; "" for a setting that is gone or has another default."""
+        """Return the snippet to add to the schema source for a new value, or "" for any other difference."""
         if self.what != "new":
             return ""
         kinds = {bool: "boolean", int: "integer", float: "number", str: "string", list: "array", dict: "object"}
         kind = kinds.get(type(self.official), "[string, 'null']")
-        above = ".".join(str(key) for key in self.path[1:-1])
+        parent_path = ".".join(str(key) for key in self.path[1:-1])
         return (
-            f"# schema/{self.path[0]}.yaml{f', in {above}' if above else ''}\n"
+            f"# schema/{self.path[0]}.yaml{f', in {parent_path}' if parent_path else ''}\n"
             f"{self.path[-1]}:\n"
             f'  since: "{release}"\n'
             f"  type: {kind}\n"
@@ -49,33 +52,38 @@ class Setting(NamedTuple):
 
 
 def different(official: Mapping[str, Any], release: str) -> list[Setting]:
-    """The settings that differ between an official chart's defaults and the schema, but for the images."""
-    found = [each for each in _different(official, schema.defaults(), ()) if each.path not in IMAGES]
+    """Return the values that differ between an official chart's defaults and the schema, except for the images."""
+    differences = [
+        setting for setting in _compare_defaults(official, schema.defaults(), ()) if setting.path not in IMAGES
+    ]
     return [
-        each._replace(what="type") if each.what == "default" and _is_refused(each, release) else each for each in found
+        setting._replace(what="type") if setting.what == "default" and _is_rejected(setting, release) else setting
+        for setting in differences
     ]
 
 
-def _different(official: Mapping[str, Any], here: Mapping[str, Any], path: Path) -> Iterator[Setting]:
+def _compare_defaults(official: Mapping[str, Any], here: Mapping[str, Any], path: Path) -> Iterator[Setting]:
     for key in (*official, *(key for key in here if key not in official)):
-        place = (*path, key)
-        theirs, ours = official.get(key), here.get(key)
-        if is_own(place):
+        key_path = (*path, key)
+        official_value, chartgen_value = official.get(key), here.get(key)
+        if is_own(key_path):
             continue
         if key not in here:
-            # a part of a value such as `resources` has no default of its own, and removed settings are known
-            if nodes.at(place) is None and removed.removed(place) is None:
-                yield from (Setting("new", leaf, value) for leaf, value in tree.leaves(theirs, place).items())
+            # a key inside a value such as `resources` has no default of its own, and removed values are already known
+            if nodes.at(key_path) is None and removed.removed(key_path) is None:
+                yield from (
+                    Setting("new", leaf, value) for leaf, value in tree.leaves(official_value, key_path).items()
+                )
         elif key not in official:
-            yield Setting("gone", place, here=ours)
-        elif isinstance(theirs, Mapping) and isinstance(ours, Mapping):
-            yield from _different(theirs, ours, place)
-        elif not tree.same(theirs, ours):
-            yield Setting("default", place, theirs, ours)
+            yield Setting("gone", key_path, here=chartgen_value)
+        elif isinstance(official_value, Mapping) and isinstance(chartgen_value, Mapping):
+            yield from _compare_defaults(official_value, chartgen_value, key_path)
+        elif not tree.same(official_value, chartgen_value):
+            yield Setting("default", key_path, official_value, chartgen_value)
 
 
-def _is_refused(setting: Setting, release: str) -> bool:
-    """Whether chartgen refuses the official default."""
+def _is_rejected(setting: Setting, release: str) -> bool:
+    """Return whether chartgen rejects the official default."""
     try:
         compile(tree.replaced({}, setting.path, setting.official), strict=False, consul=release)
     except Rejected as rejected:

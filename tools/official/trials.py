@@ -1,4 +1,4 @@
-"""The sets of values with which both charts are compared: each setting alone with what it needs, examples, and users' files."""
+"""The sets of values that both charts are compared with: the defaults, user files, and one changed value at a time."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path as File
@@ -11,7 +11,7 @@ from chartgen.findings.hints import REMOVED, Edit
 from chartgen.schema import releases
 from chartgen.values import source, tree
 
-# what only chartgen has
+# values that only chartgen has
 OWN = (
     ("pods",),
     ("global", "crds", "existing"),
@@ -22,14 +22,14 @@ OWN = (
     ("terminatingGateways", "defaults", "autoscaling"),
 )
 DEFAULTS = "the defaults"
-# different values of a setting that are tried
-_VALUES = 2
-# a setting may need another one, which needs a third
-_STEPS = 5
+# how many alternatives are tried for each value
+_MAX_ALTERNATIVES = 2
+# a value may require another value, which in turn requires a third
+_MAX_FIX_ROUNDS = 5
 
 
 class Trial(NamedTuple):
-    """Values to compare. `setting` is the one that they are about; () for a file."""
+    """A set of values to compare. `setting` is the path of the value under test, or () for a file or the defaults."""
 
     name: str
     values: Mapping[str, Any]
@@ -37,56 +37,56 @@ class Trial(NamedTuple):
 
 
 def all_trials(files: Sequence[str] = ()) -> Iterator[Trial]:
-    """The defaults, then the files, then each official setting with other values."""
+    """Yield trials for the defaults, then for each file, then for alternatives to each official value."""
     yield Trial(DEFAULTS, {})
     for file in files:
         yield Trial(file, source.read_file(str(File(file))).data)
     defaults = schema.defaults()
     for path, default in schema.leaves().items():
         if not is_own(path) and not (isinstance(default, Mapping) and default):
-            for value in [*others(defaults, path)][:_VALUES]:
+            for value in [*others(defaults, path)][:_MAX_ALTERNATIVES]:
                 yield Trial(dotted(path), tree.replaced({}, path, value), path)
 
 
 def is_own(path: Path) -> bool:
-    """Whether only chartgen has a setting."""
+    """Return whether a value exists only in chartgen."""
     return any(path[: len(own)] == own for own in OWN)
 
 
 def compiled(trial: Trial, images: Mapping[str, Any], release: str) -> tuple[Mapping[str, Any], Chart | None]:
-    """The values with what the setting needs, and their chart; None if chartgen refuses them.
+    """Compile a trial. Return its values with their prerequisites added, and the chart (None if rejected).
 
-    The hints of findings say what it needs. `images` are the official chart's own.
+    The prerequisites come from the hints of findings. `images` are the official chart's images.
     """
     values: Mapping[str, Any] = tree.replaced(
         trial.values, ("global",), {**images, **(trial.values.get("global") or {})}
     )
     chart: Chart | None = None
-    for _ in range(_STEPS):
+    for _ in range(_MAX_FIX_ROUNDS):
         try:
             chart = compile(values, strict=False, consul=release)
             findings = chart.diagnostics
         except Rejected as rejected:
             chart, findings = None, rejected.diagnostics
-        way = next(_ways(trial.setting, findings), None) if trial.setting else None
-        if way is None:
+        edits = next(_iter_suggested_edits(trial.setting, findings), None) if trial.setting else None
+        if edits is None:
             break
-        for edit in way:
+        for edit in edits:
             values = tree.replaced(values, edit.path, edit.value)
     return values, chart
 
 
-def _ways(setting: Path, findings: Sequence[Finding]) -> Iterator[tuple[Edit, ...]]:
-    """The edits that hints suggest, except those of the setting itself."""
+def _iter_suggested_edits(setting: Path, findings: Sequence[Finding]) -> Iterator[tuple[Edit, ...]]:
+    """Yield the sets of edits that hints suggest, except those that remove or disable a value or change `setting`."""
     for finding in single(findings):
         if finding.severity == "error" or finding.code == "settings-of-what-is-off":
-            for way in finding.hint.ways if isinstance(finding.hint, Hint) else ():
-                if all(edit.value not in (REMOVED, False) and edit.path[: len(setting)] != setting for edit in way):
-                    yield way
+            for edits in finding.hint.ways if isinstance(finding.hint, Hint) else ():
+                if all(edit.value not in (REMOVED, False) and edit.path[: len(setting)] != setting for edit in edits):
+                    yield edits
 
 
 def nearest(version: str) -> str:
-    """The release of chartgen to compare a chart with: that of the version, or the newest one before it."""
+    """Return the Consul version to compare with: that of `version`, else the newest earlier one, else the oldest."""
     number = releases.number(".".join(version.split(".")[:2]))
     older = [name for name, release in releases.all_releases().items() if release.number <= number]
     return older[-1] if older else next(iter(releases.all_releases()))
