@@ -176,7 +176,8 @@ def _describe_rollout(kind: str, name: str, spec: Mapping[str, Any]) -> str:
         return f"the pod on every node is replaced, {max_surge} at a time; the new pod starts before the old one stops"
     if kind == "Deployment":
         if strategy.get("type") == "Recreate":
-            return f"all {replicas} pods stop before new ones start (Recreate)"
+            pods = "pods" if replicas is None else f"{replicas} pods"
+            return f"all {pods} stop before new ones start (Recreate)"
         pods = f"{_pods(replicas)} {'is' if replicas == 1 else 'are'}"
         return f"{pods} replaced, with at most {max_unavailable} missing and {max_surge} extra at a time"
     partition = rolling.get("partition") or 0

@@ -143,7 +143,7 @@ def without(effective: Mapping[str, Any], wrong: Iterable[Path]) -> dict[str, An
     """Reset the values at the `wrong` paths to their defaults, dropping any value that has no default."""
     repaired: dict[str, Any] = dict(effective)
     # later list items first, because removing an item shifts the following ones
-    for path in sorted(wrong, key=str, reverse=True):
+    for path in sorted(wrong, key=lambda path: [(isinstance(key, int), key) for key in path], reverse=True):
         if tree.has(defaults(), path):
             repaired = tree.replaced(repaired, path, tree.at(defaults(), path))
         elif tree.at(repaired, path[:-1]) is not None:

@@ -37,7 +37,7 @@ def code_in_cell(text: str) -> str:
 def block(lines: Iterable[str], language: str = "") -> list[str]:
     """Format lines as a fenced Markdown code block."""
     escaped = [visible(line) for line in lines]
-    fence = "`" * max(3, *(_measure_longest_backtick_run(line) + 1 for line in escaped))
+    fence = "`" * max([3, *(_measure_longest_backtick_run(line) + 1 for line in escaped)])
     return [f"{fence}{language}", *escaped, fence]
 
 

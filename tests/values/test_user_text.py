@@ -1,0 +1,7 @@
+"""Formatting of users' text as Markdown."""
+
+from chartgen.values.user_text import block
+
+
+def test_code_block_can_be_empty():
+    assert block([]) == ["```", "```"]
