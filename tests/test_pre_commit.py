@@ -81,7 +81,8 @@ def test_the_hooks_run(hooks: Path, project: Path, tmp_path_factory: pytest.Temp
     for path in OURS:
         assert f"--> {path}:4:13" in told["check"]
     for path in OTHERS:
-        assert f"--> {path}" not in "".join(told.values())
+        mentions = re.findall(rf"^(\w+\[[\w-]+\]).*\n *--> {re.escape(path)}", "".join(told.values()), re.M)
+        assert set(mentions) <= {"note[file-skipped]"}
         assert (project / path).read_text() == WRONG
     assert "files were modified by this hook" in told["fix"]
     assert "files were modified by this hook" in told["tidy"]

@@ -33,6 +33,9 @@ INGRESS: Place = ("ingressGateways", "gateways", 0, "name")
 TERMINATING: Place = ("terminatingGateways", "gateways", 0, "name")
 IMAGE: Place = ("global", "image")
 GIVEN_CERTIFICATE: Place = ("server", "serverCert", "secretName")
+# only one of the two can be set: the second one in the context "vault", the first one in all others
+AUTH_METHOD: Place = ("connectInject", "overrideAuthMethodName")
+AUTH_METHOD_PREFIX: Place = ("global", "acls", "authMethod", "name")
 CONTEXTS: dict[str, Context] = {
     "whole": (
         ("policies-whole", "servers-tuned", "clients-tuned", "snapshots-and-audit", "injector-tuned",
@@ -129,12 +132,15 @@ def marked(name: str) -> Marked:
 
 def _marked(name: str, folder: Path) -> Marked:
     sets, apart = CONTEXTS[name]
+    apart = (*apart, AUTH_METHOD if name == "vault" else AUTH_METHOD_PREFIX)
     files = [str(compiled.ROOT / "tests" / "cases" / "compiled" / f"{one}.yaml") for one in sets]
     base = values.layer([source.read_file(file) for file in files])
     # a volume has a type; two kinds of gateways have no name in common
     for path in (("server",), ("client",), ("server", "snapshotAgent"), ("terminatingGateways", "defaults"),
                  ("terminatingGateways", "gateways", 0)):  # fmt: skip
         base = strings.put(base, (*path, "extraVolumes", 0, "type"), "secret")
+    if name == "vault":
+        base["global"]["globalRegistry"] = {"enabled": True}
     if INGRESS in apart:
         base = strings.put(base, INGRESS, "in")
     for number, gateway in enumerate(base.get("terminatingGateways", {}).get("gateways") or []):

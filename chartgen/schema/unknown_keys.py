@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from chartgen import bundle, schema
 from chartgen.findings import Finding, Fix, Hint, Path, dotted, shortened
 from chartgen.findings.hints import REMOVED, Edit, remove
-from chartgen.schema import nodes, removed, suggest
+from chartgen.schema import nodes, releases, removed, suggest
 from chartgen.schema.nodes import Fit, Node
 from chartgen.schema.words import format_nested
 from chartgen.values import tree
@@ -304,14 +304,19 @@ def _match_spelling(key: _UnknownKey) -> _Candidate | None:
 def _match_nesting(key: _UnknownKey) -> _Candidate | None:
     """Find the key with the same words but different nesting: `serviceType` for `service.type`, or the reverse."""
     depth = len(key.parent)
-    descendants = {
-        _join_keys(path[depth:]): (path, node) for path, node in nodes.settings(key.base) if path[:depth] == key.parent
-    }
+    descendants = _index_descendants(key.base, key.parent)
     for path, value in reversed(_unwrap_single_keys(key.path, key.value)):
         match = descendants.get(_join_keys(path[depth:]))
         if match and len(match[0]) != len(path) and nodes.takes(match[1], value):
             return _Candidate(*match, value)
     return None
+
+
+@releases.cached
+def _index_descendants(base: Path, parent: Path) -> Mapping[str, tuple[Path, nodes.Node]]:
+    """Map the joined keys of each value below `parent` to its path and schema."""
+    depth = len(parent)
+    return {_join_keys(path[depth:]): (path, node) for path, node in nodes.settings(base) if path[:depth] == parent}
 
 
 def _join_keys(path: Path) -> str:
