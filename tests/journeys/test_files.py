@@ -32,7 +32,7 @@ def test_a_pull_request_that_corrects_the_values(reader: Reader) -> None:
     with pytest.raises(AssertionError, match="pass --lenient"):
         reader.run(block)
     assert "warning[unknown-key]" in reader.run(block.replace("--fail-on", "--lenient --fail-on"))
-    assert "The upgrade restarts pods" in (reader.folder / "comment.md").read_text(encoding="utf-8")
+    assert "cannot be rolled back and restarts pods" in (reader.folder / "comment.md").read_text(encoding="utf-8")
 
 
 def test_charts_in_git(reader: Reader) -> None:
