@@ -160,7 +160,7 @@ def test_objects_that_are_taken_away(tmp_path: Path) -> None:
         ("kind: StatefulSet\n    name: server\n    json: [{op: test, path: /spec/replicas, value: 7}]", "patch-fails"),
         ("kind: StatefulSet\n    name: server\n    json: [{op: replace, path: /spec/a/b, value: 7}]", "patch-fails"),
         ("kind: StatefulSet\n    name: server\n    json: [{op: move, path: /spec/a, from: /spec/b}]", "patch-fails"),
-        ("kind: StatefulSet\n    name: server\n    merge: {spec: text}", "patch-fails"),
+        ("kind: StatefulSet\n    name: server\n    merge: {spec: text}", "refused-by-kubernetes"),
         ("kind: StatefulSet\n    name: server\n    merge: {metadata: {name: b}}", "patch-renames"),
         ("kind: StatefulSet\n    name: server\n    json: [{op: replace, path: '', value: 1}]", "patch-renames"),
         ("kind: StatefulSet\n    name: server\n    merge: {spec: {$patch: remove}}", "patch-fails"),
@@ -389,7 +389,7 @@ def test_operations_on_what_does_not_exist(operation: str) -> None:
 def test_a_patch_fails_whose_object_does_not_fit_the_others() -> None:
     body = "[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/port/number, value: [80]}]"
     values = {"ui": {"ingress": {"enabled": True, "hosts": [{"host": "consul.example.com"}]}}}
-    assert codes(f"patches:\n  - {{kind: Ingress, name: ui, json: {body}}}\n", values) == [("patch-fails", 2)]
+    assert codes(f"patches:\n  - {{kind: Ingress, name: ui, json: {body}}}\n", values) == [("refused-by-kubernetes", 2)]
 
 
 def test_misspelt_fields_are_reported() -> None:

@@ -98,26 +98,26 @@ def test_without_a_release_diff_leads_to_the_installation(tmp_path):
 
 
 @pytest.mark.parametrize("command", ["build", "render", "images", "runbook uninstall"])
-def test_forgotten_values_stop_a_command(command, tmp_path):
+def test_forgotten_values_give_a_warning(command, tmp_path):
     """The command that it prints works, and has the other options."""
     (tmp_path / "prometheus.yaml").write_text("scrape_configs: []\n")
     if command == "build":
         assert run("build", cwd=tmp_path).returncode == 0
     (tmp_path / "consul-values.yaml").write_text(STAGING)
-    done = run(*command.split(), "-q" if command == "build" else "--consul=2.1", cwd=tmp_path)
-    assert (done.returncode, done.stdout) == (2, "")
+    done = run(*command.split(), "--consul=2.1", cwd=tmp_path)
+    assert (done.returncode, "warning: consul-values.yaml is not used" in done.stderr) == (0, True)
     (typed,) = re.findall(r"^  chartgen (.*)$", done.stderr, re.MULTILINE)
-    assert "-f consul-values.yaml" in typed and typed.endswith(("-q", "--consul=2.1"))
+    assert "-f consul-values.yaml" in typed and typed.endswith("--consul=2.1")
     assert run(*typed.split(), cwd=tmp_path).returncode == 0
 
 
-def test_a_state_without_a_file_stops_diff(tmp_path):
+def test_state_without_a_file_gives_a_warning(tmp_path):
     states = ("server.replicas=3", "server.replicas=5")
     assert run("diff", *states, cwd=tmp_path).returncode == 0
     (tmp_path / "values.yaml").write_text(STAGING)
     done = run("diff", *states, cwd=tmp_path)
-    assert done.returncode == 2
-    assert "chartgen diff values.yaml,server.replicas=3 values.yaml,server.replicas=5" in done.stderr
+    assert done.returncode == 0
+    assert "warning[no-values]" in done.stderr and "values.yaml,server.replicas=5" in done.stderr
 
 
 def test_a_stale_chart_is_built_with_the_command_in_its_hint(tmp_path):

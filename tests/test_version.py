@@ -175,8 +175,8 @@ def test_archives_of_other_tools_are_never_overwritten(
         versions.published(chartgen.compile(BASE), tmp_path, "0.1.0")
     assert [found.code for found in refused.value.diagnostics] == ["version-published"]
     versions.published(chartgen.compile(BASE), tmp_path)
-    # nobody can say what changes without the engine: it may be anything
-    assert entries(tmp_path) == ["0.2.0" if engine else "1.0.0", "0.1.0"]
+    # with the engine, a rollback would delete the new CRDs; without it, the change may be anything
+    assert entries(tmp_path) == ["1.0.0", "0.1.0"]
     assert (tmp_path / name).read_bytes() == before
 
 

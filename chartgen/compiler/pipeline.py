@@ -20,6 +20,7 @@ from chartgen.schema import releases, unfilled
 from chartgen.values import files as user_files
 from chartgen.values import source
 from chartgen.values.inputs import Read, read_each
+from chartgen.values.reads import SetAside
 
 Values: TypeAlias = Mapping[str, Any] | str | os.PathLike[str]
 
@@ -74,7 +75,7 @@ def check(given: Read, options: Options) -> Checked:
                 if not options.only and not any_error(validated.findings):
                     validated = validated.adding(release_size.findings(candidate, checked.merged))
                 checked, chart = validated, None if any_error(validated.findings) else candidate
-            except Rejected as rejection:
+            except (Rejected, SetAside) as rejection:
                 checked = checked._replace(findings=wrong_values.causes(rejection, checked, options))
         checked = checked._replace(findings=unfilled.summarized(checked.findings, checked.merged.user))
         checked = checked._replace(findings=verify.images.merge_findings(checked.findings))

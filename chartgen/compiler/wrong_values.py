@@ -9,7 +9,7 @@ from chartgen.compiler.checks import WRONG_TYPE, Checked
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Path, Rejected, single
 from chartgen.values import tree
-from chartgen.values.reads import touches
+from chartgen.values.reads import SetAside, touches
 from chartgen.values.source import Source
 from chartgen.verify import images, refused
 
@@ -37,9 +37,9 @@ def refused_in_the_rest(found: Checked, options: Options) -> list[Finding]:
     ]
 
 
-def causes(failed: Rejected, found: Checked, options: Options) -> tuple[Finding, ...]:
+def causes(failed: Rejected | SetAside, found: Checked, options: Options) -> tuple[Finding, ...]:
     """Return the findings that explain why rendering was rejected."""
-    raised = failed.diagnostics
+    raised = failed.diagnostics if isinstance(failed, Rejected) else ()
     # only lenient mode gets here with values of the wrong type or for another chart
     mismatches = [finding for finding in found.findings if finding.about in (*WRONG_TYPE, "other file")]
     if mismatches:
@@ -52,6 +52,8 @@ def causes(failed: Rejected, found: Checked, options: Options) -> tuple[Finding,
             raised = tuple(finding for finding in raised if finding.code not in ("template-error", "wrong-type"))
         except Rejected as rejection:
             raised = rejection.diagnostics
+    elif not raised:
+        raise failed
     # blame a values file for another chart only if no other error remains
     errors = [
         finding._replace(weight="refused") for finding in mismatches if not raised or finding.about != "other file"

@@ -15,6 +15,7 @@ from chartgen.render.document import Answer, Document, resolved
 from chartgen.schema import kube_version, names
 from chartgen.schema.facts import Facts
 from chartgen.target import Target
+from chartgen.values.reads import SetAside
 
 
 class Trial(NamedTuple):
@@ -37,7 +38,7 @@ def rendered(effective: Mapping[str, Any], target: Target, version: str | None =
     view = schema.view(schema.complete(effective))
     try:
         documents = render.render(view, Facts(view), only, kube_version.parsed(version)).documents
-    except Rejected:
+    except (Rejected, SetAside):
         return None
     answer = install_time.at_install(
         effective, target.release, target.namespace, upgrade=True, chart=names.CHART, version="0.1.0"

@@ -73,6 +73,9 @@ def check(
             finding = Finding(
                 field_finding.code, message, path=value_path, spans=spans, found=field, expected=expected, hint=hint
             )
+            # not even lenient mode compiles a pod whose container is not a map
+            if field_finding.is_malformed and field_finding.path[-2:-1] in (("containers",), ("initContainers",)):
+                finding = finding._replace(weight="refused")
             findings.setdefault((value_path or tuple(map(str, spans)), field_finding.message), finding)
     return [*findings.values(), *_check_names(checked, merged)]
 

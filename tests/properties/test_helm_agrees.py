@@ -63,7 +63,9 @@ class Release:
 @pytest.fixture(autouse=True)
 def forbid_helm_in_diff(monkeypatch: pytest.MonkeyPatch) -> None:
     """Keep Helm from judging itself: `diff` must get by without the optional engine."""
-    monkeypatch.setattr("chartgen.diff.charts._by_helm", lambda path, *_: pytest.fail(f"diff needs Helm for {path}"))
+    monkeypatch.setattr(
+        "chartgen.diff.charts._render_with_helm", lambda path, *_: pytest.fail(f"diff needs Helm for {path}")
+    )
 
 
 def run_diff(old: str, new: str, scenario: Scenario) -> list[dict[str, Any]]:

@@ -6,7 +6,8 @@ import pytest
 
 from chartgen import compile
 from chartgen.findings.hints import REMOVED
-from chartgen.values import tree
+from chartgen.values import source, tree
+from tests.checked import checked
 
 CODES = ("secret-in-values", "token-in-extra-config")
 
@@ -22,7 +23,7 @@ CODES = ("secret-in-values", "token-in-extra-config")
     ],
 )
 def test_hint_moves_the_secret_to_a_secret_object(values: dict[str, Any]) -> None:
-    (warning,) = (finding for finding in compile(values).diagnostics if finding.code in CODES)
+    (warning,) = (finding for finding in checked([source.from_mapping(values)]).findings if finding.code in CODES)
     (edits,) = warning.hint.ways
     for path, value, _ in edits:
         values = tree.removed(values, path) if value == REMOVED else tree.replaced(values, path, value)

@@ -4,7 +4,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path as File
 from typing import Any, NamedTuple
 
-from chartgen import Chart, Rejected, compile, schema
+from chartgen import Chart, Rejected, schema
+from chartgen.compiler import pipeline
+from chartgen.compiler.options import Options
 from chartgen.editor.explain.reach import others
 from chartgen.findings import Finding, Hint, Path, dotted, single
 from chartgen.findings.hints import REMOVED, Edit
@@ -64,7 +66,7 @@ def compiled(trial: Trial, images: Mapping[str, Any], release: str) -> tuple[Map
     chart: Chart | None = None
     for _ in range(_MAX_FIX_ROUNDS):
         try:
-            chart = compile(values, strict=False, consul=release)
+            chart = pipeline.compile_sources(pipeline.read(values), Options(strict=False, consul=release))
             findings = chart.diagnostics
         except Rejected as rejected:
             chart, findings = None, rejected.diagnostics

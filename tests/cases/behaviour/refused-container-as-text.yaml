@@ -2,4 +2,4 @@
 lenient: true
 values:
   server: {extraContainers: [sidecar]}
-refused: {server.extraContainers.0: wrong-type}
+refused: {server.extraContainers.0: refused-by-kubernetes}
