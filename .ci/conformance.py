@@ -27,10 +27,10 @@ def render(case):
     import score
 
     from chartgen import schema
-    from chartgen.schema import releases
+    from chartgen.schema import consul_versions
 
     name = os.environ["CONSUL_RELEASE"]
-    known = releases.all_releases()
+    known = consul_versions.all_releases()
     version, others = OBSERVED[name]
     if (known[name].version, known[name].control_plane) != (version, others):
         known[name] = known[name]._replace(version=version, control_plane=others)
@@ -39,7 +39,7 @@ def render(case):
             "imageK8S": f"hashicorp/consul-k8s-control-plane:{others}",
             "imageConsulDataplane": f"hashicorp/consul-dataplane:{others}",
         }
-        with releases.use(name):
+        with consul_versions.use(name):
             schema.defaults()["global"].update(images)
     return score.render(case)
 

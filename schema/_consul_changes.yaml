@@ -1,5 +1,5 @@
 # What Consul does when an upgrade changes its configuration, and the steps that make the change safely. `chartgen diff` shows these
-# rows; `chartgen/changes/consul.py` finds out which of them apply, and fills in words such as $old and $new. Every row whose
+# rows; `chartgen/impact/consul.py` finds out which of them apply, and fills in words such as $old and $new. Every row whose
 # consequence is not `nothing` makes the next chart version a major one.
 #
 #   consequence  of the upgrade: refused, loses-data, restarts or nothing
@@ -15,7 +15,7 @@
 #   run                commands. $consul runs the CLI on a server, $save_snapshot writes backup.snap, and $in_namespace is the
 #                      namespace option ($$ is a dollar sign)
 #   set, remove, copy  the changes to the running values for one upgrade; `copy` takes a value from the new values
-#   only               the feature that an installation needs for the step to apply (`features` in chartgen/changes/servers.py)
+#   only               the feature that an installation needs for the step to apply (`features` in chartgen/impact/servers.py)
 #   runbook            the runbook that has the procedure, and `otherwise` the steps for installations that it does not support
 
 # the features with which `chartgen runbook` rejects each runbook
@@ -429,7 +429,7 @@ advice:
     - After the upgrade, copy the generated manifests into your sources, and disable global.generateManifests.
     source: "Consul: API gateway, “Resource upgrade”"
 
-# Features that a running cluster changes one level at a time (`chartgen/changes/migrations.py`). Level 0 is "disabled".
+# Features that a running cluster changes one level at a time (`chartgen/impact/migrations.py`). Level 0 is "disabled".
 #
 #   reason          what happens if levels are skipped, by direction, and in `words` the consequence in short
 #   single_server   what happens instead if one server is the only agent

@@ -1,5 +1,5 @@
 # The commands, flags and agent options that some versions of an image do not have. A program exits when it is given one
-# that it does not know, so chartgen/verify/images.py looks for these in the rendered objects. The keys are those of
+# that it does not know, so chartgen/manifests/images.py looks for these in the rendered objects. The keys are those of
 # `images` in _versions.yaml.
 #
 #   newest_read  the newest patch release whose source was read, for minor versions that may get more. A later patch

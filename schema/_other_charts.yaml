@@ -1,4 +1,4 @@
-# What tells whose values a file has: `chartgen/schema/owner.py` and `other_files.py` read it.
+# What tells whose values a file has: `chartgen/discovery/classify.py` and `other_files.py` read it.
 
 # names that the settings of many charts have: a setting with only such names does not tell whose values these are
 shared: [

@@ -11,11 +11,11 @@ import yaml12
 import chartgen
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
+from chartgen.manifests import strict_schemas
 from chartgen.values import merge
-from chartgen.verify import admission
 from tests import compiled
 
-VERSIONS = [(1, 29), (1, 33), max(admission.versions())]
+VERSIONS = [(1, 29), (1, 33), max(strict_schemas.versions())]
 # kinds of others: OpenShift, Multus, and the policies that Kubernetes dropped in 1.25
 FOREIGN = {"SecurityContextConstraints", "NetworkAttachmentDefinition", "PodMonitor", "PodSecurityPolicy"}
 
@@ -24,8 +24,8 @@ FOREIGN = {"SecurityContextConstraints", "NetworkAttachmentDefinition", "PodMoni
 def test_every_object_is_valid(path: Path) -> None:
     for version in VERSIONS:
         for file, data in compiled.objects(path):
-            assert admission.is_defined(data, version) or data["kind"] in FOREIGN, data["kind"]
-            assert list(admission.violations(data, version)) == [], (file, version)
+            assert strict_schemas.is_defined(data, version) or data["kind"] in FOREIGN, data["kind"]
+            assert list(strict_schemas.violations(data, version)) == [], (file, version)
 
 
 def test_custom_resource_definitions_are_valid() -> None:
@@ -38,7 +38,7 @@ def test_custom_resource_definitions_are_valid() -> None:
     assert len(definitions) > 25
     for version in VERSIONS:
         for data in definitions:
-            assert list(admission.violations(data, version)) == [], (data["metadata"]["name"], version)
+            assert list(strict_schemas.violations(data, version)) == [], (data["metadata"]["name"], version)
 
 
 # (values, the line that is to blame, what is found there)
@@ -78,23 +78,23 @@ def test_what_is_refused_is_shown_where_it_was_written(name: str, tmp_path: Path
     file.write_text(text)
     read = pipeline.read(str(file))
     chart = pipeline.compile_sources(read, Options(strict=False))
-    findings = admission.check(chart.documents, (1, 33), merge(read.sources, {}))
+    findings = strict_schemas.check(chart.documents, (1, 33), merge(read.sources, {}))
     assert {one.code for one in findings} == {"invalid-object"}
     assert {(one.spans[0].line, one.found) for one in findings} == {(line, found)}
 
 
 def test_what_only_helm_knows_is_left_unchecked() -> None:
     chart = chartgen.compile({"server": {"nodeSelector": "{{ if .Release.IsInstall }}a: b{{ end }}"}})
-    assert admission.check(chart.documents, None, merge((), {})) == []
+    assert strict_schemas.check(chart.documents, None, merge((), {})) == []
 
 
 def test_versions_without_schemas() -> None:
     chart = chartgen.compile({})
     with pytest.raises(chartgen.Rejected) as caught:
-        admission.check(chart.documents, (1, 22), merge((), {}))
+        strict_schemas.check(chart.documents, (1, 22), merge((), {}))
     assert [one.code for one in caught.value.diagnostics] == ["kubernetes-schemas-missing"]
     # a version newer than all known is checked as the newest
-    assert admission.check(chart.documents, (1, 99), merge((), {})) == []
+    assert strict_schemas.check(chart.documents, (1, 99), merge((), {})) == []
 
 
 def build(*options: str) -> subprocess.CompletedProcess[str]:

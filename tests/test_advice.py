@@ -11,7 +11,7 @@ from chartgen.compiler.checks import Checked
 from chartgen.findings import Finding, Hint
 from chartgen.findings.hints import REMOVED, Edit
 from chartgen.kubernetes.image_name import reference
-from chartgen.rules.settings import whole_number
+from chartgen.rules.helpers import whole_number
 from chartgen.values import source, tree
 from tests.checked import checked
 

@@ -8,13 +8,13 @@ from typing import Any
 import pytest
 
 from chartgen.findings import dotted
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 from chartgen.values import source
 from tests.checked import checked
 from tests.test_suggest import KINDS, misspelt
 from tools import agent_options, schema_build
 
-WHOLE: dict[str, Any] = schema_build.sources(paths.SCHEMA)["_agent"]
+WHOLE: dict[str, Any] = schema_build.sources(bundled_paths.SCHEMA)["_agent"]
 OPTIONS = agent_options.of_release(WHOLE, "2.0")
 
 # as a datacenter in production might have it

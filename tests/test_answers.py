@@ -8,7 +8,7 @@ import jsonschema
 import pytest
 
 from chartgen import rules
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 from tests.test_cli import run
 
 SHAPES = ("build", "values", "images", "explain", "rules", "diff", "verify", "index", "push")
@@ -38,16 +38,16 @@ def answer(name: str, *arguments: str, stdin: str = GOOD, cwd: Path) -> dict[str
 def shaped(name: str, text: str) -> dict[str, Any]:
     """What a command answered, which has its published shape."""
     data: dict[str, Any] = json.loads(text)
-    shape = json.loads((paths.SCHEMA / "answers" / f"{name}.schema.json").read_text(encoding="utf-8"))
+    shape = json.loads((bundled_paths.SCHEMA / "answers" / f"{name}.schema.json").read_text(encoding="utf-8"))
     jsonschema.Draft7Validator.check_schema(shape)
     assert [error.message for error in jsonschema.Draft7Validator(strict(shape)).iter_errors(data)] == []
     return data
 
 
 def test_findings_have_one_shape_in_all() -> None:
-    report = json.loads((paths.SCHEMA / "report.schema.json").read_text(encoding="utf-8"))
+    report = json.loads((bundled_paths.SCHEMA / "report.schema.json").read_text(encoding="utf-8"))
     for name in SHAPES:
-        shape = json.loads((paths.SCHEMA / "answers" / f"{name}.schema.json").read_text(encoding="utf-8"))
+        shape = json.loads((bundled_paths.SCHEMA / "answers" / f"{name}.schema.json").read_text(encoding="utf-8"))
         assert {key: shape["$defs"][key] for key in report["$defs"]} == report["$defs"]
         assert {key: shape["properties"][key] for key in report["properties"]} == report["properties"]
 

@@ -14,13 +14,13 @@ from hypothesis import strategies as st
 
 import chartgen
 from chartgen import Rejected
-from chartgen.adjust import Alterations, Baseline
-from chartgen.changes.changes import identity, means_the_same
-from chartgen.chart import Chart, existing
+from chartgen.chart import Chart, reader
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
+from chartgen.impact.object_diff import identity, means_the_same
 from chartgen.publishing import rebuild
+from chartgen.transforms import Alterations, Baseline
 from tests import compiled, engine
 from tests.respelled import respelled
 from tests.test_cli import run
@@ -195,7 +195,7 @@ def test_secrets_are_not_kept(folder: Path) -> None:
     manifest([*running(SECURE), secret], folder / "running.yaml")
     archive = folder / build(folder, "--baseline", "running.yaml")["archive"]
     assert "hush" not in (folder / "values.adopted.yaml").read_text()
-    assert not any(b"hush" in data for data in existing.files(archive).values())
+    assert not any(b"hush" in data for data in reader.files(archive).values())
 
 
 def test_a_refused_build_keeps_nothing(folder: Path) -> None:

@@ -17,12 +17,12 @@ from chartgen.findings import Rejected
 from chartgen.project import fleet, patterns, reader
 from chartgen.project.build import FILE_FIELDS, KEYS, Build, Charts
 from chartgen.project.entries import charts_in
-from chartgen.project.trees import Disk, ValuesFiles
-from chartgen.schema import paths
+from chartgen.project.file_source import Disk, ValuesFiles
+from chartgen.schema import bundled_paths
 from chartgen.values import layer, spans_of
 from tests.test_cli import run
 
-FLEET = paths.ROOT / "examples" / "fleet"
+FLEET = bundled_paths.ROOT / "examples" / "fleet"
 MORE = """\
 patches:
   - kind: StatefulSet
@@ -223,7 +223,7 @@ def test_a_file_without_charts_is_one(text: str) -> None:
 
 
 def test_the_schema_says_what_the_table_of_keys_reads() -> None:
-    whole = json.loads((paths.SCHEMA / "chartgen.schema.json").read_bytes())
+    whole = json.loads((bundled_paths.SCHEMA / "chartgen.schema.json").read_bytes())
     jsonschema.Draft7Validator.check_schema(whole)
     own = whole["properties"]["charts"]["items"]["properties"]
     assert own.keys() - {"name", "values", "set"} == set(KEYS)
@@ -242,7 +242,7 @@ _DATA = st.recursive(
 
 @given(st.dictionaries(_NAMES, _DATA, max_size=4))
 def test_it_is_read_or_told_as_jsonschema_has_it(data: dict[str, object]) -> None:
-    whole = json.loads((paths.SCHEMA / "chartgen.schema.json").read_bytes())
+    whole = json.loads((bundled_paths.SCHEMA / "chartgen.schema.json").read_bytes())
     text = json.dumps(data).encode()
     try:
         reader.read(text, "chartgen.yaml")
@@ -323,7 +323,7 @@ def test_a_bar_is_for_terminals() -> None:
 
 
 def test_what_is_changed_beyond_values_is_as_on_the_command_line() -> None:
-    patches = (paths.ROOT / "examples" / "patches" / "patches.yaml").read_text(encoding="utf-8")
+    patches = (bundled_paths.ROOT / "examples" / "patches" / "patches.yaml").read_text(encoding="utf-8")
     Path("p.yaml").write_text(patches)
     Path("chartgen.yaml").write_text(
         "defaults: {output: all, mirror: registry.example.com/m}\n"

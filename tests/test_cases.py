@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from chartgen import Rejected, compile, rules
-from chartgen.editor.edit import fix
 from chartgen.findings import dotted
 from chartgen.report import text as text_report
+from chartgen.rewrite import fix
 from chartgen.values import source
 from tests import engine
 from tests.checked import checked

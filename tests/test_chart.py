@@ -12,8 +12,8 @@ import pytest
 import yaml12
 
 import chartgen
+from chartgen.kubernetes import kube_version
 from chartgen.render import components
-from chartgen.schema import kube_version
 from tests import compiled, engine
 from tests.test_cli import run
 

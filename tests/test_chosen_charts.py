@@ -10,9 +10,9 @@ import pytest
 from chartgen import project
 from chartgen.project.changed import find_changes
 from chartgen.project.entries import charts_in
+from chartgen.project.file_source import Disk
 from chartgen.project.git import GitError
 from chartgen.project.revision import Revision
-from chartgen.project.trees import Disk
 from tests.test_cli import run
 
 pytestmark = pytest.mark.slow

@@ -462,7 +462,7 @@ def test_a_closed_stream_is_one_that_nobody_wants(arguments: list[str], closed: 
 
 # what no valid file of values needs; each takes long to import
 NOT_IN_A_CHECK = {
-    "chartgen.changes",
+    "chartgen.impact",
     "chartgen.diff",
     "chartgen.project.fleet",
     "chartgen.publishing",

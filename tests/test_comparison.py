@@ -10,17 +10,17 @@ import pytest
 
 import chartgen
 from chartgen import diff as comparison
-from chartgen.adjust import Alterations, patches
-from chartgen.adjust.images import Renaming, read_digests
-from chartgen.changes import consul, effects
-from chartgen.changes.changes import Change, changes
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.diff import comment, difference, upgrade
 from chartgen.diff.state import State
 from chartgen.diff.text import text
 from chartgen.findings import Rejected, dotted
+from chartgen.impact import consul, effects
+from chartgen.impact.object_diff import Change, changes
 from chartgen.target import Target
+from chartgen.transforms import Alterations, patch_files
+from chartgen.transforms.images import Renaming, read_digests
 from chartgen.values.inputs import Inputs
 from tests import compiled
 
@@ -220,7 +220,7 @@ def published(name: str, folder: Path) -> Path:
     said = ()
     if "patches" in asked:
         (folder / f"{name}-patches.yaml").write_text(asked["patches"])
-        said = (patches.read(str(folder / f"{name}-patches.yaml")),)
+        said = (patch_files.read(str(folder / f"{name}-patches.yaml")),)
     options = Options(
         kube_version=asked.get("kube_version"), alterations=Alterations(renaming, said) if asked else None
     )
@@ -270,12 +270,12 @@ def test_patches_that_take_objects_away_are_named_for_values_and_folders_too(tmp
     old = published("plain", tmp_path)
     chart = pipeline.compile_sources(
         pipeline.read(tmp_path / "plain.yaml"),
-        Options(alterations=Alterations(None, (patches.read(str(_without_dns(tmp_path))),))),
+        Options(alterations=Alterations(None, (patch_files.read(str(_without_dns(tmp_path))),))),
     )
     folder = chart.write(tmp_path / "folder")
     (change,) = between(old, folder)
     assert [one.set_by for one in change.causes] == [f"{folder}/patches/1.yaml:4"]
-    options = Options(alterations=Alterations(None, (patches.read(str(_without_dns(tmp_path))),)))
+    options = Options(alterations=Alterations(None, (patch_files.read(str(_without_dns(tmp_path))),)))
     first, second = comparison.read(str(old), str(tmp_path / "plain.yaml"), NOTHING, options, TARGET)
     (change,) = comparison.compared(first, second, TARGET)
     assert [one.set_by for one in change.causes] == [f"{tmp_path / 'without.yaml'}:4"]

@@ -18,11 +18,11 @@ import yaml12
 
 import chartgen
 from chartgen.render import crds
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from tools import crd_expansion
 from tools.crd_notation import Definition, NotationError, load
 
-RELEASES = list(releases.all_releases())
+RELEASES = list(consul_versions.all_releases())
 
 RESOURCES = Path(__file__).parent / "crds"
 SOURCES = crd_expansion.sources()

@@ -17,11 +17,11 @@ import pytest
 import yaml12
 
 import chartgen
-from chartgen.changes import changes, consul, effects
-from chartgen.changes.consequences import CONSEQUENCES
 from chartgen.diff import comment, difference
 from chartgen.diff.text import text
 from chartgen.findings import dotted
+from chartgen.impact import consul, effects, object_diff
+from chartgen.impact.consequences import CONSEQUENCES
 from tests import compiled
 
 CASES = sorted((Path(__file__).parent / "cases" / "compared").iterdir())
@@ -31,7 +31,7 @@ def objects(file: Path) -> list[dict[str, Any]]:
     return [one for one in yaml12.parse_yaml(file.read_text(encoding="utf-8"), multi=True) if one]
 
 
-def told(found: tuple[changes.Change, ...]) -> str:
+def told(found: tuple[object_diff.Change, ...]) -> str:
     """The verdict in short, for reviewing."""
     lines = [f"{effects.consequence(found)}, bump: {effects.bump(found)}"]
     for one in effects.impacts(found):
@@ -46,7 +46,7 @@ def told(found: tuple[changes.Change, ...]) -> str:
 
 @pytest.mark.parametrize("folder", CASES, ids=lambda path: path.name)
 def test_verdict(folder: Path) -> None:
-    said = told(changes.changes(objects(folder / "old.yaml"), objects(folder / "new.yaml"), "consul"))
+    said = told(object_diff.changes(objects(folder / "old.yaml"), objects(folder / "new.yaml"), "consul"))
     expected = folder / "verdict.txt"
     if os.environ.get("CHARTGEN_UPDATE_CASES"):
         expected.write_text(said, encoding="utf-8")
@@ -56,7 +56,7 @@ def test_verdict(folder: Path) -> None:
 @pytest.mark.parametrize("folder", CASES, ids=lambda path: path.name)
 def test_the_way_back_concerns_the_same_fields(folder: Path) -> None:
     old, new = objects(folder / "old.yaml"), objects(folder / "new.yaml")
-    there, back = changes.changes(old, new, "consul"), changes.changes(new, old, "consul")
+    there, back = object_diff.changes(old, new, "consul"), object_diff.changes(new, old, "consul")
     assert [one.title for one in there] == [one.title for one in back]
     for one, other in zip(there, back, strict=True):
         assert {(each.path, each.weight) for each in one.fields} == {(each.path, each.weight) for each in other.fields}
@@ -65,14 +65,14 @@ def test_the_way_back_concerns_the_same_fields(folder: Path) -> None:
 @pytest.mark.parametrize("path", compiled.EXAMPLES, ids=lambda path: path.stem)
 def test_nothing_differs_from_itself(path: Path) -> None:
     found = [data for _, data in compiled.objects(path)]
-    assert changes.changes(found, list(reversed(found))) == ()
+    assert object_diff.changes(found, list(reversed(found))) == ()
     assert effects.bump(()) is None and effects.consequence(()) == "nothing"
 
 
 @pytest.mark.parametrize(("old", "new"), [*pairwise(compiled.EXAMPLES)], ids=lambda path: path.stem)
 def test_every_change_between_examples_has_a_verdict(old: Path, new: Path) -> None:
     first, second = ([data for _, data in compiled.objects(path)] for path in (old, new))
-    found = changes.changes(first, second)
+    found = object_diff.changes(first, second)
     assert found
     for one in effects.impacts(found):
         assert list(one.effects) == sorted(one.effects, key=lambda each: CONSEQUENCES.index(each.consequence))
@@ -90,8 +90,8 @@ def test_same_meaning_of_objects() -> None:
     old = [data for _, data in chartgen.compile({"server": {"resources": {"limits": {"cpu": "1000m"}}}}).objects()]
     new = [data for _, data in chartgen.compile({"server": {"resources": {"limits": {"cpu": 1}}}}).objects()]
     assert old != new
-    assert effects.bump(changes.changes(old, new)) is None
-    assert all(changes.means_the_same(*pair) for pair in zip(old, new, strict=True))
+    assert effects.bump(object_diff.changes(old, new)) is None
+    assert all(object_diff.means_the_same(*pair) for pair in zip(old, new, strict=True))
 
 
 def test_lines_that_begin_with_dashes() -> None:
@@ -99,7 +99,7 @@ def test_lines_that_begin_with_dashes() -> None:
     old, new = (
         {"kind": "ConfigMap", "metadata": {"name": "a"}, "data": {"flags": f"-a\n--b={n}\n++c={n}"}} for n in "12"
     )
-    found = changes.changes([old], [new])
+    found = object_diff.changes([old], [new])
     shown = text(difference.Difference("a", "b", effects.impacts(found), (), None), details=True)
     assert [line.strip() for line in shown.splitlines()[5:10]] == ["-a", "---b=1", "-++c=1", "+--b=2", "+++c=2"]
 
@@ -139,7 +139,7 @@ def test_odd_objects_are_compared_like_any_other(number: int) -> None:
     for _ in range(60):
         one = draw.choice(pool)
         old, new = mutated(one, draw), mutated(one, draw)
-        found = changes.changes([old], [new], "consul")
+        found = object_diff.changes([old], [new], "consul")
         shown = difference.Difference("a", "b", effects.impacts(found), consul.advice(found), effects.bump(found))
         assert old != new or found == ()
         assert text(shown, spelling=True, details=True) and comment.markdown(shown, spelling=True)

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from chartgen.editor.explain.setting import setting_named
+from chartgen.explain.lookup import setting_named
 
 ROOT = Path(__file__).parent.parent
 PAGES = [

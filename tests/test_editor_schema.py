@@ -9,11 +9,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from chartgen import schema
-from chartgen.schema import nodes, paths, releases
+from chartgen.schema import bundled_paths, consul_versions, nodes
 from tools import schema_build
 
-READ = schema_build.sources(paths.SCHEMA)
-WHOLE = schema_build.schema(READ, releases.newest().name)
+READ = schema_build.sources(bundled_paths.SCHEMA)
+WHOLE = schema_build.schema(READ, consul_versions.newest().name)
 EDITORS = schema_build.editor_form(WHOLE, READ["_removed"], READ["_words"]["names"])
 LEAVES = {leaf.path: leaf for leaf in schema_build.leaves(WHOLE)}
 PLAIN, BENT = jsonschema_rs.Draft7Validator(WHOLE), jsonschema_rs.Draft7Validator(EDITORS)

@@ -5,19 +5,18 @@ from pathlib import Path
 
 import pytest
 
-from chartgen import Rejected, rules, schema
+from chartgen import Rejected, explain, rules, schema
 from chartgen.compiler.checks import Checked
-from chartgen.editor import explain
-from chartgen.editor.explain import reach
-from chartgen.editor.explain.setting import setting_named
+from chartgen.explain import affected_objects
+from chartgen.explain.lookup import setting_named
 from chartgen.findings import Finding
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.values import source
 from tests.checked import checked
 from tools import schema_build
 
 ROOT = Path(__file__).parent.parent
-WHOLE = schema_build.schema(schema_build.sources(ROOT / "schema"), releases.newest().name)
+WHOLE = schema_build.schema(schema_build.sources(ROOT / "schema"), consul_versions.newest().name)
 
 
 def validated(text: str = "{}") -> Checked:
@@ -31,7 +30,7 @@ def told(what: str, text: str = "{}") -> str:
 def objects(path: str, text: str) -> set[str]:
     found = setting_named(path)
     assert found is not None
-    return {name for name, _ in reach.reached(found.path, validated(text).merged.effective)}
+    return {name for name, _ in affected_objects.reached(found.path, validated(text).merged.effective)}
 
 
 def test_a_setting() -> None:

@@ -10,7 +10,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from chartgen import schema, values
-from chartgen.schema import fit, validator
+from chartgen.schema import fast_validator
+from chartgen.validation import validator
 from tools import schema_build
 
 DEFINITIONS = schema.shape()["$defs"]
@@ -45,13 +46,13 @@ REFERENCE = jsonschema_rs.Draft7Validator(schema.document())
 def agree(given_values: dict[str, Any]) -> bool:
     """Decides both ways; says what was decided."""
     general = bool(REFERENCE.is_valid(given_values))
-    assert fit.fits(given_values, schema.shape(), DEFINITIONS) == general
+    assert fast_validator.fits(given_values, schema.shape(), DEFINITIONS) == general
     return general
 
 
 def test_defaults_fit() -> None:
     """Each default fits at its own place, which is why a value that is its default need not be looked at."""
-    assert fit.fits(schema.defaults(), schema.shape(), DEFINITIONS)
+    assert fast_validator.fits(schema.defaults(), schema.shape(), DEFINITIONS)
 
 
 @pytest.mark.parametrize("path", LEAVES, ids=".".join)
@@ -113,7 +114,7 @@ SMALL = st.recursive(
 def test_any_shape_decides_as_jsonschema_does(shape: Any, some: Any, value: Any) -> None:
     assert schema_build.unread_keywords(shape) == set()
     whole = {"allOf": [shape], "$defs": {"some": some}}
-    assert fit.fits(value, shape, {"some": some}) == jsonschema.Draft7Validator(whole).is_valid(value)
+    assert fast_validator.fits(value, shape, {"some": some}) == jsonschema.Draft7Validator(whole).is_valid(value)
 
 
 def test_what_is_not_read_is_named() -> None:

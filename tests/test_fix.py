@@ -12,8 +12,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from chartgen import compile
-from chartgen.editor.edit import fix
 from chartgen.findings import Fix
+from chartgen.rewrite import fix
 from chartgen.values import source
 from tests.checked import checked
 from tests.test_cli import run

@@ -16,7 +16,7 @@ from chartgen.chart import sbom
 from chartgen.findings import dotted
 from chartgen.kubernetes import image_name, images
 from chartgen.rules import image_versions
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.values import tree
 from tests import compiled
 from tests.test_cli import run
@@ -43,7 +43,7 @@ def test_the_charts_own_images_fit(kind: str) -> None:
         if name in known["names"]
     ]
     assert tags
-    assert {tag.rpartition(".")[0] for tag in tags} == {releases.newest().name}
+    assert {tag.rpartition(".")[0] for tag in tags} == {consul_versions.newest().name}
 
 
 def test_every_fact_has_its_source() -> None:
@@ -116,7 +116,7 @@ def test_advised_images(image: str, advised: str) -> None:
     assert not image_versions.holes(advised)
 
 
-@pytest.mark.parametrize("release", releases.all_releases())
+@pytest.mark.parametrize("release", consul_versions.all_releases())
 def test_a_hole_is_no_reason_to_refuse_values(release: str) -> None:
     """Each image has one finding; in 2.0, one of them says that the release is at its end of life."""
     values = {"global": {"acls": {"manageSystemACLs": True}, "tls": {"enabled": True}}}

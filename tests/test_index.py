@@ -6,7 +6,8 @@ import helm_python
 import pytest
 
 import chartgen
-from chartgen.chart import index, released
+from chartgen.chart import index
+from chartgen.chart import published as released
 from chartgen.values import source
 from tests import engine
 from tests.test_cli import run

@@ -2,8 +2,8 @@
 
 import pytest
 
-from chartgen.schema import kube_version
-from chartgen.verify import admission
+from chartgen.kubernetes import kube_version
+from chartgen.manifests import strict_schemas
 from tests.cluster import programs
 
 
@@ -24,7 +24,7 @@ def test_versions_that_there_are(text: str, severity: str | None) -> None:
 
 
 def test_the_newest_is_the_newest_with_schemas() -> None:
-    assert admission.versions()[-1] == kube_version.NEWEST_TESTED
+    assert strict_schemas.versions()[-1] == kube_version.NEWEST_TESTED
 
 
 def test_the_oldest_maintained_and_the_newest_are_asked_on_a_cluster() -> None:

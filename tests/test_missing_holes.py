@@ -1,4 +1,4 @@
-"""`python -m tools.missing_holes` finds in public CVE records what the table of holes lacks."""
+"""`python -m tools.missing_vulnerabilities` finds in public CVE records what the table of holes lacks."""
 
 import json
 from pathlib import Path
@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 import yaml
 
-from tools import missing_holes
+from tools import missing_vulnerabilities
 
 
 def record(cve: str, affected: list[dict[str, Any]], **more: Any) -> dict[str, Any]:
@@ -67,7 +67,7 @@ ENVOY = [
     ],
 )
 def test_a_record_becomes_a_row(affected: list[dict[str, Any]], row: tuple[str, str, tuple[str, ...]]) -> None:
-    (found,) = missing_holes.rows(record("CVE-2027-1", affected))
+    (found,) = missing_vulnerabilities.rows(record("CVE-2027-1", affected))
     assert (found.image, found.first, found.fixed) == row
     # the printed text is a row of the table
     assert yaml.safe_load(str(found)) == {
@@ -83,10 +83,12 @@ def test_records_of_others_have_no_row() -> None:
         product("Tooling", "terraform-provider-consul", "1.0.0", "2.0.0"),
         {"vendor": "Red Hat", "product": "envoy", "versions": []},
     ]
-    assert [*missing_holes.rows(record("CVE-2027-1", others))] == []
+    assert [*missing_vulnerabilities.rows(record("CVE-2027-1", others))] == []
     # a record that was withdrawn
     assert [
-        *missing_holes.rows({"cveMetadata": {"cveId": "CVE-2027-1"}, "containers": {"cna": {"rejectedReasons": []}}})
+        *missing_vulnerabilities.rows(
+            {"cveMetadata": {"cveId": "CVE-2027-1"}, "containers": {"cna": {"rejectedReasons": []}}}
+        )
     ] == []
 
 
@@ -100,22 +102,22 @@ def test_only_missing_rows_are_printed(tmp_path: Path, capsys: pytest.CaptureFix
     # one in the table, one that it leaves out
     write("CVE-2026-87090", CONSUL)
     write("CVE-2021-41803", CONSUL)
-    assert missing_holes.main([str(tmp_path)]) == 0
+    assert missing_vulnerabilities.main([str(tmp_path)]) == 0
     assert capsys.readouterr().out == "the table has all of them\n"
 
     write("CVE-2027-999", CONSUL)
     write("CVE-2027-1000", ENVOY)
-    assert missing_holes.main([str(tmp_path)]) == 1
+    assert missing_vulnerabilities.main([str(tmp_path)]) == 1
     assert list(yaml.safe_load(capsys.readouterr().out)) == ["CVE-2027-1000", "CVE-2027-999"]
 
 
 def test_half_a_record(tmp_path: Path) -> None:
     (tmp_path / "CVE-2027-1.json").write_text('{"product": "Consul",')
     with pytest.raises(SystemExit, match=r"CVE-2027-1.json is not a whole record"):
-        missing_holes.main([str(tmp_path)])
+        missing_vulnerabilities.main([str(tmp_path)])
 
 
 def test_a_folder_without_records(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for arguments in ([], [str(tmp_path)], [str(tmp_path / "none")]):
-        assert missing_holes.main(arguments) == 2
+        assert missing_vulnerabilities.main(arguments) == 2
         assert "FOLDER" in capsys.readouterr().err

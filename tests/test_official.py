@@ -7,10 +7,11 @@ from typing import Any
 import pytest
 
 from chartgen import compile, schema
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.values import tree
 from tests import answering_chart
-from tools.official import report, settings
+from tools.official import defaults as settings
+from tools.official import report
 from tools.official.objects import NAMESPACE, RELEASE, Official, results
 from tools.official.trials import DEFAULTS, Trial, all_trials, compiled, is_own
 
@@ -19,7 +20,7 @@ IMAGES = {
     "imageK8S": "hashicorp/consul-k8s-control-plane:2.2.0",
     "imageConsulDataplane": "hashicorp/consul-dataplane:2.2.0",
 }
-NUMBER = releases.current().version
+NUMBER = consul_versions.current().version
 VERSIONS = [
     *(f"- `global.{key}` is `{image}`, here `{NUMBER}` (`schema/_releases.yaml`)" for key, image in IMAGES.items()),
     "- it asks for Kubernetes `>=1.32.0-0`; here 1.32 to 1.37 are supported",
@@ -48,7 +49,7 @@ def written(folder: Path, values: dict[str, Any], change: Any = None) -> Officia
     """An official chart with these defaults. `change` alters the objects of a trial, or returns None to refuse its values."""
     answers = []
     for trial in tried():
-        given, chart = compiled(trial, IMAGES, releases.current().name)
+        given, chart = compiled(trial, IMAGES, consul_versions.current().name)
         made = chart if chart is not None else compile({}, strict=False)
         objects: Any = (
             [copy.deepcopy(data) for _, data in made.objects(RELEASE, NAMESPACE)] if chart or change else None
@@ -59,7 +60,7 @@ def written(folder: Path, values: dict[str, Any], change: Any = None) -> Officia
 
 
 def reported(folder: Path, official: Official) -> str:
-    release = releases.current().name
+    release = consul_versions.current().name
     found = results(str(folder), release, tried())
     return report.page(official, release, settings.different(official.values, release), found)
 
@@ -114,7 +115,7 @@ def test_what_a_setting_needs_is_found() -> None:
     """Most settings are of something that is off by default, or need a second one."""
     trials = [trial for trial in all_trials() if trial.name in ("ui.ingress.hosts", "syncCatalog.k8sTag")]
     for trial in trials:
-        given, chart = compiled(trial, {}, releases.current().name)
+        given, chart = compiled(trial, {}, consul_versions.current().name)
         assert chart is not None and tree.at(given, (*trial.setting[:-1], "enabled")) is True
 
 

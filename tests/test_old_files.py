@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from chartgen.chart import existing, index
+from chartgen.chart import index, reader
 from chartgen.version import FORMAT
 from tests.test_cli import run
 
@@ -45,7 +45,7 @@ def test_a_build_with_new_values_takes_the_next_version(project: Path) -> None:
             archive = (project / "charts" / entry["urls"][0]).read_bytes()
             assert hashlib.sha256(archive).hexdigest() == entry["digest"]
     # the format of the running objects is still that of the .adopted.yaml file
-    files = existing.files(project / "charts" / str(entries["consul-east"][0]["urls"][0]))
+    files = reader.files(project / "charts" / str(entries["consul-east"][0]["urls"][0]))
     assert b"sessionAffinity: None" in files["templates/server-service.yaml"]
 
 

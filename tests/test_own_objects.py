@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 import chartgen
-from chartgen.adjust.images import Renaming
 from chartgen.publishing import rebuild
+from chartgen.transforms.images import Renaming
 from tests.test_cli import run
 from tests.test_patches import built, codes, installed
 

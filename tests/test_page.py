@@ -9,8 +9,8 @@ from xml.etree import ElementTree
 import pytest
 
 from chartgen import bundle, compile
-from chartgen.picture.parts import installation
-from chartgen.picture.svg import svg
+from chartgen.diagram.svg import svg
+from chartgen.diagram.topology import installation
 from tests import compiled
 from tests.test_cli import run
 

@@ -8,9 +8,6 @@ from typing import Any
 import pytest
 import yaml
 
-from chartgen.adjust import Alterations, json_patch, patches, patching
-from chartgen.adjust.images import Renaming
-from chartgen.adjust.merge import GONE, PatchFails, merged
 from chartgen.chart import Chart
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
@@ -18,6 +15,9 @@ from chartgen.findings import Rejected
 from chartgen.kubernetes import fields
 from chartgen.publishing import rebuild
 from chartgen.render.document import Document
+from chartgen.transforms import Alterations, json_patch, patch_files, patching
+from chartgen.transforms.images import Renaming
+from chartgen.transforms.strategic_merge import GONE, PatchFails, merged
 from chartgen.values import source
 from tests import compiled, engine
 from tests.test_cli import run
@@ -25,8 +25,8 @@ from tests.test_cli import run
 EXAMPLE = Path(__file__).parent.parent / "examples" / "patches" / "patches.yaml"
 
 
-def read(text: str, name: str = "patches.yaml") -> patches.Patches:
-    return patches.of(source.read_text(text, name), text)
+def read(text: str, name: str = "patches.yaml") -> patch_files.Patches:
+    return patch_files.of(source.read_text(text, name), text)
 
 
 def built(text: str, values: Any = None, images: Renaming | None = None, **options: Any) -> Chart:

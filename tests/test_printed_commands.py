@@ -11,8 +11,8 @@ from pathlib import Path
 import click
 import pytest
 
-from chartgen.changes import changes, effects
 from chartgen.cli.commands import COMMANDS, cli
+from chartgen.impact import effects, object_diff
 from tests.journeys.no_cluster import Cluster, of_sets
 from tests.journeys.pages import COMMITTED, ROOT, Reader, can_run, without_cluster
 from tests.test_commands import told
@@ -109,7 +109,7 @@ def test_the_safe_way_leads_to_the_upgrade(file: Path, tmp_path: Path) -> None:
     for quoted, _ in PRINTED.findall(file.read_text("utf-8")):
         reader.run(quoted)
     left = [each for each in Cluster(cluster.file).objects if each["kind"] in {one["kind"] for one in old}]
-    assert effects.consequence(changes.changes(left, new, "consul")) != "refused"
+    assert effects.consequence(object_diff.changes(left, new, "consul")) != "refused"
 
 
 # what somebody has who reads the help of a command

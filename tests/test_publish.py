@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 
 import chartgen
-from chartgen.chart.released import released
+from chartgen.chart.published import released
 from chartgen.values import source
 from tests.test_cli import run
 

@@ -16,8 +16,8 @@ import pytest
 import chartgen
 from chartgen.chart import index
 from chartgen.project import fleet, pulls
+from chartgen.project.batch import Result
 from chartgen.project.build import Build, Charts
-from chartgen.project.portion import Result
 from tests.test_cli import run
 
 

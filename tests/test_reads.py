@@ -6,16 +6,15 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from chartgen import Rejected, render, schema
+from chartgen import Rejected, explain, render, schema
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.editor import explain
 from chartgen.render import Rendered
 from chartgen.render.template_cache import TemplateCache
-from chartgen.schema import fit
+from chartgen.schema import fast_validator
 from chartgen.schema.facts import _WITH_RESOURCES, Facts
 from chartgen.values import source
-from chartgen.values.reads import SetAside, touches, view
+from chartgen.values.access_tracking import SetAside, touches, view
 from tests.checked import checked
 
 SECTIONS = {"a": {"b": {}}}
@@ -137,7 +136,7 @@ def test_resources_are_looked_for_where_the_schema_lets_them_stand() -> None:
             if key in below:
                 walk(inner, below[key])
             elif key == "resources" or any(
-                fit.fits(value, inner, whole["$defs"])
+                fast_validator.fits(value, inner, whole["$defs"])
                 for value in (part, [part], {"resources": {}}, {"server": {"resources": {}}})
             ):
                 held.add(key)

@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 
 import chartgen
+from chartgen.manifests import references
 from chartgen.render.document import Document
 from chartgen.values import merge, source
-from chartgen.verify import references
 
 VALUES = {
     "global": {

@@ -8,8 +8,8 @@ import yaml
 
 from chartgen import compile, schema
 from chartgen import values as merging
-from chartgen.editor.edit import fix
 from chartgen.findings import Finding, Fix, Path, dotted, single
+from chartgen.rewrite import fix
 from chartgen.schema import removed
 from chartgen.values import source
 from tests import old_values

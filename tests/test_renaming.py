@@ -7,8 +7,6 @@ from typing import Any
 import pytest
 
 from chartgen import schema
-from chartgen.adjust import Alterations
-from chartgen.adjust import images as renaming
 from chartgen.chart import Chart
 from chartgen.chart import images as listing
 from chartgen.compiler import pipeline
@@ -16,6 +14,8 @@ from chartgen.compiler.options import Options
 from chartgen.findings import Rejected
 from chartgen.kubernetes import images
 from chartgen.publishing import rebuild
+from chartgen.transforms import Alterations
+from chartgen.transforms import images as renaming
 from tests import compiled, engine
 
 REGISTRY = "registry.example.com:5000/mirror"

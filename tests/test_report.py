@@ -26,7 +26,7 @@ from chartgen.findings import Finding, Span
 from chartgen.report import formats, terminal
 from chartgen.report.finding import with_lines
 from chartgen.report.fingerprint import fingerprints
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 from chartgen.values import source
 from tests.checked import checked
 
@@ -93,7 +93,7 @@ def test_there_is_enough_to_report() -> None:
 
 
 def test_json_follows_its_schema() -> None:
-    wanted = json.loads((paths.SCHEMA / "report.schema.json").read_text(encoding="utf-8"))
+    wanted = json.loads((bundled_paths.SCHEMA / "report.schema.json").read_text(encoding="utf-8"))
     jsonschema.Draft7Validator.check_schema(wanted)
     data = json.loads(report.json.written(findings()))
     assert [error.message for error in jsonschema.Draft7Validator(wanted).iter_errors(data)] == []

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from chartgen.editor import runbooks
+from chartgen import runbooks
 from tests.test_cli import run
 from tests.test_scripts import SHELLCHECK
 

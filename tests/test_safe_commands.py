@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from chartgen.editor import runbooks
-from chartgen.schema import paths
+from chartgen import runbooks
+from chartgen.schema import bundled_paths
 from tests.test_cli import run
 
-ROOT = paths.ROOT
+ROOT = bundled_paths.ROOT
 # what `diff` prints is in the expected files of the last two
 FOLDERS = ("docs", "examples", "schema", "templates", "tests/cases/compared", "tests/cases/upgraded")
 # nothing is lost with them: Helm, a controller or git has what they are made of

@@ -15,19 +15,19 @@ import yaml12
 from helm_python import HelmError
 from ruamel.yaml import YAML
 
-from chartgen.schema import paths, releases
+from chartgen.schema import bundled_paths, consul_versions
 from tests import engine
 from tools import schema_build
 
-READ = schema_build.sources(paths.SCHEMA)
-WHOLE = schema_build.schema(READ, releases.newest().name)
+READ = schema_build.sources(bundled_paths.SCHEMA)
+WHOLE = schema_build.schema(READ, consul_versions.newest().name)
 EDITORS = schema_build.editor_form(WHOLE, READ["_removed"], READ["_words"]["names"])
 LEAVES = {".".join(leaf.path): leaf for leaf in schema_build.leaves(WHOLE)}
 KNOWN = [
     line.split("\t")
     for line in (Path(__file__).parent / "data" / "leaves.tsv").read_text(encoding="utf-8").splitlines()[1:]
 ]
-EXAMPLES = sorted((paths.ROOT / "examples").glob("*.yaml"))
+EXAMPLES = sorted((bundled_paths.ROOT / "examples").glob("*.yaml"))
 
 
 @pytest.fixture(scope="module")
@@ -63,7 +63,7 @@ def test_each_value_of_the_official_chart_is_there_with_its_default() -> None:
     defaults = {".".join(leaf.path): leaf.default for leaf in schema_build.leaves(schema_build.schema(READ, "2.0"))}
     assert {path: defaults.get(path) for path, _ in KNOWN} == {
         # images get newer patches
-        path: json.loads(default.replace(":2.0.3", f":{releases.named('2.0').version}"))
+        path: json.loads(default.replace(":2.0.3", f":{consul_versions.named('2.0').version}"))
         for path, default in KNOWN
     }
 

@@ -8,10 +8,9 @@ from typing import Any
 import pytest
 import yaml
 
-from chartgen import schema
+from chartgen import explain, schema
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.editor import explain
 from chartgen.findings import Path as ValuePath
 from chartgen.findings import Rejected, any_error, dotted
 from chartgen.values import source

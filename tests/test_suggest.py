@@ -9,7 +9,8 @@ import pytest
 
 from chartgen import bundle, schema
 from chartgen.findings import Finding, Path, dotted
-from chartgen.schema import nodes, suggest, unknown_keys
+from chartgen.schema import nodes, suggest
+from chartgen.validation import unknown_keys
 from chartgen.values import source
 from tests.checked import checked
 

@@ -7,7 +7,7 @@ import pytest
 
 import chartgen
 from chartgen import bundle, schema, values
-from chartgen.editor.edit import tidy
+from chartgen.rewrite import tidy
 from chartgen.values import source, tree
 from tests import compiled
 

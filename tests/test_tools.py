@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 from tests.test_cli import run
 from tests.test_pre_commit import committed
 from tools import __main__ as generator
-from tools import doc_rows, mistakes
+from tools import doc_rows, lint_sources
 
 
 def test_generated_files_are_current(capsys: pytest.CaptureFixture[str]) -> None:
@@ -20,10 +20,10 @@ def test_generated_files_are_current(capsys: pytest.CaptureFixture[str]) -> None
 def test_outdated_files_are_updated_and_surplus_files_deleted(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(paths, "ROOT", tmp_path)
+    monkeypatch.setattr(bundled_paths, "ROOT", tmp_path)
     monkeypatch.setattr(generator, "GENERATORS", (lambda: {"docs/rules/one.md": "one\n", "docs/other.md": "two\n"},))
     monkeypatch.setattr(generator, "_quickstart", dict)
-    monkeypatch.setattr(mistakes, "found", list)
+    monkeypatch.setattr(lint_sources, "found", list)
     gone = tmp_path / "docs/rules/gone.md"
     gone.parent.mkdir(parents=True)
     gone.write_text("of a rule that is no more")
@@ -43,7 +43,7 @@ def test_outdated_files_are_updated_and_surplus_files_deleted(
 def test_nothing_is_generated_from_sources_with_mistakes(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(mistakes, "found", lambda: ["schema/a.yaml: a.b has no type"])
+    monkeypatch.setattr(lint_sources, "found", lambda: ["schema/a.yaml: a.b has no type"])
     monkeypatch.setattr(generator, "GENERATORS", (lambda: pytest.fail("generated"),))
     assert generator.main([]) == 1
     assert capsys.readouterr().err == "schema/a.yaml: a.b has no type\n"
@@ -71,7 +71,7 @@ GOOD = "The colour of the door that guests see first."
 def test_mistakes_in_values_are_named_with_their_file(value: dict[str, str], expected: list[str]) -> None:
     values = {"door": {"type": "string", "default": "", "description": GOOD}, "window": {"default": "", **value}}
     read = {"house": {"type": "object", "description": "A house.", "properties": values}}
-    found = [*mistakes.of_values({"properties": read}, read)]
+    found = [*lint_sources.of_values({"properties": read}, read)]
     assert len(found) == len(expected)
     assert all(
         text in line and line.startswith("schema/house.yaml: house.window ")
@@ -82,20 +82,20 @@ def test_mistakes_in_values_are_named_with_their_file(value: dict[str, str], exp
 def test_sections_need_descriptions_and_references_definitions() -> None:
     house = {"type": "object", "properties": {"door": {"$ref": "#/$defs/dor", "default": ""}}}
     read = {"house": house, "_defs": {"door": {}}, "_agent": {}}
-    (section,) = (each for each in mistakes.of_values({"properties": read}, read) if "section" in each)
+    (section,) = (each for each in lint_sources.of_values({"properties": read}, read) if "section" in each)
     assert section == "schema/house.yaml: the section house needs a description"
-    assert [*mistakes.unknown_definitions(read)] == [
+    assert [*lint_sources.unknown_definitions(read)] == [
         "schema/house.yaml: there is no definition dor in schema/_defs.yaml"
     ]
 
 
 def test_components_say_what_they_are_and_when_they_are_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(paths, "TEMPLATES", tmp_path)
+    monkeypatch.setattr(bundled_paths, "TEMPLATES", tmp_path)
     for name, text in (("good", "# Greets.\nwhen: values.a\n"), ("bad", "when: values.a\n"), ("worse", "# Greets.\n")):
         (tmp_path / name).mkdir()
         (tmp_path / name / "component.yaml").write_text(text)
     (tmp_path / "empty").mkdir()
-    assert [each.partition("/component.yaml ")[::2] for each in mistakes.of_components()] == [
+    assert [each.partition("/component.yaml ")[::2] for each in lint_sources.of_components()] == [
         ("templates/bad", "must begin with a comment that says what the component is"),
         ("templates/empty", "must begin with a comment that says what the component is"),
         ("templates/empty", "needs `when`: the condition that the component is on"),
@@ -104,10 +104,10 @@ def test_components_say_what_they_are_and_when_they_are_on(tmp_path: Path, monke
 
 
 def test_rules_need_an_example(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(mistakes, "CASES", tmp_path)
+    monkeypatch.setattr(lint_sources, "CASES", tmp_path)
     (tmp_path / "server-replicas-even").mkdir()
     (tmp_path / "server-replicas-even/values.yaml").write_text("server: {replicas: 2}\n")
-    found = [*mistakes.of_rules()]
+    found = [*lint_sources.of_rules()]
     assert not any("server-replicas-even" in line for line in found)
     assert "tests/cases/rejected/known-hole/values.yaml is missing: values that break the rule known-hole" in found
 
@@ -120,11 +120,13 @@ def test_missing_rows_are_added_below_the_others() -> None:
 
 def test_git_ignores_what_users_build(tmp_path: Path) -> None:
     """`make chart` and the first builds of a user leave nothing to commit."""
-    shutil.copy(paths.ROOT / ".gitignore", tmp_path)
-    shutil.copytree(paths.ROOT / "charts" / generator.EXAMPLE / "0.1.0", tmp_path / "charts/consul-quickstart/0.1.0")
-    shutil.copy(paths.ROOT / "charts" / f"{generator.EXAMPLE}-0.1.0.tgz", tmp_path / "charts")
+    shutil.copy(bundled_paths.ROOT / ".gitignore", tmp_path)
+    shutil.copytree(
+        bundled_paths.ROOT / "charts" / generator.EXAMPLE / "0.1.0", tmp_path / "charts/consul-quickstart/0.1.0"
+    )
+    shutil.copy(bundled_paths.ROOT / "charts" / f"{generator.EXAMPLE}-0.1.0.tgz", tmp_path / "charts")
     committed(tmp_path)
-    quickstart = str(paths.ROOT / "examples" / "quickstart.yaml")
+    quickstart = str(bundled_paths.ROOT / "examples" / "quickstart.yaml")
     for arguments in (["--name", generator.EXAMPLE], [], ["--set", "server.logLevel=debug"]):
         done = run("build", "-f", quickstart, *arguments, cwd=tmp_path)
         assert done.returncode == 0, done.stderr

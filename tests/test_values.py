@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 
 import chartgen
 from chartgen import Rejected, schema, values
-from chartgen.schema import validator
+from chartgen.validation import validator
 from chartgen.values import set_flag, source, tree
 from chartgen.values.source import Source
 from tests.test_cli import run

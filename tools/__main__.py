@@ -8,16 +8,16 @@ from pathlib import Path
 from typing import TypeAlias
 
 from chartgen.chart import index
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 from tools import (
     chart_versions,
     crd_expansion,
+    diagrams,
     doc_rows,
     install_time,
     kubernetes_fields,
-    mistakes,
+    lint_sources,
     object_names,
-    pictures,
     removed_page,
     rule_pages,
     schema_build,
@@ -35,13 +35,13 @@ GENERATORS: tuple[Generator, ...] = (
     rule_pages.outputs,
     install_time.outputs,
     doc_rows.outputs,
-    pictures.outputs,
+    diagrams.outputs,
 )
 CHARTS = "charts"
 EXAMPLE = "consul-quickstart"
 # directories that hold only generated files; any other file in them is deleted
 GENERATED_FOLDERS = ("docs/rules", "templates/crds/_expanded", f"{CHARTS}/{EXAMPLE}/0.1.0")
-_QUICKSTART = paths.ROOT / "examples" / "quickstart.yaml"
+_QUICKSTART = bundled_paths.ROOT / "examples" / "quickstart.yaml"
 
 
 def main(arguments: list[str]) -> int:
@@ -49,7 +49,7 @@ def main(arguments: list[str]) -> int:
 
     If the source files have errors, print those instead and return 1.
     """
-    if errors := mistakes.found():
+    if errors := lint_sources.found():
         print(*errors, sep="\n", file=sys.stderr)
         return 1
     check = "--check" in arguments
@@ -70,7 +70,7 @@ def _update_files(files: Mapping[str, str | bytes], check: bool) -> list[str]:
     """Return the names of the outdated files, and rewrite them unless `check` is true."""
     stale = []
     for name, text in files.items():
-        path, content = paths.ROOT / name, text.encode() if isinstance(text, str) else text
+        path, content = bundled_paths.ROOT / name, text.encode() if isinstance(text, str) else text
         if path.is_file() and path.read_bytes() == content:
             continue
         stale.append(name)
@@ -85,13 +85,13 @@ def _remove_obsolete_files(generated: set[str], check: bool) -> list[str]:
     obsolete = [
         path
         for directory in GENERATED_FOLDERS
-        for path in (paths.ROOT / directory).rglob("*")
-        if path.is_file() and path.relative_to(paths.ROOT).as_posix() not in generated
+        for path in (bundled_paths.ROOT / directory).rglob("*")
+        if path.is_file() and path.relative_to(bundled_paths.ROOT).as_posix() not in generated
     ]
     if not check:
         for path in obsolete:
             path.unlink()
-    return [path.relative_to(paths.ROOT).as_posix() for path in obsolete]
+    return [path.relative_to(bundled_paths.ROOT).as_posix() for path in obsolete]
 
 
 def _quickstart() -> Mapping[str, bytes]:

@@ -21,7 +21,7 @@ import click
 import yaml
 
 from chartgen import schema
-from chartgen.schema import paths, releases
+from chartgen.schema import bundled_paths, consul_versions
 from chartgen.values import tree
 from tools.official.trials import is_own
 
@@ -43,7 +43,7 @@ def main(directory: Path) -> None:
     charts = [*read_charts(directory)]
     if not charts:
         raise click.UsageError(f"{directory} contains no released version of the consul chart.")
-    table = paths.ROOT / TABLE
+    table = bundled_paths.ROOT / TABLE
     recorded = parse_table(table.read_text(encoding="utf-8")) if table.exists() else []
     table.write_text(format_table([*recorded, *charts]), encoding="utf-8")
     click.echo(f"recorded {len(charts)} chart versions in {TABLE}")
@@ -51,7 +51,7 @@ def main(directory: Path) -> None:
 
 def outputs() -> dict[str, str]:
     """Return the table with the versions that come from chartgen's schema updated."""
-    return {TABLE: format_table(parse_table((paths.ROOT / TABLE).read_text(encoding="utf-8")))}
+    return {TABLE: format_table(parse_table((bundled_paths.ROOT / TABLE).read_text(encoding="utf-8")))}
 
 
 def read_charts(directory: Path) -> Iterator[ChartFacts]:
@@ -88,10 +88,10 @@ def _flatten(defaults: Mapping[str, Any]) -> dict[str, Any]:
 
 def _derive_from_schema(recorded: Iterable[str]) -> Iterator[ChartFacts]:
     """Yield a stand-in for each supported Consul version that has no official chart among the recorded versions."""
-    minors = {releases.number(version)[:2] for version in recorded}
-    for release in releases.all_releases().values():
-        if releases.number(release.control_plane)[:2] not in minors:
-            with releases.use(release.name):
+    minors = {consul_versions.number(version)[:2] for version in recorded}
+    for release in consul_versions.all_releases().values():
+        if consul_versions.number(release.control_plane)[:2] not in minors:
+            with consul_versions.use(release.name):
                 defaults = _flatten(schema.defaults())
             official = {name: default for name, default in defaults.items() if not is_own(tuple(name.split(".")))}
             yield ChartFacts(release.control_plane, release.version, official)
@@ -113,7 +113,7 @@ def format_table(official: Iterable[ChartFacts]) -> str:
     """Return the table as JSON with one line per key. Of two charts with the same version, the later one counts."""
     by_version = {chart.version: chart for chart in official}
     stand_ins = [*_derive_from_schema(by_version)]
-    charts = sorted([*by_version.values(), *stand_ins], key=lambda chart: releases.number(chart.version))
+    charts = sorted([*by_version.values(), *stand_ins], key=lambda chart: consul_versions.number(chart.version))
     names = sorted({name for chart in charts for name in chart.defaults})
     lines = ",\n".join(f"  {json.dumps(name)}: {json.dumps([*_find_rows(name, charts)])}" for name in names)
     return (

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 from chartgen.render import components, crds
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from tools.crd_notation import Definition, NotationError, load
 
 
@@ -26,12 +26,14 @@ def expansion() -> dict[str, str]:
     Each Consul version has a directory with an index of its CRDs, and with the CRDs that differ from earlier versions.
     """
     files: dict[str, str] = {}
-    for release in releases.all_releases():
+    for release in consul_versions.all_releases():
         index = []
         for definition in definitions(release):
             text = _text(definition)
             identical = (
-                earlier for earlier in releases.all_releases() if files.get(f"{earlier}/{definition.file}") == text
+                earlier
+                for earlier in consul_versions.all_releases()
+                if files.get(f"{earlier}/{definition.file}") == text
             )
             directory = next(identical, release)
             files[f"{directory}/{definition.file}"] = text

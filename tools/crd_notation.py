@@ -11,7 +11,7 @@ from typing import Any
 import yaml12
 
 from chartgen.render.yaml_writer import block_yaml
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 
 Schema = dict[str, Any]
 
@@ -240,7 +240,7 @@ def _filter_lines(lines: Sequence[_Line], release: str, version: str) -> tuple[_
 
 def _is_in_range(release: str, markers: Mapping[str, Any], location: str) -> bool:
     """Return whether the Consul version `release` is between the `since` and `until` markers, inclusive."""
-    known = list(releases.all_releases())
+    known = list(consul_versions.all_releases())
     since, until = markers.get("since", known[0]), markers.get("until", known[-1])
     for bound in (since, until):
         if bound not in known:

@@ -4,10 +4,10 @@ import re
 from collections.abc import Mapping
 from importlib import import_module
 
-from chartgen.editor import runbooks
+from chartgen import runbooks
 from chartgen.render import components
 from chartgen.report.formats import FORMATS
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 
 
 def with_rows(page: str, rows: Mapping[str, str]) -> str:
@@ -20,7 +20,7 @@ def with_rows(page: str, rows: Mapping[str, str]) -> str:
 
 
 def _format_component_row(component: components.Component) -> str:
-    text = (paths.TEMPLATES / component.name / "component.yaml").read_text(encoding="utf-8")
+    text = (bundled_paths.TEMPLATES / component.name / "component.yaml").read_text(encoding="utf-8")
     description = text.partition("\n")[0].removeprefix("# ").rstrip(".")
     return f"| `{component.name}` | {description} | `{component.when.replace('values.', '')}` | |"
 
@@ -31,7 +31,7 @@ def _format_report_row(name: str) -> str:
 
 
 def _format_runbook_row(name: str) -> str:
-    page = (paths.TEMPLATES / "_runbooks" / f"{name}.md.j2").read_text(encoding="utf-8")
+    page = (bundled_paths.TEMPLATES / "_runbooks" / f"{name}.md.j2").read_text(encoding="utf-8")
     title = re.search(r'set title = "(.*)"', page)
     return f"| {title[1] if title else ''} | `{name}` |"
 
@@ -43,4 +43,6 @@ def outputs() -> dict[str, str]:
         "docs/findings.md": {name: _format_report_row(name) for name in FORMATS},
         "docs/runbooks.md": {name: _format_runbook_row(name) for name in runbooks.all_names()},
     }
-    return {file: with_rows((paths.ROOT / file).read_text(encoding="utf-8"), item) for file, item in rows.items()}
+    return {
+        file: with_rows((bundled_paths.ROOT / file).read_text(encoding="utf-8"), item) for file, item in rows.items()
+    }

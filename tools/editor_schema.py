@@ -11,7 +11,7 @@ from typing import Any
 
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.schema import EXPECTED, FOR_EDITORS
-from chartgen.schema.words import enum_words
+from chartgen.schema.describe import enum_words
 from chartgen.values import helm_scalar
 
 Node = dict[str, Any]

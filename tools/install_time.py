@@ -14,7 +14,8 @@ from chartgen.compiler import install_values, pipeline
 from chartgen.compiler.install_values.value import Limits, Reason
 from chartgen.compiler.options import Options
 from chartgen.findings import Path, any_error, dotted
-from chartgen.schema import install_time, paths
+from chartgen.schema import bundled_paths
+from chartgen.validation import install_time
 from chartgen.values.placeholders import expressions
 
 _VALUES_DIRECTORIES = ("examples", "tests/cases/compiled")
@@ -39,7 +40,9 @@ def settings() -> list[Path]:
 def reasons() -> Mapping[Path, Mapping[str, Reason | None]]:
     """Map each value, and each values file that uses it, to why it cannot be set at install time (None if it can)."""
     by_path: dict[Path, dict[str, Reason | None]] = {path: {} for path in settings()}
-    for file in sorted(file for directory in _VALUES_DIRECTORIES for file in (paths.ROOT / directory).glob("*.yaml")):
+    for file in sorted(
+        file for directory in _VALUES_DIRECTORIES for file in (bundled_paths.ROOT / directory).glob("*.yaml")
+    ):
         checked = pipeline.check(pipeline.read(file), Options())
         if any_error(checked.findings):
             continue

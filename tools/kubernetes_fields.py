@@ -10,14 +10,14 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from chartgen.verify import admission
+from chartgen.manifests import strict_schemas
 
 _STABLE = re.compile(r"\.v\d+\.\w+(?<!List)$")
 
 
 def outputs() -> dict[str, str]:
     """Return the content of the generated file, by its path relative to the project root."""
-    newest = admission.folders()[admission.versions()[-1]]
+    newest = strict_schemas.folders()[strict_schemas.versions()[-1]]
     definitions = json.loads((newest / "_definitions.json").read_bytes())["$defs"]
     schemas = {_shorten_name(name): schema for name, schema in definitions.items() if "properties" in schema}
     types: dict[str, dict[str, str]] = {}

@@ -3,7 +3,7 @@
 import json
 import re
 
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 
 # the macros that begin an object, and objects that begin without one
 _NAME = re.compile(
@@ -16,7 +16,9 @@ def outputs() -> dict[str, str]:
 
     Templates are named after the kind of their objects. Only the kinds that gateways also have are scanned.
     """
-    kinds = {file.name for file in (paths.TEMPLATES / "ingress-gateways").glob("*.j2")}
-    templates = [file.read_text(encoding="utf-8") for file in paths.TEMPLATES.glob("*/*.j2") if file.name in kinds]
+    kinds = {file.name for file in (bundled_paths.TEMPLATES / "ingress-gateways").glob("*.j2")}
+    templates = [
+        file.read_text(encoding="utf-8") for file in bundled_paths.TEMPLATES.glob("*/*.j2") if file.name in kinds
+    ]
     names = {macro_name or inline_name for template in templates for macro_name, inline_name in _NAME.findall(template)}
     return {"schema/object_names.json": json.dumps(sorted(names), indent=1) + "\n"}

@@ -6,7 +6,7 @@ import sys
 import tomllib
 from pathlib import Path
 
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 from chartgen.version import __version__
 
 
@@ -36,7 +36,7 @@ def _run_git(root: Path, *arguments: str) -> str:
 
 def main() -> int:
     """Print what blocks the release. Return 1 if anything does."""
-    problems = obstacles(paths.ROOT, __version__)
+    problems = obstacles(bundled_paths.ROOT, __version__)
     for obstacle in problems:
         print(obstacle)
     if not problems:

@@ -8,13 +8,13 @@ from ruamel.yaml import YAML
 
 from chartgen import schema
 from chartgen.findings import dotted
-from chartgen.schema import chart_versions, paths
+from chartgen.schema import bundled_paths, chart_versions
 from chartgen.values import tree
 
 
 def build() -> str:
     """Return the content of `schema/removed.json`, generated from `schema/_removed.yaml`."""
-    removed_values = YAML(typ="safe").load(paths.SCHEMA / "_removed.yaml")
+    removed_values = YAML(typ="safe").load(bundled_paths.SCHEMA / "_removed.yaml")
     return json.dumps(removed_values, indent=1, ensure_ascii=False, sort_keys=True) + "\n"
 
 

@@ -10,11 +10,11 @@ from chartgen.compiler.options import Options
 from chartgen.findings import dotted
 from chartgen.findings.kinds import Weight
 from chartgen.report import text as text_report
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 from chartgen.values import source
 from chartgen.values.inputs import Read
 
-CASES = paths.ROOT / "tests" / "cases" / "rejected"
+CASES = bundled_paths.ROOT / "tests" / "cases" / "rejected"
 
 _SEVERITY_DESCRIPTIONS: dict[Weight, str] = {
     "refused": "An error in every mode: no chart can be made of these values.",

@@ -11,9 +11,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from chartgen.schema import fit, paths
-from chartgen.schema.releases import number
-from chartgen.schema.words import kind
+from chartgen.schema import bundled_paths, fast_validator
+from chartgen.schema.consul_versions import number
+from chartgen.schema.describe import kind
 from chartgen.values import helm_scalar
 from tools import agent_options
 from tools.editor_schema import TEMPLATED, for_editors
@@ -310,7 +310,7 @@ def unread_keywords(shape: Any) -> set[str]:
     """Return the keywords in a schema that `fit` does not support."""
     if isinstance(shape, bool):
         return set()
-    unsupported = set(shape) - fit.KEYWORDS.keys()
+    unsupported = set(shape) - fast_validator.KEYWORDS.keys()
     for keyword, argument in shape.items():
         if keyword in ("properties", "patternProperties", "$defs"):
             unsupported.update(*map(unread_keywords, argument.values()))
@@ -324,7 +324,7 @@ def unread_keywords(shape: Any) -> set[str]:
 def _format_shapes(root: Node) -> str:
     stripped = shapes(root)
     if unsupported := unread_keywords(stripped):
-        sys.exit(f"schema: chartgen/schema/fit.py has to learn {', '.join(sorted(unsupported))}")
+        sys.exit(f"schema: chartgen/schema/fast_validator.py has to learn {', '.join(sorted(unsupported))}")
     return json.dumps(stripped, separators=(",", ":")) + "\n"
 
 
@@ -551,7 +551,7 @@ def outputs() -> dict[str, str]:
     Files for the newest Consul version go in `schema/` and `docs/`, and those for an older version in a subdirectory
     named after it.
     """
-    documents = sources(paths.SCHEMA)
+    documents = sources(bundled_paths.SCHEMA)
     files = {
         **{f"schema/{name}.json": _format_json(documents[f"_{name}"]) for name in _TABLES},
         "schema/renamed_options.json": _format_json(agent_options.renamed(documents["_agent"])),

@@ -10,13 +10,13 @@ from typing import Any, TypeVar
 
 from chartgen import bundle
 from chartgen.chart import checksums, frozen, install_time, metadata, readme, release_name
-from chartgen.chart.fields import PATCHES, Content, Fields, Folder, Published
+from chartgen.chart.models import PATCHES, Content, Fields, Folder, Published
 from chartgen.diagnostics import exporting_rejections
 from chartgen.findings import Rejected
 from chartgen.render import components, document
 from chartgen.render.document import Answer, Document
 from chartgen.render.yaml_writer import block_yaml
-from chartgen.schema import names, paths, releases
+from chartgen.schema import bundled_paths, consul_versions, names
 from chartgen.target.inputs import inspect_values
 
 T = TypeVar("T")
@@ -30,13 +30,13 @@ _HELPERS = "_helpers.tpl"
 def _read_common_files() -> Mapping[str, str]:
     """Return the files that are identical in all charts."""
     return {
-        ".helmignore": (paths.TEMPLATES / ".helmignore").read_text(encoding="utf-8"),
+        ".helmignore": (bundled_paths.TEMPLATES / ".helmignore").read_text(encoding="utf-8"),
         "LICENSE": bundle.read("LICENSE").decode(),
     }
 
 
 def _read_install_helpers() -> str:
-    return (paths.TEMPLATES / _INSTALL_VALUES).read_text(encoding="utf-8")
+    return (bundled_paths.TEMPLATES / _INSTALL_VALUES).read_text(encoding="utf-8")
 
 
 def _use_chart_schema(method: Callable[..., T]) -> Callable[..., T]:
@@ -44,7 +44,7 @@ def _use_chart_schema(method: Callable[..., T]) -> Callable[..., T]:
 
     @wraps(method)
     def wrapper(chart: "Chart", *args: Any, **kwargs: Any) -> T:
-        with releases.use(chart.consul), exporting_rejections():
+        with consul_versions.use(chart.consul), exporting_rejections():
             return method(chart, *args, **kwargs)
 
     return wrapper
@@ -129,18 +129,18 @@ class Chart(Fields):
     def _diagram(self) -> str:
         """The Mermaid diagram for README.md; "" if only Helm can evaluate a template in the values."""
         # imported lazily, because `check` writes no README.md
-        from chartgen.picture import mermaid, parts
+        from chartgen.diagram import mermaid, topology
 
         try:
             evaluate = self._make_evaluator(names.CHART, names.CHART, upgrade=False)
             objects = [
                 document.resolved(manifest.data, evaluate)
                 for manifest in self.documents
-                if manifest.kind in parts.KINDS
+                if manifest.kind in topology.KINDS
             ]
         except Rejected:
             return ""
-        return mermaid.diagram(parts.installation(objects))
+        return mermaid.diagram(topology.installation(objects))
 
     @_use_chart_schema
     def objects(self, release: str = "consul", namespace: str = "default", *, upgrade: bool = False) -> Iterator[Any]:

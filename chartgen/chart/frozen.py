@@ -18,9 +18,10 @@ from chartgen.findings import Path, dotted
 from chartgen.kubernetes import images
 from chartgen.render.document import without_nulls
 from chartgen.render.yaml_writer import block_yaml
-from chartgen.schema import fit, install_time
+from chartgen.schema import fast_validator
+from chartgen.validation import install_time
 from chartgen.values import tree
-from chartgen.values.reads import touches
+from chartgen.values.access_tracking import touches
 
 _FIXED = "The values are fixed: to change one, compile the chart again. README.md has the command."
 _PARTLY_FIXED = "Settings with a type can be changed when the chart is installed; to change others, compile it again."
@@ -67,7 +68,7 @@ def are_accepted(
         section = tree.at(chart_schema, [step for key in path[:-1] for step in ("properties", key)])
         limits = {"allOf": tree.at(section, ("properties", path[-1], "allOf")) or []}
         if tree.has(values, path):
-            if not fit.fits(tree.at(values, path), limits, chart_schema.get("$defs", {})):
+            if not fast_validator.fits(tree.at(values, path), limits, chart_schema.get("$defs", {})):
                 return False
         elif path[-1] in (tree.at(section, ("required",)) or ()):
             return False

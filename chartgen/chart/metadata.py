@@ -13,13 +13,13 @@ from typing import Any
 
 from chartgen import schema
 from chartgen.chart import images
-from chartgen.chart.fields import Changes, Fields, SignKey
+from chartgen.chart.models import Changes, Fields, SignKey
 from chartgen.kubernetes import image_name
-from chartgen.kubernetes.parts import part
+from chartgen.kubernetes.accessors import part
 from chartgen.render import components, scalar
 from chartgen.render.document import without_nulls
 from chartgen.render.yaml_writer import block_yaml
-from chartgen.schema import paths, releases
+from chartgen.schema import bundled_paths, consul_versions
 from chartgen.target import Candidate, Origin
 from chartgen.values import source, tree
 from chartgen.version import FORMAT, __version__
@@ -53,7 +53,7 @@ def of_chart(chart: Fields) -> dict[str, Any]:
         components.NAMES["name_annotation"]: chart.name,
         COMPILER: __version__,
         CHART_FORMAT: str(FORMAT),
-        CONSUL: releases.current().name,
+        CONSUL: consul_versions.current().name,
         FLAGS: " ".join(chart.flags),
         INPUTS: f"sha256:{inputs_digest(chart.values, chart.flags)}",
         VALUES_FILES: "\n".join(chart.values_files),
@@ -114,7 +114,7 @@ def release_in(chart_yaml: Mapping[str, Any]) -> str | None:
     # older charts have only appVersion
     annotations = chart_yaml.get("annotations")
     version = annotations.get(CONSUL) if isinstance(annotations, Mapping) else None
-    return releases.of_version(str(version or chart_yaml.get("appVersion")))
+    return consul_versions.of_version(str(version or chart_yaml.get("appVersion")))
 
 
 def inspect_chart(chart_yaml: Mapping[str, Any], origin: Origin = Origin.CHART) -> Candidate:
@@ -185,5 +185,5 @@ def _format_rows(rows: Iterable[Mapping[str, str]]) -> str:
 @cache
 def _read_icon_url() -> str:
     """Return the icon as a data URL, so that it needs no download."""
-    svg = (paths.TEMPLATES / "icon.svg").read_bytes().strip()
+    svg = (bundled_paths.TEMPLATES / "icon.svg").read_bytes().strip()
     return "data:image/svg+xml;base64," + binascii.b2a_base64(svg, newline=False).decode()

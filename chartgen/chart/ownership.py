@@ -9,12 +9,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import NoReturn
 
-from chartgen.adjust import patches
-from chartgen.chart import checksums, existing
-from chartgen.chart.fields import PATCHES
+from chartgen.chart import checksums, reader
+from chartgen.chart.models import PATCHES
 from chartgen.findings import Rejected
 from chartgen.render import components, crds
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
+from chartgen.transforms import patch_files
 
 # file managers drop these into any directory that they display
 _LITTER = (".DS_Store", "Thumbs.db", "desktop.ini")
@@ -46,7 +46,7 @@ def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Itera
     if all(entry.name in _LITTER for entry in directory.iterdir()):
         return
     chart_yaml = directory / "Chart.yaml"
-    if not chart_yaml.is_file() or not existing.is_ours(chart_yaml.read_text("utf-8", errors="replace")):
+    if not chart_yaml.is_file() or not reader.is_ours(chart_yaml.read_text("utf-8", errors="replace")):
         _reject(directory, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
     if foreign := _find_foreign_files(directory, archives):
         _reject(
@@ -60,13 +60,13 @@ def check_archive(archive: Path) -> None:
     """Raise FileExistsError unless `archive` is missing, is empty, or is a chart that chartgen wrote."""
     if not archive.exists() or not archive.stat().st_size:
         return
-    if not existing.is_ours(_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
+    if not reader.is_ours(_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
         _reject(archive, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
 
 
 def _find_foreign_files(directory: Path, archives: Iterable[Path]) -> list[str]:
     """List the files and links in a compiled chart's directory that are not as chartgen wrote them."""
-    files = {name: data for name, data in existing.in_folder(directory).items() if Path(name).name not in _LITTER}
+    files = {name: data for name, data in reader.in_folder(directory).items() if Path(name).name not in _LITTER}
     links = [path.relative_to(directory).as_posix() for path in directory.rglob("*") if path.is_symlink()]
     recorded = checksums.parse_checksums(files) or _hash_matching_archive(files, archives)
     if recorded is None:
@@ -93,10 +93,10 @@ def _hash_matching_archive(files: Mapping[str, bytes], archives: Iterable[Path])
 def _list_legacy_files(files: Mapping[str, bytes]) -> set[str]:
     """List the file names that a chart without checksums can have."""
     manifests = [template.output for component in components.shipped() for template in component.templates]
-    manifests += [crd.file for version in releases.all_releases() for crd in crds.expanded(version)]
+    manifests += [crd.file for version in consul_versions.all_releases() for crd in crds.expanded(version)]
     patch_count = files["Chart.yaml"].count(b"--patches sha256:")
     if patch_count:
-        manifests.append(patches.OBJECTS_FILE)
+        manifests.append(patch_files.OBJECTS_FILE)
     return {
         *_LEGACY_FILES.split(),
         *(f"templates/{name}" for name in manifests),
@@ -106,7 +106,7 @@ def _list_legacy_files(files: Mapping[str, bytes]) -> set[str]:
 
 def _read_archive(archive: Path) -> Mapping[str, bytes]:
     try:
-        return existing.files(archive) if archive.is_file() else {}
+        return reader.files(archive) if archive.is_file() else {}
     except Rejected:
         return {}
 

@@ -9,10 +9,10 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import NamedTuple
 
-from chartgen.chart import atomic, existing, index, ownership
+from chartgen.chart import atomic, index, ownership, reader
 from chartgen.chart.archive import tgz
-from chartgen.chart.fields import Content, Folder, Published
-from chartgen.chart.released import released
+from chartgen.chart.models import Content, Folder, Published
+from chartgen.chart.published import released
 from chartgen.findings import Rejected
 from chartgen.values import files as user_files
 from chartgen.values.findings import reject
@@ -109,7 +109,7 @@ def stage_copy(entry: index.Entry, root: Path, staging: Path) -> Staged:
     # a chart at NAME is the latest build; other versions have no directory
     layout: Folder = "name" if (root / entry["name"] / "Chart.yaml").is_file() else "version"
     folder, _ = places(entry, root, layout)
-    if folder.is_dir() and (layout == "version" or existing.files(folder) == existing.files(archive)):
+    if folder.is_dir() and (layout == "version" or reader.files(folder) == reader.files(archive)):
         shutil.copytree(folder, chart_staging / _DIRECTORY)
     return Staged(entry, chart_staging, layout)
 
@@ -198,7 +198,7 @@ def _is_complete(chart: Content, root: Path, *, folder: Folder) -> bool:
         and archive.read_bytes() == chart.archive
         and (
             folder in ("none", False)
-            or existing.in_folder(unpacked) == {name: text.encode() for name, text in chart.files.items()}
+            or reader.in_folder(unpacked) == {name: text.encode() for name, text in chart.files.items()}
         )
     )
 

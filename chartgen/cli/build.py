@@ -9,7 +9,6 @@ from typing import Any, NamedTuple
 
 import click
 
-from chartgen.adjust import Alterations, KeptBaseline
 from chartgen.chart import Chart, index
 from chartgen.chart.index import Entry
 from chartgen.cli import options as common
@@ -33,6 +32,7 @@ from chartgen.report.finding import with_lines
 from chartgen.report.formats import FORMATS
 from chartgen.target import Candidate, resolve_target
 from chartgen.target.inputs import inspect_manifests
+from chartgen.transforms import Alterations, KeptBaseline
 from chartgen.values.inputs import Inputs
 from chartgen.values.writing import write_file
 

@@ -17,9 +17,9 @@ from chartgen.findings import Finding, Rejected, Span, any_error
 from chartgen.project import BuildFile
 from chartgen.project.build import Build, Charts
 from chartgen.project.entries import charts_in
+from chartgen.project.file_source import Disk, ValuesFiles
 from chartgen.project.targets import TargetFinder
-from chartgen.project.trees import Disk, ValuesFiles
-from chartgen.schema import releases, suggest
+from chartgen.schema import consul_versions, suggest
 from chartgen.target import Candidate, Origin
 from chartgen.values.inputs import Inputs, Read
 
@@ -66,7 +66,7 @@ def apply_flags(build: Build) -> Build:
     if is_given("output_dir"):
         overrides["output"] = context.params["output_dir"]
     if is_given("consul"):
-        overrides["consul"] = releases.current().name
+        overrides["consul"] = consul_versions.current().name
     release, namespace = context.params.get("release"), context.params.get("namespace")
     flags = Candidate(Origin.FLAG, consul=overrides.get("consul"), release=release, namespace=namespace)
     patches = [file for file in context.params.get("patches", ()) if file not in build.patches]

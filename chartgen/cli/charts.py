@@ -15,8 +15,8 @@ from chartgen.cli.output import Output, summary, table
 from chartgen.cli.target import print_next_step, report_fleet_targets
 from chartgen.findings import Finding
 from chartgen.project import FILE, BuildFile, fleet
+from chartgen.project.batch import Result
 from chartgen.project.build import Build, Charts
-from chartgen.project.portion import Result
 from chartgen.project.stale import Compared
 from chartgen.publishing.version import Step, Summary
 from chartgen.report import text

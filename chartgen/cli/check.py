@@ -14,12 +14,12 @@ from chartgen.cli.exit_codes import exit_code
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
+from chartgen.discovery import parent_values
 from chartgen.findings import Finding, Span, single
 from chartgen.project.targets import TargetFinder
 from chartgen.report import text
 from chartgen.report.finding import with_lines
 from chartgen.report.formats import FORMATS
-from chartgen.schema import parent_values
 from chartgen.values.files import display_name, is_empty_pipe, pipes_read_once
 from chartgen.values.inputs import Inputs
 

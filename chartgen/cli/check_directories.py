@@ -11,7 +11,7 @@ from chartgen.cli.output import Output
 from chartgen.compiler import selection
 from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
-from chartgen.project.trees import normal
+from chartgen.project.file_source import normal
 from chartgen.report.finding import is_file, line
 from chartgen.values.inputs import Inputs
 

@@ -1,7 +1,7 @@
 """Candidates for shell completion."""
 
 from chartgen import project, rules, schema
-from chartgen.editor.explain.setting import accepted_words, setting_named
+from chartgen.explain.lookup import accepted_words, setting_named
 from chartgen.findings import Rejected, dotted
 from chartgen.project.entries import charts_in
 

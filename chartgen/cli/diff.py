@@ -8,7 +8,7 @@ from typing import Any
 import click
 
 from chartgen import diff as comparison
-from chartgen.cli import branch, changed_file
+from chartgen.cli import diff_changed_charts, diff_changed_file
 from chartgen.cli import options as common
 from chartgen.cli.build_file import single
 from chartgen.cli.chart_options import COMPARED_CHARTS
@@ -26,12 +26,12 @@ from chartgen.diff.text import text
 from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
 from chartgen.project.build import Build
+from chartgen.project.file_source import Disk, ValuesFiles
 from chartgen.project.states import compile_state
 from chartgen.project.targets import TargetFinder
-from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.publishing import registry
 from chartgen.publishing.next_step import Action, NextStep
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.target import Candidate, Target, resolve_target
 from chartgen.target.text import describe_target, serialize_target
 from chartgen.values.files import is_pipe, pipes_read_once
@@ -104,7 +104,9 @@ def diff(
                     "With --changed-since, -f and --set need a FILE to compare; charts have their own values."
                 )
             format_details = partial(_format_chart_details, output, objects, spelling=spelling)
-            return branch.compare_charts(build_file, chart_names, changed_since, fail_on, format_details, output)
+            return diff_changed_charts.compare_charts(
+                build_file, chart_names, changed_since, fail_on, format_details, output
+            )
         if chart_names:
             if old is not None:
                 raise click.UsageError("Name either charts of chartgen.yaml with --chart, or OLD and NEW.")
@@ -118,7 +120,9 @@ def diff(
             options = Options(**compiling._asdict(), selection=build_file.selection, alterations=adjustments.read())
             options = options.with_candidates(target_flags, *_inspect_states(old, new, inputs, build_file))
             if changed_since is not None:
-                old_state, new_state, gaps = changed_file.read_states(new, changed_since, inputs, adjustments, options)
+                old_state, new_state, gaps = diff_changed_file.read_states(
+                    new, changed_since, inputs, adjustments, options
+                )
             else:
                 old_state, new_state, gaps = _read_states(old, new, inputs, options)
     # without --fail-on, the comparison is shown with a note
@@ -194,7 +198,7 @@ def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[S
 def _print_first_stop(stops: Sequence[str], new: State, output: Output) -> None:
     """Print the command for the first step of an upgrade path through several Consul versions."""
     name = ".".join(stops[0].split(".")[:2])
-    if new.kind == "values" and name in releases.all_releases():
+    if new.kind == "values" and name in consul_versions.all_releases():
         consul_version = new.target.consul
         command = typed(
             more=("--consul", name), changed=dict.fromkeys(("--consul", consul_version, f"--consul={consul_version}"))

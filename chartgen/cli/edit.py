@@ -16,14 +16,15 @@ from chartgen.cli.options import CONSUL, SKIP_OTHERS, Command, output_options, s
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.editor.edit import fix as fixing
-from chartgen.editor.edit import part
-from chartgen.editor.edit import tidy as tidying
-from chartgen.editor.edit.yaml_edits import NotEditable
+from chartgen.discovery import classify, parent_values
 from chartgen.findings import Finding, Rejected, any_error, single
 from chartgen.findings import Path as KeyPath
 from chartgen.findings.hints import on_files
-from chartgen.schema import chart_versions, owner, parent_values
+from chartgen.rewrite import fix as fixing
+from chartgen.rewrite import subchart
+from chartgen.rewrite import tidy as tidying
+from chartgen.rewrite.yaml_edits import NotEditable
+from chartgen.schema import chart_versions
 from chartgen.values import layer, source
 from chartgen.values.files import display_name
 from chartgen.values.inputs import Inputs, Read
@@ -163,7 +164,7 @@ def suggest_fix(findings: Sequence[Finding]) -> str:
         for finding in single(findings)
         if finding.fix and finding.spans
     }
-    paths = sorted({file for file, _, _ in fixable if Path(file).is_file() and not owner.is_default(Path(file))})
+    paths = sorted({file for file, _, _ in fixable if Path(file).is_file() and not classify.is_default(Path(file))})
     edit = partial(_edit_with_other_files, fixing.fixed, (), _index_overrides(paths))
     corrected = []
     for file in paths:
@@ -197,7 +198,7 @@ def _find_changed_defaults(paths: Sequence[str]) -> dict[str, frozenset[KeyPath]
             loaded = source.read_file(str(file))
         except Rejected:
             continue
-        if owner.of_file(file, loaded.data).verdict == "ours":
+        if classify.of_file(file, loaded.data).verdict == "ours":
             layers = [layer(chart_values.sources) for chart_values in parent_values.separated(Read((loaded,)))]
             changed[os.path.realpath(file)] = frozenset().union(*map(tidying.changed_defaults, layers))
     return changed
@@ -269,7 +270,7 @@ def _edit_file(
     """Edit a file and print the diff, or the new text for standard input. Return the fixed and remaining findings."""
     is_stdin = file == "-"
     before = fixing.read(file)
-    if not is_stdin and owner.is_default(Path(file)):
+    if not is_stdin and classify.is_default(Path(file)):
         output.info(
             f"{file} stays as it is: it has the defaults of the chart in its folder, which the chart's templates need. "
             "Write your values into a file of your own."
@@ -301,7 +302,7 @@ def _edit_text(text: str, file: str, edit: Edit, inform: Callable[[str], object]
                 inform(f"{name}: the values below {key} stay as they are: {reason}")
                 continue
             try:
-                after, applied = part.edited(after, key, lambda subchart_text: edit(subchart_text, name)[:2])
+                after, applied = subchart.edited(after, key, lambda subchart_text: edit(subchart_text, name)[:2])
                 fixed += applied
             except NotEditable:
                 inform(f"{name}: the values below {key} stay as they are: their YAML cannot be edited safely")
@@ -315,7 +316,7 @@ def _edit_text(text: str, file: str, edit: Edit, inform: Callable[[str], object]
     if (
         after != text
         and file != "-"
-        and (ownership := owner.of_file(Path(file), loaded.data)).verdict in ("other", "none")
+        and (ownership := classify.of_file(Path(file), loaded.data)).verdict in ("other", "none")
     ):
         inform(f"{file} stays as it is: {ownership.reason}")
         return text, (), fixing.findings(text, name)

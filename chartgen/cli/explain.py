@@ -4,6 +4,7 @@ from typing import Any
 
 import click
 
+from chartgen import explain as explanations
 from chartgen.cli.build_file import OneChart, one_chart_options
 from chartgen.cli.command import command
 from chartgen.cli.complete import topics
@@ -11,7 +12,6 @@ from chartgen.cli.options import output_options
 from chartgen.cli.output import Output, table
 from chartgen.compiler import pipeline
 from chartgen.compiler.selection import Selection
-from chartgen.editor import explain as explanations
 from chartgen.findings.kinds import severity
 from chartgen.rules import by_slug, kinds
 

@@ -7,14 +7,14 @@ from typing import NamedTuple
 from pathspec import GitIgnoreSpec
 
 from chartgen import project
-from chartgen.chart import existing
+from chartgen.chart import reader
 from chartgen.cli.output import Output
 from chartgen.compiler.baseline import baseline_file
+from chartgen.discovery import classify
+from chartgen.discovery.classify import Owner
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.project.entries import charts_in
-from chartgen.project.trees import Disk
-from chartgen.schema import owner
-from chartgen.schema.owner import Owner
+from chartgen.project.file_source import Disk
 from chartgen.values import files, source
 
 _SUFFIXES = (".yaml", ".yml", ".json")
@@ -88,7 +88,7 @@ def _search_directory(directory: Path, output: Output, *, to_write: bool, plausi
     if not to_write and "ours" in verdicts and "other" not in verdicts:
         # if the only chart with values here is Consul, an ambiguous file such as `server: {replicas: 3}` is Consul's
         owners = {
-            file: Owner("ours") if ownership == owner.SHARED_SETTINGS else ownership
+            file: Owner("ours") if ownership == classify.SHARED_SETTINGS else ownership
             for file, ownership in owners.items()
         }
     consul_files = [file.as_posix() for file, ownership in owners.items() if ownership.verdict == "ours"]
@@ -157,7 +157,7 @@ def _walk(directory: Path, ignored: Sequence[_IgnoreFile]) -> Iterator[Path]:
 def is_compiled(folder: Path) -> bool:
     """Return whether a directory is a chart that chartgen compiled, whose values are only a copy."""
     file = folder / "Chart.yaml"
-    return file.is_file() and existing.is_ours(file.read_text(encoding="utf-8", errors="replace"))
+    return file.is_file() and reader.is_ours(file.read_text(encoding="utf-8", errors="replace"))
 
 
 def _list_parents_in_repository(directory: Path) -> list[Path]:
@@ -205,14 +205,14 @@ def _classify_file(
     try:
         data = source.read_text(text, file.name).data
     except Rejected as rejected:
-        error_code, data = rejected.diagnostics[0].code, owner.outline(text)
-    ownership = owner.of_file(file, data, top, text=text, listed=file.resolve() in listed, chosen=chosen)
-    if plausible and ownership.verdict == "uncertain" and owner.is_plausible(file, data, top):
+        error_code, data = rejected.diagnostics[0].code, classify.outline(text)
+    ownership = classify.of_file(file, data, top, text=text, listed=file.resolve() in listed, chosen=chosen)
+    if plausible and ownership.verdict == "uncertain" and classify.is_plausible(file, data, top):
         return Owner("ours")
     if plausible and ownership.verdict == "other":
         # one unknown key beside known ones may be a mistake in values for Consul
-        is_near_miss = owner.of_file(file, data, top, text=text, chosen=True).verdict != "other"
-        if is_near_miss and not owner.has_other_chart_nearby(file, top):
+        is_near_miss = classify.of_file(file, data, top, text=text, chosen=True).verdict != "other"
+        if is_near_miss and not classify.has_other_chart_nearby(file, top):
             return Owner("uncertain", ownership.reason)
     if error_code and ownership.verdict in ("other", "none"):
         return Owner("none", f"cannot be read as values ({error_code})")

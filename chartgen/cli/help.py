@@ -7,7 +7,7 @@ import click
 from chartgen import bundle, schema
 from chartgen.cli.command import command
 from chartgen.cli.output import Output
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.version import __version__
 
 
@@ -55,11 +55,11 @@ def print_version() -> int:
     images = schema.defaults()["global"]
     consul, control_plane = (str(images[key]).rpartition(":")[2] for key in ("image", "imageK8S"))
     Output().write(f"chartgen {__version__}\nConsul {consul}, control plane {control_plane}\n\n")
-    for release in reversed(releases.all_releases().values()):
+    for release in reversed(consul_versions.all_releases().values()):
         oldest, newest = release.kubernetes
         Output().write(
             f"--consul {release.name}  images of {release.version}, Kubernetes {oldest} to {newest}"
-            + (" (default)\n" if release == releases.newest() else "\n")
+            + (" (default)\n" if release == consul_versions.newest() else "\n")
         )
     end_of_life = " and ".join(bundle.table("versions")["end_of_life"])
     Output().write(f"\nConsul {end_of_life} are at their end of life: nobody closes holes in them any more.\n")

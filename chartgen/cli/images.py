@@ -6,6 +6,7 @@ from typing import Any
 import click
 
 from chartgen import diff as comparison
+from chartgen import optional_deps
 from chartgen.chart import images as chart_images
 from chartgen.chart.images import Image
 from chartgen.cli.build_file import OneChart, one_chart_options
@@ -13,7 +14,7 @@ from chartgen.cli.command import command
 from chartgen.cli.options import KUBE_VERSION, STRICT, output_options
 from chartgen.cli.output import Output
 from chartgen.diff.state import State
-from chartgen.findings import Finding, Rejected, Span, dotted, extras
+from chartgen.findings import Finding, Rejected, Span, dotted
 from chartgen.target import Target
 from chartgen.values.files import display_name, is_empty_pipe
 
@@ -77,7 +78,7 @@ def _format_sbom(state: State, found: Sequence[Image]) -> str:
     except ModuleNotFoundError as error:
         if error.name not in ("cyclonedx", "packageurl"):
             raise
-        raise click.UsageError(f"A bill of materials needs the extra sbom; {extras.install('sbom')}") from None
+        raise click.UsageError(f"A bill of materials needs the extra sbom; {optional_deps.install('sbom')}") from None
     return sbom.cyclonedx(found, state.chart or state.name, state.version)
 
 

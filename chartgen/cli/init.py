@@ -8,9 +8,9 @@ import click
 from chartgen.cli.command import command
 from chartgen.cli.options import CONSUL
 from chartgen.cli.output import Output
-from chartgen.editor.edit import starter
-from chartgen.editor.edit.starter import Kind
 from chartgen.findings import Rejected
+from chartgen.rewrite import starter
+from chartgen.rewrite.starter import Kind
 from chartgen.values.files import decoded, read
 from chartgen.values.writing import write_file
 

@@ -2,8 +2,8 @@
 
 import click
 
+from chartgen import optional_deps
 from chartgen.cli.command import command
-from chartgen.findings import extras
 
 
 @command()
@@ -17,9 +17,9 @@ def lsp(stdio: bool) -> int:
       chartgen lsp
     """
     try:
-        from chartgen.editor.lsp import server
+        from chartgen.lsp import server
     except ModuleNotFoundError as error:
         if error.name not in ("pygls", "lsprotocol"):
             raise
-        raise click.UsageError(f"The language server needs the extra lsp; {extras.install('lsp')}") from None
+        raise click.UsageError(f"The language server needs the extra lsp; {optional_deps.install('lsp')}") from None
     return server.run()

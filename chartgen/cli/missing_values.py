@@ -47,9 +47,9 @@ def reject_defaults_as_next_version(inputs: Inputs, output_directory: str, name:
     """Raise UsageError if a build without any values would succeed a chart version that was built from values."""
     if inputs.files or inputs.flags:
         return
-    from chartgen.chart import metadata, released
+    from chartgen.chart import metadata, published
 
-    entries = released.released(Path(output_directory)).entries.get(name, ())
+    entries = published.released(Path(output_directory)).entries.get(name, ())
     annotations = (entries[0].get("annotations") or {}) if entries else {}
     flags = str(annotations.get(metadata.FLAGS) or "").split()
     defaults_digest = f"sha256:{metadata.inputs_digest(schema.defaults(), flags)}"

@@ -9,7 +9,6 @@ from typing import Any, NamedTuple, TypeAlias
 import click
 
 from chartgen import project, rules
-from chartgen.adjust import Alterations, images, patches
 from chartgen.cli.command import reject_input_as_output
 from chartgen.cli.exit_codes import exit_code
 from chartgen.cli.output import Output
@@ -17,9 +16,10 @@ from chartgen.compiler.selection import Selection
 from chartgen.findings import Rejected
 from chartgen.findings.kinds import OLD_CODES
 from chartgen.project import BuildFile
-from chartgen.schema import releases, suggest
+from chartgen.schema import consul_versions, suggest
 from chartgen.target import Candidate, Origin, names
 from chartgen.target.names import NameRule
+from chartgen.transforms import Alterations, images, patch_files
 from chartgen.values.inputs import FLAGS, Inputs
 
 Command: TypeAlias = Callable[..., int]
@@ -52,19 +52,19 @@ def with_options(command: Command, *options: Callable[[Command], Command]) -> Co
 
 
 def _use_consul_version(context: click.Context, _: click.Parameter, release: str | None) -> None:
-    if release is not None and release not in releases.all_releases():
-        choices = ", ".join(map(repr, releases.all_releases()))
+    if release is not None and release not in consul_versions.all_releases():
+        choices = ", ".join(map(repr, consul_versions.all_releases()))
         raise click.BadParameter(
-            f"{release!r} is not one of {choices}. {releases.describe_upgrade_path(release)}".rstrip()
+            f"{release!r} is not one of {choices}. {consul_versions.describe_upgrade_path(release)}".rstrip()
         )
-    context.with_resource(releases.use(release))
+    context.with_resource(consul_versions.use(release))
 
 
 CONSUL = click.option(
-    "--consul", metavar=f"[{'|'.join(releases.all_releases())}]", expose_value=False, callback=_use_consul_version,
-    shell_complete=lambda _, __, typed: [name for name in releases.all_releases() if name.startswith(typed)],
+    "--consul", metavar=f"[{'|'.join(consul_versions.all_releases())}]", expose_value=False, callback=_use_consul_version,
+    shell_complete=lambda _, __, typed: [name for name in consul_versions.all_releases() if name.startswith(typed)],
     help="The Consul version that the chart is for.  "
-    f"[default: from chartgen.yaml, the input or the chart's previous version, otherwise {releases.newest().name}]",
+    f"[default: from chartgen.yaml, the input or the chart's previous version, otherwise {consul_versions.newest().name}]",
 )  # fmt: skip
 
 
@@ -210,7 +210,7 @@ class Adjustments(NamedTuple):
         renaming = None
         if registry or self.digests is not None:
             renaming = images.Renaming(registry, images.read_digests(self.digests) if self.digests else None)
-        return Alterations(renaming, tuple(map(patches.read, self.patches)))
+        return Alterations(renaming, tuple(map(patch_files.read, self.patches)))
 
 
 def adjust_options(command: Command) -> Command:

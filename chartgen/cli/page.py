@@ -9,9 +9,9 @@ from chartgen.cli.build_file import OneChart, one_chart_options
 from chartgen.cli.command import command
 from chartgen.cli.options import IGNORE, Compiling, compile_options, output_options, target_options
 from chartgen.cli.output import Output
-from chartgen.diff import page as pages
+from chartgen.diagram import svg, topology
+from chartgen.diff import html_report as pages
 from chartgen.diff import upgrade
-from chartgen.picture import parts, svg
 from chartgen.target import Candidate
 
 
@@ -52,8 +52,8 @@ def page(
         None if old is None else comparison.single(old, given.inputs._replace(files=(), flags=()), options, target)
     )
     if output.format == "svg":
-        old_installation = parts.installation(old_state.objects) if old_state is not None else None
-        output.write(svg.svg(parts.installation(new.objects), old_installation, name))
+        old_installation = topology.installation(old_state.objects) if old_state is not None else None
+        output.write(svg.svg(topology.installation(new.objects), old_installation, name))
         return 0
     difference = (
         None if old_state is None else upgrade.decided(comparison.compared(old_state, new, target), old_state, new)

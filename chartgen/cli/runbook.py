@@ -2,6 +2,7 @@
 
 import click
 
+from chartgen import runbooks
 from chartgen.cli.build_file import OneChart, one_chart_options, single
 from chartgen.cli.command import command
 from chartgen.cli.missing_values import warn_about_unused_values
@@ -10,8 +11,7 @@ from chartgen.cli.output import Output, table
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
-from chartgen.editor import runbooks
-from chartgen.editor.explain import page
+from chartgen.explain import page
 from chartgen.findings import Rejected, any_error, dotted
 from chartgen.render import scalar
 from chartgen.schema import suggest

@@ -4,27 +4,21 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from chartgen import rules, schema
-from chartgen.adjust import Alterations
 from chartgen.chart import Chart
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selector, selector
 from chartgen.findings import Finding, Path, bounded, dotted, in_mode, single
-from chartgen.rules import numbers_as_text, plain_secrets, switched_off
-from chartgen.schema import (
-    install_time,
-    kube_version,
-    removed,
-    schema_errors,
-    templated,
-    text_values,
-    unfilled,
-    validator,
-)
+from chartgen.kubernetes import kube_version
+from chartgen.rules import disabled_features, plain_secrets, string_coercion
+from chartgen.schema import removed, templated
 from chartgen.schema.facts import Facts
 from chartgen.secrets.findings import redact_findings
+from chartgen.transforms import Alterations
+from chartgen.validation import embedded as text_values
+from chartgen.validation import install_time, schema_errors, unexpanded_variables, validator
 from chartgen.values import Merged, tree
+from chartgen.values.access_tracking import Section
 from chartgen.values.inputs import Read
-from chartgen.values.reads import Section
 from chartgen.values.source import Source
 
 # findings about values that have a different type than templates and rules expect
@@ -132,12 +126,14 @@ def against_rules(found: Checked) -> Checked:
         findings = [
             *_deduplicate(findings, rule_results.findings),
             *_waiting(rule_results.waiting),
-            *numbers_as_text.check(user, sources),
+            *string_coercion.check(user, sources),
         ]
-        findings += switched_off.check(user, effective, sources, [problem.path for problem in single(findings)])
+        findings += disabled_features.check(user, effective, sources, [problem.path for problem in single(findings)])
         reported = {finding.path for finding in findings if finding.code == "token-in-extra-config"}
         findings += bounded(plain_secrets.check_values(found.opened, reported))
-    return found._replace(findings=found.reported(unfilled.summarized(removed.summarized(findings, sources), user)))
+    return found._replace(
+        findings=found.reported(unexpanded_variables.summarized(removed.summarized(findings, sources), user))
+    )
 
 
 def _prepare_rule_facts(checked: Checked) -> Facts:

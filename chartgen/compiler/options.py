@@ -3,11 +3,11 @@
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from chartgen.adjust import Alterations
 from chartgen.compiler.selection import Selection
-from chartgen.schema import kube_version as kube_versions
-from chartgen.schema import releases
+from chartgen.kubernetes import kube_version as kube_versions
+from chartgen.schema import consul_versions
 from chartgen.target import Candidate, Origin, Target, inputs, resolve_target
+from chartgen.transforms import Alterations
 from chartgen.values import layer
 from chartgen.values.source import Source
 
@@ -48,7 +48,7 @@ class Options(NamedTuple):
 
     def resolve_target(self, sources: Sequence[Source]) -> Target:
         """Resolve the target for which these values are compiled."""
-        in_context = releases.current().name if releases.is_stated() else None
+        in_context = consul_versions.current().name if consul_versions.is_stated() else None
         pinned = inputs.inspect_values(layer(sources))
         candidates = [
             Candidate(Origin.FLAG, consul=self.consul),
@@ -68,8 +68,8 @@ class Options(NamedTuple):
     @property
     def flags(self) -> tuple[str, ...]:
         """The `build` flags that affect the chart compiled from a given set of values."""
-        consul_version = releases.named(self.consul) if self.consul else releases.current()
-        consul_flags = ("--consul", consul_version.name) if consul_version != releases.newest() else ()
+        consul_version = consul_versions.named(self.consul) if self.consul else consul_versions.current()
+        consul_flags = ("--consul", consul_version.name) if consul_version != consul_versions.newest() else ()
         version_flags = (*consul_flags, *(("--kube-version", self.kube_version) if self.kube_version else ()))
         alteration_flags = self.alterations.flags if self.alterations is not None else ()
         late_flags = (part for key in sorted(set(self.late)) for part in ("--late", key))

@@ -8,19 +8,20 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any, TypeAlias
 
-from chartgen import render, schema, values, verify
-from chartgen.adjust import Done
+from chartgen import manifests, render, schema, values
 from chartgen.chart import Chart, release_size
-from chartgen.compiler import adjustments, checks, wrong_values
+from chartgen.compiler import checks, recovery, transform_stages
 from chartgen.compiler.checks import Checked
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Path, Rejected, any_error
 from chartgen.render import Rendered
-from chartgen.schema import releases, unfilled
+from chartgen.schema import consul_versions
+from chartgen.transforms import Done
+from chartgen.validation import unexpanded_variables
 from chartgen.values import files as user_files
 from chartgen.values import source
+from chartgen.values.access_tracking import SetAside
 from chartgen.values.inputs import Read, read_each
-from chartgen.values.reads import SetAside
 
 Values: TypeAlias = Mapping[str, Any] | str | os.PathLike[str]
 
@@ -54,14 +55,14 @@ def check(given: Read, options: Options) -> Checked:
         chart = None
         if any_error(checked.findings):
             # there will be no chart, but one run should report as many errors as possible
-            checked = checked.adding(wrong_values.refused_in_the_rest(checked, options))
+            checked = checked.adding(recovery.refused_in_the_rest(checked, options))
         else:
             # before rendering, because templates also write image names into flags
-            checked = adjustments.with_image_names(checked, options.alterations)
+            checked = transform_stages.with_image_names(checked, options.alterations)
             try:
                 rendered = render.render(checked.view, checked.facts, options.only, options.cluster)
                 # before validating the objects, because patches change them
-                rendered, done, transform_findings = adjustments.adjusted(rendered, checked)
+                rendered, done, transform_findings = transform_stages.adjusted(rendered, checked)
                 # after the patches, which may replace an install-time value
                 rendered, install_values, install_findings = _add_install_values(rendered, checked, options)
                 validated = checked.adding((*transform_findings, *install_findings))
@@ -69,16 +70,16 @@ def check(given: Read, options: Options) -> Checked:
                 if not options.only and not any_error((*transform_findings, *install_findings)):
                     validated = validated.adding(_verify_objects(rendered, done, checked, options))
                 # after validation, because the baseline's objects are equivalent
-                rendered, done = adjustments.with_baseline(rendered, done, checked, options)
+                rendered, done = transform_stages.with_baseline(rendered, done, checked, options)
                 candidate = _assemble_chart(rendered, done, install_values, checked, options)
                 # last, because only a complete chart can be measured
                 if not options.only and not any_error(validated.findings):
                     validated = validated.adding(release_size.findings(candidate, checked.merged))
                 checked, chart = validated, None if any_error(validated.findings) else candidate
             except (Rejected, SetAside) as rejection:
-                checked = checked._replace(findings=wrong_values.causes(rejection, checked, options))
-        checked = checked._replace(findings=unfilled.summarized(checked.findings, checked.merged.user))
-        checked = checked._replace(findings=verify.images.merge_findings(checked.findings))
+                checked = checked._replace(findings=recovery.causes(rejection, checked, options))
+        checked = checked._replace(findings=unexpanded_variables.summarized(checked.findings, checked.merged.user))
+        checked = checked._replace(findings=manifests.images.merge_findings(checked.findings))
         # once all findings are known, because a comment may ignore any of them
         checked = checked.adding(checked.selection.idle(judged=chart is not None))
         checked = checks.redact_secrets(checked, options)
@@ -101,7 +102,7 @@ def _add_install_values(
 def _verify_objects(rendered: Rendered, done: Done | None, checked: Checked, options: Options) -> list[Finding]:
     """Validate the objects of a complete chart."""
     removed = {gone.document.name: gone.mark.span for gone in (done.gone if done is not None else ()) if gone.mark.span}
-    return verify.check(rendered, checked.opened, options.cluster, removed, schemas=options.validate)
+    return manifests.check(rendered, checked.opened, options.cluster, removed, schemas=options.validate)
 
 
 def _assemble_chart(
@@ -121,6 +122,6 @@ def _assemble_chart(
         values_files=user_files.portable_names(options.values_files),
         inputs=options.values_files,
         about=options.about,
-        consul=releases.current().name,
+        consul=consul_versions.current().name,
         late=install_values,
     )

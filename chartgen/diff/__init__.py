@@ -8,15 +8,15 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any
 
-from chartgen.changes.changes import Change, changes, identity
-from chartgen.changes.effects import is_hook
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
 from chartgen.diff import causes, charts
 from chartgen.diff.state import Flag, State
 from chartgen.findings import Finding, Rejected
-from chartgen.kubernetes import manifests
+from chartgen.impact.effects import is_hook
+from chartgen.impact.object_diff import Change, changes, identity
+from chartgen.kubernetes import manifest_reader
 from chartgen.secrets.redact import redact_text
 from chartgen.target import Candidate, Target, resolve_target
 from chartgen.target.inputs import inspect_manifests
@@ -183,7 +183,7 @@ def inspect(text: str) -> list[Candidate]:
 # both states are inspected before either is read
 @lru_cache(maxsize=2)
 def _parse_manifests(name: str, data: bytes) -> tuple[Mapping[str, Any], ...]:
-    return tuple(map(manifests.without_additions, manifests.if_any(name, data)))
+    return tuple(map(manifest_reader.without_additions, manifest_reader.if_any(name, data)))
 
 
 def single(text: str, common: Inputs, options: Options, target: Target, *, with_causes: bool = False) -> State:

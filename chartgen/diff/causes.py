@@ -10,20 +10,20 @@ from itertools import chain
 from typing import Any, NamedTuple
 
 from chartgen import schema, values
-from chartgen.changes.changes import Cause, Change, FieldChange, Identity, Item, fields, identity
-from chartgen.changes.meaning import KEYED
 from chartgen.chart import Chart, install_time
-from chartgen.diff import trials
+from chartgen.diff import probe_render
+from chartgen.diff.probe_render import Trial
 from chartgen.diff.recompile import IMAGE_FLAGS
 from chartgen.diff.state import State
-from chartgen.diff.trials import Trial
 from chartgen.findings import Path
+from chartgen.impact.equivalence import KEYED
+from chartgen.impact.object_diff import Cause, Change, FieldChange, Identity, Item, fields, identity
+from chartgen.kubernetes import kube_version
 from chartgen.render import pods
 from chartgen.render.document import Document, Mark, resolved
-from chartgen.schema import kube_version
 from chartgen.target import Target
 from chartgen.values import tree
-from chartgen.values.reads import Section, touches
+from chartgen.values.access_tracking import Section, touches
 from chartgen.values.source import Source
 
 # more trials would take too long
@@ -115,7 +115,7 @@ def _run_trials(old: State, new: State, target: Target) -> _TrialResults:
     if new.flags is None or new.values is None:
         return _TrialResults()
     version, old_version = (state.arguments.get(_KUBE_VERSION) for state in (new, old))
-    new_trial = trials.rendered(new.values, target, version)
+    new_trial = probe_render.rendered(new.values, target, version)
     if new_trial is None:
         return _TrialResults()
     documents: Mapping[Identity, Document] = {}
@@ -124,7 +124,7 @@ def _run_trials(old: State, new: State, target: Target) -> _TrialResults:
         old_version = version
         paths = [*tree.leaves(values.layer(new.sources))]
     else:
-        old_trial = trials.rendered(old.values, target, old_version)
+        old_trial = probe_render.rendered(old.values, target, old_version)
         if old_trial is None:
             return _TrialResults()
         documents = {**old_trial.documents, **new_trial.documents}
@@ -141,7 +141,7 @@ def _run_trials(old: State, new: State, target: Target) -> _TrialResults:
     effects = {
         cause: _diff_trials(new_trial, trial)
         for cause, variant, variant_version in variants
-        if (trial := trials.rendered(variant, target, variant_version)) is not None
+        if (trial := probe_render.rendered(variant, target, variant_version)) is not None
     }
     return _TrialResults(effects, different, documents)
 
@@ -196,4 +196,4 @@ def marks(chart: Chart, target: Target) -> dict[Identity, tuple[Mark, ...]]:
     answer = install_time.named(chart.values, target.release, target.namespace)
     document_marks = [(document, document.marks) for document in chart.documents]
     document_marks += [(removed.document, (removed.mark,)) for removed in chart.done.gone]
-    return {trials.installed(document, answer): marks for document, marks in document_marks if marks}
+    return {probe_render.installed(document, answer): marks for document, marks in document_marks if marks}

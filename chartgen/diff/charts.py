@@ -6,19 +6,19 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from chartgen import schema
-from chartgen.adjust import Baseline, images
-from chartgen.chart import existing, frozen, install_time, metadata
+from chartgen import optional_deps, schema
+from chartgen.chart import frozen, install_time, metadata, reader
 from chartgen.diff import causes, recompile
 from chartgen.diff.state import State
 from chartgen.findings import Path as KeyPath
-from chartgen.findings import Rejected, extras
+from chartgen.findings import Rejected
 from chartgen.kubernetes import images as named_in
-from chartgen.kubernetes import manifests
-from chartgen.kubernetes.parts import mapped
-from chartgen.schema import releases
+from chartgen.kubernetes import manifest_reader
+from chartgen.kubernetes.accessors import mapped
+from chartgen.schema import consul_versions
 from chartgen.secrets.redact import redact_text
 from chartgen.target import Candidate, Target, resolve_target
+from chartgen.transforms import Baseline, images
 from chartgen.values import effective, layer, source, tree
 from chartgen.values.findings import reject
 from chartgen.values.inputs import Inputs
@@ -44,13 +44,13 @@ def state(
 
     Raise `Rejected` if the path is not a chart or Helm cannot render it.
     """
-    files = existing.files(Path(path))
+    files = reader.files(Path(path))
     meta: Mapping[str, Any] = source.read_text(files[_CHART], f"{path}/{_CHART}").data
     chart_state = State(path, "chart", (), chart=str(meta.get("name", "")), version=str(meta.get("version", "")))
     chart_state = replace(chart_state, target=target.with_consul_of(resolve_target([metadata.inspect_chart(meta)])))
     annotations = mapped(meta.get("annotations"))
     is_compiled = _OWN in annotations
-    with releases.use(metadata.release_in(meta)):
+    with consul_versions.use(metadata.release_in(meta)):
         values = source.read_text(files.get(_VALUES) or b"{}", f"{path}/{_VALUES}")
         if is_compiled:
             check_format(annotations.get(metadata.CHART_FORMAT), path)
@@ -76,7 +76,7 @@ def state(
 
 def inspect(path: str) -> Candidate:
     """Return the target candidate of the chart in a directory or archive. Raise `Rejected` if it is not a chart."""
-    chart_yaml = existing.files(Path(path))[_CHART]
+    chart_yaml = reader.files(Path(path))[_CHART]
     return metadata.inspect_chart(source.read_text(chart_yaml, f"{path}/{_CHART}").data)
 
 
@@ -91,7 +91,7 @@ def as_it_runs(path: str, release: str | None, namespace: str | None) -> Baselin
     Raise `Rejected` as `state` does, or if the release name or namespace is missing.
     """
     if release is None or namespace is None:
-        existing.files(Path(path))
+        reader.files(Path(path))
         reject(
             "baseline-without-release",
             f"{path} is a chart, and does not contain the name of its release",
@@ -152,7 +152,7 @@ def _render_compiled_chart(
         rendered = render(text) if "{{" in text else text
         if rendered is None:
             return None
-        objects += manifests.objects(f"{path}/{file}", rendered)
+        objects += manifest_reader.objects(f"{path}/{file}", rendered)
     return objects
 
 
@@ -198,7 +198,7 @@ def _render_with_helm(path: str, values: Mapping[str, Any], target: Target) -> l
             "needs-helm-engine",
             f"rendering {path}{' with these values' if values else ''} needs Helm's engine, which is not installed",
             path,
-            hint=extras.install("helm").but(", or use the output of `helm template` instead"),
+            hint=optional_deps.install("helm").but(", or use the output of `helm template` instead"),
         )
     options = {"name": target.release, "namespace": target.namespace, "is_upgrade": True, "is_install": False}
     try:
@@ -210,5 +210,5 @@ def _render_with_helm(path: str, values: Mapping[str, Any], target: Target) -> l
     objects: list[Mapping[str, Any]] = []
     for file, text in [*crds, *sorted(rendered.items())]:
         if not file.endswith("NOTES.txt") and "/_" not in file:
-            objects += manifests.objects(file, text)
+            objects += manifest_reader.objects(file, text)
     return objects

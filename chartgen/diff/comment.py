@@ -4,11 +4,11 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from html import escape
 
-from chartgen.changes.consequences import worst_first
-from chartgen.changes.effects import Impact
-from chartgen.changes.steps import Step
 from chartgen.diff.difference import WORDS, Difference, causes_text, counted, lines_between, summary
 from chartgen.findings import Finding
+from chartgen.impact.consequences import worst_first
+from chartgen.impact.effects import Impact
+from chartgen.impact.steps import Step
 from chartgen.values.user_text import block, code, plain, visible
 
 # a comment on GitHub has at most 65,536 characters; this leaves room for a few lines around the text

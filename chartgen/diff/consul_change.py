@@ -7,11 +7,11 @@ change.
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from chartgen.changes.changes import Change
-from chartgen.changes.servers import servers
-from chartgen.changes.steps import Advice
 from chartgen.diff.state import State
-from chartgen.schema import releases
+from chartgen.impact.object_diff import Change
+from chartgen.impact.servers import servers
+from chartgen.impact.steps import Advice
+from chartgen.schema import consul_versions
 from chartgen.target.inputs import find_control_plane_version, parse_consul_version
 
 _ABOUT = "Consul version of the chart"
@@ -42,8 +42,8 @@ def check_chart_version(changes: Sequence[Change], old: State, new: State) -> It
     change = _find_chart_change(changes, old, new)
     if change is None:
         return
-    first, last = releases.number(change.old), releases.number(change.new)
-    stops = [name for name in releases.all_releases() if first < releases.number(name) < last]
+    first, last = consul_versions.number(change.old), consul_versions.number(change.new)
+    stops = [name for name in consul_versions.all_releases() if first < consul_versions.number(name) < last]
     control_plane = find_control_plane_version(new.objects)
     # the advice about the servers has the upgrade path if they make the same change
     if stops and _compare(_find_server_version(old), _find_server_version(new)) != change:

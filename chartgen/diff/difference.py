@@ -11,15 +11,15 @@ from dataclasses import asdict, dataclass
 from itertools import chain
 from typing import Any
 
-from chartgen.adjust.images import shortened
-from chartgen.changes.changes import Cause, FieldChange
-from chartgen.changes.consequences import Consequence, gravest, worst_first
-from chartgen.changes.effects import HARMFUL, Bump, Impact
-from chartgen.changes.steps import Advice, Step
 from chartgen.diff.state import Flag
 from chartgen.findings import dotted
+from chartgen.impact.consequences import Consequence, gravest, worst_first
+from chartgen.impact.effects import HARMFUL, Bump, Impact
+from chartgen.impact.object_diff import Cause, FieldChange
+from chartgen.impact.steps import Advice, Step
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.target.text import describe_placeholders
+from chartgen.transforms.images import shortened
 
 WORDS: Mapping[Consequence, str] = {
     "refused": "refused",

@@ -3,11 +3,11 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from chartgen.changes.consequences import CONSEQUENCES, Consequence
 from chartgen.diff import charts
 from chartgen.diff.difference import Difference
 from chartgen.diff.state import State
 from chartgen.findings import Finding
+from chartgen.impact.consequences import CONSEQUENCES, Consequence
 from chartgen.values import files
 
 # from the most lenient level to the strictest, and none

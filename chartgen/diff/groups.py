@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any, Literal, NamedTuple
 
-from chartgen.changes.consequences import CONSEQUENCES, Consequence
 from chartgen.diff import comment, gate
 from chartgen.diff.difference import WORDS, Difference
 from chartgen.diff.state import State
 from chartgen.findings import Finding, any_error, dotted
+from chartgen.impact.consequences import CONSEQUENCES, Consequence
 from chartgen.secrets.redact import redact_change
 from chartgen.values import tree
 from chartgen.values.user_text import code, code_in_cell, plain

@@ -3,16 +3,17 @@
 from collections.abc import Mapping
 from typing import Any
 
-from chartgen.adjust import Alterations, Baseline, patches
-from chartgen.adjust.images import Renaming
-from chartgen.adjust.patches import Patches
 from chartgen.chart import Chart, metadata
-from chartgen.chart.fields import PATCHES
+from chartgen.chart.models import PATCHES
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
-from chartgen.kubernetes.parts import part
-from chartgen.schema import releases
+from chartgen.kubernetes.accessors import part
+from chartgen.schema import consul_versions
+from chartgen.transforms import Alterations, Baseline
+from chartgen.transforms import patch_files as patches
+from chartgen.transforms.images import Renaming
+from chartgen.transforms.patch_files import Patches
 from chartgen.values import source
 from chartgen.values.inputs import Read
 
@@ -43,7 +44,7 @@ def compiled(path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], bas
             baseline,
         ),
     )
-    with releases.use(metadata.release_in(meta)):
+    with consul_versions.use(metadata.release_in(meta)):
         return pipeline.compile_sources(Read((source.from_mapping(metadata.own(values)),), ()), options)
 
 

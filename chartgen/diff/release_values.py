@@ -8,11 +8,11 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
-from chartgen.changes.advice_table import create_advice
-from chartgen.changes.steps import Advice
 from chartgen.diff import charts
 from chartgen.diff.state import State
 from chartgen.findings import dotted
+from chartgen.impact.advice_table import create_advice
+from chartgen.impact.steps import Advice
 from chartgen.secrets.redact import redact
 from chartgen.values import tree
 

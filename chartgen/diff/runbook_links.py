@@ -7,11 +7,11 @@ from dataclasses import replace
 from typing import Any
 
 from chartgen import schema
-from chartgen.changes.consequences import worst_first
-from chartgen.changes.effects import HARMFUL
-from chartgen.changes.steps import Advice, Step, ValueEdit
 from chartgen.diff.state import State
 from chartgen.findings import dotted
+from chartgen.impact.consequences import worst_first
+from chartgen.impact.effects import HARMFUL
+from chartgen.impact.steps import Advice, Step, ValueEdit
 from chartgen.values import tree
 
 _RUNNING_VALUES = "running-values.yaml"

@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
-from chartgen.changes.changes import Identity
 from chartgen.diff import recompile
 from chartgen.findings import Finding, Path
+from chartgen.impact.object_diff import Identity
 from chartgen.render.document import Mark
 from chartgen.target import Target, resolve_target
 from chartgen.values.source import Source

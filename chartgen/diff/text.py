@@ -9,11 +9,11 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from fnmatch import fnmatchcase
 from typing import Any
 
-from chartgen.changes.changes import Cause, Change, FieldChange
-from chartgen.changes.consequences import Effect, worst_first
-from chartgen.changes.effects import HARMFUL, Impact
-from chartgen.changes.steps import Advice, Step
 from chartgen.diff.difference import WORDS, Difference, causes_text, group_version_steps, lines_between, summary
+from chartgen.impact.consequences import Effect, worst_first
+from chartgen.impact.effects import HARMFUL, Impact
+from chartgen.impact.object_diff import Cause, Change, FieldChange
+from chartgen.impact.steps import Advice, Step
 from chartgen.report.terminal import Paint, painter
 from chartgen.values.user_text import visible
 

@@ -8,11 +8,6 @@ from dataclasses import replace
 from typing import Any
 
 from chartgen import bundle, schema
-from chartgen.adjust import Baseline
-from chartgen.changes.changes import Change
-from chartgen.changes.consul import advice
-from chartgen.changes.effects import bump, impacts
-from chartgen.changes.steps import Advice, Step, parse_step
 from chartgen.chart import Chart
 from chartgen.diff import compared_objects, flags_apart
 from chartgen.diff.consul_change import check_chart_version, find_consul_change
@@ -20,12 +15,17 @@ from chartgen.diff.difference import Difference
 from chartgen.diff.release_values import advise_on_rejected_values
 from chartgen.diff.runbook_links import complete_advice
 from chartgen.diff.state import State
+from chartgen.impact.consul import advice
+from chartgen.impact.effects import bump, impacts
+from chartgen.impact.object_diff import Change
+from chartgen.impact.steps import Advice, Step, parse_step
 from chartgen.render import context, environment
 from chartgen.rules.image_versions import is_enterprise
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 from chartgen.target import Target
 from chartgen.target.inputs import find_consul_version
+from chartgen.transforms import Baseline
 from chartgen.values import tree
 
 # what a row of the table is based on
@@ -58,19 +58,19 @@ def _advise_on_versions(old: State, new: State) -> Iterator[Advice]:
     versions = [find_consul_version(state.objects) for state in (old, new)]
     if versions[0] is None or versions[1] is None:
         return
-    first, last = releases.number(versions[0]), releases.number(versions[1])
+    first, last = consul_versions.number(versions[0]), consul_versions.number(versions[1])
     # manifests and other tools' charts have no values, so the other state's values describe the installation
     older, newer = (old, new) if first < last else (new, old)
     values = older.values if newer.values is None else newer.values
     for version, table in bundle.table("upgrades").items():
-        if values is not None and min(first, last) < releases.number(version) <= max(first, last):
+        if values is not None and min(first, last) < consul_versions.number(version) <= max(first, last):
             for row in _select_rows(version, table["rows"], values):
                 if first < last or "rollback" in row:
                     yield _create_advice(version, row, is_upgrade=first < last)
 
 
 def _select_rows(version: str, rows: Iterable[Mapping[str, Any]], values: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    with releases.use(version):
+    with consul_versions.use(version):
         view = schema.view(schema.complete(values))
         image = tree.at(values, ("server", "image")) or tree.at(values, ("global", "image"))
         variables = {**context.variables(view, Facts(view)), "enterprise": is_enterprise(str(image))}

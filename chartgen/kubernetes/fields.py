@@ -12,12 +12,12 @@ from typing import Any
 from chartgen import bundle
 from chartgen.findings import Path
 from chartgen.kubernetes import types
+from chartgen.kubernetes.cross_field import ObjectFinding
 from chartgen.kubernetes.formats import Format, unknown
+from chartgen.kubernetes.kube_version import MAINTAINED
 from chartgen.kubernetes.merge_keys import GROUPS, is_built_in
-from chartgen.kubernetes.relations import ObjectFinding
 from chartgen.kubernetes.types import CHOICES, NUMBERS, Type
 from chartgen.schema import suggest
-from chartgen.schema.kube_version import MAINTAINED
 from chartgen.values.placeholders import expressions, is_entries
 
 Version = tuple[int, int]

@@ -8,8 +8,8 @@ on its pods, so both are limited to 63 characters. A StatefulSet appends an 11-c
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from chartgen.kubernetes.accessors import part
 from chartgen.kubernetes.formats import LABEL_LENGTH, SUBDOMAIN_LENGTH, Format, dns_label, dns_subdomain, service_name
-from chartgen.kubernetes.parts import part
 
 _HASH_LENGTH = len("-5dfb647fd4")
 _MAX_LENGTHS = {

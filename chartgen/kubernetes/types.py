@@ -8,9 +8,9 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from chartgen import bundle
-from chartgen.kubernetes import formats, relations
+from chartgen.kubernetes import cross_field, formats
+from chartgen.kubernetes.cross_field import ObjectFinding
 from chartgen.kubernetes.formats import Format
-from chartgen.kubernetes.relations import ObjectFinding
 
 _TABLE = bundle.table("kubernetes_types")
 # ranges and enums that apply to a field name in every type
@@ -40,7 +40,7 @@ def named(name: str) -> Type:
         "formats": {field: getattr(formats, format) for field, format in row.get("formats", {}).items()}
     }
     if "relations" in row:
-        functions["relations"] = getattr(relations, row["relations"])
+        functions["relations"] = getattr(cross_field, row["relations"])
     return Type(**{**row, **functions})
 
 

@@ -7,16 +7,16 @@ from fnmatch import fnmatchcase
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
-from chartgen.adjust import Alterations, images, patches
 from chartgen.chart import metadata
-from chartgen.chart.fields import Folder
+from chartgen.chart.models import Folder
 from chartgen.compiler import baseline
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
 from chartgen.findings import Finding, Rejected, Span
+from chartgen.project.file_source import ValuesFiles
 from chartgen.project.patterns import Variables
-from chartgen.project.trees import ValuesFiles
 from chartgen.target import Candidate, Origin
+from chartgen.transforms import Alterations, images, patch_files
 from chartgen.values.inputs import Read, read_each
 from chartgen.values.source import Source
 
@@ -101,7 +101,7 @@ class Build(NamedTuple):
         renaming = images.Renaming(registry, digests) if registry or digests is not None else None
         loaded_baseline = _read_if_changed(baseline.read, self.baseline) if self.baseline else None
         return Alterations(
-            renaming, tuple(_read_if_changed(patches.read, path) for path in self.patches), loaded_baseline
+            renaming, tuple(_read_if_changed(patch_files.read, path) for path in self.patches), loaded_baseline
         )
 
     def read(self, values_files: ValuesFiles) -> Read:

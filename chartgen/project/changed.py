@@ -9,8 +9,8 @@ from chartgen import project
 from chartgen.findings import Finding, Rejected
 from chartgen.project.build import FILE_FIELDS, KEYS, Build, Charts
 from chartgen.project.entries import charts_in
+from chartgen.project.file_source import Disk, Tree, ValuesFiles, normal
 from chartgen.project.revision import Revision
-from chartgen.project.trees import Disk, Tree, ValuesFiles, normal
 from chartgen.values import comments, layer
 from chartgen.values.source import Source
 from chartgen.values.tree import same

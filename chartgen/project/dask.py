@@ -16,10 +16,10 @@ from distributed import Client
 
 from chartgen.chart.index import Index
 from chartgen.findings import Finding, Rejected
-from chartgen.project import pool, portion
+from chartgen.project import batch, pool
+from chartgen.project.batch import Portion, Result
 from chartgen.project.build import FILE_FIELDS, Build
-from chartgen.project.portion import Portion, Result
-from chartgen.project.trees import normal
+from chartgen.project.file_source import normal
 from chartgen.publishing import version as versions
 from chartgen.values import files as user_files
 from chartgen.version import __version__
@@ -76,7 +76,7 @@ def run(portions: Sequence[Portion], client: Client) -> Generator[Result, None, 
             remote_future: Future[bytes] = executor.submit(compile_sent, program(), pickle.dumps(some), files)
             return remote_future
         local_future: Future[bytes] = Future()
-        local_future.set_result(pickle.dumps(portion.for_each(portion.compile_build, some)))
+        local_future.set_result(pickle.dumps(batch.for_each(batch.compile_build, some)))
         return local_future
 
     try:
@@ -133,7 +133,7 @@ def compile_sent(expected_versions: str, some: bytes, files: Mapping[str, bytes]
             (directory / path).parent.mkdir(parents=True, exist_ok=True)
             (directory / path).write_bytes(content)
         # -P keeps Python from importing modules from the project directory
-        command = [sys.executable, "-P", "-c", f"from {portion.__name__} import main; main()"]
+        command = [sys.executable, "-P", "-c", f"from {batch.__name__} import main; main()"]
         process = subprocess.run(command, input=some, capture_output=True, check=False, cwd=directory)
     if process.returncode:
         error = process.stderr.decode(errors="replace").strip()

@@ -13,8 +13,8 @@ from chartgen.compiler.baseline import baseline_file
 from chartgen.findings import Finding, Path, Span, any_error
 from chartgen.project import FILE, BuildFile, patterns
 from chartgen.project.build import KEYS, Build, Charts
+from chartgen.project.file_source import CachedTree, Disk, Tree, normal
 from chartgen.project.patterns import Variables
-from chartgen.project.trees import CachedTree, Disk, Tree, normal
 from chartgen.schema import suggest
 from chartgen.target import names
 from chartgen.values import tree

@@ -12,16 +12,17 @@ from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
+from chartgen import optional_deps
 from chartgen.chart import atomic, publish
 from chartgen.chart.index import Index
-from chartgen.chart.released import released
-from chartgen.findings import Finding, Rejected, extras
-from chartgen.project import portion, pulls
+from chartgen.chart.published import released
+from chartgen.findings import Finding, Rejected
+from chartgen.project import batch, pulls
+from chartgen.project.batch import Portion, Result
 from chartgen.project.build import Build, Charts
-from chartgen.project.portion import Portion, Result
+from chartgen.project.file_source import Disk, ValuesFiles
 from chartgen.project.stale import Compared
 from chartgen.project.targets import TargetFinder
-from chartgen.project.trees import Disk, ValuesFiles
 from chartgen.publishing import version as versions
 from chartgen.publishing.version import Step
 
@@ -41,7 +42,7 @@ def check(charts: Charts, *, workers: int | None = None) -> Iterator[Result]:
     `workers` is the number of processes, by default one per CPU.
     """
     builds = [*map(TargetFinder().add_previous_version, charts.builds)]
-    return _run(portion.check, _split_into_batches(builds, Portion((), charts.selection)), workers)
+    return _run(batch.check, _split_into_batches(builds, Portion((), charts.selection)), workers)
 
 
 def compared(charts: Charts, *, workers: int | None = None) -> Iterator[Compared]:
@@ -50,7 +51,7 @@ def compared(charts: Charts, *, workers: int | None = None) -> Iterator[Compared
     Raise `OSError` if the published charts cannot be read.
     """
     template = Portion((), charts.selection, indexes=_indexes(charts.builds))
-    return _run(portion.compare, _split_into_batches(charts.builds, template), workers)
+    return _run(batch.compare, _split_into_batches(charts.builds, template), workers)
 
 
 def build(
@@ -83,7 +84,7 @@ def build(
         compiled = stack.enter_context(closing(_compile_builds(charts.builds, template, workers, scheduler)))
         try:
             for result in compiled:
-                ready.append(portion.staged(result, template))
+                ready.append(batch.staged(result, template))
                 done(result.build)
         finally:
             results = _move_staged_charts(ready, template)
@@ -141,7 +142,7 @@ def _run(
     # `build --check` of one chart imports this module, but starts no processes
     from chartgen.project import pool
 
-    for results in pool.run(partial(portion.for_each, function), batches, workers or pool.processors()):
+    for results in pool.run(partial(batch.for_each, function), batches, workers or pool.processors()):
         yield from results
 
 
@@ -149,11 +150,11 @@ def _compile_builds(
     builds: Sequence[Build], template: Portion, workers: int | None, scheduler: str | None
 ) -> Generator[Result, None, None]:
     if scheduler is None:
-        return _run(portion.compile_build, _split_into_batches(builds, template), workers)
+        return _run(batch.compile_build, _split_into_batches(builds, template), workers)
     try:
         from chartgen.project import dask
     except ImportError:
-        raise NoScheduler(f"it needs Dask; {extras.install('dask')}") from None
+        raise NoScheduler(f"it needs Dask; {optional_deps.install('dask')}") from None
     try:
         # remote workers cannot write to local staging directories
         return dask.run(
@@ -188,7 +189,7 @@ def _move_staged_charts(ready: Sequence[Result], template: Portion) -> list[Resu
 def _rebuild(build: Build, template: Portion) -> Result:
     """Build one chart again and write it to its output directory, choosing its version anew."""
     try:
-        chart = portion.chart(build, template, ValuesFiles(Disk()))
+        chart = batch.chart(build, template, ValuesFiles(Disk()))
         outcome = versions.published(
             chart, build.output, build.version, template.step, folder=build.folder, pulled=template.newest(build)
         )

@@ -6,7 +6,8 @@ from typing import Any
 
 from chartgen import bundle
 from chartgen.findings import Finding, Path, Rejected, bounded, dotted
-from chartgen.schema import fit, schema_errors, suggest, validator
+from chartgen.schema import fast_validator, suggest
+from chartgen.validation import schema_errors, validator
 from chartgen.values import source
 from chartgen.values.source import Source
 from chartgen.version import check_format
@@ -22,7 +23,7 @@ def read(text: bytes, name: str) -> Source:
     except Rejected as rejected:
         raise Rejected([_add_quoting_hint(finding) for finding in rejected.diagnostics]) from None
     check_format(build_file.data.get("format"), name, build_file.value_spans.get(("format",)))
-    if not fit.fits(build_file.data, bundle.table("build_file"), {}):
+    if not fast_validator.fits(build_file.data, bundle.table("build_file"), {}):
         raise Rejected(bounded(_iter_schema_errors(build_file)))
     return build_file
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from chartgen.project import git, patterns
-from chartgen.project.trees import normal
+from chartgen.project.file_source import normal
 from chartgen.values import files
 from chartgen.values.findings import reject
 

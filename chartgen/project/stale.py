@@ -3,7 +3,7 @@
 from pathlib import Path
 from typing import NamedTuple
 
-from chartgen.chart import Chart, existing, index, publish, released
+from chartgen.chart import Chart, index, publish, published, reader
 from chartgen.chart.index import Index
 from chartgen.findings import Finding, Span
 from chartgen.project.build import Build
@@ -24,7 +24,7 @@ def compare(chart: Chart, build: Build, folder_index: Index | None = None) -> Co
 
     Raise `Rejected` in the same cases as `versions.decided`.
     """
-    reason = _explain_staleness(chart, build, folder_index or released.released(Path(build.output)))
+    reason = _explain_staleness(chart, build, folder_index or published.released(Path(build.output)))
     if not reason:
         return Compared(build, chart.diagnostics)
     finding = Finding(
@@ -55,7 +55,7 @@ def _explain_staleness(chart: Chart, build: Build, folder_index: Index) -> str:
             return f"{archive} differs from what the values make now"
     if build.folder in ("none", False):
         return ""
-    written = existing.in_folder(directory)
+    written = reader.in_folder(directory)
     for name in sorted(expected.files.keys() | written.keys()):
         if name not in written:
             return f"{directory / name} is missing"

@@ -9,8 +9,8 @@ from chartgen.compiler.selection import Selection
 from chartgen.diff.state import State
 from chartgen.findings import Rejected
 from chartgen.project.build import Build
+from chartgen.project.file_source import Tree, ValuesFiles, normal
 from chartgen.project.targets import TargetFinder
-from chartgen.project.trees import Tree, ValuesFiles, normal
 from chartgen.target import Candidate, Origin, Target
 from chartgen.values import source
 

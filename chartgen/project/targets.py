@@ -11,7 +11,7 @@ from chartgen.findings import Rejected
 from chartgen.project import BuildFile, patterns
 from chartgen.project.build import Build
 from chartgen.project.entries import charts_in
-from chartgen.project.trees import Disk, normal
+from chartgen.project.file_source import Disk, normal
 from chartgen.target import Candidate, Origin, find_agreement
 from chartgen.values.files import portable_names
 
@@ -77,7 +77,7 @@ class TargetFinder:
         """Return the charts in an output directory; none if it is unreadable, which `build` reports."""
         # a check of values that belong to no chart does not need these
         from chartgen.chart.index import Index
-        from chartgen.chart.released import released
+        from chartgen.chart.published import released
 
         if output not in self._indexes:
             try:

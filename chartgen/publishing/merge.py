@@ -7,7 +7,7 @@ from pathlib import Path
 
 from chartgen.chart import atomic, index, publish
 from chartgen.chart.index import Entry
-from chartgen.chart.released import released
+from chartgen.chart.published import released
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.values.findings import reject
 

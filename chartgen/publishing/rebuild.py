@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any, NamedTuple, NoReturn
 
-from chartgen.chart import Chart, checksums, existing, metadata
+from chartgen.chart import Chart, checksums, metadata, reader
 from chartgen.diff import charts, recompile
 from chartgen.findings import Finding, Rejected, Span, shortened
 from chartgen.values import source
@@ -40,7 +40,7 @@ def verified(path: str) -> Verified:
 
     Raise `Rejected` if there is no chart, or if only another version of chartgen can reproduce it.
     """
-    files = existing.files(Path(path))
+    files = reader.files(Path(path))
     chart_yaml = source.read_text(files["Chart.yaml"], f"{path}/Chart.yaml").data
     annotations = chart_yaml.get("annotations")
     if not isinstance(annotations, dict) or metadata.COMPILER not in annotations:

@@ -16,9 +16,9 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from chartgen.chart import existing, index, metadata, released
+from chartgen import optional_deps
+from chartgen.chart import index, metadata, published, reader
 from chartgen.chart.index import Entry
-from chartgen.findings import extras
 from chartgen.publishing import repository
 from chartgen.publishing.version import AUTO
 from chartgen.schema import names
@@ -163,7 +163,7 @@ def built(folder: str, name: str, version: str = AUTO) -> str:
     The version `auto` selects the newest one.
     """
     # ignore charts that other branches left behind
-    charts = released.listed(Path(folder))
+    charts = published.listed(Path(folder))
     if version == AUTO:
         entry = next(iter(charts.entries.get(name, ())), None)
     else:
@@ -194,7 +194,7 @@ def _read_chart_yaml(archive: str) -> Mapping[str, Any]:
         hint = "name the .tgz, which `chartgen build` writes beside it"
         reject("no-chart", f"{archive} is a folder, but only archives can be pushed", archive, hint=hint)
     chart_yaml: Mapping[str, Any] = source.read_text(
-        existing.files(Path(archive))["Chart.yaml"], f"{archive}/Chart.yaml"
+        reader.files(Path(archive))["Chart.yaml"], f"{archive}/Chart.yaml"
     ).data
     name, version = chart_yaml.get("name"), chart_yaml.get("version")
     if not isinstance(name, str) or not isinstance(version, str) or index.parsed_if_any(version) is None:
@@ -356,7 +356,7 @@ def load_engine(remote: str = "") -> Any:
             "needs-helm-engine",
             "a registry needs the Helm engine, which is not installed",
             remote,
-            hint=extras.install("helm"),
+            hint=optional_deps.install("helm"),
         )
     return helm_python
 

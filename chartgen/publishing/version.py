@@ -1,6 +1,6 @@
 """Choose a chart's version: the newest published one if nothing has changed, otherwise the next one.
 
-`chartgen.changes` determines the size of the bump, and the semver library applies it.
+`chartgen.impact` determines the size of the bump, and the semver library applies it.
 """
 
 import os
@@ -10,21 +10,22 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
 
 from semver import Version
 
-from chartgen.adjust import KeptBaseline
-from chartgen.chart import Chart, existing, index, metadata, publish, released
+from chartgen.chart import Chart, index, metadata, publish, reader
+from chartgen.chart import published as released
 from chartgen.chart.archive import tgz
-from chartgen.chart.fields import Changes, Content, Folder, Published
 from chartgen.chart.index import Entry, Index
+from chartgen.chart.models import Changes, Content, Folder, Published
 from chartgen.compiler.selection import Selection, Selector
 from chartgen.findings import Finding, Rejected
 from chartgen.findings.hints import run
 from chartgen.publishing.next_step import NextStep
 from chartgen.target import Target
+from chartgen.transforms import KeptBaseline
 from chartgen.values import source
 from chartgen.values.findings import reject
 
 if TYPE_CHECKING:
-    from chartgen.publishing.since import Since
+    from chartgen.publishing.version_changes import Since
 
 Step: TypeAlias = Literal["major", "minor", "patch", "prerelease"]
 STEPS: tuple[Step, ...] = ("major", "minor", "patch", "prerelease")
@@ -309,15 +310,15 @@ def _find_published_chart(root: Path, entry: Entry) -> Path:
 def _compare_with_published(chart: Chart, root: Path, entry: Entry) -> "Since":
     """Return the changes since a published chart version."""
     # imported lazily, since the first version of a chart has nothing to compare with
-    from chartgen.publishing import since
+    from chartgen.publishing import version_changes
 
-    return since.compared(chart, str(_find_published_chart(root, entry)), entry)
+    return version_changes.compared(chart, str(_find_published_chart(root, entry)), entry)
 
 
 def _read_published_content(root: Path, entry: Entry) -> Content:
     """Read a published chart as it was written."""
     path = _find_published_chart(root, entry)
-    files = {name: data.decode(errors="replace") for name, data in sorted(existing.files(path).items())}
+    files = {name: data.decode(errors="replace") for name, data in sorted(reader.files(path).items())}
     chart_yaml = source.read_text(files["Chart.yaml"].encode(), f"{path}/Chart.yaml").data
     archive = path.read_bytes() if path.is_file() else tgz(entry["name"], files)
     return Content(entry["name"], entry["version"], files, chart_yaml, archive, str(entry["digest"]))

@@ -13,11 +13,11 @@ from chartgen.render.context import WrongForm
 from chartgen.render.document import Document, data_of
 from chartgen.render.environment import ValuesEnvironment
 from chartgen.render.template_cache import TemplateCache
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 from chartgen.secrets import policy
+from chartgen.values.access_tracking import Reads, Section
 from chartgen.values.placeholders import PLACEHOLDER
-from chartgen.values.reads import Reads, Section
 
 T = TypeVar("T")
 
@@ -75,7 +75,7 @@ def render(
 
     def list_crds() -> list[str]:
         """Return the names of the chart's CRDs. The calling template depends on every value that selects them."""
-        for crd in crds.expanded(releases.current().name):
+        for crd in crds.expanded(consul_versions.current().name):
             values.reads.paths |= conditions.reads[components.condition("crds", crd.when)]
         return sorted(crd.name for crd in _select_crds(conditions, facts))
 
@@ -92,7 +92,7 @@ def render(
 
         if templates is not None:
             return make()
-        return _CACHE.get((template, releases.current(), kube_version, read), values, make_with_reads)
+        return _CACHE.get((template, consul_versions.current(), kube_version, read), values, make_with_reads)
 
     conditions = cached(
         components.EXPRESSIONS,
@@ -144,7 +144,7 @@ def _select_crds(conditions: Conditions, facts: Facts) -> list[crds.CrdFile]:
     """Return the CRDs that are enabled and that the cluster does not already have from another owner."""
     return [
         crd
-        for crd in crds.expanded(releases.current().name)
+        for crd in crds.expanded(consul_versions.current().name)
         if conditions.holds[crd.when] and crd.name not in facts.existing_definitions
     ]
 

@@ -19,9 +19,9 @@ from typing import Any
 import jinja2
 
 from chartgen import bundle
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 
-_DIRECTORY = paths.ROOT if bundle.INSTALLED else paths.ROOT / "build"
+_DIRECTORY = bundled_paths.ROOT if bundle.INSTALLED else bundled_paths.ROOT / "build"
 FILE = _DIRECTORY / "compiled_templates.py"
 
 
@@ -54,7 +54,7 @@ class Loader(jinja2.BaseLoader):
         if function is None:
             raise jinja2.TemplateNotFound(name)
         # Jinja finds the template for a line of code in the code's globals, so each template needs its own
-        namespace: dict[str, Any] = {"__file__": str(paths.TEMPLATES / name)}
+        namespace: dict[str, Any] = {"__file__": str(bundled_paths.TEMPLATES / name)}
         namespace.update(FunctionType(function.__code__, namespace)(environment))
         return environment.template_class.from_module_dict(environment, namespace, globals or {})
 
@@ -82,7 +82,7 @@ def _find_latest_mtime() -> int:
     return max(
         Path(jinja2.__file__).stat().st_mtime_ns,
         _find_latest_mtime_in(Path(__file__).parent),
-        _find_latest_mtime_in(paths.TEMPLATES),
+        _find_latest_mtime_in(bundled_paths.TEMPLATES),
     )
 
 

@@ -10,7 +10,7 @@ import yaml12
 
 from chartgen.kubernetes import image_name
 from chartgen.render import scalar
-from chartgen.schema import paths, releases
+from chartgen.schema import bundled_paths, consul_versions
 
 # names used by the templates without objects: the annotation with the chart's original name, and the frozen values file
 NAMES = {"name_annotation": "chartgen/name", "frozen_file": "frozen.json"}
@@ -45,13 +45,13 @@ class Component(NamedTuple):
 @cache
 def shipped() -> tuple[Component, ...]:
     """Return all components, sorted by directory name."""
-    directories = sorted(entry.name for entry in os.scandir(paths.TEMPLATES) if entry.is_dir())
-    files = {directory: os.listdir(f"{paths.TEMPLATES}/{directory}") for directory in directories}
+    directories = sorted(entry.name for entry in os.scandir(bundled_paths.TEMPLATES) if entry.is_dir())
+    files = {directory: os.listdir(f"{bundled_paths.TEMPLATES}/{directory}") for directory in directories}
     return tuple(_read_component(directory, names) for directory, names in files.items() if _DECLARATION in names)
 
 
 def _read_component(directory: str, files: Iterable[str]) -> Component:
-    with open(f"{paths.TEMPLATES}/{directory}/{_DECLARATION}", "rb", buffering=0) as file:
+    with open(f"{bundled_paths.TEMPLATES}/{directory}/{_DECLARATION}", "rb", buffering=0) as file:
         declaration: Any = yaml12.parse_yaml(file.read().decode())
     names = declaration.get("files", {})
 
@@ -74,22 +74,22 @@ def _read_component(directory: str, files: Iterable[str]) -> Component:
 @cache
 def texts() -> tuple[Template, ...]:
     """Return the templates of the files without Kubernetes objects, which belong to no component."""
-    files = sorted(file for file in os.listdir(paths.TEMPLATES) if file.endswith(".j2"))
+    files = sorted(file for file in os.listdir(bundled_paths.TEMPLATES) if file.endswith(".j2"))
     return tuple(Template(file, file.removesuffix(".j2")) for file in files)
 
 
-@releases.cached
+@consul_versions.cached
 def chart() -> Mapping[str, Any]:
     """Return the metadata common to all charts, from `templates/chart.yaml`."""
-    metadata: Any = yaml12.parse_yaml((paths.TEMPLATES / "chart.yaml").read_text(encoding="utf-8"))
-    return {"appVersion": releases.current().version, **metadata}
+    metadata: Any = yaml12.parse_yaml((bundled_paths.TEMPLATES / "chart.yaml").read_text(encoding="utf-8"))
+    return {"appVersion": consul_versions.current().version, **metadata}
 
 
 def app_version(values: Mapping[str, Any]) -> str:
     """Return the Consul version in the image tag, or the target Consul version if the tag is not a version."""
     image = image_name.reference(str(values["server"].get("image") or values["global"].get("image")))
     tag = re.fullmatch(r"v?([0-9]+\.[0-9]+\..+)", image.tag) if image is not None else None
-    return tag[1] if tag is not None else releases.current().version
+    return tag[1] if tag is not None else consul_versions.current().version
 
 
 def expressions() -> str:

@@ -10,11 +10,11 @@ from chartgen.render import components, environment, pods, scalar, templated_tex
 from chartgen.render.document import data_of, without_nulls
 from chartgen.render.environment import ValuesEnvironment
 from chartgen.render.yaml_writer import block_yaml
-from chartgen.schema import names, releases
+from chartgen.schema import consul_versions, names
 from chartgen.schema.facts import Facts
 from chartgen.values import helm_scalar
+from chartgen.values.access_tracking import Section
 from chartgen.values.placeholders import as_template, go_entry, go_quote, placeholder
-from chartgen.values.reads import Section
 
 
 class WrongForm(Exception):
@@ -102,8 +102,8 @@ def variables(
         # renders a shell script for a container's command
         "script": render_once,
         "chart": components.chart(),
-        "control_plane_version": releases.current().control_plane,
-        "consul_at_least": releases.at_least,
+        "control_plane_version": consul_versions.current().control_plane,
+        "consul_at_least": consul_versions.at_least,
         "kube_at_least": lambda minor: kube_version is None or kube_version >= (1, minor),
         "merge": _merge_maps,
         "numbers": range,

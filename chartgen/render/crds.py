@@ -17,9 +17,9 @@ from typing import Any, NamedTuple
 
 from chartgen.render import scalar
 from chartgen.render.document import Document
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 
-SOURCES = paths.TEMPLATES / "crds"
+SOURCES = bundled_paths.TEMPLATES / "crds"
 EXPANDED = SOURCES / "_expanded"
 LABELS_LINE = "  labels: @LABELS@"
 

@@ -13,9 +13,9 @@ from jinja2.ext import do as do_extension
 from chartgen.render import compiled_templates, components, scalar
 from chartgen.render.filters import FILTERS, joined
 from chartgen.render.scalar import Markup
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 from chartgen.values import helm_scalar, placeholders
-from chartgen.values.reads import Section
+from chartgen.values.access_tracking import Section
 
 # the dict methods that templates use
 _METHODS = frozenset(("get", "items", "keys", "values", "update", "pop"))
@@ -102,8 +102,8 @@ class ValuesEnvironment(jinja2.Environment):
 def compiled() -> str:
     """Compile all templates into the source of one Python module."""
     code = {components.EXPRESSIONS: shared().compile(components.expressions(), components.EXPRESSIONS, raw=True)}
-    for file in sorted(paths.TEMPLATES.rglob("*.j2")):
-        name = file.relative_to(paths.TEMPLATES).as_posix()
+    for file in sorted(bundled_paths.TEMPLATES.rglob("*.j2")):
+        name = file.relative_to(bundled_paths.TEMPLATES).as_posix()
         templates = shared() if "/" in name else plain()
         code[name] = templates.compile(file.read_text(encoding="utf-8"), name, raw=True)
     return compiled_templates.module(code)

@@ -11,7 +11,7 @@ from chartgen.findings import Finding, Path, Span
 from chartgen.render import scalar
 from chartgen.render.components import Template
 from chartgen.render.context import WrongForm
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 
 
 def invalid_names(view: Mapping[str, Any]) -> Iterator[Finding]:
@@ -45,9 +45,9 @@ def _locate_error(error: Exception, template: Template) -> Span:
     file, line = template.source, getattr(error, "lineno", 0) or 0
     for frame, number in traceback.walk_tb(error.__traceback__):
         name = frame.f_code.co_filename
-        if name.startswith(str(paths.TEMPLATES)):
-            file, line = pathlib.Path(name).relative_to(paths.TEMPLATES).as_posix(), number
-    lines = (paths.TEMPLATES / file).read_text(encoding="utf-8").splitlines()
+        if name.startswith(str(bundled_paths.TEMPLATES)):
+            file, line = pathlib.Path(name).relative_to(bundled_paths.TEMPLATES).as_posix(), number
+    lines = (bundled_paths.TEMPLATES / file).read_text(encoding="utf-8").splitlines()
     # the line number of an error raised outside the templates may refer to another source
     excerpt = lines[line - 1] if 0 < line <= len(lines) else ""
     column = len(excerpt) - len(excerpt.lstrip()) + 1

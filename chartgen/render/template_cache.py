@@ -7,7 +7,7 @@ from functools import cache
 from typing import Any, TypeVar
 
 from chartgen.findings import Path
-from chartgen.values.reads import Section
+from chartgen.values.access_tracking import Section
 
 T = TypeVar("T")
 _Paths = tuple[Path, ...]

@@ -10,6 +10,7 @@ from chartgen.findings.kinds import KINDS, Kind, Weight
 from chartgen.rules import (
     agents,
     autoscaling,
+    consul_versions,
     datacenters,
     images,
     keys,
@@ -17,19 +18,19 @@ from chartgen.rules import (
     mesh,
     monitoring,
     proxies,
-    releases,
     security,
     servers,
     unused,
 )
 from chartgen.rules.rule import Rule, RuleFinding, rules_in
-from chartgen.schema import paths, text_values
+from chartgen.schema import bundled_paths
 from chartgen.schema.facts import Facts
-from chartgen.values.reads import Section, SetAside
+from chartgen.validation import embedded
+from chartgen.values.access_tracking import Section, SetAside
 from chartgen.values.source import Source
 
 _RULE_MODULES = (
-    keys, servers, agents, security, datacenters, mesh, monitoring, autoscaling, kubernetes, images, releases, proxies, unused,
+    keys, servers, agents, security, datacenters, mesh, monitoring, autoscaling, kubernetes, images, consul_versions, proxies, unused,
 )  # fmt: skip
 
 
@@ -47,7 +48,7 @@ def kinds() -> Mapping[str, Kind]:
 def page(code: str) -> str:
     """Return the Markdown documentation of a finding code. The page of a rule includes an example."""
     if code in by_slug():
-        return (paths.RULE_PAGES / f"{code}.md").read_text(encoding="utf-8")
+        return (bundled_paths.RULE_PAGES / f"{code}.md").read_text(encoding="utf-8")
     return f"# {code}\n\n{kinds()[code].text}\n"
 
 
@@ -94,7 +95,7 @@ def _make_finding(code: str, rule_finding: RuleFinding, weight: Weight, sources:
     if not spans:
         spans = next((ancestor_spans for path in paths if (ancestor_spans := values.spans_of(path, sources))), ())
     if rule_finding.inside is not None:
-        spans = text_values.at_offset(paths[0], rule_finding.inside, sources) or spans
+        spans = embedded.at_offset(paths[0], rule_finding.inside, sources) or spans
     return Finding(
         code,
         rule_finding.message,

@@ -10,12 +10,12 @@ from chartgen import bundle, schema
 from chartgen.findings import Hint, Path
 from chartgen.findings.hints import REMOVED, Edit, choose, remove, set_to, together
 from chartgen.kubernetes import auto_join, formats
+from chartgen.rules.helpers import Values, at, loads_files, names_option, whole_number
 from chartgen.rules.plain_secrets import suggest_config_secret
 from chartgen.rules.rule import Harmful, Refused, Rule, RuleFinding, Unwise, needed_by_tls
-from chartgen.rules.settings import Values, at, loads_files, names_option, whole_number
 from chartgen.schema import templated
+from chartgen.schema.describe import format_nested
 from chartgen.schema.facts import Facts
-from chartgen.schema.words import format_nested
 from chartgen.secrets.search import find_secrets
 
 Option: TypeAlias = tuple[Path, Any]

@@ -5,8 +5,8 @@ from typing import Any
 
 from chartgen.findings import Path
 from chartgen.findings.hints import choose
+from chartgen.rules.helpers import Values, gateways, whole_number
 from chartgen.rules.rule import Harmful, RuleFinding, Unwise
-from chartgen.rules.settings import Values, gateways, whole_number
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 

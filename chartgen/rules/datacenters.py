@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 
 from chartgen.findings.hints import choose, remove, run, set_to
+from chartgen.rules.helpers import Values, at, loads_files, names_option
 from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise, needed_by_tls, needs, turned_on
-from chartgen.rules.settings import Values, at, loads_files, names_option
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 

@@ -7,9 +7,9 @@ from chartgen.findings import Hint
 from chartgen.findings.hints import Edit
 from chartgen.kubernetes import image_name
 from chartgen.rules import image_versions
+from chartgen.rules.helpers import Values, at
 from chartgen.rules.image_versions import Line, format_line, line
-from chartgen.rules.settings import Values, at
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 
 
 def suggest_images(values: Values, settings: Sequence[str]) -> Hint:
@@ -17,7 +17,7 @@ def suggest_images(values: Values, settings: Sequence[str]) -> Hint:
 
     The servers' image decides. If it fits the chart, the other images follow it; if not, the chart has to change.
     """
-    chart, servers = releases.current().name, _find_server_line(values)
+    chart, servers = consul_versions.current().name, _find_server_line(values)
     running = format_line(servers)
     if running == chart:
         hint = _set_images(values, settings, chart)
@@ -25,15 +25,15 @@ def suggest_images(values: Values, settings: Sequence[str]) -> Hint:
         other = format_line(lines.pop()) if len(lines) == 1 else chart
         if other == chart or _is_pinned(values, _find_server_setting(values)):
             return hint
-        if other in releases.all_releases():
+        if other in consul_versions.all_releases():
             return hint.but(f", or pass --consul {other} if the cluster runs Consul {other}")
         if line(other) < line(chart):
             return hint.but(". If the cluster runs an older Consul, upgrade in steps first: `chartgen diff` lists them")
         return hint
     stay = f"pass --consul {running} to stay on Consul {running}"
-    if running in releases.all_releases():
+    if running in consul_versions.all_releases():
         return Hint(stay if servers > line(chart) else f"{stay}. {_describe_upgrade(values, servers, chart)}")
-    if servers > line(releases.newest().name):
+    if servers > line(consul_versions.newest().name):
         new_installation = _describe_new_installation(values)
         return Hint(f"chartgen has no chart for Consul {running} yet, and a downgrade is not safe. {new_installation}")
     return Hint(f"chartgen has no chart for Consul {running}. {_describe_upgrade(values, servers, chart)}")
@@ -42,7 +42,7 @@ def suggest_images(values: Values, settings: Sequence[str]) -> Hint:
 def suggest_fix(values: Values, setting: str, cves: Collection[str]) -> Hint:
     """Suggest how to fix the vulnerabilities of an image: with a patch release if there is one, else with an upgrade."""
     image, servers = str(at(values, setting)), _find_server_line(values)
-    newest = releases.newest().name
+    newest = consul_versions.newest().name
     if image_versions.find_consul_line(image) != servers:
         return suggest_images(values, [setting])
     patch = image_versions.find_newest_patch(image)
@@ -67,7 +67,7 @@ def _find_server_setting(values: Values) -> str:
 def _find_server_line(values: Values) -> Line:
     """Return the Consul version of the servers' image; the chart's version if the image's name does not state one."""
     pinned = image_versions.find_consul_line(str(at(values, _find_server_setting(values))))
-    return pinned if pinned != image_versions.UNKNOWN else line(releases.current().name)
+    return pinned if pinned != image_versions.UNKNOWN else line(consul_versions.current().name)
 
 
 def _is_pinned(values: Values, setting: str) -> bool:
@@ -87,15 +87,15 @@ def _list_mismatched_settings(values: Values, release: str) -> list[str]:
 
 def _describe_upgrade(values: Values, servers: Line, goal: str) -> str:
     """Describe the first step from the servers' Consul version toward `goal`."""
-    oldest = next(iter(releases.all_releases()))
+    oldest = next(iter(consul_versions.all_releases()))
     # an upgrade may skip one minor version; the even ones include every stop that HashiCorp requires
     if servers < (1, line(oldest)[1] - 2):
         following = format_line((servers[0], servers[1] + 2 - servers[1] % 2))
         steps = f"Upgrade a running cluster to {oldest} with the official chart, in steps (next: {following})"
         return f"{steps}. {_describe_new_installation(values)}"
-    step = next(name for name in releases.all_releases() if line(name) > servers)
+    step = next(name for name in consul_versions.all_releases() if line(name) > servers)
     settings = _list_mismatched_settings(values, step)
-    if step == releases.current().name and settings:
+    if step == consul_versions.current().name and settings:
         action: str = _set_images(values, settings, step)
     else:
         # rules cannot see a pin that equals the chart's default, and it has to change as well
@@ -105,7 +105,7 @@ def _describe_upgrade(values: Values, servers: Line, goal: str) -> str:
 
 
 def _describe_new_installation(values: Values) -> str:
-    chart = releases.current().name
+    chart = consul_versions.current().name
     return f"For a new installation, {_set_images(values, _list_mismatched_settings(values, chart), chart)}"
 
 

@@ -8,8 +8,8 @@ from typing import Any, TypeAlias
 
 from chartgen import bundle, schema
 from chartgen.kubernetes import image_name
-from chartgen.rules.settings import at
-from chartgen.schema import releases
+from chartgen.rules.helpers import at
+from chartgen.schema import consul_versions
 
 # a (major, minor) version and a (major, minor, patch) version
 Line: TypeAlias = tuple[int, int]
@@ -130,8 +130,8 @@ def find_newest_patch(image: str) -> str:
         for fix in vulnerability["fixed"]
     ]
     known = [fix for fix in known if is_enterprise(image) or not fix.endswith("-ent")]
-    if release in releases.all_releases():
-        with releases.use(release):
+    if release in consul_versions.all_releases():
+        with consul_versions.use(release):
             known.append(image_name.tag(own(kind_entry)))
     newest = max((tag, *(version for version in known if line(version) == line(tag))), key=number)
     name = "consul-enterprise" if is_enterprise(image) else kind_entry["names"][0]
@@ -150,7 +150,7 @@ def advised(image: str, release: str) -> str:
     """Return the image to use instead of one of Consul's in a chart for `release`."""
     kind = kind_of(image)
     assert kind is not None
-    with releases.use(release):
+    with consul_versions.use(release):
         version = image_name.tag(own(kind))
     if is_enterprise(image):
         version = image_name.tag(find_newest_patch(f"hashicorp/consul-enterprise:{version}"))

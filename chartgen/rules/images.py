@@ -8,13 +8,13 @@ from chartgen import bundle, schema
 from chartgen.findings import Path, dotted
 from chartgen.findings.hints import choose, set_to
 from chartgen.kubernetes import image_name
-from chartgen.kubernetes.parts import mapped
+from chartgen.kubernetes.accessors import mapped
 from chartgen.rules import image_versions
+from chartgen.rules.helpers import Values, at
 from chartgen.rules.image_hints import suggest_fix, suggest_images
 from chartgen.rules.image_versions import IMAGE_SETTINGS, find_consul_line, line
 from chartgen.rules.rule import Harmful, RuleFinding, Unwise
-from chartgen.rules.settings import Values, at
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 
 _ENTERPRISE = "hashicorp/consul-enterprise"
@@ -31,7 +31,7 @@ def image_without_version(values: Values, facts: Facts) -> Unwise:
         if reference is None or reference.digest:
             continue
         dotted_path = path if isinstance(path, str) else dotted(path)
-        pin_hint = choose(path, f"{image.removesuffix(f':{reference.tag}')}:{releases.current().version}")
+        pin_hint = choose(path, f"{image.removesuffix(f':{reference.tag}')}:{consul_versions.current().version}")
         if reference.tag in ("", "latest"):
             yield RuleFinding(
                 f"{dotted_path} has no version", (path,), pin_hint.in_words("add the version as a tag, or a digest")
@@ -56,7 +56,7 @@ def _find_mismatched_images(values: Values) -> dict[str, str]:
 
     A newer image is accepted if the chart's default has a known vulnerability.
     """
-    chart, mismatched = line(releases.current().name), {}
+    chart, mismatched = line(consul_versions.current().name), {}
     for path in IMAGE_SETTINGS:
         image = str(at(values, path))
         kind, version = image_versions.kind_of(image), find_consul_line(image)
@@ -107,7 +107,7 @@ def images_of_other_releases(values: Values, facts: Facts) -> Unwise:
         f"{versions['images'][image_versions.find_kind_name(image)]['what']} {image_name.tag(image)}"
         for image in images.values()
     )
-    message = f"the chart is made for Consul {releases.current().name}, but these images are of other releases: "
+    message = f"the chart is made for Consul {consul_versions.current().name}, but these images are of other releases: "
     message += ", ".join(dict.fromkeys(described))
     first_dataplane_version = versions["dataplanes_since"]
     agents = (image for image in images.values() if image_versions.find_kind_name(image) == "consul")
@@ -155,7 +155,7 @@ def _is_enabled(values: Values, facts: Facts, setting: str) -> bool:
 
 def _find_eol_version(values: Values, agents: Sequence[str]) -> str:
     """Return the first end-of-life Consul version among the chart's and those of the agent images; "" if none is."""
-    versions = [releases.current().name]
+    versions = [consul_versions.current().name]
     images = [str(at(values, path)) for path in agents]
     versions += [".".join(map(str, line(image_name.tag(image)))) for image in images if image_versions.kind_of(image)]
     return next((release for release in versions if release in bundle.table("versions")["end_of_life"]), "")
@@ -166,7 +166,7 @@ def injector_of_newer_release(values: Values, facts: Facts) -> Unwise:
     path = "connectInject.image" if values["connectInject"]["image"] else "global.imageK8S"
     image = str(at(values, path))
     is_control_plane = image_versions.find_kind_name(image) == "control_plane"
-    if facts.connect_inject and is_control_plane and find_consul_line(image) > line(releases.current().name):
+    if facts.connect_inject and is_control_plane and find_consul_line(image) > line(consul_versions.current().name):
         needed = "custom resources and permissions that this chart does not install"
         message = f"the injector of {image_name.tag(image)} needs {needed}"
         yield RuleFinding(message, (path,), suggest_images(values, [path]))
@@ -188,7 +188,7 @@ def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Unw
     image_path = "server.image" if values["server"]["image"] else "global.image"
     # keep the minor version: changing the edition must not also be an upgrade
     tag = image_name.tag(at(values, image_path))
-    version = tag if line(tag) != image_versions.UNKNOWN else releases.current().version
+    version = tag if line(tag) != image_versions.UNKNOWN else consul_versions.current().version
     enterprise_image = f"{image_versions.find_newest_patch(f'{_ENTERPRISE}:{version}')}-ent"
     for is_enabled, path, subject in (
         (facts.namespaces, "global.enableConsulNamespaces", "namespaces need"),

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 
 from chartgen.findings import Path, dotted
 from chartgen.findings.hints import choose
+from chartgen.rules.helpers import Values, at
 from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise
-from chartgen.rules.settings import Values, at
 from chartgen.schema import templated
 from chartgen.schema.facts import Facts
 from chartgen.values.placeholders import only_names
@@ -101,7 +101,7 @@ def _check_templates(facts: Facts, kind: str, pattern: str) -> Iterator[RuleFind
         if only_names(text) is not None or not templated.is_used(path, facts):
             continue
         # imported lazily: few values contain templates, and the evaluator is a fifth of what a check would load
-        from chartgen.schema.template_errors import errors
+        from chartgen.validation.template_errors import errors
 
         for error in errors(facts.written, path, text):
             if error.kind == kind:

@@ -7,10 +7,10 @@ from typing import Any, TypeAlias
 from chartgen import schema
 from chartgen.findings import Hint, Path, dotted
 from chartgen.findings.hints import choose, remove, set_to
+from chartgen.kubernetes.accessors import mapped
 from chartgen.kubernetes.formats import amount
-from chartgen.kubernetes.parts import mapped
+from chartgen.rules.helpers import Values, at, list_ingress_services, whole_number
 from chartgen.rules.rule import Harmful, RuleFinding, Unwise
-from chartgen.rules.settings import Values, at, list_ingress_services, whole_number
 from chartgen.schema import names
 from chartgen.schema.facts import Facts
 from chartgen.values import helm_scalar, tree

@@ -7,9 +7,9 @@ from typing import Any
 from chartgen import bundle, schema
 from chartgen.findings import Hint, Path
 from chartgen.findings.hints import choose, remove, set_to, together, turn_on
+from chartgen.rules.helpers import Values, at, gateways, list_ingress_services, off, whole_number
 from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise, needs
-from chartgen.rules.settings import Values, at, gateways, list_ingress_services, off, whole_number
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 
 
@@ -305,7 +305,7 @@ def datadog_image_without_tag(values: Values, facts: Facts) -> Refused:
     """Datadog shows the image's tag as the version."""
     if facts.server and values["global"]["metrics"]["datadog"]["enabled"] and ":" not in str(values["global"]["image"]):
         message = "the image has no tag, which Datadog shows as the version"
-        hint = choose("global.image", f"{values['global']['image']}:{releases.current().version}").in_words(
+        hint = choose("global.image", f"{values['global']['image']}:{consul_versions.current().version}").in_words(
             "add a tag to global.image"
         )
         yield RuleFinding(message, ("global.image", "global.metrics.datadog.enabled"), hint)

@@ -1,8 +1,8 @@
 """Rules about PodMonitors."""
 
 from chartgen.findings.hints import choose, set_to, together, turn_on
+from chartgen.rules.helpers import Values
 from chartgen.rules.rule import RuleFinding, Unwise
-from chartgen.rules.settings import Values
 from chartgen.schema.facts import Facts
 
 _MONITORS = "global.metrics.podMonitors"

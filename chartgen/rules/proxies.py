@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from chartgen.findings import Hint, Path
 from chartgen.findings.hints import choose
+from chartgen.rules.helpers import Values
 from chartgen.rules.rule import RuleFinding, Unwise
-from chartgen.rules.settings import Values
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 

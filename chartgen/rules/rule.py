@@ -7,7 +7,7 @@ from typing import Annotated, Any, NamedTuple, TypeAlias
 from chartgen.findings import Hint, Path
 from chartgen.findings.hints import choose, set_to, together
 from chartgen.findings.kinds import Weight
-from chartgen.rules.settings import Values, at, off
+from chartgen.rules.helpers import Values, at, off
 from chartgen.schema.facts import Facts
 
 

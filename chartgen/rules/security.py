@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from chartgen.findings import Hint
 from chartgen.findings.hints import choose, remove, set_to, together
+from chartgen.rules.helpers import Values, at, names_option
 from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise, half_given, needed_by_tls, needs
-from chartgen.rules.settings import Values, at, names_option
 from chartgen.schema.facts import Facts
 
 _VAULT = "global.secretsBackend.vault"

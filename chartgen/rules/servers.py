@@ -7,8 +7,8 @@ from ipaddress import ip_address
 from chartgen import schema
 from chartgen.findings import Hint
 from chartgen.findings.hints import Edit, choose, remove, set_to, together
+from chartgen.rules.helpers import Values, at, loads_files, names_option, whole_number
 from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise, half_given, needs
-from chartgen.rules.settings import Values, at, loads_files, names_option, whole_number
 from chartgen.schema.facts import Facts
 
 _HOSTS_HINT = choose("externalServers.hosts", ["consul.example.com"])

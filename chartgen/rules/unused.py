@@ -3,8 +3,8 @@
 from chartgen import schema
 from chartgen.findings import Path
 from chartgen.findings.hints import choose, remove, set_to, turn_on
+from chartgen.rules.helpers import Values, at, gateways
 from chartgen.rules.rule import RuleFinding, Unwise, needs
-from chartgen.rules.settings import Values, at, gateways
 from chartgen.schema.facts import Facts
 
 

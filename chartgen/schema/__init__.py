@@ -6,9 +6,9 @@ from typing import Any
 
 from chartgen import bundle
 from chartgen.findings import Path, dotted
-from chartgen.schema import releases
-from chartgen.values import reads, tree
-from chartgen.values.reads import Section
+from chartgen.schema import consul_versions
+from chartgen.values import access_tracking, tree
+from chartgen.values.access_tracking import Section
 
 # the first word of `errorMessage` and `patternErrorMessage` in the schema
 EXPECTED = "Expected "
@@ -18,12 +18,12 @@ FOR_EDITORS = "x-for-editors"
 
 def of_release(name: str) -> bytes:
     """Read a generated schema file for the current Consul version. Older versions have their own subdirectories."""
-    release = releases.current()
-    directory = "" if release == releases.newest() else f"{release.name}/"
+    release = consul_versions.current()
+    directory = "" if release == consul_versions.newest() else f"{release.name}/"
     return bundle.read(f"schema/{directory}{name}")
 
 
-@releases.cached
+@consul_versions.cached
 def _load_table(name: str) -> dict[str, Any]:
     """Load a generated JSON file for the current Consul version. The result is shared; do not mutate it."""
     table: dict[str, Any] = json.loads(of_release(f"{name}.json"))
@@ -50,7 +50,7 @@ def texts() -> dict[str, str]:
     return _load_table("texts")
 
 
-@releases.cached
+@consul_versions.cached
 def document() -> dict[str, Any]:
     """Return the JSON Schema (draft-07) of the values, with descriptions but without editor-only subschemas."""
     json_schema: dict[str, Any] = json.loads(of_release("values.schema.json"), object_hook=_strip_editor_schemas)
@@ -67,7 +67,7 @@ def _strip_editor_schemas(node: dict[str, Any]) -> dict[str, Any]:
     return node
 
 
-@releases.cached
+@consul_versions.cached
 def not_built() -> tuple[str, ...]:
     """Return the dotted paths of the values that chartgen accepts only at their defaults."""
     return tuple(json.loads(of_release("not_built.json")))
@@ -78,20 +78,20 @@ def find_not_built(path: Path) -> str | None:
     return next((name for name in not_built() if path[: name.count(".") + 1] == tuple(name.split("."))), None)
 
 
-@releases.cached
+@consul_versions.cached
 def texts_of(kind: str) -> tuple[str, ...]:
     """Return the dotted paths of the values that accept a string in the format `kind`, `yaml` or `json`."""
     return tuple(path for path, embedded_format in texts().items() if embedded_format == kind)
 
 
-@releases.cached
+@consul_versions.cached
 def below(section: str) -> tuple[str, ...]:
     """Return the dotted paths of the values in a section and its subsections."""
     path = tuple(section.split("."))
     return tuple(map(dotted, tree.leaves(tree.at(defaults(), path), path)))
 
 
-@releases.cached
+@consul_versions.cached
 def referring(definition: str) -> tuple[str, ...]:
     """Return the dotted paths of the values that reference a shared definition in `schema/_defs.yaml`."""
     reference = {"$ref": f"#/$defs/{definition}"}
@@ -156,15 +156,17 @@ def unset(default: Any) -> bool:
     return isinstance(default, dict) and bool(default) and all(value is None for value in default.values())
 
 
-def view(complete: Mapping[str, Any], aside: Collection[Path] = (), shared: reads.Reads | None = None) -> Section:
+def view(
+    complete: Mapping[str, Any], aside: Collection[Path] = (), shared: access_tracking.Reads | None = None
+) -> Section:
     """Wrap complete values in the access-tracking view that rules and templates read.
 
     Reading a value in `aside`, or a section that contains such a value, raises `SetAside`.
     """
-    return reads.view(complete, sections(), aside, shared)
+    return access_tracking.view(complete, sections(), aside, shared)
 
 
-@releases.cached
+@consul_versions.cached
 def leaves() -> dict[Path, Any]:
     """Return the default of every value and section, by path."""
     return {path: default for path, default in tree.walk(defaults(), into_lists=False) if path}

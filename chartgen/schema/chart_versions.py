@@ -11,7 +11,7 @@ from typing import Any
 
 from chartgen import bundle
 from chartgen.findings import Path
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.values import tree
 
 
@@ -29,9 +29,9 @@ def find_version(text: str) -> str | None:
     match = re.fullmatch(r"v?([0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9})", text)
     if match is None:
         return None
-    wanted = releases.number(match[1])
-    patches = [version for version in list_versions() if releases.number(version)[:2] == wanted[:2]]
-    earlier = [version for version in patches if releases.number(version) <= wanted]
+    wanted = consul_versions.number(match[1])
+    patches = [version for version in list_versions() if consul_versions.number(version)[:2] == wanted[:2]]
+    earlier = [version for version in patches if consul_versions.number(version) <= wanted]
     return earlier[-1] if earlier else next(iter(patches), None)
 
 
@@ -70,8 +70,8 @@ def list_affected_versions(path: Path, value: Any, key: Path, since: str | None 
     `key` is the path, or the part of it, that a chart must have to read the value: `server.resources` for
     `server.resources.limits.cpu`. Versions before `since` are skipped.
     """
-    lowest = releases.number(since) if since else ()
-    versions = [version for version in list_versions_with(key) if releases.number(version) >= lowest]
+    lowest = consul_versions.number(since) if since else ()
+    versions = [version for version in list_versions_with(key) if consul_versions.number(version) >= lowest]
     leaves = tree.leaves(value, path)
     return [
         version

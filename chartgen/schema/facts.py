@@ -7,9 +7,9 @@ from operator import getitem
 from typing import Any, TypeAlias, TypeVar, cast
 
 from chartgen.findings import Path
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.values import helm_scalar
-from chartgen.values.reads import Section, fact
+from chartgen.values.access_tracking import Section, fact
 
 T = TypeVar("T")
 
@@ -96,7 +96,7 @@ class Facts:
     @fact
     def dual_stack(self) -> Any:
         """Whether pods also listen on IPv6, which requires Consul 2.0. May be an install-time value."""
-        return releases.at_least("2.0") and self.values["global"]["dualStack"]["enabled"]
+        return consul_versions.at_least("2.0") and self.values["global"]["dualStack"]["enabled"]
 
     @fact
     def expose_servers(self) -> bool:

@@ -8,7 +8,7 @@ from typing import Any, cast
 
 from chartgen import schema
 from chartgen.findings import Path, dotted
-from chartgen.schema import fit, releases
+from chartgen.schema import consul_versions, fast_validator
 
 Node = Mapping[str, Any]
 # a tab stop in an editor snippet, such as `${1:default}`
@@ -62,7 +62,7 @@ def _walk_properties(node: Node, path: Path, *, follows: bool) -> Iterator[tuple
         yield from _walk_properties(child, (*path, key), follows=follows)
 
 
-@releases.cached
+@consul_versions.cached
 def places(base: Path) -> dict[str, list[tuple[Path, Node]]]:
     """Group the results of `settings(base)` by their last key."""
     by_key: dict[str, list[tuple[Path, Node]]] = {}
@@ -97,7 +97,7 @@ def how_well_fits(node: Node, value: Any) -> Fit:
         return how_well_fits(node["items"], value[0])
     if "enum" in node:
         return Fit.RIGHT if value in node["enum"] else Fit.NEARLY
-    if not kinds or fit.has_type(value, kinds):
+    if not kinds or fast_validator.has_type(value, kinds):
         return Fit.RIGHT
     return Fit.NEARLY if isinstance(value, str) and not {"object", "array"} & {*kinds} else Fit.WRONG
 
@@ -127,7 +127,7 @@ def keywords(path: Path) -> Node:
 def accepts(path: Path, value: Any) -> bool:
     """Return whether the value is valid at a path as it is."""
     node = at(path)
-    return node is not None and fit.fits(value, node, schema.shape()["$defs"])
+    return node is not None and fast_validator.fits(value, node, schema.shape()["$defs"])
 
 
 def fits_at(path: Path, value: Any) -> bool:

@@ -10,9 +10,9 @@ from chartgen import bundle, schema, values
 from chartgen.findings import Finding, Fix, Hint, Path, dotted, single
 from chartgen.findings.hints import REMOVED, Edit, on_files, remove
 from chartgen.findings.kinds import Weight
-from chartgen.schema import chart_versions, releases
+from chartgen.schema import chart_versions, consul_versions
 from chartgen.values import tree
-from chartgen.values.reads import touches
+from chartgen.values.access_tracking import touches
 from chartgen.values.source import Source
 
 _EMPTY_VALUES: tuple[Any, ...] = (None, "", [], {})
@@ -326,7 +326,7 @@ def restrict_fix(finding: Finding, effective: Mapping[str, Any], since: str | No
     if finding.parts:
         return finding._replace(parts=tuple(restrict_fix(part, effective, since) for part in finding.parts))
     if needed := [*_find_needed_entries(finding.path, effective, since)]:
-        last = max((removal.last for removal in needed), key=releases.number)
+        last = max((removal.last for removal in needed), key=consul_versions.number)
         text = f"keep it for chart {last} or earlier; for later charts, {finding.hint}"
         return finding._replace(fix=None, hint=Hint(text, _get_alternatives(finding)))
     return finding._replace(fix=None) if _changes_replacement(finding.fix, effective, since) else finding

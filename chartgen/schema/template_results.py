@@ -7,7 +7,7 @@ from chartgen.findings import Path
 from chartgen.gotemplate.errors import CannotEvaluate, HelmFails, Malformed
 from chartgen.gotemplate.evaluate import Expansion, HelmData, expand
 from chartgen.gotemplate.parser import parse
-from chartgen.schema import names, releases
+from chartgen.schema import consul_versions, names
 from chartgen.values.placeholders import placeholder
 
 
@@ -44,7 +44,7 @@ def _data(
     values: Mapping[str, Any], release: Mapping[str, Any], chart: Mapping[str, str], app: str, fullname: str
 ) -> HelmData:
     named_templates = {"consul.name": app, "consul.fullname": fullname, "consul.chart": "consul-helm"}
-    return HelmData(values, release, {**chart, "AppVersion": releases.current().version}, named_templates)
+    return HelmData(values, release, {**chart, "AppVersion": consul_versions.current().version}, named_templates)
 
 
 def expanded(text: str, data: HelmData) -> Expansion | None:

@@ -6,9 +6,9 @@ from typing import Any, NamedTuple
 
 from chartgen import schema
 from chartgen.findings import Path, dotted
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
-from chartgen.values.reads import Section, SetAside
+from chartgen.values.access_tracking import Section, SetAside
 
 # sections that are not tied to their top-level component, and the fact that decides whether Helm uses them
 _USED_IF = {
@@ -21,7 +21,7 @@ _USED_IF = {
 _STRIPPED = '" \n'
 
 
-@releases.cached
+@consul_versions.cached
 def paths() -> frozenset[str]:
     """Return the dotted paths of the values in which Helm renders templates. `[]` stands for any list item."""
     return frozenset(json.loads(schema.of_release("templated.json")))
@@ -32,7 +32,7 @@ def setting(path: Path) -> str:
     return "".join("[]" if isinstance(part, int) else f".{part}" for part in path).removeprefix(".")
 
 
-@releases.cached
+@consul_versions.cached
 def _build_path_tree() -> dict[str, Any]:
     """Return `paths` as a nested map whose leaves are empty maps."""
     root: dict[str, Any] = {}

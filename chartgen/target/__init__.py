@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import Any, Literal, NamedTuple, TypeAlias
 
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 
 Part: TypeAlias = Literal["consul", "release", "namespace", "install_values"]
 PARTS: tuple[Part, ...] = ("consul", "release", "namespace", "install_values")
@@ -54,7 +54,7 @@ class Target:
     release: str = "consul"
     # as for `helm template`
     namespace: str = "default"
-    consul: str = field(default_factory=lambda: releases.current().name)
+    consul: str = field(default_factory=lambda: consul_versions.current().name)
     install_values: Mapping[str, Any] | None = field(default=None, hash=False)
     sources: Mapping[Part, Candidate] = field(default_factory=dict, compare=False)
 
@@ -77,7 +77,7 @@ class Target:
 
     def use_consul(self) -> AbstractContextManager[None]:
         """Apply the schema, rules and templates of the target's Consul version inside the block."""
-        return releases.use(self.consul, stated=self.is_stated("consul"))
+        return consul_versions.use(self.consul, stated=self.is_stated("consul"))
 
     @property
     def printed_release(self) -> str:
@@ -97,7 +97,7 @@ def resolve_target(candidates: Iterable[Candidate] = ()) -> Target:
     """
     precedence = list(Origin)
     ordered = sorted(candidates, key=lambda candidate: precedence.index(candidate.origin))
-    parts: dict[str, Any] = {"consul": releases.newest().name}
+    parts: dict[str, Any] = {"consul": consul_versions.newest().name}
     sources = dict.fromkeys(PARTS, Candidate(Origin.DEFAULT))
     for part in PARTS:
         source = next((candidate for candidate in ordered if getattr(candidate, part) is not None), None)

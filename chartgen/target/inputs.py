@@ -7,8 +7,8 @@ from typing import Any
 
 from chartgen import bundle, schema
 from chartgen.kubernetes import image_name, images
-from chartgen.kubernetes.parts import part
-from chartgen.schema import releases
+from chartgen.kubernetes.accessors import part
+from chartgen.schema import consul_versions
 from chartgen.target import Candidate, Origin
 from chartgen.values import tree
 
@@ -29,17 +29,17 @@ def inspect_values(values: Mapping[str, Any]) -> Candidate:
     if len(versions) != 1:
         return Candidate(Origin.PINNED_IMAGES)
     ((version, image),) = versions.items()
-    is_usable = version in releases.all_releases() and not _has_newer_keys(values, version)
+    is_usable = version in consul_versions.all_releases() and not _has_newer_keys(values, version)
     return Candidate(Origin.PINNED_IMAGES, image, consul=version if is_usable else None)
 
 
 def _has_newer_keys(values: Mapping[str, Any], version: str) -> bool:
     """Return whether values have a key that only a chart for a newer Consul version accepts."""
-    if version == releases.newest().name:
+    if version == consul_versions.newest().name:
         return False
-    with releases.use(releases.newest().name):
+    with consul_versions.use(consul_versions.newest().name):
         newest = schema.leaves()
-    with releases.use(version):
+    with consul_versions.use(version):
         return any(tree.has(values, key_path) for key_path in newest.keys() - schema.leaves().keys())
 
 
@@ -49,7 +49,7 @@ def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> Candidate:
     version = find_control_plane_version(objects) or find_consul_version(objects)
     return Candidate(
         Origin.MANIFESTS,
-        consul=releases.of_version(version) if version else None,
+        consul=consul_versions.of_version(version) if version else None,
         release=_find_most_common(_get_release_label(data) for data in objects),
         namespace=_find_most_common(part(data, "metadata").get("namespace") for data in objects),
     )
@@ -58,7 +58,7 @@ def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> Candidate:
 def find_consul_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
     """Return the newest Consul version among the images of some objects, even if chartgen builds no charts for it."""
     versions = (parse_consul_version(use.image) for data in objects for use in images.uses(data))
-    return max(filter(None, versions), key=releases.number, default=None)
+    return max(filter(None, versions), key=consul_versions.number, default=None)
 
 
 def find_control_plane_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
@@ -66,7 +66,7 @@ def find_control_plane_version(objects: Iterable[Mapping[str, Any]]) -> str | No
     control_plane = bundle.table("versions")["images"]["control_plane"]["names"]
     used = {use.image for data in objects for use in images.uses(data)}
     versions = (parse_consul_version(image) for image in used if image_name.short(image) in control_plane)
-    return max(filter(None, versions), key=releases.number, default=None)
+    return max(filter(None, versions), key=consul_versions.number, default=None)
 
 
 def parse_consul_version(image: str) -> str | None:

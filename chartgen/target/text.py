@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.target import Origin, Part, Target
 
 _NAMED_PARTS: tuple[Part, ...] = ("consul", "release", "namespace")
@@ -32,7 +32,11 @@ def describe_target(target: Target, parts: Iterable[Part] = _NAMED_PARTS, *, wit
 
 def describe_newer_consul(target: Target) -> str:
     """Say how to upgrade if the chart stays on an older Consul version that the user did not specify."""
-    newer = [name for name in releases.all_releases() if releases.number(name) > releases.number(target.consul)]
+    newer = [
+        name
+        for name in consul_versions.all_releases()
+        if consul_versions.number(name) > consul_versions.number(target.consul)
+    ]
     if not newer or target.is_stated("consul"):
         return ""
     action = f"pass --consul {newer[0]}"

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from chartgen import compile
-from chartgen.picture.parts import installation
-from chartgen.picture.svg import svg
+from chartgen.diagram.svg import svg
+from chartgen.diagram.topology import installation
 from tests import compiled
 from tests.test_cli import run
 

@@ -12,13 +12,13 @@ from click.testing import CliRunner
 
 import chartgen
 from chartgen import values as merging
-from chartgen.changes.changes import changes
-from chartgen.changes.effects import HARMFUL
-from chartgen.changes.steps import Advice, Step, ValueEdit
 from chartgen.cli.commands import cli
 from chartgen.diff import upgrade
 from chartgen.diff.difference import Difference
 from chartgen.diff.state import State
+from chartgen.impact.effects import HARMFUL
+from chartgen.impact.object_diff import changes
+from chartgen.impact.steps import Advice, Step, ValueEdit
 from chartgen.target import Target
 from chartgen.values import tree
 from chartgen.values.inputs import Inputs
@@ -79,7 +79,7 @@ def apply_edit(values: Values, edit: ValueEdit, requested: Values) -> Values:
 
 
 def read_server(state: State) -> tuple[Values, Values]:
-    """Return the servers' StatefulSet spec and merged configuration, without help from `chartgen.changes`."""
+    """Return the servers' StatefulSet spec and merged configuration, without help from `chartgen.impact`."""
     by_name = {(data["kind"], data["metadata"]["name"]): data for data in state.objects}
     config: Values = {}
     for name in ("config", "tmp-extra-config"):

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from chartgen.changes.changes import changes
-from chartgen.changes.effects import Impact, impacts
+from chartgen.impact.effects import Impact, impacts
+from chartgen.impact.object_diff import changes
 
 ON_DELETE = {"updateStrategy": {"type": "OnDelete"}}
 

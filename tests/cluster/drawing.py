@@ -14,7 +14,7 @@ from hypothesis import HealthCheck, Phase, given, seed, settings
 from hypothesis import strategies as st
 
 from chartgen import schema
-from chartgen.schema import fit
+from chartgen.schema import fast_validator
 from chartgen.values import source
 from tests import compiled
 
@@ -202,7 +202,9 @@ def _text(node: Node) -> st.SearchStrategy[str]:
     pattern, longest, shortest = node.get("pattern"), node.get("maxLength"), node.get("minLength", 0)
 
     def fits(text: str) -> bool:
-        return shortest <= len(text) <= (longest or len(text)) and (pattern is None or fit.matches(pattern, text))
+        return shortest <= len(text) <= (longest or len(text)) and (
+            pattern is None or fast_validator.matches(pattern, text)
+        )
 
     given = [one for one in (node.get("default"), *node.get("examples", ())) if isinstance(one, str)]
     known = [one for one in dict.fromkeys([*given, *_TEXTS]) if fits(one)]

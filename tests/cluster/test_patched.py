@@ -3,7 +3,7 @@
 import pytest
 
 import chartgen
-from chartgen.adjust import patching
+from chartgen.transforms import patching
 from tests.cluster.api import Refusal
 from tests.cluster.conftest import Cluster
 from tests.test_patches import REFUSED, file_of, read

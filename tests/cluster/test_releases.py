@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 import chartgen
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from tests import compiled
 from tests.cluster import jobs, programs
 from tests.cluster.api import MERGE
@@ -30,7 +30,7 @@ ROUTE = {
     "metadata": {"name": "db"},
     "spec": {"rules": [{"backendRefs": [{"name": "db", "port": 5432}]}]},
 }
-OLD, NEW = list(releases.all_releases())[-2:]
+OLD, NEW = list(consul_versions.all_releases())[-2:]
 
 
 def documented_way_back() -> str:

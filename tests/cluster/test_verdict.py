@@ -9,7 +9,7 @@ import json
 import pytest
 
 import chartgen
-from chartgen.changes.changes import Change
+from chartgen.impact.object_diff import Change
 from tests import compiled
 from tests.cluster import drawing, upgrades
 from tests.cluster.conftest import PAIRS, Cluster

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from tests.cluster.conftest import Cluster
 from tests.cluster.inventory import everything, wipe
 from tests.cluster.programs import WHOLE
@@ -85,7 +85,7 @@ def test_from_1_21_to_the_newest_release(cluster: Cluster, case: str, tmp_path: 
         desk.chartgen("build", "-f", "values.yaml", "--consul", "1.21", *adopt, "--version", "1.0.0")
         assert desk.foretold("charts/consul-1.0.0.tgz") == desk.upgraded("1.0.0") == set()
         (tmp_path / "values.yaml").write_text(yaml.safe_dump(told["values"]))
-        for number, name in enumerate([*releases.all_releases()][1:], 2):
+        for number, name in enumerate([*consul_versions.all_releases()][1:], 2):
             desk.save_running()
             foretold = desk.foretold("values.yaml", "--consul", name)
             desk.chartgen("build", "-f", "values.yaml", "--consul", name, "--version", f"{number}.0.0")

@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import chartgen
-from chartgen.changes import effects, immutable, workloads
-from chartgen.changes.changes import Change, changes
-from chartgen.kubernetes import manifests
+from chartgen.impact import effects, immutable, workloads
+from chartgen.impact.object_diff import Change, changes
+from chartgen.kubernetes import manifest_reader
 from tests.cluster.api import GONE, Answer, Api, UnknownKind
 from tests.cluster.control_plane import HERE
 
@@ -110,7 +110,7 @@ class Asked:
         if not after.fine:
             return Said(True, False, False), str(after.data.get("message"))
         restarts = change.kind in workloads.WORKLOADS and _template(before.data) != _template(after.data)
-        same = manifests.without_additions(before.data) == manifests.without_additions(after.data)
+        same = manifest_reader.without_additions(before.data) == manifest_reader.without_additions(after.data)
         return Said(False, restarts, same), ""
 
 

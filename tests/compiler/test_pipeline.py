@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from chartgen import verify
-from chartgen.adjust import Alterations, patches
+from chartgen import manifests
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.kubernetes.formats import amount
+from chartgen.transforms import Alterations, patch_files
 from chartgen.values import source
 
 SMALL = {"connectInject": {"enabled": False}}
@@ -16,7 +16,7 @@ SMALL = {"connectInject": {"enabled": False}}
 
 def check_with_patches(content, values=SMALL):
     text = json.dumps(content)
-    alterations = Alterations(patches=(patches.of(source.read_text(text.encode(), "mine.yaml"), text),))
+    alterations = Alterations(patches=(patch_files.of(source.read_text(text.encode(), "mine.yaml"), text),))
     return pipeline.check(pipeline.read(values), Options(alterations=alterations))
 
 
@@ -35,7 +35,7 @@ def test_internal_error_is_not_blamed_on_a_patch(monkeypatch, error):
     def fail(*_, **__):
         raise error
 
-    monkeypatch.setattr(verify, "check", fail)
+    monkeypatch.setattr(manifests, "check", fail)
     with pytest.raises(error):
         check_with_patches({"objects": [make_job("true")]})
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from chartgen.changes.steps import Advice, Step
 from chartgen.diff import comment, groups
 from chartgen.diff.difference import Difference
 from chartgen.diff.groups import ChartChange
+from chartgen.impact.steps import Advice, Step
 
 IMAGE = "![x](https://example.com/p.png)"
 

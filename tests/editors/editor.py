@@ -10,10 +10,10 @@ from typing import Any, TypeVar
 from lsprotocol import types as lsp
 from pygls.lsp.client import LanguageClient
 
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 
 SERVER = Path(__file__).parent / "node_modules" / "yaml-language-server" / "bin" / "yaml-language-server"
-SCHEMA = paths.SCHEMA / "values.schema.json"
+SCHEMA = bundled_paths.SCHEMA / "values.schema.json"
 CURSOR = "¦"
 # a server that does not answer fails the test instead of hanging it
 PATIENCE = 60

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 from tests.terminal import Terminal
 
 MISSING = [program for program in ("hx", "tmux") if shutil.which(program) is None]
@@ -23,7 +23,7 @@ def helix(tmp_path: Path) -> Iterator[Terminal]:
     """Helix with a file of values; it shows that it knows what is wrong there."""
     documented = re.search(
         r"```toml\n(\[language-server\.chartgen\]\n.*?)```",
-        (paths.ROOT / "docs" / "editors.md").read_text(),
+        (bundled_paths.ROOT / "docs" / "editors.md").read_text(),
         re.S,
     )
     assert documented is not None
@@ -35,7 +35,7 @@ def helix(tmp_path: Path) -> Iterator[Terminal]:
     environment = {
         **os.environ,
         "PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}",
-        "PYTHONPATH": str(paths.ROOT),
+        "PYTHONPATH": str(bundled_paths.ROOT),
         "XDG_CONFIG_HOME": str(tmp_path / "config"),
         "XDG_CACHE_HOME": str(tmp_path / "cache"),
         "TERM": "xterm-256color",

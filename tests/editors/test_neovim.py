@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 
 NVIM = shutil.which("nvim")
 pytestmark = pytest.mark.skipif(NVIM is None, reason="Neovim (nvim) is not installed")
@@ -28,7 +28,7 @@ def said(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
     environment = {
         **os.environ,
         "PYTHON": sys.executable,
-        "PYTHONPATH": str(paths.ROOT),
+        "PYTHONPATH": str(bundled_paths.ROOT),
         "XDG_STATE_HOME": str(folder / "state"),
     }
     done = subprocess.run(

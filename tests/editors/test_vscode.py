@@ -16,11 +16,11 @@ from typing import Any
 
 import pytest
 
-from chartgen.schema import paths
+from chartgen.schema import bundled_paths
 
 HERE = Path(__file__).parent / "vscode"
 SERVER = HERE / "node_modules" / "code-server" / "lib" / "vscode"
-EXTENSION = paths.ROOT / "editors" / "vscode"
+EXTENSION = bundled_paths.ROOT / "editors" / "vscode"
 CHROMIUM = shutil.which("chromium")
 MISSING = [
     name
@@ -56,7 +56,7 @@ def served(folder: Path) -> Iterator[str]:
     subprocess.run([*command, "--install-extension", package], check=True, capture_output=True)
     with (folder / "log").open("w") as log, subprocess.Popen(
         [*command, "--host", "127.0.0.1", "--port", "0", "--without-connection-token"],
-        env={**os.environ, "PYTHONPATH": str(paths.ROOT)}, stdout=subprocess.PIPE, stderr=log, text=True,
+        env={**os.environ, "PYTHONPATH": str(bundled_paths.ROOT)}, stdout=subprocess.PIPE, stderr=log, text=True,
     ) as running:  # fmt: skip
         try:
             yield _address(running)

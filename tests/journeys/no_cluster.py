@@ -16,7 +16,7 @@ from typing import Any
 import yaml
 import yaml12
 
-from chartgen.changes.changes import identity
+from chartgen.impact.object_diff import identity
 from chartgen.values import layer
 from chartgen.values.inputs import Inputs
 

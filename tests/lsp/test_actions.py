@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from lsprotocol import types as lsp
 
-from chartgen.editor.edit import fix
+from chartgen.rewrite import fix
 from tests.lsp.client import CURSOR, Client, position
 from tests.lsp.test_server import told
 

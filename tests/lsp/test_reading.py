@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 
 from chartgen import rules
-from chartgen.editor.lsp import indentation, reading
-from chartgen.editor.lsp.analysis import Analysis, ClientSettings, Place, analyse
-from chartgen.editor.lsp.text import Text
 from chartgen.findings import Rejected
+from chartgen.lsp import indentation, tolerant_reader
+from chartgen.lsp.analysis import Analysis, ClientSettings, Place, analyse
+from chartgen.lsp.text import Text
 from chartgen.project import BuildFile
 from chartgen.values import source
 
@@ -111,14 +111,14 @@ def test_what_is_broken_hides_nothing_of_another_section() -> None:
     ],
 )
 def test_only_what_cannot_be_read_is_left_out(text: str, blank: list[int]) -> None:
-    read = reading.read(text, "values.yaml")
+    read = tolerant_reader.read(text, "values.yaml")
     pairs = zip(text.splitlines(), read.text.splitlines(), strict=True)
     assert [number for number, (line, kept) in enumerate(pairs) if line != kept] == blank
     assert [one.code for one in read.findings] == ["yaml-syntax"]
 
 
 def test_what_is_wrong_in_two_sections_is_told_of_both() -> None:
-    read = reading.read("server:\n  a b\n  c: 1\nclient:\n  d: 'e\n", "values.yaml")
+    read = tolerant_reader.read("server:\n  a b\n  c: 1\nclient:\n  d: 'e\n", "values.yaml")
     assert [one.spans[0].line <= 3 for one in read.findings] == [True, False]
 
 
@@ -170,5 +170,7 @@ def test_where_a_line_stands(text: str, path: tuple[str, ...] | None) -> None:
 
 def test_an_alias_of_a_line_that_cannot_be_read_is_not_reported():
     text = "server:\n  annotations: &notes {a: b: c}\nclient:\n  annotations: *notes\nui:\n  labels: *other\n"
-    aliases = [finding for finding in reading.read(text, "values.yaml").findings if finding.code == "unknown-anchor"]
+    aliases = [
+        finding for finding in tolerant_reader.read(text, "values.yaml").findings if finding.code == "unknown-anchor"
+    ]
     assert [finding.spans[0].line for finding in aliases] == [6]

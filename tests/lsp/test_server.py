@@ -6,7 +6,7 @@ from lsprotocol import types as lsp
 from chartgen import schema
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.editor.lsp import findings
+from chartgen.lsp import diagnostics
 from chartgen.values import source
 from chartgen.values.inputs import Read
 from tests.lsp.client import Client, position
@@ -17,7 +17,7 @@ WRONG = "server:\n  replicas: 2\n  replicaz: 4\nglobal:\n  tls:\n    caCert:\n  
 def checked(text: str, name: str = "values.yaml") -> list[tuple[str, int, str]]:
     """(code, line, message) of what `check` finds in a text."""
     found = pipeline.check(Read((source.read_text(text, name),)), Options()).findings
-    return sorted((one.code, one.spans[0].line if one.spans else 1, findings.message(one)) for one in found)
+    return sorted((one.code, one.spans[0].line if one.spans else 1, diagnostics.message(one)) for one in found)
 
 
 def told(diagnostics: list[lsp.Diagnostic]) -> list[tuple[str, int, str]]:

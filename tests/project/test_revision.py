@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from chartgen.findings import Rejected
+from chartgen.project.file_source import Disk
 from chartgen.project.revision import Revision
-from chartgen.project.trees import Disk
 from tests.support.repository import commit, git
 
 

@@ -2,8 +2,9 @@
 
 from pathlib import Path
 
-from chartgen.editor.lsp import analysis, findings, hover, outline
-from chartgen.editor.lsp.text import Text
+from chartgen.lsp import analysis, hover, outline
+from chartgen.lsp import diagnostics as findings
+from chartgen.lsp.text import Text
 
 VALUES = """\
 server:

@@ -17,10 +17,10 @@ import pytest
 import chartgen
 from chartgen import schema
 from chartgen.findings import Rejected, dotted
-from chartgen.schema import fit, nodes, paths, releases
-from chartgen.schema.install_time import definitions
+from chartgen.schema import bundled_paths, consul_versions, fast_validator, nodes
+from chartgen.validation.install_time import definitions
 from chartgen.values import source, tree
-from chartgen.values.reads import touches
+from chartgen.values.access_tracking import touches
 from tests import compiled
 from tools import install_time
 
@@ -114,7 +114,7 @@ def draw_changes(random: Random, scenario: Scenario, key_paths: Sequence[KeyPath
 
 def draw_nulls(random: Random, scenario: Scenario) -> Scenario:
     """Set some values and sections to null, except where the compiler rejects it."""
-    with releases.use(scenario.consul):
+    with consul_versions.use(scenario.consul):
         key_paths = random.sample([path for path in schema.leaves() if len(path) > 1], 25)
     return _add_changes(scenario, dict.fromkeys(key_paths))
 
@@ -142,14 +142,14 @@ def draw_install_values(random: Random, scenario: Scenario, key_paths: Sequence[
 
 @cache
 def list_values(consul: str) -> list[KeyPath]:
-    with releases.use(consul):
+    with consul_versions.use(consul):
         return install_time.settings()
 
 
 @cache
 def list_late_values(consul: str) -> list[KeyPath]:
     """Return the values that the documentation offers for `--late`."""
-    needed_at_build = json.loads((paths.ROOT / "schema/install_time.json").read_text(encoding="utf-8"))
+    needed_at_build = json.loads((bundled_paths.ROOT / "schema/install_time.json").read_text(encoding="utf-8"))
     return [path for path in list_values(consul) if dotted(path) not in needed_at_build]
 
 
@@ -157,12 +157,12 @@ def _draw_values(
     random: Random, consul: str, key_paths: Sequence[KeyPath], limits: Mapping[KeyPath, Sequence[Any]] | None = None
 ) -> dict[KeyPath, Any]:
     drawn = {}
-    with releases.use(consul):
+    with consul_versions.use(consul):
         for path in key_paths:
             node = nodes.at(path) or {}
             shape = {"allOf": [node, *(limits or {}).get(path, ())]}
             pool = (*_STRINGS, *_OTHERS, *_list_enum_values(node))
-            if choices := [value for value in pool if fit.fits(value, shape, schema.shape()["$defs"])]:
+            if choices := [value for value in pool if fast_validator.fits(value, shape, schema.shape()["$defs"])]:
                 drawn[path] = random.choice(choices)
     return drawn
 

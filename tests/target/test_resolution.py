@@ -2,13 +2,13 @@
 
 from itertools import permutations
 
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.target import PARTS, Candidate, Origin, Target, resolve_target
 
 
 def test_defaults_are_unknown_and_print_as_placeholders() -> None:
     target = resolve_target()
-    assert (target.consul, target.release, target.namespace) == (releases.newest().name, "consul", "default")
+    assert (target.consul, target.release, target.namespace) == (consul_versions.newest().name, "consul", "default")
     assert not any(map(target.is_known, PARTS))
     assert (target.printed_release, target.printed_namespace) == ("RELEASE", "NAMESPACE")
 
@@ -29,5 +29,5 @@ def test_each_part_comes_from_the_best_candidate_in_any_order() -> None:
 def test_only_a_flag_or_the_build_file_states_the_consul_version() -> None:
     for origin in Origin:
         with resolve_target([Candidate(origin, consul="2.0")]).use_consul():
-            assert releases.current().name == "2.0"
-            assert releases.is_stated() == (origin in (Origin.FLAG, Origin.BUILD_FILE))
+            assert consul_versions.current().name == "2.0"
+            assert consul_versions.is_stated() == (origin in (Origin.FLAG, Origin.BUILD_FILE))

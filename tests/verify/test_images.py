@@ -7,7 +7,7 @@ import pytest
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.findings import Finding, dotted
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 
 CONTROL_PLANE = "hashicorp/consul-k8s-control-plane"
 NO_SERVERS = {"server": {"enabled": False}, "connectInject": {"enabled": False}}
@@ -46,7 +46,7 @@ def test_capable_or_unknown_image_is_accepted(image: str) -> None:
     assert find_incompatible({"global": {"image": image}}, "1.21") == []
 
 
-@pytest.mark.parametrize("consul", releases.all_releases())
+@pytest.mark.parametrize("consul", consul_versions.all_releases())
 def test_default_images_are_accepted(consul: str) -> None:
     assert find_incompatible({"meshGateway": {"enabled": True}, "client": {"enabled": True}}, consul) == []
 

@@ -8,10 +8,10 @@ from functools import cache, partial
 from multiprocessing import get_context
 from typing import Any, NamedTuple
 
-from chartgen.changes.changes import Change, changes
 from chartgen.diff.difference import lines_between
-from chartgen.kubernetes import manifests
-from chartgen.schema import releases
+from chartgen.impact.object_diff import Change, changes
+from chartgen.kubernetes import manifest_reader
+from chartgen.schema import consul_versions
 from tools.official.trials import DEFAULTS, Trial, compiled
 
 RELEASE, NAMESPACE = "consul", "consul"
@@ -86,7 +86,7 @@ class Official:
 @cache
 def _read(file: str, text: str) -> list[Mapping[str, Any]]:
     """Parse a rendered file. Results are cached, because most files are identical across trials."""
-    return manifests.objects(file, text)
+    return manifest_reader.objects(file, text)
 
 
 # a cache per process, because charts loaded by Helm's engine cannot be pickled
@@ -108,7 +108,7 @@ def results(path: str, release: str, trials: Sequence[Trial]) -> list[Result]:
 def _run_trial(path: str, release: str, trial: Trial) -> Result:
     if path not in _charts:
         _charts[path] = Official(path)
-    with releases.use(release):
+    with consul_versions.use(release):
         return compared(_charts[path], trial, release)
 
 

@@ -4,9 +4,9 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
+from tools.official.defaults import Setting
 from tools.official.objects import DEFINITION, THERE, Official, Result
-from tools.official.settings import Setting
 from tools.official.trials import DEFAULTS
 
 # the maximum number of rows per section, unless `--all` is given
@@ -110,7 +110,7 @@ def _iter_rejection_sections(results: Sequence[Result], limit: int) -> Iterator[
 
 
 def _versions(official: Official, release: str) -> Iterator[str]:
-    known = releases.named(release)
+    known = consul_versions.named(release)
     expected_tags = {
         "image": known.version,
         "imageK8S": known.control_plane,

@@ -7,10 +7,10 @@ from typing import Any, NamedTuple
 from chartgen import Chart, Rejected, schema
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.editor.explain.reach import others
+from chartgen.explain.affected_objects import others
 from chartgen.findings import Finding, Hint, Path, dotted, single
 from chartgen.findings.hints import REMOVED, Edit
-from chartgen.schema import releases
+from chartgen.schema import consul_versions
 from chartgen.values import source, tree
 
 # values that only chartgen has
@@ -89,6 +89,6 @@ def _iter_suggested_edits(setting: Path, findings: Sequence[Finding]) -> Iterato
 
 def nearest(version: str) -> str:
     """Return the Consul version to compare with: that of `version`, else the newest earlier one, else the oldest."""
-    number = releases.number(".".join(version.split(".")[:2]))
-    older = [name for name, release in releases.all_releases().items() if release.number <= number]
-    return older[-1] if older else next(iter(releases.all_releases()))
+    number = consul_versions.number(".".join(version.split(".")[:2]))
+    older = [name for name, release in consul_versions.all_releases().items() if release.number <= number]
+    return older[-1] if older else next(iter(consul_versions.all_releases()))

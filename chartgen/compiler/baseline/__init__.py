@@ -6,10 +6,10 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from chartgen.adjust import Baseline
-from chartgen.kubernetes import manifests
-from chartgen.kubernetes.parts import mapped, part
+from chartgen.kubernetes import manifest_reader
+from chartgen.kubernetes.accessors import mapped, part
 from chartgen.target.inputs import inspect_manifests
+from chartgen.transforms import Baseline
 from chartgen.values import files, source
 from chartgen.values.findings import reject
 from chartgen.version import check_format
@@ -21,8 +21,8 @@ def read(path: str, release: str | None = None, namespace: str | None = None) ->
     For manifests, `release` and `namespace` default to what the objects indicate. Raise `Rejected` for any other input.
     """
     data, name = files.read(path), files.display_name(path)
-    if objects := manifests.if_any(name, data):
-        return of_objects(map(manifests.without_additions_if_live, objects), name, release, namespace)
+    if objects := manifest_reader.if_any(name, data):
+        return of_objects(map(manifest_reader.without_additions_if_live, objects), name, release, namespace)
     return _parse_baseline_file(source.read_text(data, name).data, name)
 
 

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from chartgen.adjust import Alterations, KeptBaseline
 from chartgen.compiler.baseline import read
 from chartgen.render.yaml_writer import block_yaml
+from chartgen.transforms import Alterations, KeptBaseline
 from chartgen.values.writing import write_file
 from chartgen.version import FORMAT
 

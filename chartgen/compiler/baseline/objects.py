@@ -9,14 +9,14 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from chartgen.adjust import Baseline, KeptBaseline
-from chartgen.changes.changes import identity, means_the_same
-from chartgen.changes.effects import is_hook
-from chartgen.changes.workloads import referred
 from chartgen.findings import Rejected
+from chartgen.impact.effects import is_hook
+from chartgen.impact.object_diff import identity, means_the_same
+from chartgen.impact.workloads import referred
 from chartgen.kubernetes.pod_template import pod_spec
 from chartgen.render import document, scalar
 from chartgen.render.document import Answer, BaselineObject, Document
+from chartgen.transforms import Baseline, KeptBaseline
 from chartgen.values import tree
 
 

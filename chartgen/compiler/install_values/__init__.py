@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Any
 
 from chartgen import render, schema
-from chartgen.compiler import adjustments
+from chartgen.compiler import transform_stages
 from chartgen.compiler.checks import Checked
 from chartgen.compiler.install_values import templates
 from chartgen.compiler.install_values.expressions import omit_null_entries
@@ -24,8 +24,8 @@ from chartgen.render.scalar import json_text
 from chartgen.schema import nodes
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
+from chartgen.values.access_tracking import touches
 from chartgen.values.placeholders import expressions, go_entry
-from chartgen.values.reads import touches
 
 # the chart's named templates derive object names from these values
 _NAME_PATHS: tuple[Path, ...] = (("fullnameOverride",), ("nameOverride",), ("global", "name"))
@@ -50,7 +50,7 @@ def added(
             raise
     if limits.reasons:
         raise Rejected([_report_needed_at_build(path, reason) for path, reason in limits.reasons.items()])
-    patched, _, _ = adjustments.adjusted(installed, found, at_install=True)
+    patched, _, _ = transform_stages.adjusted(installed, found, at_install=True)
     schemas = {path: [nodes.at(path) or {}, *limits.schemas.get(path, ())] for path in paths}
     documents = tuple(combined(rendered.documents, patched.documents))
     findings = (

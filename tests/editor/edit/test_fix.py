@@ -2,8 +2,8 @@
 
 import pytest
 
-from chartgen.editor.edit import fix, tidy
 from chartgen.findings import Fix, dotted
+from chartgen.rewrite import fix, tidy
 
 MESH = "connectInject:\n  enabled: true\n"
 CONTROLLER = MESH + "controller:\n  enabled: true\n"

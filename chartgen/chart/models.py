@@ -1,0 +1,85 @@
+"""Data types for compiled and published charts."""
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any, Literal, NamedTuple, TypeAlias
+
+from chartgen.render.document import Document
+from chartgen.target import Target, resolve_target
+from chartgen.transforms import Done
+
+# the directory in a chart that contains the patches of its build
+PATCHES = "patches"
+# the kind and description of each change since the previous version, which Artifact Hub shows
+Changes = Sequence[tuple[str, str]]
+# the fingerprint of a chart's signing key and the URL of the public key
+SignKey = tuple[str, str]
+
+
+class Fields(NamedTuple):
+    """The fields of `Chart`. The subclass can cache properties, which a NamedTuple itself cannot."""
+
+    name: str
+    version: str
+    values: Mapping[str, Any]
+    documents: tuple[Document, ...]
+    # the files in `templates/` that create no objects, by name
+    texts: Mapping[str, str] = {}
+    diagnostics: tuple[Any, ...] = ()
+    # whether Helm should reject a release name that is too long for the object names
+    guarded: bool = True
+    # the `build` flags that affect the chart
+    flags: tuple[str, ...] = ()
+    # what has changed since the previous version
+    changes: Changes = ()
+    # what patches, renamed images and a baseline changed
+    done: Done | None = None
+    # the key that signs the chart
+    sign_key: SignKey | None = None
+    # the user-supplied fields of Chart.yaml
+    about: Mapping[str, Any] = {}
+    # the Consul version that the chart is for
+    consul: str | None = None
+    # the values files that the chart was compiled from
+    values_files: tuple[str, ...] = ()
+    # the install-time values, each with the JSON Schemas that it must satisfy
+    late: Mapping[Any, Any] = {}
+    # the paths of the values files as they were given; writing the chart never replaces them
+    inputs: tuple[str, ...] = ()
+    # what the chart was compiled for, and where each part came from; only the Consul version affects its files
+    target: Target = resolve_target()
+
+
+# The location of a chart's directory, next to its archive: NAME/VERSION, NAME (always the latest build) or none. Older
+# build files used True and False for `folder`.
+Folder: TypeAlias = Literal["version", "name", "none"] | bool
+
+
+class Content(NamedTuple):
+    """A chart ready to be written: its files, the data of Chart.yaml, the archive and the archive's SHA-256."""
+
+    name: str
+    version: str
+    files: Mapping[str, str]
+    metadata: Mapping[str, Any]
+    archive: bytes
+    digest: str
+    inputs: tuple[str, ...] = ()
+
+
+class Published(NamedTuple):
+    """A chart in an output directory.
+
+    `folder` is the chart directory or, if there is none, the directory that contains the archive. `written` is false if
+    the chart was already there.
+    """
+
+    folder: Path
+    archive: Path
+    digest: str
+    written: bool
+
+    @property
+    def place(self) -> Path:
+        """The path to show to users: the chart directory, or the archive if there is none."""
+        return self.archive if self.folder == self.archive.parent else self.folder

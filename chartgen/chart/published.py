@@ -1,0 +1,101 @@
+"""Determine which charts in an output directory are published, and therefore immutable."""
+
+import hashlib
+import subprocess
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+from chartgen.chart import index, reader
+from chartgen.chart.archive import tgz
+from chartgen.findings import Rejected
+from chartgen.values import source
+
+
+def released(root: Path) -> index.Index:
+    """Return the published charts of an output directory: those in its index.
+
+    A directory without an index may come from another tool. In that case, every archive and every chart directory that
+    chartgen wrote counts as published. The same applies if the index is empty, as a full disk can leave it.
+    """
+    path = root / index.FILE
+    if path.exists() and path.stat().st_size:
+        return listed(root)
+    # skip hidden directories, where chartgen stages new charts
+    directories = (*root.glob("[!.]*/"), *root.glob("[!.]*/[!.]*/"))
+    entries = [*_entries(directories), *_entries(sorted(root.glob("*.tgz")))]
+    # the last entry of a version wins: prefer an archive with the usual name to a directory or a renamed archive
+    entries.sort(key=lambda entry: entry["urls"] == [f"{entry['name']}-{entry['version']}.tgz"])
+    return index.Index().with_entries(entries)
+
+
+def listed(root: Path) -> index.Index:
+    """Return the index of an output directory, without the versions that other git branches left behind.
+
+    A repository may commit only the directory NAME of each chart, and ignore the archives and the index. The index then
+    still lists charts from previously checked-out branches, and NAME holds the newest version of this branch.
+    """
+    stored_index = index.read(root)
+    committed = {
+        name: chart
+        for name in stored_index.entries
+        if (chart := _find_committed_entry(root, name, stored_index)) is not None
+    }
+    if not committed or index.FILE not in _find_git_ignored(root, [index.FILE]):
+        return stored_index
+    ignored = _find_git_ignored(root, [f"{name}/Chart.yaml" for name in committed])
+    entries = dict(stored_index.entries)
+    for name, chart in committed.items():
+        if f"{name}/Chart.yaml" not in ignored:
+            newest = index.parsed(chart["version"])
+            versions = ((entry, index.parsed_if_any(entry["version"])) for entry in entries[name])
+            older = [entry for entry, version in versions if version is not None and version < newest]
+            entries[name] = (chart, *older)
+    return stored_index._replace(entries=entries)
+
+
+def _find_committed_entry(root: Path, name: str, stored_index: index.Index) -> index.Entry | None:
+    """Return the entry for the chart in the directory NAME; None if it is missing or the newest in the index."""
+    directory = root / name
+    if not (directory / "Chart.yaml").is_file():
+        return None
+    metadata = source.read_file(str(directory / "Chart.yaml")).data
+    matches = [entry for entry in stored_index.entries[name] if metadata.items() <= entry.items()]
+    if not index.is_entry(metadata) or matches[:1] == [*stored_index.entries[name][:1]]:
+        return None
+    return matches[0] if matches else next(_entries([directory]), None)
+
+
+def _find_git_ignored(root: Path, names: Iterable[str]) -> set[str]:
+    """Return the given files that git ignores; none outside a repository or without git."""
+    try:
+        process = subprocess.run(
+            ["git", "check-ignore", "--", *names], cwd=root, capture_output=True, text=True, check=False
+        )
+    except OSError:
+        return set()
+    return {*process.stdout.splitlines()}
+
+
+def _entries(charts: Iterable[Path]) -> Iterator[index.Entry]:
+    """Yield index entries for archives, and for chart directories that chartgen wrote."""
+    for path in charts:
+        try:
+            files = reader.files(path)
+            metadata = source.read_text(files["Chart.yaml"], str(path)).data
+        except Rejected:
+            continue
+        if not index.is_entry(metadata):
+            continue
+        name, version = metadata["name"], metadata["version"]
+        if path.is_file():
+            yield index.entry(metadata, digest(name, path), path.name)
+        elif (path.name == name or path.parts[-2:] == (name, version)) and reader.is_ours(files["Chart.yaml"].decode()):
+            yield index.entry(metadata, digest(name, path), f"{name}-{version}.tgz")
+
+
+def digest(name: str, path: Path) -> str:
+    """Return the SHA-256 of an archive, or of the archive that a chart directory would produce."""
+    if path.is_file():
+        return hashlib.sha256(path.read_bytes()).hexdigest()
+    contents = {file: data.decode(errors="replace") for file, data in sorted(reader.files(path).items())}
+    return hashlib.sha256(tgz(name, contents)).hexdigest()

@@ -1,0 +1,167 @@
+"""The implementation of `diff --changed-since` for the charts of `chartgen.yaml`."""
+
+import gc
+import textwrap
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import nullcontext
+from dataclasses import replace
+from itertools import zip_longest
+from typing import Any
+
+from chartgen import diff as comparison
+from chartgen.cli.build_file import apply_flags, list_charts, open_revision, select_charts
+from chartgen.cli.chart_options import Choice, names_charts
+from chartgen.cli.exit_codes import FINDINGS, FINE
+from chartgen.cli.output import Output
+from chartgen.cli.target import report_fleet_targets
+from chartgen.compiler.selection import Selection
+from chartgen.diff import gate, groups, upgrade
+from chartgen.diff.difference import Difference
+from chartgen.diff.groups import ChartChange
+from chartgen.diff.state import State
+from chartgen.findings import Finding, Rejected, any_error
+from chartgen.project import BuildFile, fleet
+from chartgen.project.batch import Result
+from chartgen.project.build import Build
+from chartgen.project.changed import ChangedChart, find_changes
+from chartgen.project.file_source import Disk, ValuesFiles
+from chartgen.project.revision import Revision
+from chartgen.project.states import RevisionTargets, compile_state
+from chartgen.target import Candidate, Origin, Target
+from chartgen.values.inputs import Inputs
+from chartgen.values.user_text import visible
+
+# the columns "charts", "what happens" and "because of" wrap at these widths
+_COLUMN_WIDTHS = (32, 40, 40)
+
+
+def compare_charts(
+    build_file: BuildFile,
+    names: Sequence[str],
+    since: str,
+    fail_on: str,
+    format_details: Callable[[Difference], Any],
+    output: Output,
+) -> int:
+    """Compare the charts that a branch changes, print the result, and return the exit code."""
+    revision, warnings = open_revision(since)
+    current = list_charts(build_file)
+    changes = find_changes(current, revision)
+    if not changes.removed:
+        names_charts(build_file, Inputs(), Choice(changed_since=since))
+    selected = select_charts(current._replace(builds=(*current.builds, *changes.removed)), tuple(names))
+    selected_names = {build.name for build in selected.builds}
+
+    comparer = _Comparer(revision, groups.abbreviate(since), build_file.selection, changes.old_errors, format_details)
+    charts = [*comparer.compare_each([pair for pair in changes.changed if pair.new.name in selected_names])]
+    charts += [ChartChange(old.name, "removed", "loses-data") for old in changes.removed if old.name in selected_names]
+    findings = [*warnings, *current.findings, *comparer.list_errors()]
+    _print_charts(charts, findings, since, output)
+    report_fleet_targets(comparer.targets, output)
+
+    if any_error(current.findings) or any(chart.what == "wrong" for chart in charts):
+        return FINDINGS
+    if fail_on != "never" and any_error(findings):
+        return FINDINGS
+    fails = (gate.reaches_level(fail_on, chart.consequence, is_changed=chart.is_changed) for chart in charts)
+    return FINDINGS if any(fails) else FINE
+
+
+class _Comparer:
+    """A comparer of charts against a git revision. It keeps only what is printed, to limit memory use in a fleet."""
+
+    def __init__(
+        self,
+        revision: Revision,
+        since: str,
+        selection: Selection,
+        old_errors: Sequence[Finding],
+        format_details: Callable[[Difference], Any],
+    ) -> None:
+        self._revision, self._since, self._selection = revision, since, selection
+        self._old_errors, self._format_details = old_errors, format_details
+        self._files, self._old_files = ValuesFiles(Disk()), ValuesFiles(revision)
+        self._revision_targets = RevisionTargets(revision)
+        self._failures: list[Result] = []
+        self.targets: dict[str, Target] = {}
+
+    def compare_each(self, pairs: Sequence[ChangedChart]) -> Iterator[ChartChange]:
+        for pair in pairs:
+            yield self._compare(apply_flags(pair.new), pair.old)
+            # Jinja macros form reference cycles, and automatic garbage collection rarely runs
+            gc.collect(0)
+
+    def list_errors(self) -> list[Finding]:
+        """Return the errors on both sides so far, each once with the names of its charts."""
+        build_file_errors = [gate.report_old_error(error, self._since) for error in self._old_errors]
+        return [*build_file_errors, *fleet.merged_findings(self._failures)]
+
+    def _compare(self, build: Build, old: Build | None) -> ChartChange:
+        try:
+            new_state = compile_state(self._revision_targets.prepare_new(build, old), self._files, self._selection)
+        except Rejected as rejected:
+            self._failures.append(Result(build, gate.select_errors(rejected.diagnostics)))
+            return ChartChange(build.name, "wrong")
+        self.targets[build.name] = new_state.target
+        if old is None:
+            return ChartChange(build.name, "unknown" if self._old_errors else "new")
+        try:
+            old_state = self._compile_old(old, build)
+        except Rejected as rejected:
+            self._record_old_errors(build, gate.select_errors(rejected.diagnostics))
+            return ChartChange(build.name, "unknown")
+        changes = comparison.compared_objects(old_state, new_state, new_state.target)
+        difference = upgrade.decided(changes, old_state, new_state)
+        chart = groups.summarize(build.name, difference, groups.settings(new_state, old_state))
+        chart = chart._replace(details=self._format_details(difference))
+        return chart if old.name == build.name else chart._replace(what="new", is_changed=True, old_name=old.name)
+
+    def _compile_old(self, old: Build, new: Build) -> State:
+        """Compile a chart with the files of the revision. Raise `Rejected` if that fails even in lenient mode."""
+        # flags apply to both sides, but --consul must not hide the Consul version that the old chart is known to have
+        old = apply_flags(old)._replace(consul=old.consul, candidates=())
+        old = self._revision_targets.prepare_old(old, new)
+        flags = (candidate for candidate in new.candidates if candidate.origin is Origin.FLAG)
+        old = old.with_candidates(*(Candidate(Origin.DEFAULT, consul=flag.consul) for flag in flags))
+        paths = [path for path in (old.digests, *old.patches, old.baseline) if path]
+        old_paths = {path: None if self._revision.is_unversioned(path) else path for path in paths}
+        with self._revision.check_out(old_paths) if paths else nullcontext():
+            name = f"{old.name} at {self._since}"
+            state = compile_state(old._replace(strict=False), self._old_files, self._selection, name=name)
+        if not old.strict:
+            return state
+        mistakes = [finding for finding in state.findings if finding.weight == "harmful"]
+        self._record_old_errors(new, mistakes, gate.LENIENT_HINT)
+        return replace(state, flags=tuple(flag for flag in state.flags or () if flag != "--lenient"))
+
+    def _record_old_errors(self, build: Build, errors: Sequence[Finding], hint: str = "") -> None:
+        findings = (gate.report_old_error(error, self._since)._replace(hint=hint) for error in errors)
+        self._failures.append(Result(build, tuple(findings)))
+
+
+def _print_charts(charts: Sequence[ChartChange], findings: Sequence[Finding], since: str, output: Output) -> None:
+    if output.format == "json":
+        output.data(findings, charts=groups.data(charts))
+        return
+    output.warn(findings)
+    if output.format == "markdown":
+        output.write(groups.markdown(charts, findings, since))
+    elif charts:
+        details = [f"\n{first.name}\n{first.details}" for first, *_ in groups.grouped(charts) if first.details]
+        output.write(_format_table(charts) + "".join(details))
+    else:
+        output.write("No chart was compared.\n" if any_error(findings) else f"No chart has changed since {since}.\n")
+
+
+def _format_table(charts: Sequence[ChartChange]) -> str:
+    """Format a row for each group of charts, with long cells wrapped."""
+    lines: list[Sequence[str]] = []
+    for *cells, version in groups.rows(charts):
+        wrapped = [
+            textwrap.wrap(cell, width, break_long_words=False, break_on_hyphens=False)
+            for cell, width in zip(cells, _COLUMN_WIDTHS, strict=True)
+        ]
+        lines += zip_longest(*wrapped, [version], fillvalue="")
+    lines.insert(0, ("charts", "what happens", "because of", "version"))
+    widths = [max(map(len, column)) for column in zip(*lines, strict=True)]
+    return "".join(visible("  ".join(map(str.ljust, line, widths)).rstrip()) + "\n" for line in lines)

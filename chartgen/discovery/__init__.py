@@ -1,0 +1,1 @@
+"""Find Consul values in a repository, and tell them from other files."""

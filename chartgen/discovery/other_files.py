@@ -1,0 +1,124 @@
+"""Detection of inputs that are not Consul values: other charts' values, Kubernetes objects and encrypted files."""
+
+import shlex
+from collections.abc import Mapping, Sequence
+from pathlib import PurePath
+from typing import Any
+
+from chartgen import bundle, schema
+from chartgen.discovery import classify, gitops_sources
+from chartgen.findings import Finding, running_command
+from chartgen.findings.hints import run
+from chartgen.schema import removed
+from chartgen.values.source import Source
+
+# the keys of other charts and files (`schema/_other_charts.yaml`)
+_TABLE = bundle.table("other_charts")
+# keys that every chart has
+_COMMON = frozenset(("global", "nameOverride", "fullnameOverride"))
+# these commands read no chartgen.yaml and take no patches
+_EDITING_COMMANDS = ("fix", "migrate", "tidy")
+
+
+def summarized(found: Sequence[Finding], user: Mapping[str, Any], sources: Sequence[Source] = ()) -> list[Finding]:
+    """Replace schema findings that share a root cause with a finding about that cause.
+
+    For example, the values may belong to another chart or to a parent chart. Commands in hints include the file name if
+    there is only one file.
+    """
+    files = [source.name for source in sources if not source.name.startswith(("--", "<"))]
+    name = files[0] if len(files) == 1 else "FILE"
+    file = shlex.quote(name)
+    if (wrapped := _find_kustomization(user, name) or _find_non_values_file(user, name)) is not None:
+        return [wrapped]
+    if below := classify.of_data(user).below:
+        # in a file, the other keys belong to other charts; flags are all for this one
+        other_findings = [finding for finding in found if not files and finding.path and finding.path[0] not in below]
+        return [*(_report_parent_chart(key, user[key], user.get("global"), file) for key in below), *other_findings]
+    unknown_keys = [
+        str(finding.path[0]) for finding in found if finding.code == "unknown-key" and len(finding.path) == 1
+    ]
+    consul_keys = [key for key in user if key in _get_consul_keys() or removed.removed((key,))]
+    for key in unknown_keys:
+        below = user[key] if isinstance(user[key], Mapping) else {}
+        known_keys = [name for name in below if name in _get_consul_keys() | _COMMON]
+        chart = _identify_chart([name for name in below if name not in known_keys], known_keys)
+        if chart and not consul_keys and "consul" in key.lower():
+            return [_report_other_chart(*chart, below=(key,))]
+    chart = _identify_chart(unknown_keys, consul_keys)
+    if chart is None and len(unknown_keys) > 2 and classify.of_data(user, chosen=True).verdict == "other":
+        chart = ("another chart", unknown_keys)
+    return [_report_other_chart(*chart)] if chart else list(found)
+
+
+def _find_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
+    """Return the finding for a kustomization that was passed as a values file."""
+    if not user or user.keys() & _get_consul_keys() or not gitops_sources.is_kustomization(user, name):
+        return None
+    code = "object-as-values" if "kind" in user and "apiVersion" in user else "file-without-values"
+    path = ("helmCharts" if "helmCharts" in user else next(iter(user)),)
+    hint = gitops_sources.suggest_kustomization_values(user, name)
+    return Finding(code, "this is a kustomization, not a values file", path=path, hint=hint)
+
+
+def _find_non_values_file(user: Mapping[str, Any], name: str) -> Finding | None:
+    """Return the finding for another program's file, a Kubernetes object, or SOPS-encrypted values."""
+    file = shlex.quote(name)
+    kind = str(user.get("kind", ""))
+    if kind and "apiVersion" in user:
+        message, hint = f"this is a Kubernetes object ({kind}), not a values file", gitops_sources.hint(user, file)
+        return Finding("object-as-values", message, path=("kind",), found=kind, hint=hint)
+    if isinstance(user.get("sops"), Mapping) and "mac" in user["sops"]:
+        message, expected = "the values are encrypted with SOPS", "values that are not encrypted"
+        hint = running_command.piped(f"sops --decrypt {file}", file, "decrypt them first: ")
+        return Finding("encrypted-values", message, path=("sops",), expected=expected, hint=hint)
+    for key, row in _TABLE["contents"].items():
+        if key in user and not user.keys() & schema.defaults().keys():
+            message, hint = f"this is {row['what']}, not a values file", row["hint"]
+            if not hint:
+                hint = gitops_sources.helmfile_hint(user, file)
+            elif (command := running_command.name()) in _EDITING_COMMANDS:
+                directory = shlex.quote(PurePath(name).parent.as_posix())
+                hint = run(f"chartgen {command} {directory}", "pass values files, or the directory that has them: ")
+            return Finding("file-without-values", message, path=(key,), hint=hint)
+    return None
+
+
+def _get_consul_keys() -> set[str]:
+    return set(schema.defaults()) - _COMMON
+
+
+def _identify_chart(unknown_keys: Sequence[str], consul_keys: Sequence[str]) -> tuple[str, list[str]] | None:
+    """Return the chart that the unknown keys belong to and the matching keys, or None if that is unclear."""
+    keys_by_chart = {chart: [key for key in unknown_keys if key in keys] for chart, keys in _TABLE["charts"].items()}
+    chart = max(keys_by_chart, key=lambda chart: len(keys_by_chart[chart]))
+    keys = keys_by_chart[chart] + [key for key in unknown_keys if key in _TABLE["common"]]
+    if len(keys) <= max(1, len(consul_keys)):
+        return None
+    return (chart if keys_by_chart[chart] else "another chart", keys)
+
+
+def _report_other_chart(chart: str, keys: Sequence[str], below: tuple[str, ...] = ()) -> Finding:
+    message, found = f"these look like values for {chart}, not for HashiCorp's chart", ", ".join(keys[:6])
+    return Finding("values-of-another-chart", message, path=(*below, keys[0]), found=found + ", …" * (len(keys) > 6))
+
+
+def _report_parent_chart(key: str, values: Mapping[str, Any], parents_global: Any, file: str) -> Finding:
+    yq_expression = f'.["{key}"]'
+    if "enabled" in values:
+        # `enabled` is the parent chart's condition for the dependency
+        yq_expression = f"{yq_expression} | del(.enabled)"
+    if inherited := known_globals(parents_global):
+        # Helm passes globals to subcharts, and the parent's take precedence
+        yq_expression = (
+            f'({yq_expression}) * {{"global": {{{", ".join(f"{name}: .global.{name}" for name in inherited)}}}}}'
+        )
+    message, found = f"the values are below {key}, as in the values of a parent chart", ", ".join([*values][:6])
+    hint = running_command.piped(f"yq {shlex.quote(yq_expression)} {file}", file, "pass only that part: ")
+    return Finding("values-of-a-parent-chart", message, path=(key,), found=f"{found} below {key}", hint=hint)
+
+
+def known_globals(parents_global: Any) -> dict[str, Any]:
+    """Return the entries of a parent chart's `global` that the Consul chart also reads."""
+    global_values = parents_global if isinstance(parents_global, Mapping) else {}
+    return {key: value for key, value in global_values.items() if key in schema.defaults()["global"]}

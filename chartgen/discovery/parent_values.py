@@ -1,0 +1,107 @@
+"""Extraction of Consul values from a parent chart's values, where they are nested under a key such as `consul`."""
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path as File
+from typing import Any, TypeVar
+
+from chartgen import schema, values
+from chartgen.discovery import classify, other_files
+from chartgen.findings import Path
+from chartgen.values import tree
+from chartgen.values.inputs import Read
+from chartgen.values.source import Edit, Source
+
+T = TypeVar("T")
+
+
+def separated(given: Read) -> list[Read]:
+    """Split a parent chart's values into one set per Consul subchart, preserving source locations.
+
+    Other values are returned unchanged. Helm passes the parent's `global` to subcharts, so it is included and takes
+    precedence.
+    """
+    subchart_keys = keys(given.sources)
+    return [
+        given._replace(sources=_extract_subchart_sources(given.sources, key, subchart_keys)) for key in subchart_keys
+    ] or [given]
+
+
+def keys(sources: Sequence[Source]) -> tuple[str, ...]:
+    """Return the keys under which the Consul values are nested, or () if any file has them at the top level."""
+    subchart_keys: dict[str, None] = {}
+    for source in sources:
+        if source.edits or not source.data:
+            continue
+        if source.data.keys() <= schema.shape()["properties"].keys():
+            return ()
+        source_keys = classify.of_file(File(source.name), source.data).below
+        if not source_keys:
+            return ()
+        subchart_keys |= dict.fromkeys(source_keys)
+    return tuple(subchart_keys)
+
+
+def _extract_subchart_sources(sources: Sequence[Source], key: str, all_keys: Sequence[str]) -> tuple[Source, ...]:
+    other_keys = [other for other in all_keys if other != key]
+    subchart_sources = [_extract_subchart_source(source, key, other_keys) for source in sources]
+    return (
+        *subchart_sources,
+        *(_extract_subchart_source(source, "global", None) for source in sources if has_global(source.data)),
+    )
+
+
+def has_global(data: Mapping[str, Any]) -> bool:
+    """Return whether a parent chart's `global` has values that the Consul chart reads."""
+    return bool(other_files.known_globals(data.get("global")))
+
+
+def _extract_subchart_source(source: Source, key: str, other_keys: Sequence[str] | None) -> Source:
+    """Return a source with only the values under `key`, moved to the top level. The parent's `global` is not moved.
+
+    `other_keys` are the keys of other Consul subcharts, whose comments do not apply to this one. None omits all
+    comments.
+    """
+    old_prefix, section = (key,), source.data.get(key)
+    new_prefix = old_prefix if key == "global" else ()
+    data = classify.part(section) if isinstance(section, Mapping) else {}
+    if new_prefix:
+        data = {"global": other_files.known_globals(section)}
+
+    def moved(locations: Mapping[Path, T]) -> dict[Path, T]:
+        relocated = {
+            (*new_prefix, *path[1:]): location for path, location in locations.items() if path[:1] == old_prefix
+        }
+        return {
+            path: location
+            for path, location in relocated.items()
+            if path == new_prefix or tree.has(data, path[: len(new_prefix) + 1])
+        }
+
+    spans, value_spans = moved(source.spans), moved(source.value_spans)
+    own_lines = {span.line for span in (*spans.values(), *value_spans.values())}
+    other_lines = {line for other in other_keys or () for _, line in values.lines_of((other,), [source])}
+    return source._replace(
+        data=data,
+        spans=spans,
+        value_spans=value_spans,
+        edits=_rebase_edits(source.edits, old_prefix, new_prefix),
+        warnings=tuple(warning for warning in source.warnings if any(span.line in own_lines for span in warning.spans)),
+        lines=[
+            "" if number in other_lines else line
+            for number, line in enumerate(source.lines, 1)
+            if other_keys is not None
+        ],
+    )
+
+
+def _rebase_edits(edits: Sequence[Edit], old_prefix: Path, new_prefix: Path) -> tuple[Edit, ...]:
+    """Return a flag's assignments under `old_prefix`, moved to `new_prefix`."""
+    rebased: list[Edit] = []
+    for path, value in edits:
+        if path == (*old_prefix, "enabled"):
+            continue
+        if path == old_prefix and isinstance(value, Mapping):
+            rebased += [((*new_prefix, key), item) for key, item in classify.part(value).items()]
+        elif path[:1] == old_prefix and len(path) > 1:
+            rebased.append(((*new_prefix, *path[1:]), value))
+    return tuple(rebased)

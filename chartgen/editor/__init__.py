@@ -1,1 +1,0 @@
-"""Interactive tools: `explain`, values file rewriting, the language server and runbooks."""

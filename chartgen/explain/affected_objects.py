@@ -1,0 +1,69 @@
+"""Find the objects that a value affects by rendering the chart with alternative values."""
+
+from collections.abc import Iterator, Mapping
+from operator import itemgetter
+from typing import Any
+
+from chartgen import schema
+from chartgen.diff import probe_render
+from chartgen.explain.lookup import setting_at
+from chartgen.findings import Path
+from chartgen.schema import nodes
+from chartgen.target import Target
+from chartgen.values import tree
+
+TARGET = Target("RELEASE", "NAMESPACE")
+
+
+def reached(path: Path, effective: dict[str, Any]) -> list[tuple[str, str]]:
+    """Return (kind/name, file) for each object that the value at `path` affects.
+
+    This includes objects that a different value would add or remove. For a section, return the objects that read any of
+    its values. `effective` must be valid. The Helm release is named RELEASE.
+    """
+    before = probe_render.rendered(effective, TARGET)
+    if before is None:
+        return []
+    renders = [
+        probe_render.rendered(tree.replaced(effective, path, value), TARGET) for value in others(effective, path)
+    ]
+    charts = [chart for chart in renders if chart is not None]
+    affected = {key: versions[-1] for chart in charts for key, versions in before.different(chart).items()}
+    if not charts:
+        # a section has too many values to try each one
+        affected = {
+            key: candidate
+            for key, candidate in before.documents.items()
+            if any(read[: len(path)] == path for read in candidate.reads)
+        }
+    rows = [(f"{kind}/{name}", f"templates/{document.template}") for (_, kind, _, name), document in affected.items()]
+    return sorted(rows, key=itemgetter(1, 0))
+
+
+def others(effective: Mapping[str, Any], path: Path) -> Iterator[Any]:
+    """Yield a few alternative values for a setting, or none for a section that is in the defaults."""
+    value, setting = tree.at(effective, path), setting_at(path)
+    node = setting.schema if setting is not None else {}
+    if "properties" in node and "default" not in node:
+        if not tree.has(schema.defaults(), path):
+            # a section such as `pods.server`: its first setting shows what it is for
+            first = next(iter(node["properties"]))
+            yield from ({first: alternative} for alternative in others(effective, (*path, first)))
+        return
+    yield from [allowed for allowed in node.get("enum", ()) if allowed != value and allowed is not None][:3]
+    yield from [allowed for allowed in node.get("examples", ()) if allowed != value][:1]
+    yield from nodes.snippets(node)[:1]
+    kinds = node.get("type", ())
+    if isinstance(value, bool):
+        yield not value
+    elif isinstance(value, (int, float)):
+        yield value + 1
+    elif isinstance(value, str) and "enum" not in node:
+        yield f"{value}x"
+    elif isinstance(value, list) and value:
+        yield []
+    elif isinstance(value, list) and "string" in nodes.resolved(node.get("items", {})).get("type", ()):
+        yield ["x"]
+    elif value is None:
+        samples = {"string": "x", "integer": 1, "boolean": True, "object": {"x": "x"}, "array": ["x"]}
+        yield from (sample for kind, sample in samples.items() if kind in kinds)

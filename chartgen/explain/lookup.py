@@ -1,0 +1,78 @@
+"""Look up settings in the schema by name or path."""
+
+import json
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from chartgen import schema
+from chartgen.findings import Path
+from chartgen.schema.describe import enum_words
+from chartgen.schema.nodes import resolved
+
+
+@dataclass(frozen=True, slots=True)
+class Setting:
+    """A setting's dotted name, path, resolved schema and default.
+
+    For a setting inside list items, `path` is the path of the list.
+    """
+
+    name: str
+    path: Path
+    schema: Mapping[str, Any]
+    default: Any
+
+    @property
+    def keys(self) -> Mapping[str, Any]:
+        """The schemas of the setting's keys or, for a list, of its items' keys."""
+        items = self.schema.get("items")
+        inner = resolved(items) if isinstance(items, dict) else self.schema
+        properties: Mapping[str, Any] = inner.get("properties", {})
+        return properties
+
+
+def setting_named(name: str) -> Setting | None:
+    """Return the setting for a name such as `server.replicas` or `ingressGateways.gateways[].name`, or None."""
+    return _look_up(segments(name))
+
+
+def setting_at(path: Path) -> Setting | None:
+    """Return the setting at a values path, or None."""
+    return _look_up(["[]" if isinstance(key, int) else key for key in path])
+
+
+def _look_up(keys: Iterable[str]) -> Setting | None:
+    """Follow keys through the schema. A list's `[]` is optional: `gateways.name` means `gateways[].name`."""
+    node: Mapping[str, Any] = resolved(schema.document())
+    default: Any = schema.defaults()
+    path: Path = ()
+    name, in_list = "", False
+    for key in keys:
+        items = node.get("items")
+        if isinstance(items, dict) and key not in node.get("properties", {}):
+            node, default, name, in_list = resolved(items), None, f"{name}[]", True
+            if key == "[]":
+                continue
+        entry = node.get("properties", {}).get(key, node.get("additionalProperties"))
+        if key == "[]" or not isinstance(entry, dict):
+            return None
+        node = resolved(entry)
+        default = default.get(key) if isinstance(default, Mapping) else None
+        name = f"{name}.{key}" if name else key
+        path = path if in_list else (*path, key)
+    return Setting(name, path, node, default) if path else None
+
+
+def segments(name: str) -> list[str]:
+    """Split a name into keys, dropping list indexes: `a.b[0].c` becomes `a`, `b`, `[]`, `c`."""
+    return re.sub(r"\.?\[\d*\]", ".[]", name).split(".")
+
+
+def accepted_words(setting: Setting) -> list[str]:
+    """Return the allowed values of an enum or boolean setting, or an empty list for any other."""
+    if "enum" in setting.schema:
+        words = enum_words(setting.schema["enum"])
+        return [word if isinstance(word, str) else json.dumps(word) for word in words]
+    return ["true", "false"] if setting.schema.get("type") in ("boolean", ["boolean", "null"]) else []

@@ -1,0 +1,174 @@
+"""Trace an object in the chart, or one of its fields, to the values that produce it."""
+
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from chartgen import schema, values
+from chartgen.chart import install_time
+from chartgen.compiler.checks import Checked
+from chartgen.diff import probe_render
+from chartgen.explain import affected_objects
+from chartgen.findings import Finding, Path, Rejected, dotted
+from chartgen.manifests import origin
+from chartgen.render.document import Document, resolved
+from chartgen.secrets.redact import redact
+from chartgen.values import tree
+from chartgen.values.access_tracking import touches
+from chartgen.values.placeholders import Expression
+from chartgen.values.user_text import visible
+
+# an object as kubectl writes it: StatefulSet/consul-server
+OBJECT = re.compile(r"([A-Za-z]+)/([a-zA-Z0-9.-]+)")
+
+
+@dataclass(frozen=True, slots=True)
+class Origins:
+    """The (path, value, origin) of each value behind an object or one of its fields.
+
+    For an object, `values` holds the non-default values that its template reads, and `defaults` counts the others. For
+    a field, `values` holds those that affect it. `altered` holds (path, value, patch or flag) for each field that a
+    patch or flag changed.
+    """
+
+    name: str
+    file: str
+    field: str
+    values: tuple[tuple[Path, Any, str], ...]
+    defaults: int = 0
+    altered: tuple[tuple[Path, Any, str], ...] = ()
+
+
+def origins(what: str, field: str, checked: Checked) -> Origins:
+    """Trace an object such as `StatefulSet/consul-server`, or one of its fields such as `spec.replicas`.
+
+    Raise `Rejected` if the values have errors, or if the object or field does not exist.
+    """
+    chart, effective = checked.chart, checked.merged.effective
+    if chart is None:
+        raise Rejected(checked.findings)
+    removed = {removal.document: removal.mark for removal in chart.done.gone} if chart.done is not None else {}
+    document = _named(what, (*chart.documents, *removed), effective)
+    marks = (removed[document],) if document in removed else document.marks
+    redacted = redact(resolved(document.data, _format_expression))
+    altered = tuple((mark.path, tree.at(redacted, mark.path), mark.by) for mark in marks)
+    name, file = _format_title(document, effective), f"templates/{document.template}"
+    if not field:
+        rows = [_trace_value(path, checked) for path in sorted(document.reads)]
+        overridden = tuple(row for row in rows if row[2] != "default")
+        return Origins(name, file, "", overridden, len(rows) - len(overridden), altered)
+    # `spec.containers[0].image`
+    steps = re.findall(r"([^.\[\]]+)|\[(\d+)\]", field)
+    path = tuple(int(number) if number else name for name, number in steps)
+    value = tree.at(document.data, path)
+    if value is None:
+        raise Rejected([_report_unknown_field(field, document, path)])
+    if document.written:
+        span = origin.written_at(document.written, path)
+        written = (path, tree.at(redacted, path), f"{span.source}:{span.line}")
+        return Origins(name, file, field, (), altered=(written,))
+    altered = tuple(mark for mark in altered if touches(mark[0], path))
+    affecting = tuple(_trace_value(read, checked) for read in _find_affecting_values(document, path, effective))
+    return Origins(name, file, field, affecting, altered=altered)
+
+
+def _format_expression(expression: Expression) -> str:
+    return "{{ " + expression.text + " }}"
+
+
+def text(found: Origins) -> str:
+    """Format origins as a table."""
+    origins = (*found.values, *found.altered)
+    rows = [tuple(map(visible, (dotted(path), _abbreviate(value), set_by))) for path, value, set_by in origins]
+    path_width, value_width = (max((len(row[column]) for row in rows), default=0) for column in (0, 1))
+    lines = [f"{found.name}  {found.file}" + (f"  {found.field}" if found.field else ""), ""]
+    lines += [f"  {path:<{path_width}}  {value:<{value_width}}  {set_by}" for path, value, set_by in rows]
+    if found.field and not rows:
+        lines.append("  no value changes this field")
+    elif not found.field and (found.defaults or not rows):
+        lines.append(f"  {'and ' if rows else ''}{found.defaults} values with their defaults")
+    return "\n".join(lines) + "\n"
+
+
+def data(found: Origins) -> dict[str, Any]:
+    """Convert origins to data in the shape of schema/answers/explain.schema.json."""
+    return {
+        "kind": "object",
+        "object": found.name,
+        "file": found.file,
+        "field": found.field,
+        "values": [{"path": dotted(path), "value": value, "setBy": set_by} for path, value, set_by in found.values],
+        "defaults": found.defaults,
+        "altered": [{"path": dotted(path), "value": value, "by": set_by} for path, value, set_by in found.altered],
+    }
+
+
+def _format_title(document: Document, effective: Mapping[str, Any]) -> str:
+    """Return an object's kind and name, such as Service/RELEASE-consul-dns."""
+    names = install_time.named(effective, affected_objects.TARGET.release, affected_objects.TARGET.namespace)
+    return f"{document.kind}/{resolved(document.name, names)}"
+
+
+def _named(query: str, documents: Sequence[Document], effective: Mapping[str, Any]) -> Document:
+    """Return the object for a `Kind/name` query, in which the release prefix is optional."""
+    kind, _, name = query.partition("/")
+    same_kind = [document for document in documents if document.kind.lower() == kind.lower()]
+    by_title = {_format_title(document, effective): document for document in same_kind}
+    for suffix in (f"/{name}", f"-{name}", f"-{name.removeprefix('consul-')}"):
+        matches = [document for title, document in by_title.items() if title.endswith(suffix)]
+        if len(matches) == 1:
+            return matches[0]
+    kinds = ", ".join(sorted({document.kind for document in documents}))
+    hint = f"objects of this kind: {', '.join(by_title)}" if by_title else f"kinds in the chart: {kinds}"
+    message = f"with these values the chart has no object {query}"
+    raise Rejected([Finding("unknown-object", message, found=query, hint=hint)])
+
+
+def _report_unknown_field(field: str, document: Document, path: Path) -> Finding:
+    """Return the finding for an unknown field, with a hint about the content of its nearest parent."""
+    parent: Path = next(
+        (ancestor for ancestor in tree.upwards(path[:-1]) if tree.at(document.data, ancestor) is not None), ()
+    )
+    content = tree.at(document.data, parent)
+    keys = ", ".join(content) if isinstance(content, dict) else ""
+    if isinstance(content, list):
+        keys = f"{len(content)} items"
+    hint = f"{dotted(parent) or 'it'} has {keys}" if keys else ""
+    return Finding("unknown-field", f"the {document.kind} has no field {field}", found=field, hint=hint)
+
+
+def _find_affecting_values(document: Document, path: Path, effective: Mapping[str, Any]) -> Iterator[Path]:
+    """Yield the paths of the values that, when changed, alter the field or remove the object."""
+    before = probe_render.rendered(effective, affected_objects.TARGET, only=document.template)
+    if before is None:
+        return
+    key = probe_render.installed(document, before.answer)
+    for read in sorted(document.reads):
+        for alternative in affected_objects.others(effective, read):
+            after = probe_render.rendered(
+                tree.replaced(effective, read, alternative), affected_objects.TARGET, only=document.template
+            )
+            # with other objects only, the name changes
+            versions = before.different(after).get(key, ()) if after is not None else ()
+            if (versions and after is not None and not after.documents) or (
+                len(versions) == 2 and tree.at(versions[0].data, path) != tree.at(versions[1].data, path)
+            ):
+                yield read
+                break
+
+
+def _trace_value(path: Path, checked: Checked) -> tuple[Path, Any, str]:
+    """Return (path, redacted value, origin). A partly overridden default takes the origin of an override."""
+    value, sources = tree.at(checked.merged.effective, path), checked.merged.sources
+    set_by = values.set_by(path, sources)
+    if set_by == "default" and value != tree.at(schema.defaults(), path):
+        for span in values.spans_of(path, sources, exact=True):
+            set_by = f"{span.source}:{span.line}"
+    return path, redact(value, path), set_by
+
+
+def _abbreviate(value: Any) -> str:
+    text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
+    return text if len(text) <= 60 else text[:57] + "..."

@@ -1,0 +1,67 @@
+"""Create advice for a running installation from the rows of `schema/_consul_changes.yaml`."""
+
+import shlex
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+from string import Template
+from typing import Any
+
+from chartgen import bundle
+from chartgen.impact.servers import Servers
+from chartgen.impact.steps import Advice, Step, parse_step
+
+_TOKEN = 'env CONSUL_HTTP_TOKEN="$CONSUL_HTTP_TOKEN"'
+_SAVE_SNAPSHOT = "sh -c 'consul snapshot save /tmp/backup.snap >&2 && cat /tmp/backup.snap' > backup.snap"
+
+
+def create_advice(name: str, running: Servers | None = None, /, **words: object) -> Advice:
+    """Create advice from the named row, with commands for the running servers and `words` substituted for `$name`."""
+    row = bundle.table("consul_changes")["advice"][name]
+    reason = Template(row["reason"]).substitute(words)
+    steps = create_steps(row["steps"], running, **words)
+    return Advice(row["consequence"], row["about"], reason, steps, row["source"], row.get("words", ""))
+
+
+def create_steps(rows: Iterable[Any], running: Servers | None, /, **words: object) -> tuple[Step, ...]:
+    """Create the steps that apply to the running installation."""
+    features = running.features if running is not None else frozenset()
+    all_words = {**(_describe_servers(running) if running is not None else {}), **words}
+    return tuple(_mention_token(parse_step(row, all_words)) for row in _select_rows(rows, features))
+
+
+def can_use_runbook(name: str, features: frozenset[str]) -> bool:
+    """Return whether a runbook supports an installation with these features."""
+    return features.isdisjoint(bundle.table("consul_changes")["runbook_exclusions"][name])
+
+
+def _select_rows(rows: Iterable[Any], features: frozenset[str]) -> Iterator[Any]:
+    for row in rows:
+        options: Mapping[str, Any] = {} if isinstance(row, str) else row
+        if "runbook" in options and not can_use_runbook(options["runbook"], features):
+            yield from row["otherwise"]
+        elif "only" not in options or options["only"] in features:
+            yield row
+
+
+def _describe_servers(running: Servers) -> dict[str, object]:
+    """Return the template variables for the commands in the table."""
+    placeholders = running.placeholders
+    name = shlex.quote(placeholders.format_name(running.name))
+    in_namespace = f"--namespace {shlex.quote(placeholders.format_namespace(running.namespace))}"
+    on_server = f"kubectl exec {name}-0 {in_namespace} --container consul --"
+    if "acls" in running.features:
+        on_server += f" {_TOKEN}"
+    return {
+        "statefulset": name,
+        "pvc": shlex.quote(placeholders.format_name(running.claims)),
+        "in_namespace": in_namespace,
+        "ordinals": " ".join(map(str, reversed(range(running.replicas)))),
+        "consul": f"{on_server} consul",
+        "save_snapshot": f"{on_server} {_SAVE_SNAPSHOT}",
+    }
+
+
+def _mention_token(step: Step) -> Step:
+    if not any(_TOKEN in command for command in step.commands):
+        return step
+    return replace(step, text=f"{step.text.removesuffix(':')} (with a management token in CONSUL_HTTP_TOKEN):")

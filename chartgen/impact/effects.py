@@ -1,0 +1,234 @@
+"""Predict what Kubernetes and Helm do when an upgrade changes an object.
+
+The messages are in `schema/_effects.yaml`. Immutable fields are handled in `immutable`.
+"""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from difflib import get_close_matches
+from typing import Any, Literal
+
+from chartgen.impact import consul, immutable
+from chartgen.impact.consequences import CONSEQUENCES, Consequence, Effect, effect, gravest, worst_first
+from chartgen.impact.normalize import parts
+from chartgen.impact.object_diff import Change
+from chartgen.impact.workloads import CONFIGURATION, WORKLOADS, WorkloadIndex, effect_of_configuration, effects_on_pods
+from chartgen.kubernetes.accessors import part
+
+Bump = Literal["major", "minor", "patch"]
+# consequences that no upgrade should have
+HARMFUL = ("refused", "loses-data")
+# kinds whose objects contain data, which is deleted with them
+_WITH_DATA = ("CustomResourceDefinition", "PersistentVolumeClaim", "Namespace")
+# by default, Helm deletes a hook before it creates the next one
+_BEFORE_CREATION = "before-hook-creation"
+
+
+@dataclass(frozen=True, slots=True)
+class Impact:
+    """A change and its effects: at least one, most severe first."""
+
+    change: Change
+    effects: tuple[Effect, ...]
+
+    @property
+    def consequence(self) -> Consequence:
+        return self.effects[0].consequence
+
+    @property
+    def sentence(self) -> str:
+        """The reasons of all effects, joined into one sentence."""
+        return "; ".join(effect.reason for effect in self.effects if effect.reason)
+
+
+def impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
+    """Pair each change with its effects."""
+    index = WorkloadIndex(changes)
+    sorted_effects = ((change, worst_first(_find_effects(change, changes, index))) for change in changes)
+    return tuple(Impact(change, tuple(effects) or (Effect("nothing", ""),)) for change, effects in sorted_effects)
+
+
+def consequence(changes: Sequence[Change]) -> Consequence:
+    """Return the most severe consequence for Kubernetes and Consul, or "nothing" if there are no changes."""
+    return gravest((*consul.advice(changes), *impacts(changes)))
+
+
+def bump(changes: Sequence[Change]) -> Bump | None:
+    """Return which part of a chart's version has to increase.
+
+    - major: the upgrade is rejected or harmful, needs an operator, or cannot be rolled back
+    - minor: objects are added or removed, and no data is lost in either direction
+    - patch: the API server stores something different
+    - None: the API server stores the same
+    """
+    if _explain_major(changes):
+        return "major"
+    if any(change.what != "changed" for change in changes):
+        return "minor"
+    return "patch" if any(change.weight != "stored" for change in changes) else None
+
+
+def reason(changes: Sequence[Change]) -> str:
+    """Return why `bump` chooses major or minor, in a few words; empty for a patch."""
+    counts = Counter(change.what for change in changes)
+    objects = " and ".join(f"{what} ({counts[what]})" for what in ("added", "removed") if counts[what])
+    return _explain_major(changes) or (objects and f"objects {objects}")
+
+
+def _explain_major(changes: Sequence[Change]) -> str:
+    """Return the most severe reason why an upgrade is unsafe to apply and roll back unattended, or "" if it is safe."""
+    reasons = [
+        (effect.consequence, f"{impact.change.title}: {effect.reason}")
+        for impact in impacts(changes)
+        for effect in impact.effects
+        if effect.consequence in HARMFUL or effect.needs_operator
+    ]
+    reasons += [
+        (advice.consequence, f"{advice.about}: {advice.words or advice.reason}")
+        for advice in consul.advice(changes)
+        if advice.consequence != "nothing"
+    ]
+    return next((text for severity in CONSEQUENCES for consequence, text in reasons if consequence == severity), "")
+
+
+def _find_effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
+    """Yield the effects of one of the changes, unsorted."""
+    if change.what == "added":
+        yield Effect("nothing", "created; running objects are not affected")
+        yield from _find_lossy_rollback(change, changes)
+    elif change.what == "removed":
+        yield _removed(change, changes)
+    elif change.weight == "stored":
+        yield Effect("nothing", "the API server stores the same object")
+    elif is_hook(change.old) or is_hook(change.new):
+        yield _predict_hook_effect(change)
+    elif change.kind == "Job" and _has_hook(change, "cleanup"):
+        yield effect("job-runs-again" if _has_hook(change, "removal") else "job-may-run-again", change)
+    elif rejections := immutable.refused(change):
+        yield from rejections
+    else:
+        yield from _find_accepted_effects(change, index)
+        yield from immutable.find_rejected_rollbacks(change)
+
+
+def _find_lossy_rollback(added: Change, changes: Sequence[Change]) -> Iterator[Effect]:
+    """Yield an effect if a rollback, which deletes an added object, loses data. A first installation has no rollback."""
+    removal = _removed(replace(added, what="removed", old=added.new, new=None), ())
+    if removal.consequence == "loses-data" and not _is_first_installation(changes):
+        yield effect("rollback-loses-data", added, reason=removal.reason)
+
+
+def _is_first_installation(changes: Sequence[Change]) -> bool:
+    if any(change.what != "added" for change in changes):
+        return False
+    # a comparison with manifests omits the hooks
+    added = sum(not is_hook(change.new) for change in changes)
+    return added == sum(not is_hook(data) for data in changes[0].new_objects)
+
+
+def _find_accepted_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
+    """Yield the effects of a change that the API server accepts."""
+    if change.kind in WORKLOADS:
+        yield from effects_on_pods(change, index)
+    elif change.kind in CONFIGURATION:
+        yield effect_of_configuration(change, index)
+    else:
+        yield from _find_update_effects(change)
+
+
+def _find_update_effects(change: Change) -> Iterator[Effect]:
+    """Yield the effects of updating an object that is neither a workload nor a ConfigMap or Secret."""
+    if change.kind == "CustomResourceDefinition":
+        versions = [parts(part(data, "spec"), "versions") for data in (change.old, change.new)]
+        old, new = ({str(entry.get("name")) for entry in entries if entry.get("served")} for entries in versions)
+        for version in sorted(old - new):
+            yield effect("version-not-served", change, ("spec", "versions"), version=version)
+    takes_effect = False
+    for field in change.fields:
+        if field.weight == "stored":
+            continue
+        if not immutable.keeps(change, field):
+            takes_effect = True
+            continue
+        yield effect("service-keeps", change, field.path, field=field.path[-1], old=field.old)
+    if takes_effect:
+        only_format = "" if change.weight == "meaning" else "; only the formatting differs"
+        yield Effect("reloads", f"takes effect immediately{only_format}")
+
+
+def _removed(change: Change, changes: Sequence[Change]) -> Effect:
+    """Return the effect of removing an object."""
+    if part(part(change.old, "metadata"), "annotations").get("helm.sh/resource-policy") == "keep":
+        return effect("removed-kept", change)
+    if is_hook(change.old):
+        return effect("removed-hook", change)
+    spec = part(change.old, "spec")
+    if change.kind in _WITH_DATA:
+        return effect(f"removed-{change.kind}", change, objects=part(spec, "names").get("plural", "objects"))
+    successor = _find_successor(change, changes) if change.kind in WORKLOADS else ""
+    if change.kind == "StatefulSet" and spec.get("volumeClaimTemplates"):
+        if part(spec, "persistentVolumeClaimRetentionPolicy").get("whenDeleted") == "Delete":
+            return effect("volumes-deleted", change)
+        instead = f", and {successor} starts with empty volumes" if successor else ""
+        return effect("volumes-unused", change, instead=instead)
+    if change.kind in WORKLOADS:
+        return Effect("restarts", f"its pods stop, and {successor or 'nothing'} replaces them")
+    return Effect("reloads", "deleted")
+
+
+def _find_successor(removed: Change, changes: Sequence[Change]) -> str:
+    """Return the title of the added workload that is a removed one under a new name; empty if there is none."""
+
+    def get_component(data: Mapping[str, Any] | None) -> Any:
+        return part(part(data, "metadata"), "labels").get("component")
+
+    candidates = [
+        change
+        for change in changes
+        if change.what == "added"
+        and change.kind == removed.kind
+        and get_component(change.new) == get_component(removed.old)
+    ]
+    # gateways share a component, so the most similar name decides
+    return next(iter(get_close_matches(removed.title, [change.title for change in candidates], n=1, cutoff=0)), "")
+
+
+def is_hook(data: Mapping[str, Any] | None) -> bool:
+    return bool(part(part(data, "metadata"), "annotations").get("helm.sh/hook"))
+
+
+def _get_delete_policies(data: Mapping[str, Any] | None) -> set[str]:
+    """Return the deletion policies of a hook."""
+    policies = part(part(data, "metadata"), "annotations").get("helm.sh/hook-delete-policy")
+    return {policy.strip() for policy in str(policies).split(",")} if policies else {_BEFORE_CREATION}
+
+
+def _predict_hook_effect(change: Change) -> Effect:
+    """Return the effect on an object that is a hook before the upgrade, after it, or both."""
+    is_deleted_first = _BEFORE_CREATION in _get_delete_policies(change.new)
+    if is_hook(change.old) and is_hook(change.new):
+        is_pvc = change.kind == "PersistentVolumeClaim" and is_deleted_first
+        return effect("hook-claim-again" if is_pvc else "hook-again", change)
+    if is_hook(change.new):
+        return effect("becomes-hook" if is_deleted_first else "becomes-lasting-hook", change)
+    if "hook-succeeded" in _get_delete_policies(change.old):
+        return effect("was-deleted", change)
+    if change.kind == "Job":
+        return effect("was-job", change)
+    release = part(part(change.new, "metadata"), "labels").get("release", "RELEASE")
+    namespace = change.namespace or "NAMESPACE"
+    if (target := change.placeholders.target) is not None:
+        release, namespace = target.printed_release, target.printed_namespace
+    owner = f"meta.helm.sh/release-name={release} meta.helm.sh/release-namespace={namespace}"
+    label = change.kubectl("label", "app.kubernetes.io/managed-by=Helm")
+    return effect("was-hook", change, annotate=change.kubectl("annotate", owner), label=label)
+
+
+def _has_hook(change: Change, suffix: str) -> bool:
+    """Return whether the new chart has a hook named NAME-`suffix` for a Job.
+
+    A `cleanup` hook deletes the Job after the upgrade, and a `removal` hook deletes it before.
+    """
+    hooks = (data for data in change.new_objects if data.get("kind") == "Job" and is_hook(data))
+    return any(part(hook, "metadata").get("name") == f"{change.name}-{suffix}" for hook in hooks)

@@ -1,0 +1,192 @@
+"""Advice for gossip encryption, TLS and ACLs, which a running cluster can only change one level at a time.
+
+Level 0 is "disabled". The levels and the steps between them are in `schema/_consul_changes.yaml`.
+"""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from itertools import pairwise, product
+from typing import Any
+
+from chartgen import bundle
+from chartgen.impact.advice_table import can_use_runbook, create_advice, create_steps
+from chartgen.impact.servers import Agents, Servers
+from chartgen.impact.steps import Advice, Step, ValueEdit
+from chartgen.kubernetes.accessors import part
+from chartgen.values import tree
+
+
+@dataclass(frozen=True, slots=True)
+class Encryption:
+    """Whether agents can decrypt messages, whether they send encrypted messages, and whether they reject plain ones."""
+
+    decrypts: bool
+    encrypts: bool
+    rejects_plain: bool
+
+    @property
+    def level(self) -> int:
+        return self.decrypts + self.encrypts + self.rejects_plain
+
+    def can_read(self, sender: "Encryption") -> bool:
+        return self.decrypts if sender.encrypts else not self.rejects_plain
+
+
+def check_gossip(old: Servers, new: Servers) -> Iterator[Advice]:
+    """Report a change of the gossip encryption level or key."""
+    yield from _check_encryption("gossip-encryption", old, new, _read_gossip)
+    old_key, new_key = (side.agents[0].gossip_key for side in (old, new))
+    if old_key and new_key and old_key != new_key:
+        yield create_advice("gossip-key", old)
+
+
+def check_tls(old: Servers, new: Servers) -> Iterator[Advice]:
+    """Report a change of the TLS level or of the CA."""
+    yield from _check_encryption("tls", old, new, _read_tls)
+    if old.authority and new.authority and old.authority != new.authority:
+        yield create_advice("certificate-authority", old)
+
+
+def check_acls(old: Servers, new: Servers) -> Iterator[Advice]:
+    """Report a change of the ACL level or of the default for calls without an intention."""
+    first, last = _read_acl_level(old), _read_acl_level(new)
+    if first != last:
+        yield _Migration("acls", old, new).advise(first, last, is_safe=abs(first - last) == 1)
+    # the step to level 2 has the same warning
+    if "mesh" in old.features and _has_default_deny(new) and not _has_default_deny(old) and not first < last == 2:
+        yield create_advice("intentions-deny", old)
+
+
+def _read_gossip(agents: Agents, _: Servers) -> Encryption:
+    has_key = bool(agents.gossip_key)
+    encrypts, rejects_plain = (
+        has_key and agents.configuration.get(f"encrypt_verify_{direction}") is not False
+        for direction in ("outgoing", "incoming")
+    )
+    return Encryption(has_key, encrypts, rejects_plain)
+
+
+def _read_tls(agents: Agents, servers: Servers) -> Encryption:
+    has_ca = bool(agents.rpc_tls.get("ca_file") or part(agents.configuration, "auto_encrypt"))
+    encrypts = has_ca and bool(agents.rpc_tls.get("verify_outgoing"))
+    # only servers accept RPC connections, so a client agent that uses TLS is as strict as they are
+    incoming = servers.agents[0].rpc_tls
+    is_strict = has_ca and bool(incoming.get("verify_incoming") or incoming.get("verify_incoming_rpc"))
+    return Encryption(has_ca, encrypts, is_strict and (encrypts or agents.role == "server"))
+
+
+def _read_acl_level(servers: Servers) -> int:
+    """Return 0 without ACLs, 1 if the default policy is `allow`, and 2 if it is `deny`."""
+    acl = part(servers.configuration, "acl")
+    if not acl.get("enabled"):
+        return 0
+    return 1 if acl.get("default_policy", "allow") == "allow" else 2
+
+
+def _has_default_deny(servers: Servers) -> bool:
+    policy = servers.configuration.get("default_intention_policy")
+    return bool(policy == "deny") if policy else _read_acl_level(servers) == 2
+
+
+def _check_encryption(
+    name: str, old: Servers, new: Servers, read: Callable[[Agents, Servers], Encryption]
+) -> Iterator[Advice]:
+    before, after = ([read(agents, side) for agents in side.agents] for side in (old, new))
+    if {*before} == {*after}:
+        return
+    migration = _Migration(name, old, new)
+    if not new.is_only_agent and not _can_communicate(after, after):
+        yield create_advice("agents-disagree", feature=migration.row["about"])
+        return
+    first, last = max(product(before, after), key=lambda pair: abs(pair[0].level - pair[1].level))
+    if first.level != last.level:
+        yield migration.advise(first.level, last.level, is_safe=old.is_only_agent or _can_communicate(before, after))
+
+
+def _can_communicate(group: list[Encryption], other_group: list[Encryption]) -> bool:
+    return all(agent.can_read(peer) and peer.can_read(agent) for agent, peer in product(group, other_group))
+
+
+class _Migration:
+    """The steps from the running level of a feature to the requested one."""
+
+    def __init__(self, name: str, old: Servers, new: Servers) -> None:
+        self.row: Mapping[str, Any] = bundle.table("consul_changes")["migrations"][name]
+        self.old, self.new = old, new
+        # the extraConfig of each kind of agent, as the steps so far leave it
+        self.configs = {agents.role: agents.extra_config for agents in old.agents if agents.role in self.row["agents"]}
+
+    def advise(self, first: int, last: int, *, is_safe: bool) -> Advice:
+        """Return the steps between two levels: one upgrade if that is safe, otherwise one for each level."""
+        row, direction = self.row, 1 if last > first else -1
+        levels = range(first, last + direction, direction)
+        if is_safe:
+            moves = self._find_moves(first, last)
+            reason = moves[0]["effect"] if len(moves) == 1 else row["single_server"]
+            steps = self._create_upgrade(first, last, is_last=True)
+            words = moves[-1].get("words", "needs an operator")
+            return Advice("restarts", row["about"], reason, steps, row["source"], words)
+        steps = self._delegate_to_runbook(first, last) or tuple(
+            step for start, end in pairwise(levels) for step in self._create_upgrade(start, end, is_last=end == last)
+        )
+        reason = row["reason"]["up" if last > first else "down"]
+        return Advice("loses-data", row["about"], reason, steps, row["source"], row["words"])
+
+    def _find_moves(self, start: int, end: int) -> list[Mapping[str, Any]]:
+        return list(self.row["up"][start:end] if start < end else reversed(self.row["down"][end:start]))
+
+    def _delegate_to_runbook(self, first: int, last: int) -> tuple[Step, ...]:
+        """Return the step that refers to the runbook; no steps if no runbook covers this migration."""
+        runbook = self.row.get("runbook")
+        if runbook is None or (first, last) != (0, len(self.row["up"])):
+            return ()
+        # a runbook neither removes nor adds options that users keep in extraConfig
+        options = (*self.row["switch_options"], *self.row["options"])
+        configs = (agents.extra_config for agents in (*self.old.agents, *self.new.agents))
+        if any(_get_option(config, option) is not None for config in configs for option in options):
+            return ()
+        if not can_use_runbook(runbook["runbook"], self.old.features | self.new.features):
+            return ()
+        return create_steps([{**runbook, "copy": self.row["switch"]}], self.old)
+
+    def _create_upgrade(self, start: int, end: int, *, is_last: bool) -> tuple[Step, ...]:
+        """Return the step for one upgrade, between the steps that prepare it and follow it."""
+        moves = self._find_moves(start, end)
+        before, after = (
+            create_steps([row for move in moves for row in move.get(when, ())], self.old)
+            for when in ("before", "after")
+        )
+        text = moves[0]["text"] if len(moves) == 1 else "Upgrade with these changes:"
+        edits = (*(self._copy_switch() if 0 in (start, end) else ()), *self._reach_level(end, is_last=is_last))
+        return (*before, Step(text, edits=edits), *after)
+
+    def _copy_switch(self) -> Iterator[ValueEdit]:
+        """Yield the edits that enable or disable the feature in the way that the new values do."""
+        yield from (ValueEdit("copy", key) for key in self.row["switch"])
+        for (role, config), option in product(self.configs.items(), self.row["switch_options"]):
+            if _get_option(config, option) != _get_option(self._get_new_config(role), option):
+                yield ValueEdit("copy", f"{role}.extraConfig.{option}")
+
+    def _reach_level(self, level: int, *, is_last: bool) -> Iterator[ValueEdit]:
+        """Yield the edits that select a level. For the last level, they follow the new values."""
+        intermediate = self.row["intermediate"]
+        if not is_last:
+            yield from (ValueEdit("set", key, value) for key, value in intermediate[level - 1]["values"].items())
+        else:
+            yield from (ValueEdit("copy", key) for key in intermediate[0]["values"])
+        for role, option in product(self.configs, self.row["options"]):
+            if is_last:
+                value = _get_option(self._get_new_config(role), option)
+            else:
+                value = intermediate[level - 1]["options"].get(option)
+            if value != _get_option(self.configs[role], option):
+                self.configs[role] = tree.replaced(self.configs[role], tuple(option.split(".")), value)
+                yield ValueEdit("remove" if value is None else "set", f"{role}.extraConfig.{option}", value)
+
+    def _get_new_config(self, role: str) -> Mapping[str, Any]:
+        """Return the new extraConfig for a role. Client agents that the new values remove follow the servers."""
+        return next((agents for agents in self.new.agents if agents.role == role), self.new.agents[0]).extra_config
+
+
+def _get_option(config: Mapping[str, Any], option: str) -> Any:
+    return tree.at(config, option.split("."))

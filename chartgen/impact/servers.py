@@ -1,0 +1,179 @@
+"""Read the configuration of a Consul cluster from the objects of its servers, clients and injector."""
+
+import json
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from chartgen import values
+from chartgen.impact.normalize import parts
+from chartgen.kubernetes.accessors import mapped, part
+from chartgen.kubernetes.pod_template import pod_spec
+from chartgen.schema import consul_versions
+from chartgen.target.inputs import parse_consul_version
+from chartgen.target.placeholders import Placeholders
+from chartgen.values import tree
+
+Objects = Sequence[Mapping[str, Any]]
+# a flag on the command line of the injector
+_FLAG = re.compile(r"-([a-z0-9-]+)=([^\s\\]*)")
+# an option on the command line of a client agent, with its enclosing blocks, such as `tls { defaults { verify_outgoing
+# = true }}`
+_HCL = re.compile(r"""-hcl='((?:\w+ \{ )*\w+) = (true|false|"[^"'\\]*")[ }]*'""")
+# the injector flags that determine the Consul namespace or partition of services
+NAMESPACE_FLAGS = (
+    "consul-destination-namespace", "enable-k8s-namespace-mirroring", "k8s-namespace-mirroring-prefix",
+    "enable-namespaces", "partition",
+)  # fmt: skip
+
+
+class Agents(NamedTuple):
+    """The configuration of the servers or the client agents. `extra_config` is the part from `ROLE.extraConfig`."""
+
+    role: str
+    configuration: Mapping[str, Any]
+    extra_config: Mapping[str, Any]
+    gossip_key: str
+
+    @property
+    def rpc_tls(self) -> Mapping[str, Any]:
+        """The TLS options for RPC between agents. Before Consul 1.12, they were outside `tls`."""
+        tls = part(self.configuration, "tls")
+        return {**self.configuration, **part(tls, "defaults"), **part(tls, "internal_rpc")}
+
+
+class Servers(NamedTuple):
+    """The Consul servers of a Helm release. `agents` holds the servers, followed by the client agents if there are any.
+
+    `claims` is the name of their PVCs without the ordinal. `features` are the facts about the installation that
+    determine which steps and runbooks apply.
+    """
+
+    name: str
+    namespace: str
+    replicas: int
+    image: str
+    authority: str
+    storage: str
+    storage_class: str
+    claims: str
+    agents: tuple[Agents, ...]
+    features: frozenset[str]
+    placeholders: Placeholders = Placeholders()
+
+    @property
+    def configuration(self) -> Mapping[str, Any]:
+        return self.agents[0].configuration
+
+    @property
+    def is_only_agent(self) -> bool:
+        """Whether a single server is the whole cluster, so that old and new agents never run side by side."""
+        return self.replicas <= 1 and self.features.isdisjoint({"clients", "federation"})
+
+
+def servers(objects: Objects) -> Servers | None:
+    """Return the Consul servers among the objects, or None if there are none."""
+    workloads = {
+        "server": _find_workload(objects, "StatefulSet", "server"),
+        "client": _find_workload(objects, "DaemonSet", "client"),
+    }
+    data = workloads["server"]
+    if data is None:
+        return None
+    spec, pod = part(data, "spec"), pod_spec(data)
+    pvc_template: Mapping[str, Any] = next(iter(parts(spec, "volumeClaimTemplates")), {})
+    name = str(part(data, "metadata").get("name"))
+    volumes = [volume for volume in parts(pod, "volumes") if volume.get("name") == "consul-ca-cert"]
+    authority = (volumes[0].get("secret") or volumes[0].get("emptyDir")) if volumes else ""
+    replicas = spec.get("replicas")
+    agents = tuple(
+        _read_agents(role, workload, objects) for role, workload in workloads.items() if workload is not None
+    )
+    return Servers(
+        name=name,
+        namespace=str(part(data, "metadata").get("namespace") or ""),
+        replicas=replicas if isinstance(replicas, int) else 1,
+        image=str(_agent(pod).get("image", "")),
+        authority=json.dumps(authority, sort_keys=True) if authority else "",
+        storage=str(tree.at(pvc_template, ("spec", "resources", "requests", "storage")) or ""),
+        storage_class=str(part(pvc_template, "spec").get("storageClassName") or ""),
+        claims=f"{part(pvc_template, 'metadata').get('name')}-{name}",
+        agents=agents,
+        features=_find_features(data, agents, objects),
+    )
+
+
+def _find_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], objects: Objects) -> frozenset[str]:
+    pod, configuration = pod_spec(statefulset), agents[0].configuration
+    annotations = mapped(tree.at(statefulset, ("spec", "template", "metadata", "annotations")))
+    secrets = {str(volume.get("name")): part(volume, "secret").get("secretName") for volume in parts(pod, "volumes")}
+    version = parse_consul_version(str(_agent(pod).get("image", "")))
+    features = {
+        "acls": part(configuration, "acl").get("enabled"),
+        "clients": len(agents) > 1,
+        "federation": part(configuration, "connect").get("enable_mesh_gateway_wan_federation"),
+        "inline-gossip-key": configuration.get("encrypt"),
+        "mesh": _find_workload(objects, "Deployment", "connect-injector"),
+        # chartgen builds no charts for it
+        "other-version": version and consul_versions.of_version(version) is None,
+        "own-server-certificate": secrets.get("consul-server-cert")
+        not in (None, f"{part(statefulset, 'metadata').get('name')}-cert"),
+        "vault": "vault.hashicorp.com/agent-inject" in annotations,
+    }
+    return frozenset(name for name, is_present in features.items() if is_present)
+
+
+def namespace_flags(objects: Objects) -> dict[str, str] | None:
+    """Return the injector's namespace and partition flags, or None if there is no injector."""
+    data = _find_workload(objects, "Deployment", "connect-injector")
+    if data is None:
+        return None
+    containers = parts(pod_spec(data), "containers")
+    text = json.dumps([[container.get("command"), container.get("args")] for container in containers])
+    flags = dict(_FLAG.findall(text.replace("\\n", "\n")))
+    return {name: flags[name].strip('",') for name in NAMESPACE_FLAGS if name in flags}
+
+
+def _find_workload(objects: Objects, kind: str, component: str) -> Mapping[str, Any] | None:
+    for data in objects:
+        if data.get("kind") == kind and part(part(data, "metadata"), "labels").get("component") == component:
+            return data
+    return None
+
+
+def _agent(pod: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the container that runs Consul, or an empty map."""
+    return next((container for container in parts(pod, "containers") if "consul" in str(container.get("name"))), {})
+
+
+def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Agents:
+    """Read the configuration of a workload's agents: files in ConfigMaps, overridden by command-line options."""
+    pod = pod_spec(workload)
+    agent = _agent(pod)
+    config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
+    files_by_config_map = {str(part(data, "metadata").get("name")): part(data, "data") for data in config_maps}
+    configuration: dict[str, Any] = {}
+    extra_config: Mapping[str, Any] = {}
+    volumes = [part(volume, "configMap") for volume in parts(pod, "volumes") if "configMap" in volume]
+    config_map_names = [str(volume.get("name")) for volume in volumes]
+    # Consul reads the users' extra configuration last
+    for name in sorted(config_map_names, key=lambda name: "extra" in name):
+        for file in sorted(files_by_config_map.get(name, {})):
+            options = _parse_json_object(files_by_config_map[name][file])
+            configuration = values.effective(options, configuration)
+            if file == "extra-from-values.json":
+                extra_config = options
+    for key, value in _HCL.findall(" ".join(map(str, agent.get("command") or ()))):
+        configuration = tree.replaced(
+            configuration, tuple(key.split(" { ")), value.strip('"') if value[0] == '"' else value == "true"
+        )
+    variable = next((entry for entry in parts(agent, "env") if entry.get("name") == "GOSSIP_KEY"), None)
+    key = configuration.get("encrypt") or (json.dumps(variable, sort_keys=True) if variable else "")
+    return Agents(role, configuration, extra_config, str(key))
+
+
+def _parse_json_object(text: Any) -> Mapping[str, Any]:
+    try:
+        return mapped(json.loads(text))
+    except (TypeError, ValueError):
+        return {}

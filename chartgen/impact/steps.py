@@ -1,0 +1,88 @@
+"""Data types of upgrade advice: what a change does to Consul, and the steps to apply it safely."""
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass
+from string import Template
+from typing import Any, Literal
+
+from chartgen.impact.consequences import Consequence
+from chartgen.values import tree
+
+
+@dataclass(frozen=True, slots=True)
+class ValueEdit:
+    """A change to the running values. `copy` takes the value from the new values.
+
+    `key` is dotted, and may continue into an agent's JSON configuration: `server.extraConfig.acl.default_policy`.
+    """
+
+    action: Literal["set", "remove", "copy"]
+    key: str
+    value: Any = None
+
+    def __str__(self) -> str:
+        agents, _, option = self.key.partition(".extraConfig.")
+        config = f"{agents}.extraConfig"
+        if self.action == "copy":
+            return f"copy {f'{option} in {config}' if option else self.key} from the new values"
+        if self.action == "remove":
+            return f"remove {option} from {config}" if option else f"remove {self.key}, if it is set"
+        if option:
+            return f"merge {json.dumps(tree.replaced({}, tuple(option.split('.')), self.value))} into {config}"
+        return f"set {self.key}: {json.dumps(self.value)}"
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """One instruction. Its `commands` run first; a step with `edits` or a `consul` version then ends with an upgrade.
+
+    A step with a `runbook` delegates to it. Its `edits` are then values to pass to the runbook.
+    """
+
+    text: str
+    commands: tuple[str, ...] = ()
+    edits: tuple[ValueEdit, ...] = ()
+    consul: str = ""
+    runbook: str = ""
+
+    def __str__(self) -> str:
+        """Return the step as one line, for programs that read steps as strings."""
+        details = "; ".join((*(f"`{command}`" for command in self.commands), *map(str, self.edits)))
+        return f"{self.text} {details}".rstrip()
+
+
+@dataclass(frozen=True, slots=True)
+class Advice:
+    """What an upgrade does to Consul: the subject, the reason, the steps, and the documentation (`source`).
+
+    `words` overrides the default label of the consequence. Advice about a Consul version has that version in `release`,
+    and its steps grouped by phase: `before` the upgrade, `after` it, and before a `rollback`.
+    """
+
+    consequence: Consequence
+    about: str
+    reason: str
+    steps: tuple[Step, ...]
+    source: str
+    words: str = ""
+    release: str = ""
+    before: tuple[Step, ...] = ()
+    after: tuple[Step, ...] = ()
+    rollback: tuple[Step, ...] = ()
+
+
+def parse_step(row: str | Mapping[str, Any], words: Mapping[str, Any]) -> Step:
+    """Create a step from a table row, substituting `words` for `$name`."""
+
+    def fill(text: str) -> str:
+        return Template(text).substitute(words)
+
+    if isinstance(row, str):
+        return Step(fill(row))
+    edits = (
+        *(ValueEdit("copy", key) for key in row.get("copy", ())),
+        *(ValueEdit("set", key, words[word.removeprefix("$")]) for key, word in row.get("set", {}).items()),
+        *(ValueEdit("remove", key) for key in row.get("remove", ())),
+    )
+    return Step(fill(row["text"]), tuple(map(fill, row.get("run", ()))), edits, runbook=row.get("runbook", ""))

@@ -1,0 +1,286 @@
+"""Predict how an upgrade affects pods: when they are replaced, how they scale, and when they read new configuration."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+from itertools import product
+from typing import Any, NamedTuple
+
+from chartgen.impact.consequences import Effect, effect
+from chartgen.impact.normalize import parts, stored
+from chartgen.impact.object_diff import Change
+from chartgen.kubernetes.accessors import mapped, part
+from chartgen.kubernetes.pod_template import pod_spec
+from chartgen.values import tree
+
+# the kinds whose controllers replace pods in an upgrade, each with its documentation
+WORKLOADS = {
+    "DaemonSet": "Kubernetes: Perform a Rolling Update on a DaemonSet",
+    "Deployment": "Kubernetes: Deployments, “Updating a Deployment”, “Strategy”",
+    "StatefulSet": "Kubernetes: StatefulSets, “Update strategies”",
+}
+# the kinds with configuration for pods, each with the fields of a pod that refer to them
+CONFIGURATION = {
+    "ConfigMap": ("configMap", "configMapRef", "configMapKeyRef"),
+    "Secret": ("secret", "secretRef", "secretKeyRef"),
+}
+_REPLICAS = ("spec", "replicas")
+
+
+def replaces_pods(change: Change) -> bool:
+    """Return whether a change modifies a workload's pod template, so that Kubernetes replaces its pods."""
+    return change.kind in WORKLOADS and any(
+        field.weight != "stored" and field.path[:2] == ("spec", "template") for field in change.fields
+    )
+
+
+class Reader(NamedTuple):
+    """A workload that reads a ConfigMap or Secret.
+
+    `sees_updates` is true for a mounted volume, which Kubernetes updates. Environment variables and `subPath` mounts
+    are read only at pod start.
+    """
+
+    title: str
+    sees_updates: bool
+
+
+class WorkloadIndex:
+    """The relations between the workloads of an upgrade and its other objects, each computed once for all changes."""
+
+    def __init__(self, changes: Sequence[Change]) -> None:
+        self._changes = changes
+        self._new_objects = changes[0].new_objects if changes else ()
+
+    @cached_property
+    def restarted(self) -> set[str]:
+        """The titles of the workloads whose pod templates change."""
+        return {change.title for change in self._changes if replaces_pods(change)}
+
+    @cached_property
+    def readers(self) -> Mapping[str, Sequence[Reader]]:
+        """The workloads that read each ConfigMap or Secret, by its title."""
+        readers = defaultdict(list)
+        for workload in (data for data in self._new_objects if data.get("kind") in WORKLOADS):
+            for title, sees_updates in _find_configuration(workload).items():
+                readers[title].append(Reader(_format_title(workload), sees_updates))
+        return readers
+
+    @cached_property
+    def changed_configuration(self) -> Mapping[str, Sequence[str]]:
+        """The titles of the changed ConfigMaps and Secrets that each workload reads, by its title."""
+        titles = defaultdict(list)
+        for change in self._changes:
+            if change.kind in CONFIGURATION and change.weight == "meaning":
+                for reader in self.readers.get(change.title, ()):
+                    titles[reader.title].append(change.title)
+        return titles
+
+    @cached_property
+    def autoscalers(self) -> Mapping[str, str]:
+        """The title of each workload's HorizontalPodAutoscaler after the upgrade."""
+        return _index_autoscalers(self._new_objects)
+
+    @cached_property
+    def removed_autoscalers(self) -> Mapping[str, str]:
+        """The title of each workload's HorizontalPodAutoscaler, if the upgrade removes it."""
+        return _index_autoscalers(mapped(change.old) for change in self._changes if change.what == "removed")
+
+
+def effects_on_pods(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
+    """Yield the effects of a changed workload."""
+    autoscaler = "" if _has_replicas(change.new) else index.autoscalers.get(change.title, "")
+    scaling = _predict_scaling(change, index, autoscaler)
+    if replaces_pods(change):
+        yield _predict_pod_replacement(change, index, has_autoscaler=autoscaler != "")
+    elif released := _describe_released_rollout(change):
+        yield Effect("restarts", released, source=WORKLOADS[change.kind], path=("spec",))
+    elif scaling is None:
+        yield Effect("reloads", "takes effect immediately")
+    if scaling is not None:
+        yield scaling
+
+
+def _describe_released_rollout(change: Change) -> str:
+    """Describe the pods that the old workload held at their revision and the new one updates; "" if there are none.
+
+    An earlier upgrade may have changed the pod template, so these pods restart although this upgrade does not change it.
+    """
+    old, new = (part(stored(mapped(data)), "spec") for data in (change.old, change.new))
+    if change.kind != "StatefulSet":
+        is_released = _is_rollout_held(old) and not _is_rollout_held(new)
+        return "the rollout resumes: pods that still run an older revision will be replaced" if is_released else ""
+    held, still_held, kept = _list_held_ordinals(old), _list_held_ordinals(new), _list_ordinals(new)
+    ordinals = range(max(held.start, kept.start, still_held.stop), min(held.stop, kept.stop))
+    if not ordinals:
+        return ""
+    first, last = f"{change.name}-{ordinals[0]}", f"{change.name}-{ordinals[-1]}"
+    if first == last:
+        return f"the rollout continues: {first} will be replaced if it still runs an older revision"
+    return f"the rollout continues: pods {last} to {first} will be replaced if they still run an older revision"
+
+
+def _is_rollout_held(spec: Mapping[str, Any]) -> bool:
+    return spec.get("paused") is True or part(spec, "updateStrategy").get("type") == "OnDelete"
+
+
+def _list_ordinals(spec: Mapping[str, Any]) -> range:
+    """Return the ordinals of a StatefulSet's pods."""
+    start, replicas = _coerce_int(part(spec, "ordinals").get("start")), _coerce_int(spec.get("replicas"))
+    return range(start, start + replicas)
+
+
+def _list_held_ordinals(spec: Mapping[str, Any]) -> range:
+    """Return the ordinals of the pods that a StatefulSet's controller does not update."""
+    ordinals = _list_ordinals(spec)
+    if _is_rollout_held(spec):
+        return ordinals
+    partition = _coerce_int(part(part(spec, "updateStrategy"), "rollingUpdate").get("partition"))
+    return range(ordinals.start, min(ordinals.stop, partition))
+
+
+def _coerce_int(value: Any) -> int:
+    return value if isinstance(value, int) else 0
+
+
+def _predict_pod_replacement(change: Change, index: WorkloadIndex, *, has_autoscaler: bool) -> Effect:
+    old, spec = (part(stored(mapped(data)), "spec") for data in (change.old, change.new))
+    counts = [count for side in (old, spec) if isinstance(count := side.get("replicas"), int) and count]
+    if has_autoscaler:
+        # without `replicas` in the chart, the number of pods is known only in the cluster
+        spec = {**spec, "replicas": None}
+    elif len(counts) == 2:
+        # pods that the upgrade adds already use the new template
+        spec = {**spec, "replicas": min(counts)}
+    reason = _describe_rollout(change.kind, change.name, spec)
+    configuration = index.changed_configuration.get(change.title)
+    if configuration:
+        reason += f"; the new pods read the changed {', '.join(configuration)}"
+    is_needed = configuration or any(
+        field.meaning and field.path[:2] == ("spec", "template") for field in change.fields
+    )
+    workaround = "" if is_needed else "keep the current formatting: the new pods would do exactly the same"
+    return Effect("restarts", reason, workaround, WORKLOADS[change.kind], ("spec", "template"))
+
+
+def _describe_rollout(kind: str, name: str, spec: Mapping[str, Any]) -> str:
+    """Describe in which order a workload's controller replaces its pods, and how many at a time."""
+    strategy = part(spec, "strategy" if kind == "Deployment" else "updateStrategy")
+    rolling, replicas = part(strategy, "rollingUpdate"), spec.get("replicas")
+    max_unavailable, max_surge = rolling.get("maxUnavailable"), rolling.get("maxSurge")
+    if strategy.get("type") == "OnDelete":
+        return "pods are replaced only when you delete them (OnDelete)"
+    if kind == "DaemonSet":
+        if max_surge in (None, 0, "0%", "0"):
+            return f"the pod on every node is replaced, {max_unavailable} at a time"
+        return f"the pod on every node is replaced, {max_surge} at a time; the new pod starts before the old one stops"
+    if kind == "Deployment":
+        if strategy.get("type") == "Recreate":
+            pods = "pods" if replicas is None else f"{replicas} pods"
+            return f"all {pods} stop before new ones start (Recreate)"
+        pods = f"{_pods(replicas)} {'is' if replicas == 1 else 'are'}"
+        return f"{pods} replaced, with at most {max_unavailable} missing and {max_surge} extra at a time"
+    partition = rolling.get("partition") or 0
+    first = part(spec, "ordinals").get("start") or 0
+    if not isinstance(replicas, int) or not isinstance(partition, int):
+        return "its pods are replaced one after the other, from the last to the first"
+    last, lowest = first + replicas - 1, max(partition, first)
+    if last < lowest:
+        return f"no pod is replaced, because all are below the partition {partition}"
+    others = f"; pods below {partition} stay as they are (partition)" if lowest > first else ""
+    if last == lowest:
+        return f"{name}-{last} is replaced{others}"
+    pace = "the next one when the last one is ready" if max_unavailable in (None, 1) else f"{max_unavailable} at a time"
+    return f"{last - lowest + 1} pods are replaced, from {name}-{last} to {name}-{lowest}, {pace}{others}"
+
+
+def _pods(count: Any) -> str:
+    """Format a number of pods; None stands for an unknown number."""
+    return "the pods" if count is None else "1 pod" if count == 1 else f"{count} pods"
+
+
+def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> Effect | None:
+    """Return the effect on the number of pods, or None if it is unchanged.
+
+    `autoscaler` is the title of the HorizontalPodAutoscaler that controls the new number, if there is one.
+    """
+    old_replicas = part(change.old, "spec").get("replicas")
+    if autoscaler and isinstance(old_replicas, int):
+        name = "autoscaled" if old_replicas < 2 else "autoscaled-from-one"
+        return effect(name, change, _REPLICAS, autoscaler=autoscaler, count=old_replicas)
+    spec = part(stored(mapped(change.new)), "spec")
+    old, new = part(stored(mapped(change.old)), "spec").get("replicas"), spec.get("replicas")
+    if not _has_replicas(change.old) and change.title in index.removed_autoscalers:
+        return Effect("reloads", f"the number of pods becomes {new}", path=_REPLICAS)
+    if not isinstance(old, int) or not isinstance(new, int) or old == new:
+        return None
+    if new > old or change.kind != "StatefulSet":
+        what = "added" if new > old else "removed"
+        others = "" if replaces_pods(change) else "; the others keep running"
+        return Effect("reloads", f"{_pods(abs(new - old))} {what}{others}", path=_REPLICAS)
+    name = change.name
+    stopping = f"pod {name}-{new} stops" if old - new == 1 else f"{old - new} pods stop, {name}-{old - 1} first"
+    if part(spec, "persistentVolumeClaimRetentionPolicy").get("whenScaled") != "Delete":
+        return Effect("reloads", f"{stopping}; the volumes stay", path=_REPLICAS)
+    return effect("claims-deleted", change, _REPLICAS, stopping=stopping)
+
+
+def _has_replicas(workload: Mapping[str, Any] | None) -> bool:
+    return part(workload, "spec").get("replicas") is not None
+
+
+def _index_autoscalers(objects: Iterable[Mapping[str, Any]]) -> dict[str, str]:
+    """Map the title of each autoscaled workload to the title of its HorizontalPodAutoscaler."""
+    autoscalers: dict[str, str] = {}
+    for data in objects:
+        if data.get("kind") == "HorizontalPodAutoscaler":
+            target = part(part(data, "spec"), "scaleTargetRef")
+            autoscalers.setdefault(f"{target.get('kind')}/{target.get('name')}", _format_title(data))
+    return autoscalers
+
+
+def _format_title(data: Mapping[str, Any]) -> str:
+    return f"{data['kind']}/{part(data, 'metadata').get('name')}"
+
+
+def effect_of_configuration(change: Change, index: WorkloadIndex) -> Effect:
+    """Describe when the workloads read the new data of a changed ConfigMap or Secret."""
+    source = "Kubernetes: ConfigMaps, “Mounted ConfigMaps are updated automatically”"
+    if change.weight == "spelling":
+        return Effect("reloads", "the data is the same; only the formatting differs", source=source)
+    readers, restarted = index.readers.get(change.title, ()), index.restarted
+    mounted = [reader.title for reader in readers if reader.sees_updates]
+    at_start = [reader.title for reader in readers if not reader.sees_updates]
+    now = [title for title in (*mounted, *at_start) if title in restarted]
+    soon, later = ([title for title in titles if title not in restarted] for titles in (mounted, at_start))
+    reasons = (
+        (now, "{} reads it when its pods restart in this upgrade"),
+        (soon, "the files in the pods of {} are updated within two minutes"),
+        (later, "{} reads it only when its pods restart, which this upgrade does not do"),
+    )
+    reason = "; ".join(text.format(", ".join(titles)) for titles, text in reasons if titles)
+    return Effect("reloads", reason or "takes effect when it is read the next time", source=source)
+
+
+def _find_configuration(workload: Mapping[str, Any]) -> dict[str, bool]:
+    """Map the title of each ConfigMap and Secret that a workload reads to whether running pods see its updates."""
+    spec = pod_spec(workload)
+    containers = [*parts(spec, "containers"), *parts(spec, "initContainers")]
+    mounts = [mount for container in containers for mount in parts(container, "volumeMounts")]
+    variables = [[container.get("env"), container.get("envFrom")] for container in containers]
+    sees_updates = {f"{kind}/{name}": False for kind in CONFIGURATION for name in referred(variables, kind)}
+    volumes = {str(volume.get("name")): volume for volume in parts(spec, "volumes")}
+    for mount, kind in product(mounts, CONFIGURATION):
+        for name in referred(volumes.get(str(mount.get("name"))), kind):
+            title = f"{kind}/{name}"
+            sees_updates[title] = sees_updates.get(title, False) or not mount.get("subPath")
+    return sees_updates
+
+
+def referred(node: Any, kind: str) -> set[str]:
+    """Return the names of the ConfigMaps or Secrets (`kind`) that a part of a pod spec refers to."""
+    return {
+        str(reference.get("name") or reference.get("secretName"))
+        for path, reference in tree.walk(node)
+        if path and path[-1] in CONFIGURATION[kind] and isinstance(reference, Mapping)
+    }

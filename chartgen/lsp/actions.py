@@ -1,0 +1,185 @@
+"""Provide code actions for findings: safe fixes and ignore comments."""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from difflib import SequenceMatcher
+from itertools import accumulate, takewhile
+from typing import Any
+
+from lsprotocol import types as lsp
+
+from chartgen.findings import Finding, Fix, Span, dotted, shortened, single
+from chartgen.lsp import diagnostics as findings
+from chartgen.lsp.analysis import Analysis
+from chartgen.lsp.text import Text
+from chartgen.rewrite import fix, yaml_edits
+from chartgen.secrets.redact import redact
+
+FIX_ALL = "source.fixAll.chartgen"
+# a fix may uncover a finding with a different fix
+_MAX_PASSES = 5
+_IGNORE_COMMENT = re.compile(r"(#\s*chartgen:\s*ignore\[)([^\]]*)\]")
+# findings about the ignore comments themselves
+_IGNORE_COMMENT_CODES = frozenset(("ignore-unused", "bad-ignore"))
+
+Analyse = Callable[[str], Analysis]
+
+
+def offered(analysis: Analysis, selection: lsp.Range, only: Sequence[str], analyse: Analyse) -> list[lsp.CodeAction]:
+    """Return the code actions for the findings in a range, plus fix-all. `analyse` checks an edited text."""
+    actions: list[lsp.CodeAction] = []
+    if _is_requested(lsp.CodeActionKind.QuickFix, only):
+        for finding in analysis.findings:
+            spans = [span for part in (finding, *finding.parts) for span in part.spans]
+            if any(_is_in_range(analysis, span, selection) for span in spans):
+                actions += _make_fix_actions(analysis, finding)
+                actions += _make_ignore_action(analysis, finding, analyse)
+    if _is_requested(FIX_ALL, only) and (edit := fixed_all(analysis, analyse)) is not None:
+        actions.append(lsp.CodeAction("Fix all that is certain", kind=FIX_ALL, edit=edit))
+    return actions
+
+
+def _is_requested(kind: str, only: Sequence[str]) -> bool:
+    return not only or any(kind == requested or kind.startswith(f"{requested}.") for requested in only)
+
+
+def _is_in_range(analysis: Analysis, span: Span, selection: lsp.Range) -> bool:
+    if span.source != analysis.where.name or not span.line:
+        return False
+    # the whole line counts, wherever the cursor is in it
+    line = analysis.text.of_span(span).start.line
+    return selection.start.line <= line <= selection.end.line
+
+
+def _make_fix_actions(analysis: Analysis, finding: Finding) -> Iterator[lsp.CodeAction]:
+    """Yield an action for each safe fix of a finding."""
+    safe_fixes = [part.fix for part in single([finding]) if part.fix is not None]
+    for safe_fix in safe_fixes:
+        if edit := _make_workspace_edit(analysis, fix.apply(analysis.reading.text, [safe_fix])):
+            yield _make_quick_fix(title(safe_fix), edit, analysis, finding, is_preferred=len(safe_fixes) == 1)
+
+
+def _make_quick_fix(
+    title: str, edit: lsp.WorkspaceEdit, analysis: Analysis, finding: Finding, **details: Any
+) -> lsp.CodeAction:
+    diagnostics = [diagnostic for diagnostic in findings.shown(analysis) if diagnostic.code == finding.code]
+    kind = lsp.CodeActionKind.QuickFix
+    return lsp.CodeAction(title, kind=kind, diagnostics=diagnostics or None, edit=edit, **details)
+
+
+def title(change: Fix) -> str:
+    """Return the title of the code action for a fix."""
+    match change.action:
+        case "rename":
+            return f"Rename {change.path[-1]} to {change.to}"
+        case "move":
+            return f"Move {dotted(change.path)} to {dotted(change.to)}"
+        case "replace":
+            return f"Write {shortened(yaml_edits.inline(redact(change.to, change.path)), 60)}"
+        case "remove":
+            return f"Remove {dotted(change.path)}"
+        case "become":
+            entries = ", ".join(
+                f"{dotted(path)}: {yaml_edits.inline(redact(value, path))}" for path, value in change.to
+            )
+            return f"Write {shortened(entries, 80)} instead"
+
+
+def _make_workspace_edit(analysis: Analysis, new_text: str) -> lsp.WorkspaceEdit | None:
+    """Return the edit that turns a document's readable text into `new_text`.
+
+    Return None if nothing changes, or if the edit overlaps unreadable lines, which are blank in the readable text.
+    """
+    readable = Text(analysis.reading.text, analysis.text.codec)
+    readable_lines, document_lines = readable.lines(), analysis.text.lines()
+    changes = []
+    for start, stop, replacement in _compute_minimal_edits(readable.text, new_text):
+        edit_range = readable.range(start, stop)
+        lines = slice(edit_range.start.line, readable.position(max(stop - 1, start)).line + 1)
+        if readable_lines[lines] != document_lines[lines]:
+            return None
+        changes.append(lsp.TextEdit(edit_range, replacement))
+    return lsp.WorkspaceEdit(changes={analysis.text.uri: changes}) if changes else None
+
+
+def _make_ignore_action(analysis: Analysis, finding: Finding, analyse: Analyse) -> Iterator[lsp.CodeAction]:
+    """Yield an action that adds the first ignore comment that works: inline, above the line, or file-wide."""
+    if (
+        finding.weight in ("refused", "note")
+        or finding.code in _IGNORE_COMMENT_CODES
+        or analysis.text.text != analysis.reading.text
+    ):
+        return
+    for label, text in _propose_ignore_comments(analysis.text, _find_line(analysis, finding), finding.code):
+        if _is_suppressed(finding, analyse(text)):
+            if edit := _make_workspace_edit(analysis, text):
+                yield _make_quick_fix(label, edit, analysis, finding)
+            return
+
+
+def _is_suppressed(finding: Finding, after: Analysis) -> bool:
+    """Return whether the finding is gone from the new analysis and no ignore comment is invalid or unused."""
+    codes = {other.code for other in after.findings}
+    return not codes & _IGNORE_COMMENT_CODES and not any(
+        (other.code, other.path, other.message) == (finding.code, finding.path, finding.message)
+        for other in after.findings
+    )
+
+
+def _find_line(analysis: Analysis, finding: Finding) -> int:
+    """Return the line of the finding's key, else that of the finding, else 0."""
+    span = findings.span_here(analysis, finding)
+    if analysis.source is not None:
+        span = analysis.source.spans.get(finding.path, span)
+    return span.line if span is not None else 0
+
+
+def _propose_ignore_comments(text: Text, number: int, code: str) -> Iterator[tuple[str, str]]:
+    """Yield (title, new text) for each ignore comment position: inline, above the line, and top of the file."""
+    if number:
+        start = text.index(number, 1)
+        before, after = text.text[:start], text.text[start:]
+        line = re.split("[\r\n]", after, maxsplit=1)[0]
+        if existing := _IGNORE_COMMENT.search(line):
+            commented = f"{line[: existing.end(2)]}, {code}{line[existing.end(2) :]}"
+        else:
+            commented = f"{line.rstrip()}  # chartgen: ignore[{code}]"
+        yield f"Ignore {code} here", before + commented + after[len(line) :]
+        margin = " " * (len(line) - len(line.lstrip(" ")))
+        yield f"Ignore {code} here", f"{before}{margin}# chartgen: ignore[{code}]{text.end()}{after}"
+    yield f"Ignore {code} in this file", f"# chartgen: ignore-file[{code}]{text.end()}{text.text}"
+
+
+def fixed_all(analysis: Analysis, analyse: Analyse) -> lsp.WorkspaceEdit | None:
+    """Return the edit that applies all safe fixes, or None if there are none."""
+    if analysis.source is None:
+        return None
+    text, remaining = analysis.reading.text, analysis.findings
+    # findings that a fix uncovers have to wait until the whole text can be read
+    for _ in range(_MAX_PASSES if text == analysis.text.text else 1):
+        safe_fixes = [finding.fix for finding in single(remaining) if finding.fix is not None]
+        if (new_text := fix.apply(text, safe_fixes)) == text:
+            break
+        text, remaining = new_text, analyse(new_text).findings
+    return _make_workspace_edit(analysis, text)
+
+
+def _compute_minimal_edits(before: str, after: str) -> Iterator[tuple[int, int, str]]:
+    """Yield (start, end, replacement) for each minimal edit that turns one text into another."""
+    old, new = before.splitlines(True), after.splitlines(True)
+    starts = [0, *accumulate(map(len, old))]
+    for kind, first, last, begin, end in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
+        if kind == "equal":
+            continue
+        deleted, inserted = "".join(old[first:last]), "".join(new[begin:end])
+        head = _count_common_prefix(deleted, inserted)
+        tail = _count_common_prefix(deleted[head:][::-1], inserted[head:][::-1])
+        # do not split a CRLF
+        if tail and deleted[len(deleted) - tail] == "\n" and deleted[: len(deleted) - tail].endswith("\r"):
+            tail -= 1
+        yield starts[first] + head, starts[first] + len(deleted) - tail, inserted[head : len(inserted) - tail]
+
+
+def _count_common_prefix(left: str, right: str) -> int:
+    """Return the length of the common prefix."""
+    return len([*takewhile(lambda pair: pair[0] == pair[1], zip(left, right, strict=False))])

@@ -1,0 +1,56 @@
+"""Check `chartgen.yaml` in an editor and describe its keys."""
+
+from pathlib import Path as File
+from typing import Any
+
+from chartgen import bundle, project, schema
+from chartgen.explain.lookup import Setting, setting_named
+from chartgen.findings import Finding, Path, Rejected, dotted
+from chartgen.project.entries import charts_in
+from chartgen.project.file_source import Disk
+
+# the key that holds chart values, which have their own schema
+_VALUES_KEY = "set"
+
+
+def findings(text: str, name: str, folder: File) -> tuple[Finding, ...]:
+    """Return the findings for a build file and its charts."""
+    try:
+        build_file = project.of(text.encode("utf-8", "surrogatepass"), name)
+    except Rejected as rejected:
+        return rejected.diagnostics
+    charts = charts_in(build_file, Disk(str(folder)))
+    chart_findings = [finding for build in charts.builds for finding in build.findings]
+    # several charts may have the same finding
+    return tuple(dict.fromkeys((*charts.findings, *chart_findings)))
+
+
+def at(path: Path) -> Setting | None:
+    """Return the setting at a path (the whole file for an empty path), or None.
+
+    Keys under `set` are chart values and may be dotted paths.
+    """
+    node: Any = bundle.table("chartgen.schema")
+    for depth, key in enumerate(path):
+        if isinstance(key, int):
+            node = node.get("items")
+        elif key in node.get("properties", {}):
+            node = node["properties"][key]
+        else:
+            node = node.get("additionalProperties")
+        if not isinstance(node, dict):
+            return None
+        node = _merge_branch_properties(node)
+        if key == _VALUES_KEY and depth and path[0] in ("charts", "defaults"):
+            if value_path := path[depth + 1 :]:
+                return setting_named(".".join("[]" if isinstance(segment, int) else segment for segment in value_path))
+            return Setting(dotted(path), path, {**schema.document(), **node}, None)
+    return Setting(dotted(path), path, node, node.get("default"))
+
+
+def _merge_branch_properties(node: dict[str, Any]) -> dict[str, Any]:
+    """Return a schema with the properties of all its `anyOf` branches."""
+    keys: dict[str, Any] = {}
+    for branch in node.get("anyOf", ()):
+        keys |= branch.get("properties", {})
+    return {**node, "properties": keys} if keys else node

@@ -1,0 +1,235 @@
+"""Complete keys with their defaults, a setting's values, and key names from other charts."""
+
+import json
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from lsprotocol import types as lsp
+
+from chartgen import bundle, project
+from chartgen.explain.lookup import Setting, setting_at
+from chartgen.findings import Path
+from chartgen.kubernetes.accessors import mapped
+from chartgen.lsp import indentation
+from chartgen.lsp.analysis import Analysis
+from chartgen.schema import nodes
+from chartgen.schema.describe import enum_words
+from chartgen.values import helm_scalar, tree
+
+_TYPED = re.compile(r"(?P<before> *(?:- +)*)(?P<typed>[\w.-]*)")
+_VALUE = re.compile(r"\s*(?P<typed>\S*)")
+# characters with a meaning in snippets
+_SNIPPET_SPECIAL = re.compile(r"([\\$}])")
+
+
+def proposed(analysis: Analysis, offset: int, *, snippet: bool = True) -> list[lsp.CompletionItem]:
+    """Return the completions at the cursor, as plain text unless `snippet` is true."""
+    position = analysis.text.position(offset)
+    prefix = analysis.text.text[analysis.text.offset(lsp.Position(position.line, 0)) : offset]
+    if re.search(r"(^|\s)#", prefix):
+        return []
+    lines = analysis.text.lines()[: position.line + 1]
+    complete = _complete_key if _TYPED.fullmatch(prefix) else _complete_value
+    items = complete(analysis, offset, lines, prefix)
+    return [*items] if snippet else [_convert_to_plain_text(item) for item in items]
+
+
+def _complete_key(analysis: Analysis, offset: int, lines: list[str], prefix: str) -> Iterator[lsp.CompletionItem]:
+    """Yield completions for a key or scalar list item. The cursor is on the last line, after `prefix`."""
+    *previous_lines, line = lines
+    match = _TYPED.fullmatch(prefix)
+    assert match is not None
+    column = len(match["before"])
+    parent = indentation.above([*previous_lines, prefix[:column]], len(previous_lines), column)
+    if parent is None:
+        return
+    after_cursor = line[len(prefix) :]
+    after_key = re.sub(r"^[\w.-]+", "", after_cursor)
+    stop = offset + len(after_cursor) - len(after_key)
+    edit_range = analysis.text.range(offset - len(match["typed"]), stop)
+    yield from _suggest_keys(analysis, parent, edit_range, has_value=after_key.lstrip().startswith(":"))
+    if parent and isinstance(parent[-1], int) and (setting := analysis.setting(parent)) is not None:
+        yield from _values(setting, edit_range)
+
+
+def _complete_value(analysis: Analysis, offset: int, lines: list[str], prefix: str) -> Iterator[lsp.CompletionItem]:
+    """Yield completions for the value after a key."""
+    keys = [*indentation.levels(lines[-1])]
+    if not keys or keys[-1][1] is None:
+        return
+    column, key, end = keys[-1]
+    if len(prefix) < end:
+        return
+    parent = indentation.above(lines, len(lines) - 1, column)
+    value = _VALUE.fullmatch(prefix[end:])
+    if parent is None or value is None or (setting := analysis.setting((*parent, str(key)))) is None:
+        return
+    edit_range = analysis.text.range(offset - len(value["typed"]), offset)
+    yield from _values(setting, edit_range, gap="" if value[0][:1] == " " else " ")
+
+
+def _suggest_keys(
+    analysis: Analysis, parent: Path, edit_range: lsp.Range, *, has_value: bool
+) -> Iterator[lsp.CompletionItem]:
+    """Yield the keys that a map accepts, omitting existing keys unless the line already has a value."""
+    setting = analysis.setting(parent)
+    if setting is None:
+        return
+    existing = mapped(tree.at(analysis.source.data, parent) if analysis.source is not None else None)
+    keys: Mapping[str, Any] = setting.schema.get("properties", {})
+    for number, (key, child) in enumerate(keys.items()):
+        node = nodes.resolved(child)
+        if (key in existing and not has_value) or node.get("deprecated"):
+            continue
+        kind = lsp.CompletionItemKind.Module if _is_section(node) else lsp.CompletionItemKind.Property
+        edit = lsp.TextEdit(edit_range, _escape_scalar(key) + ("" if has_value else f":{_format_initial_value(node)}"))
+        text = node.get("markdownDescription") or node.get("description")
+        documentation = lsp.MarkupContent(lsp.MarkupKind.Markdown, str(text)) if text else None
+        yield _make_snippet_item(key, kind, f"{number:04}", edit, documentation=documentation)
+        for label, detail, text in () if has_value else _list_snippets(node):
+            edit = lsp.TextEdit(edit_range, f"{_escape_scalar(key)}:{text}")
+            yield _make_snippet_item(
+                f"{key} ({label})", lsp.CompletionItemKind.Snippet, f"{number:04}s", edit, detail=detail
+            )
+    if not has_value and analysis.where.name != project.FILE:
+        yield from _suggest_aliases(parent, keys, existing, edit_range)
+
+
+def _suggest_aliases(
+    parent: Path, keys: Mapping[str, Any], existing: Mapping[str, Any], edit_range: lsp.Range
+) -> Iterator[lsp.CompletionItem]:
+    """Yield the names that other charts use for settings that fit here. Each inserts this chart's name."""
+    for alias, name in bundle.table("words")["names"].items():
+        if name in keys and name not in existing and alias not in keys:
+            yield _make_alias_item(
+                alias, name, f"{_escape_scalar(name)}:{_format_initial_value(nodes.resolved(keys[name]))}", edit_range
+            )
+    for alias, target in bundle.table("words")["paths"].items():
+        path, alias_path = tuple(target.split(".")), tuple(alias.split("."))
+        rest = path[len(parent) :]
+        if not path[: len(parent)] == alias_path[: len(parent)] == parent or not rest or rest[0] in existing:
+            continue
+        if (setting := setting_at(path)) is None:
+            continue
+        lines = [f"{'  ' * depth}{_escape_scalar(key)}:" for depth, key in enumerate(rest)]
+        value = _format_initial_value(setting.schema).replace("\n", "\n" + "  " * (len(rest) - 1))
+        yield _make_alias_item(".".join(alias_path[len(parent) :]), target, "\n".join(lines) + value, edit_range)
+
+
+def _make_alias_item(alias: str, name: str, text: str, edit_range: lsp.Range) -> lsp.CompletionItem:
+    edit, kind = lsp.TextEdit(edit_range, text), lsp.CompletionItemKind.Reference
+    return _make_snippet_item(alias, kind, f"z{alias}", edit, detail=f"here: {name}", filter_text=alias)
+
+
+def _values(setting: Setting, edit_range: lsp.Range, gap: str = "") -> Iterator[lsp.CompletionItem]:
+    """Yield a setting's default, allowed values, examples and snippets."""
+    node = setting.schema
+    default = [_scalar(setting.default)] if _is_scalar(setting.default) and "default" in node else []
+    allowed = [_scalar(choice) for choice in _list_allowed_values(node)]
+    examples = [_scalar(example) for example in node.get("examples", ()) if _is_scalar(example)]
+    for number, text in enumerate(dict.fromkeys((*default, *allowed, *examples))):
+        yield lsp.CompletionItem(
+            text,
+            kind=lsp.CompletionItemKind.EnumMember if text in allowed else lsp.CompletionItemKind.Value,
+            detail="default" if text in default else None,
+            sort_text=f"{number:04}",
+            preselect=True if text in default else None,
+            text_edit=lsp.TextEdit(edit_range, gap + text),
+        )
+    for number, (label, description, text) in enumerate(_list_snippets(node)):
+        edit = lsp.TextEdit(edit_range, text.removeprefix(" "))
+        yield _make_snippet_item(label, lsp.CompletionItemKind.Snippet, f"s{number:04}", edit, detail=description)
+
+
+def _list_snippets(node: Mapping[str, Any]) -> Iterator[tuple[str, str | None, str]]:
+    """Yield (label, description, text after the key's colon) for each of a setting's snippets."""
+    for snippet in node.get("defaultSnippets", ()):
+        body = [snippet["body"]] if snippet.get("type") == "array" else snippet["body"]
+        yield snippet["label"], snippet.get("description"), _format_block(body, "  ")
+
+
+def _make_snippet_item(
+    label: str, kind: lsp.CompletionItemKind, sort_text: str, edit: lsp.TextEdit, **details: Any
+) -> lsp.CompletionItem:
+    """Create a completion item whose text has tab stops."""
+    text_format = lsp.InsertTextFormat.Snippet
+    return lsp.CompletionItem(
+        label, kind=kind, sort_text=sort_text, text_edit=edit, insert_text_format=text_format, **details
+    )
+
+
+def _list_allowed_values(node: Mapping[str, Any]) -> list[Any]:
+    if "enum" in node:
+        return enum_words(node["enum"])
+    return [True, False] if "boolean" in nodes.types_of(node) else []
+
+
+def _is_section(node: Mapping[str, Any]) -> bool:
+    return bool(node.get("properties")) and "default" not in node
+
+
+def _format_initial_value(node: Mapping[str, Any]) -> str:
+    """Return the snippet after a new key's colon: the preselected default, or an indented line for a section."""
+    if _is_section(node):
+        return "\n  $0"
+    if "default" not in node or node["default"] is None:
+        return " $0"
+    default = node["default"]
+    if isinstance(default, (dict, list)) and default:
+        return _format_block(_escape_strings(default), "  ")
+    if (default == "" and not _list_allowed_values(node)) or (isinstance(default, str) and "\n" in default):
+        # empty quotes and multiline strings would only be in the way
+        return " $0"
+    return f" ${{1:{_escape_scalar(default)}}}"
+
+
+def _escape_strings(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {key: _escape_strings(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_escape_strings(item) for item in value]
+    return _escape_scalar(value) if isinstance(value, str) else value
+
+
+def _format_block(body: Any, indent: str) -> str:
+    """Format a snippet body in block style to follow its key's colon. Strings are not escaped."""
+    if isinstance(body, dict) and body:
+        return "".join(f"\n{indent}{key}:{_format_block(item, indent + '  ')}" for key, item in body.items())
+    if isinstance(body, list) and body:
+        return "".join(f"\n{indent}-{_format_list_item(line, indent)}" for line in body)
+    return f" {body}" if isinstance(body, str) else f" {json.dumps(body)}"
+
+
+def _format_list_item(body: Any, indent: str) -> str:
+    """Format a list item to follow its dash. A map starts on the same line as the dash."""
+    text = _format_block(body, indent + "  ")
+    return " " + text.lstrip() if isinstance(body, dict) and body else text
+
+
+def _is_scalar(value: Any) -> bool:
+    return value is None or isinstance(value, (str, bool, int, float))
+
+
+def _scalar(value: Any) -> str:
+    """Format a scalar on one line, quoted if necessary."""
+    if isinstance(value, str) and helm_scalar.is_ordinary(value):
+        return value
+    return json.dumps(value, ensure_ascii=False)
+
+
+def _escape_scalar(value: Any) -> str:
+    """Format a scalar and escape it for use in a snippet."""
+    return _SNIPPET_SPECIAL.sub(r"\\\1", _scalar(value))
+
+
+_TAB_STOP = re.compile(r"(?<!\\)\$(?:\{\d+(?:[:|]((?:\\.|[^}\\])*))?\}|\d+)")
+
+
+def _convert_to_plain_text(item: lsp.CompletionItem) -> lsp.CompletionItem:
+    """Convert an item in place for a client without snippet support, and return it."""
+    if item.insert_text_format == lsp.InsertTextFormat.Snippet and isinstance(item.text_edit, lsp.TextEdit):
+        text = _TAB_STOP.sub(lambda stop: stop[1] or "", item.text_edit.new_text)
+        item.text_edit = lsp.TextEdit(item.text_edit.range, re.sub(r"\\([\\$}])", r"\1", text))
+        item.insert_text_format = lsp.InsertTextFormat.PlainText
+    return item

@@ -1,0 +1,256 @@
+"""Serve a language client over standard input and output."""
+
+import asyncio
+import contextlib
+import gc
+import logging
+import os
+import sys
+from collections.abc import Awaitable, Callable
+from pathlib import Path as File
+from typing import Any, TypeVar
+
+from lsprotocol import types as lsp
+from pygls import uris
+from pygls.capabilities import get_capability
+from pygls.exceptions import JsonRpcInvalidParams
+from pygls.lsp.server import LanguageServer
+
+from chartgen import project
+from chartgen.lsp import actions, completion, hover, navigation, outline
+from chartgen.lsp import diagnostics as findings
+from chartgen.lsp.analysis import Analysis, ClientSettings, analyse, client_settings, place
+from chartgen.lsp.text import Text
+from chartgen.schema import consul_versions
+from chartgen.version import __version__
+
+T = TypeVar("T")
+log = logging.getLogger(__name__)
+# idle time before a document is checked; including the check, findings usually appear within 0.2 seconds
+_DEBOUNCE_SECONDS = 0.1
+
+
+class Server(LanguageServer):
+    """A language server that keeps the latest analysis of each open document, and timers for pending checks."""
+
+    def __init__(self) -> None:
+        super().__init__("chartgen", __version__, text_document_sync_kind=lsp.TextDocumentSyncKind.Full)
+        self.documents: dict[str, Analysis | None] = {}
+        self.settings = ClientSettings()
+        self._waiting: dict[str, asyncio.TimerHandle] = {}
+
+    def roots(self) -> list[File]:
+        """Return the workspace directories, deepest first, or else the current directory."""
+        root_uris = [*self.workspace.folders] or ([self.workspace.root_uri] if self.workspace.root_uri else [])
+        paths = [File(path) for uri in root_uris if (path := uris.to_fs_path(uri))]
+        return sorted(paths, key=lambda root: -len(root.parts)) or [File.cwd()]
+
+    def analysis(self, uri: str) -> Analysis | None:
+        """Return a document's up-to-date analysis, or None if it is not open or its first analysis failed."""
+        if uri in self._waiting:
+            self.check(uri)
+        return self.documents.get(uri)
+
+    def check_later(self, uri: str) -> None:
+        """Schedule a debounced check of a document."""
+        self._cancel_pending_check(uri)
+        loop = asyncio.get_running_loop()
+        self._waiting[uri] = loop.call_later(_DEBOUNCE_SECONDS, self.check, uri)
+
+    def _cancel_pending_check(self, uri: str) -> None:
+        if timer := self._waiting.pop(uri, None):
+            timer.cancel()
+
+    def check(self, uri: str) -> None:
+        """Check a document and publish its diagnostics. If the check fails, the client keeps the previous ones."""
+        self._cancel_pending_check(uri)
+        if uri not in self.documents:
+            return
+        document = self.workspace.get_text_document(uri)
+        try:
+            self.documents[uri] = analysis = self.analyse(uri, document.source)
+            with consul_versions.use(analysis.consul):
+                diagnostics = findings.shown(analysis)
+        except Exception:
+            # keep serving: the next change may resolve the error
+            log.exception("the check of %s failed", uri)
+            return
+        self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, diagnostics, document.version))
+
+    def analyse(self, uri: str, source: str) -> Analysis:
+        """Analyze a document as if it had this text."""
+        context = place(File(uris.to_fs_path(uri) or "untitled.yaml"), self.roots())
+        text = Text(source, self.workspace.position_codec, uri)
+        return analyse(text, context, self.settings, self.documents.get(uri))
+
+    async def request_settings(self) -> None:
+        """Request the client's settings, if it supports that."""
+        if not get_capability(self.client_capabilities, "workspace.configuration"):
+            return
+        item = lsp.ConfigurationItem(section="chartgen")
+        response = await self.workspace_configuration_async(lsp.ConfigurationParams([item]))
+        if response and isinstance(response[0], dict) and (settings := client_settings(response[0])) != self.settings:
+            self.settings = settings
+            self.check_all()
+
+    def check_all(self) -> None:
+        """Schedule a check of all open documents after a file or setting has changed."""
+        for uri in self.documents:
+            self.check_later(uri)
+
+
+server = Server()
+
+
+def about_document(handler: Callable[[Analysis, Any], T]) -> Callable[[Any], Awaitable[T | None]]:
+    """Wrap a handler so that it receives the document's analysis and runs with its Consul version active."""
+
+    async def feature(params: Any) -> T | None:
+        analysis = server.analysis(params.text_document.uri)
+        if analysis is None:
+            return None
+        with consul_versions.use(analysis.consul):
+            return handler(analysis, params)
+
+    return feature
+
+
+@server.feature(lsp.INITIALIZE)
+def initialize(params: lsp.InitializeParams) -> None:
+    server.settings = client_settings(params.initialization_options)
+
+
+@server.feature(lsp.INITIALIZED)
+async def initialized(_: lsp.InitializedParams) -> None:
+    if get_capability(server.client_capabilities, "workspace.did_change_watched_files.dynamic_registration"):
+        patterns = [lsp.FileSystemWatcher(f"**/{name}") for name in (project.FILE, "*.yaml", "*.yml")]
+        options = lsp.DidChangeWatchedFilesRegistrationOptions(patterns)
+        registration = lsp.Registration("chartgen", lsp.WORKSPACE_DID_CHANGE_WATCHED_FILES, options)
+        server.client_register_capability(lsp.RegistrationParams([registration]))
+    await server.request_settings()
+
+
+@server.feature(lsp.TEXT_DOCUMENT_DID_OPEN)
+def opened(params: lsp.DidOpenTextDocumentParams) -> None:
+    server.documents[params.text_document.uri] = None
+    server.check(params.text_document.uri)
+
+
+@server.feature(lsp.TEXT_DOCUMENT_DID_CHANGE)
+def changed(params: lsp.DidChangeTextDocumentParams) -> None:
+    if params.text_document.uri in server.documents:
+        server.check_later(params.text_document.uri)
+
+
+@server.feature(lsp.TEXT_DOCUMENT_DID_CLOSE)
+def closed(params: lsp.DidCloseTextDocumentParams) -> None:
+    server.documents.pop(params.text_document.uri, None)
+    server.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(params.text_document.uri, []))
+
+
+@server.feature(lsp.WORKSPACE_DID_CHANGE_CONFIGURATION)
+async def configured(params: lsp.DidChangeConfigurationParams) -> None:
+    if isinstance(params.settings, dict) and params.settings:
+        server.settings = client_settings(params.settings)
+    else:
+        await server.request_settings()
+    server.check_all()
+
+
+@server.feature(lsp.WORKSPACE_DID_CHANGE_WATCHED_FILES)
+def watched(_: lsp.DidChangeWatchedFilesParams) -> None:
+    server.check_all()
+
+
+@server.feature(lsp.TEXT_DOCUMENT_HOVER)
+@about_document
+def hovered(analysis: Analysis, params: lsp.HoverParams) -> lsp.Hover | None:
+    line, column = analysis.text.place(analysis.text.offset(params.position))
+    result = hover.shown(analysis, line, column)
+    if result is None:
+        return None
+    markdown, span = result
+    return lsp.Hover(lsp.MarkupContent(lsp.MarkupKind.Markdown, markdown), analysis.text.of_span(span))
+
+
+@server.feature(lsp.TEXT_DOCUMENT_COMPLETION, lsp.CompletionOptions(trigger_characters=[":", " ", "-"]))
+@about_document
+def completed(analysis: Analysis, params: lsp.CompletionParams) -> lsp.CompletionList:
+    items: list[lsp.CompletionItem] = []
+    # complete only in this chart's values files and in empty documents
+    if analysis.is_ours or (analysis.source is not None and not analysis.source.data):
+        capability = "text_document.completion.completion_item.snippet_support"
+        snippet = bool(get_capability(server.client_capabilities, capability))
+        items = completion.proposed(analysis, analysis.text.offset(params.position), snippet=snippet)
+    return lsp.CompletionList(is_incomplete=False, items=items)
+
+
+@server.feature(
+    lsp.TEXT_DOCUMENT_CODE_ACTION,
+    lsp.CodeActionOptions(code_action_kinds=[lsp.CodeActionKind.QuickFix, actions.FIX_ALL]),
+)
+@about_document
+def acted(analysis: Analysis, params: lsp.CodeActionParams) -> list[lsp.CodeAction]:
+    if not analysis.is_ours:
+        return []
+    uri = params.text_document.uri
+    only = [str(getattr(kind, "value", kind)) for kind in params.context.only or ()]
+    return actions.offered(analysis, params.range, only, lambda text: server.analyse(uri, text))
+
+
+@server.feature(lsp.TEXT_DOCUMENT_DEFINITION)
+@about_document
+def defined(analysis: Analysis, params: lsp.DefinitionParams) -> list[lsp.Location]:
+    return navigation.definition(analysis, analysis.text.offset(params.position))
+
+
+@server.feature(lsp.TEXT_DOCUMENT_REFERENCES)
+@about_document
+def referred(analysis: Analysis, params: lsp.ReferenceParams) -> list[lsp.Location]:
+    offset = analysis.text.offset(params.position)
+    return navigation.references(analysis, offset, declared=params.context.include_declaration)
+
+
+@server.feature(lsp.TEXT_DOCUMENT_PREPARE_RENAME)
+@about_document
+def renamable(analysis: Analysis, params: lsp.PrepareRenameParams) -> lsp.PrepareRenamePlaceholder | None:
+    result = navigation.renamed_at(analysis, analysis.text.offset(params.position))
+    return lsp.PrepareRenamePlaceholder(*result) if result is not None else None
+
+
+@server.feature(lsp.TEXT_DOCUMENT_RENAME, lsp.RenameOptions(prepare_provider=True))
+@about_document
+def renamed(analysis: Analysis, params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
+    result = navigation.rename(analysis, analysis.text.offset(params.position), params.new_name)
+    if isinstance(result, str):
+        raise JsonRpcInvalidParams(result)
+    return result
+
+
+@server.feature(lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL)
+@about_document
+def outlined(analysis: Analysis, _: lsp.DocumentSymbolParams) -> list[lsp.DocumentSymbol]:
+    return outline.symbols(analysis) if analysis.is_ours else []
+
+
+@server.feature(lsp.TEXT_DOCUMENT_FOLDING_RANGE)
+@about_document
+def folded(analysis: Analysis, _: lsp.FoldingRangeParams) -> list[lsp.FoldingRange]:
+    return [*outline.folds(outline.symbols(analysis))] if analysis.is_ours else []
+
+
+def run() -> int:
+    """Serve the client until it exits, then return 0."""
+    logging.basicConfig(level=logging.WARNING, format="%(name)s: %(message)s")
+    # Commands collect garbage rarely, which would pause a server for half a second each time. Collect often instead,
+    # and exclude the objects that are already loaded.
+    gc.freeze()
+    gc.set_threshold(10_000)
+    # the server closes its streams; other output must not be interleaved with its messages
+    with (
+        os.fdopen(os.dup(sys.stdin.fileno()), "rb") as input_stream,
+        os.fdopen(os.dup(sys.stdout.fileno()), "wb") as output_stream,
+        contextlib.redirect_stdout(sys.stderr),
+    ):
+        server.start_io(input_stream, output_stream)
+    return 0

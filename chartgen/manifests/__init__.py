@@ -1,0 +1,38 @@
+"""Validate a chart's rendered objects: their references to each other, and whether Kubernetes accepts them."""
+
+from collections.abc import Mapping
+
+from chartgen.findings import Finding, Span
+from chartgen.manifests import api_validation, cluster_policies, images, network_policies, references, strict_schemas
+from chartgen.render import Rendered
+from chartgen.values import Merged
+
+
+def check(
+    rendered: Rendered,
+    merged: Merged,
+    version: tuple[int, int] | None,
+    removed: Mapping[str, Span] = {},
+    *,
+    schemas: bool = False,
+) -> list[Finding]:
+    """Run all checks on the rendered objects of a chart.
+
+    `merged` holds the user's values, with embedded YAML strings parsed. `removed` maps the name of each object that a
+    patch removed to the location of that patch. With `schemas`, also validate against the strict schemas of the
+    Kubernetes `version` (default: the newest).
+    """
+    if api_validation.has_malformed_object(rendered.documents, version):
+        # the other checks rely on the types of fields
+        return api_validation.check(rendered.documents, merged, version)
+    broken = api_validation.broken(rendered.documents, version)
+    readable = [document for document in rendered.documents if document not in broken]
+    findings = references.check(rendered.documents, merged, rendered.secrets, broken, removed)
+    findings += network_policies.check(readable)
+    findings += api_validation.check(rendered.documents, merged, version)
+    findings += images.check(readable, merged)
+    findings += cluster_policies.in_restricted_namespace(readable, merged)
+    findings += cluster_policies.on_openshift(rendered.documents, merged, version)
+    if schemas:
+        findings += strict_schemas.check(rendered.documents, version, merged)
+    return findings

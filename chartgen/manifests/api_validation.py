@@ -1,0 +1,195 @@
+"""Report objects that the API server rejects, including names that exceed their length limit."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
+from typing import Any, NamedTuple, TypeAlias
+
+from chartgen import schema, values
+from chartgen.findings import Finding, Path, dotted
+from chartgen.kubernetes import cross_field, fields, names
+from chartgen.kubernetes.accessors import items, mapped
+from chartgen.kubernetes.cross_field import ObjectFinding
+from chartgen.kubernetes.kube_version import MAINTAINED
+from chartgen.manifests import origin
+from chartgen.manifests.reference_extraction import readable
+from chartgen.render.document import Document
+from chartgen.values import Merged, tree
+from chartgen.values.placeholders import OPEN, PLACEHOLDER, expressions
+
+# the values that set the prefix of all object names
+_PREFIXES: tuple[Path, ...] = (("fullnameOverride",), ("global", "name"))
+# the length of the shortest name prefix that a release can have without nameOverride
+_MIN_PREFIX_LENGTH = len("r-consul")
+_GATEWAYS = ("ingressGateways", "terminatingGateways")
+
+
+def check(
+    documents: Sequence[Document], merged: Merged, version: tuple[int, int] | None, *, comparing: bool = True
+) -> list[Finding]:
+    """Report what a Kubernetes version (default: the oldest maintained) rejects.
+
+    Only the metadata of custom resources is validated. If `comparing` is false, cross-field findings are omitted.
+    """
+    findings: dict[tuple[Path, str], Finding] = {}
+    # pre-rendered documents are CRDs
+    checked = [(document, _check_document(document, version)) for document in documents if not document.text]
+    longest = max(values.texts(merged.user), key=lambda entry: len(entry[1]), default=((), ""))
+    for document, (field_findings, _, _) in checked:
+        if not field_findings:
+            continue
+        too_long = {text for text, limit in names.lengths(document.data) if len(text) > limit}
+        for field_finding in field_findings:
+            part = _get_deepest_value(document.data, field_finding.path)
+            if (isinstance(part, str) and part in too_long) or (field_finding.compares and not comparing):
+                # _check_names reports strings that are too long
+                continue
+            value_path, spans = origin.find(document, field_finding.path, part, merged)
+            if not value_path and not spans and isinstance(part, str) and len(part) > cross_field.MAX_DATA // 2:
+                value_path = longest[0]
+                spans = values.value_spans_of(value_path, merged.sources)
+            if not value_path and not spans and (removed := schema.removed_defaults(merged.user)):
+                # for example, a container has no image because of `global.image: null`
+                similar = [path for path in removed if str(path[-1]).startswith(str(field_finding.path[-1]))]
+                value_path = (similar or removed)[0]
+                spans = values.value_spans_of(value_path, merged.sources)
+            name = readable(f"{document.kind} {document.name}")
+            if field_finding.code == "no-such-field":
+                message, field = (
+                    f"the {name} has no field {field_finding.path[-1]} in Kubernetes",
+                    dotted(field_finding.path),
+                )
+                expected = f"a field of {dotted(field_finding.path[:-1])}"
+                hint = f"did you mean {field_finding.expected}?" if field_finding.expected else ""
+            else:
+                message, field = (
+                    field_finding.message,
+                    readable(dotted(field_finding.path)) + (f" in the {name}" if value_path else ""),
+                )
+                if field_finding.code == "refused-by-kubernetes":
+                    message = (
+                        f"Kubernetes refuses {dotted(value_path) or f'the {name}'}: {readable(field_finding.message)}"
+                    )
+                expected, hint = readable(field_finding.expected), origin.hint(document, value_path, spans)
+            finding = Finding(
+                field_finding.code, message, path=value_path, spans=spans, found=field, expected=expected, hint=hint
+            )
+            # not even lenient mode compiles a pod whose container is not a map
+            if field_finding.is_malformed and field_finding.path[-2:-1] in (("containers",), ("initContainers",)):
+                finding = finding._replace(weight="refused")
+            findings.setdefault((value_path or tuple(map(str, spans)), field_finding.message), finding)
+    return [*findings.values(), *_check_names(checked, merged)]
+
+
+# (string, maximum length, number of literal characters, occurrences of the release's name prefix)
+_LongText: TypeAlias = tuple[str, int, int, int]
+
+
+class _CheckResult(NamedTuple):
+    """An object's field findings, its strings that may be too long, and the expected format if its name is invalid."""
+
+    about_fields: Sequence[ObjectFinding]
+    long_texts: Sequence[_LongText]
+    expected: str | None
+
+
+# the charts of a fleet share most objects; this cache saves 15% of the time per chart
+@lru_cache(2000)
+def _check_document(document: Document, version: tuple[int, int] | None) -> _CheckResult:
+    name_format = names.name_format(document.head, version or MAINTAINED)
+    expected = name_format(document.name) if name_format and not PLACEHOLDER.search(document.name) else None
+    field_findings = [*fields.findings(document.data, version)]
+    return _CheckResult(field_findings, [*_find_long_strings(names.lengths(document.data))], expected)
+
+
+def broken(documents: Iterable[Document], version: tuple[int, int] | None) -> list[Document]:
+    """Return the extra manifests that have invalid fields. They may lack fields that other checks rely on."""
+    return [document for document in documents if document.written and _check_document(document, version).about_fields]
+
+
+def has_malformed_object(documents: Iterable[Document], version: tuple[int, int] | None) -> bool:
+    """Return whether a value or a patch gave one of the chart's own objects a shape that other checks cannot read."""
+    own = (document for document in documents if not document.text and not document.written)
+    return any(finding.is_malformed for document in own for finding in _check_document(document, version).about_fields)
+
+
+def _get_deepest_value(node: Any, path: Path) -> Any:
+    """Return the value at a path, or the deepest part of it that exists."""
+    for key in path:
+        is_item = isinstance(node, list) and isinstance(key, int) and key < len(node)
+        if not is_item and not (isinstance(node, Mapping) and key in node):
+            break
+        node = node[key]
+    return node
+
+
+def _check_names(checked: Iterable[tuple[Document, _CheckResult]], merged: Merged) -> Iterator[Finding]:
+    """Report invalid or overlong names: all of them in extra manifests, otherwise the worst for each causing value."""
+    worst: dict[Path, tuple[int, Finding]] = {}
+    # the prefix for a one-letter release name
+    shortest_prefix = f"r-{merged.effective.get('nameOverride') or 'consul'}"[:63]
+    for document, (_, long_texts, expected) in checked:
+        sizes = [(text, limit, fixed + count * len(shortest_prefix), count) for text, limit, fixed, count in long_texts]
+        too_long = [entry for entry in sizes if entry[2] > entry[1]]
+        if document.written:
+            problems = [(text, f"at most {limit} characters") for text, limit, _, _ in too_long]
+            for text, requirement in [*problems, *([(document.name, expected)] if expected else [])]:
+                message = f"Kubernetes refuses the {document.kind} {readable(document.name)}: invalid name or label"
+                spans = origin.spans_of_text(document, text)
+                yield Finding("refused-by-kubernetes", message, spans=spans, found=readable(text), expected=requirement)
+            continue
+        for text, limit, size, count in too_long:
+            value_path = _find_name_source(text, merged.effective)
+            if count and len(shortest_prefix) > _MIN_PREFIX_LENGTH and value_path[0] not in _GATEWAYS:
+                value_path = ("nameOverride",)
+            finding = _report_long_name(document, text, limit, value_path, merged, size)
+            worst[value_path] = max(
+                worst.get(value_path, (0, finding)), (size - limit, finding), key=lambda entry: entry[0]
+            )
+        if expected and len(document.name) <= 63:
+            value_path = _find_name_source(document.name, merged.effective)
+            message = f"Kubernetes refuses the name of the {document.kind} {document.name}"
+            spans = values.value_spans_of(value_path, merged.sources)
+            finding = Finding("refused-by-kubernetes", message, path=value_path, spans=spans, expected=expected)
+            worst.setdefault(value_path, (0, finding))
+    yield from (finding for _, finding in worst.values())
+
+
+def _find_long_strings(limits: Iterable[tuple[str, int]]) -> Iterator[_LongText]:
+    """Yield the strings that may exceed their length limit at install time."""
+    for text, limit in limits:
+        fixed, count = len(text), 0
+        if OPEN in text:
+            literal, placeholders = PLACEHOLDER.subn("", text)
+            fixed = len(literal)
+            if any("consul.fullname" in expression.text for expression in expressions(text)):
+                count = placeholders
+        # the name prefix has at most 63 characters
+        if fixed + 63 * count > limit:
+            yield text, limit, fixed, count
+
+
+def _find_name_source(text: str, effective: Mapping[str, Any]) -> Path:
+    """Return the path of the value that contributes most to a name: the name prefix or a gateway's name."""
+    candidates = [(tree.at(effective, path), path) for path in _PREFIXES]
+    prefixes = ((prefix, path) for prefix, path in candidates if isinstance(prefix, str) and prefix)
+    lengths = [(len(prefix), path) for prefix, path in prefixes if text.startswith(prefix[:63].removesuffix("-"))][:1]
+    for section in _GATEWAYS:
+        for path, gateway in items(effective, section, "gateways"):
+            name = mapped(gateway).get("name")
+            if isinstance(name, str) and name and text.endswith(name):
+                lengths.append((len(name), (*path, "name")))
+    return max(lengths, default=(0, ("global", "name")), key=lambda entry: entry[0])[1]
+
+
+def _report_long_name(
+    document: Document, text: str, limit: int, value_path: Path, merged: Merged, size: int
+) -> Finding:
+    value, has_placeholder = _get_deepest_value(merged.effective, value_path), bool(PLACEHOLDER.search(text))
+    max_value_length = limit - len(text) + min(len(value), 63) if isinstance(value, str) and not has_placeholder else 0
+    message = f"{dotted(value_path)} makes the name of the {document.kind} {readable(text)} too long"
+    spans = values.value_spans_of(value_path, merged.sources)
+    actual = f"{size} characters" + (" with a release name of one letter" if has_placeholder else "")
+    expected = f"at most {limit}" + (
+        f", so at most {max_value_length} for {dotted(value_path)}" if max_value_length > 0 else ""
+    )
+    return Finding("name-too-long", message, path=value_path, spans=spans, found=actual, expected=expected)

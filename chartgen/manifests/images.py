@@ -1,0 +1,204 @@
+"""Report images that cannot run the commands, flags or agent configuration that the rendered objects give them."""
+
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from chartgen import bundle, values
+from chartgen.findings import Finding, Hint, Path, Span
+from chartgen.findings.hints import remove
+from chartgen.kubernetes import image_name
+from chartgen.kubernetes.accessors import items, mapped, part
+from chartgen.kubernetes.pod_template import template_path
+from chartgen.manifests import origin
+from chartgen.manifests.reference_extraction import readable
+from chartgen.render.document import Document
+from chartgen.rules import image_hints, image_versions
+from chartgen.values import Merged, tree
+
+# the maximum number of features listed in a message
+_MAX_NAMED = 3
+_MISMATCHES = ("control-plane-without-commands", "images-of-other-releases", "incompatible-image")
+
+
+class _Container(NamedTuple):
+    """A container of a rendered workload. `path` is its location in the object."""
+
+    document: Document
+    path: Path
+    pod: Mapping[str, Any]
+    spec: Mapping[str, Any]
+
+    @property
+    def image(self) -> str:
+        return str(self.spec.get("image"))
+
+    @property
+    def command_line(self) -> str:
+        return "\n".join(str(word) for key in ("command", "args") for _, word in items(self.spec, key))
+
+
+def check(documents: Sequence[Document], merged: Merged) -> list[Finding]:
+    """Return one finding for each image that lacks a feature which its containers use."""
+    findings: dict[tuple[str, Path], Finding] = {}
+    for container in _list_containers(documents):
+        for finding in _check_container(container, documents, merged):
+            findings.setdefault((container.image, finding.path), finding)
+    return list(findings.values())
+
+
+def merge_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
+    """Merge the findings about mismatched images that have the same remedy into the first error among them."""
+    errors = [finding for finding in findings if finding.code in _MISMATCHES and finding.severity == "error"]
+    merged = []
+    for finding in findings:
+        same = [error for error in errors if error.hint == finding.hint] if finding.code in _MISMATCHES else []
+        if not same:
+            merged.append(finding)
+        elif finding is same[0]:
+            message = "; ".join(dict.fromkeys(error.message for error in same))
+            spans = tuple(dict.fromkeys(span for error in same for span in error.spans))
+            merged.append(finding._replace(message=message, spans=spans))
+    return tuple(merged)
+
+
+def _list_containers(documents: Sequence[Document]) -> Iterator[_Container]:
+    for document in documents:
+        template = template_path(document.head)
+        if template is not None:
+            pod = mapped(tree.at(document.head, (*template, "spec")))
+            for key in ("initContainers", "containers"):
+                for path, spec in items(pod, key):
+                    yield _Container(document, (*template, "spec", *path), pod, mapped(spec))
+
+
+def _check_container(container: _Container, documents: Sequence[Document], merged: Merged) -> Iterator[Finding]:
+    missing = _find_missing_features(container.image)
+    used = [name for feature in missing for name in _find_used_flags(feature, container.command_line)]
+    options = [option for feature in missing for option in feature.get("options", ())]
+    configured = _read_agent_options(container, documents) if options else set()
+    for option in options:
+        if option in configured:
+            path = _find_in_extra_config(container, option, merged)
+            if path:
+                yield _report_extra_config(container, option, path, merged)
+            else:
+                used.append(option)
+    if used:
+        path, spans = _locate_image(container, merged)
+        hint = image_hints.suggest_images(merged.effective, [".".join(map(str, path))]) if _is_setting(path) else ""
+        yield _report(container, used, path, spans, hint or "use an image of the chart's Consul version")
+
+
+def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
+    """Return the rows of `_image_features.yaml` that an image lacks; none if its name does not state its version."""
+    kind, tag = image_versions.find_kind_name(image), image_name.tag(image)
+    if kind is None or not image_versions.is_release_tag(tag):
+        return []
+    version = image_versions.number(tag)
+    features = bundle.table("image_features")[kind]["features"]
+    return [row for row in features if version < image_versions.find_first_version(row["since"], version)]
+
+
+def _is_certain(image: str) -> bool:
+    """Return whether the tag determines the image's features. A digest overrides it, and a newer patch may have backports."""
+    version = image_versions.number(image_name.tag(image))
+    newest_read = bundle.table("image_features")[image_versions.find_kind_name(image)]["newest_read"]
+    is_unread = any(read[:2] == version[:2] and read < version for read in map(image_versions.number, newest_read))
+    return "@" not in image and not is_unread
+
+
+def _find_used_flags(feature: Mapping[str, Any], command_line: str) -> list[str]:
+    """Describe the command or the flags of a feature that a command line uses."""
+    command = feature.get("command")
+    if command and not re.search(rf"consul-k8s-control-plane\s+{command}(?![\w-])", command_line):
+        return []
+    if command and "flags" not in feature:
+        return [f"the command {command}"]
+    flags = feature.get("flags", ())
+    return [f"-{flag}" for flag in flags if re.search(rf"(?:^|\s)['\"]?--?{flag}(?![\w-])", command_line)]
+
+
+def _read_agent_options(container: _Container, documents: Sequence[Document]) -> set[str]:
+    """Return the dotted names of the options in an agent's `-hcl` flags and mounted JSON files; none for other programs."""
+    if not re.search(r"\bconsul\s+agent\b", container.command_line):
+        return set()
+    options = {name for line in container.command_line.splitlines() if "-hcl=" in line for name in _list_hcl_keys(line)}
+    mounted = {mapped(mount).get("name") for _, mount in items(container.spec, "volumeMounts")}
+    volumes = [volume for _, volume in items(container.pod, "volumes") if mapped(volume).get("name") in mounted]
+    config_maps = [part(volume, "configMap").get("name") for volume in volumes]
+    for document in documents:
+        if document.kind == "ConfigMap" and document.name in config_maps:
+            options.update(name for text in part(document.head, "data").values() for name in _list_json_keys(text))
+    return options
+
+
+def _list_hcl_keys(text: str) -> Iterator[str]:
+    """Yield the dotted name of each block and attribute, such as `ports` and `ports.grpc` for `ports { grpc = 1 }`."""
+    blocks: list[str] = []
+    for key, opening, closing in re.findall(r"(?<![\w$-])(\w+) (?:(?:= )?(\{)|=)|(?<![A-Z])(\})", text):
+        if closing:
+            blocks = blocks[:-1]
+            continue
+        yield ".".join((*blocks, key))
+        if opening:
+            blocks.append(key)
+
+
+def _list_json_keys(text: Any) -> list[str]:
+    try:
+        config = json.loads(str(text))
+    except (ValueError, RecursionError):
+        # the rule extra-config-not-json reports it
+        return []
+    return [_format_option(path) for path, _ in tree.walk(config)]
+
+
+def _format_option(path: Path) -> str:
+    """Return an option's dotted name. The agent accepts a list of sections wherever it accepts a section."""
+    return ".".join(key for key in path if isinstance(key, str))
+
+
+def _find_in_extra_config(container: _Container, option: str, merged: Merged) -> Path:
+    """Return the path of an option in the `extraConfig` of the container's component; () if it is not there."""
+    above = (container.document.template.partition("-")[0], "extraConfig")
+    paths = (path for path, _ in tree.walk(tree.at(merged.user, above)) if _format_option(path) == option)
+    return next(((*above, *path) for path in paths), ())
+
+
+def _report_extra_config(container: _Container, option: str, path: Path, merged: Merged) -> Finding:
+    features = bundle.table("image_features")["consul"]["features"]
+    since = next(row["since"][-1] for row in features if option in row["options"])
+    hint = remove(path).but(f" until the agents run Consul {since} or later")
+    return _report(container, [option], path, values.spans_of(path, merged.sources), hint)
+
+
+def _locate_image(container: _Container, merged: Merged) -> tuple[Path, tuple[Span, ...]]:
+    """Return the value that sets a container's image, and its location. `--mirror` may have changed the registry."""
+    document, image = container.document, container.image
+    # a component's own image overrides the global one
+    for setting in reversed(image_versions.IMAGE_SETTINGS):
+        path = tuple(setting.split("."))
+        pinned = str(tree.at(merged.effective, path))
+        is_same_kind = image_versions.kind_of(pinned) is image_versions.kind_of(image)
+        if path in document.reads and is_same_kind and image_name.tag(pinned) == image_name.tag(image):
+            return path, values.spans_of(path, merged.sources)
+    return origin.find(document, (*container.path, "image"), image, merged)
+
+
+def _is_setting(path: Path) -> bool:
+    return ".".join(map(str, path)) in image_versions.IMAGE_SETTINGS
+
+
+def _report(
+    container: _Container, features: Sequence[str], path: Path, spans: tuple[Span, ...], hint: Hint | str
+) -> Finding:
+    named = [*features[:_MAX_NAMED], *([f"{len(features) - _MAX_NAMED} more"] if len(features) > _MAX_NAMED else [])]
+    listed = " and ".join(filter(None, (", ".join(named[:-1]), named[-1])))
+    workload = readable(f"{container.document.kind}/{container.document.name}")
+    if _is_certain(container.image):
+        message = f"{workload} will not start: {container.image} does not support {listed}"
+        return Finding("incompatible-image", message, path=path, spans=spans, hint=hint)
+    message = f"{workload} may not start: {container.image} probably does not support {listed}"
+    return Finding("incompatible-image", message, "unwise", path=path, spans=spans, hint=hint)

@@ -1,0 +1,109 @@
+"""Report NetworkPolicies that block a port that Consul requires."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from chartgen.findings import Finding
+from chartgen.kubernetes.accessors import part
+from chartgen.manifests import origin, reference_extraction
+from chartgen.manifests.reference_extraction import Pod, namespace, readable
+from chartgen.render.document import Document
+from chartgen.values import Merged
+from chartgen.values.placeholders import PLACEHOLDER
+
+_API = "other components cannot call the servers"
+_MEMBERS = "servers and client agents cannot connect to each other"
+# the consequence of blocking a port, by component and port name
+_REQUIRED_PORTS: Mapping[str, Mapping[str, str]] = {
+    "server": {
+        "grpc": "proxies get no configuration",
+        "https": _API,
+        "http": _API,
+        "server": _MEMBERS,
+        "serflan-tcp": _MEMBERS,
+        "serflan-udp": _MEMBERS,
+    },
+    "connect-injector": {"webhook-server": "Kubernetes cannot create pods of the mesh"},
+    "mesh-gateway": {"gateway": "no traffic gets into the gateway"},
+    "terminating-gateway": {"gateway": "no traffic gets into the gateway"},
+}
+
+
+def check(documents: Sequence[Document]) -> Iterator[Finding]:
+    """Report each user-written or patched NetworkPolicy that blocks a required port.
+
+    Policies are additive: a port is open if any policy that selects the pod allows it.
+    """
+    policies = [document for document in documents if document.kind == "NetworkPolicy" and _is_for_ingress(document)]
+    if not any(document.written or document.marks for document in policies):
+        return
+    for pod in filter(None, map(reference_extraction.pod, documents)):
+        selecting = [policy for policy in policies if _is_selecting(policy, pod)]
+        user_policy = next((policy for policy in selecting if policy.written or policy.marks), None)
+        closed = {
+            port["containerPort"]: reason
+            for port, reason in _list_required_ports(pod)
+            if not any(_is_port_allowed(policy, port) for policy in selecting)
+        }
+        if user_policy is not None and closed:
+            ports, component = ", ".join(map(str, closed)), pod.labels["component"]
+            reasons = "; ".join(dict.fromkeys(closed.values()))
+            message = f"the NetworkPolicy {readable(user_policy.name)} closes port {ports} of {component}: {reasons}"
+            spans = origin.find(user_policy, ("spec", "ingress"), None, Merged((), {}, {}))[1]
+            yield Finding("network-policy-closes-port", message, spans=spans, found=ports)
+
+
+def _is_for_ingress(policy: Document) -> bool:
+    return "Ingress" in (part(policy.data, "spec").get("policyTypes") or ["Ingress"])
+
+
+def _list_required_ports(pod: Pod) -> Iterator[tuple[Mapping[str, Any], str]]:
+    """Yield each port that the pod's component requires, with the consequence of blocking it."""
+    consequences = _REQUIRED_PORTS.get(str(pod.labels.get("component")), {})
+    for container in pod.containers:
+        for port in container.get("ports") or ():
+            name = port.get("name")
+            if name in consequences and not (name == "http" and "https" in pod.ports):
+                yield port, consequences[name]
+
+
+def _is_selecting(policy: Document, pod: Pod) -> bool:
+    selector = part(policy.data, "spec").get("podSelector") or {}
+    requirements: list[tuple[str, str, Sequence[Any]]] = [
+        (key, "In", [value]) for key, value in (selector.get("matchLabels") or {}).items()
+    ]
+    requirements += [
+        (expression["key"], expression["operator"], expression.get("values") or [])
+        for expression in selector.get("matchExpressions") or ()
+    ]
+    return namespace(policy) == pod.namespace and all(
+        _is_label_match(pod.labels.get(key), operator, values) for key, operator, values in requirements
+    )
+
+
+def _is_label_match(label: Any, operator: str, values: Sequence[Any]) -> bool:
+    """Return whether a label meets a requirement. An install-time label, such as the release name, is `In` any set."""
+    if operator in ("Exists", "DoesNotExist"):
+        return (label is not None) == (operator == "Exists")
+    is_listed = label in values or bool(PLACEHOLDER.search(str(label)))
+    return is_listed if operator == "In" else label not in values
+
+
+def _is_port_allowed(policy: Document, port: Mapping[str, Any]) -> bool:
+    """Return whether a policy allows traffic to a port from at least one source."""
+    number, protocol = port["containerPort"], port.get("protocol") or "TCP"
+    for rule in part(policy.data, "spec").get("ingress") or ():
+        if not rule.get("ports"):
+            return True
+        for rule_port in rule["ports"]:
+            first_port = rule_port.get("port")
+            in_range = (
+                isinstance(first_port, int)
+                and isinstance(number, int)
+                and first_port <= number <= rule_port.get("endPort", first_port)
+            )
+            if protocol == (rule_port.get("protocol") or "TCP") and (
+                first_port in (None, number, port.get("name")) or in_range
+            ):
+                return True
+    return False

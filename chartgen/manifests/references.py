@@ -1,0 +1,276 @@
+"""Validate that the objects of a chart are consistent with each other.
+
+References must resolve, selectors must match pods, and no object may be defined twice. A violation is a mistake in a
+template or in a name that the user set.
+"""
+
+import json
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from chartgen import schema, values
+from chartgen.findings import Finding, Path, Span
+from chartgen.kubernetes.accessors import part
+from chartgen.kubernetes.merge_keys import is_built_in
+from chartgen.manifests import origin, reference_extraction
+from chartgen.manifests.reference_extraction import Need, Pod, namespace, readable, readable_labels
+from chartgen.render import components
+from chartgen.render.document import Document
+from chartgen.values import Merged, tree
+from chartgen.values.placeholders import FULL_NAME, placeholder
+from chartgen.values.source import Source
+
+# a ConfigMap with the cluster's CA, which Kubernetes creates in every namespace
+_CLUSTER_CA = "kube-root-ca.crt"
+# the SecurityContextConstraints built into OpenShift (see "Managing security context constraints" in its documentation)
+_OPENSHIFT_SCCS = frozenset((
+    "anyuid", "hostaccess", "hostmount-anyuid", "hostmount-anyuid-v2", "hostnetwork", "hostnetwork-v2",
+    "nested-container", "node-exporter", "nonroot", "nonroot-v2", "privileged", "restricted", "restricted-v2",
+    "restricted-v3",
+))  # fmt: skip
+
+
+class _DanglingReference(NamedTuple):
+    """A reference to something that does not exist. For pods, `selector` holds the keys of the unmatched selector."""
+
+    document: Document
+    kind: str
+    name: str
+    selector: Collection[str] = ()
+
+    def finding(self, chart: "_ChartIndex", sources: Sequence[Source]) -> Finding:
+        """Build the finding, located at the value or patch that produced the reference."""
+        document = self.document
+        path = next(chart.read_paths(self.name, document), ())
+        spans = values.value_spans_of(path, sources) if path else _locate_patch(document, self.name)
+        if not spans:
+            # a patch that removed the object, or changed the labels of the pods
+            spans = tuple(chart.patched[key] for key in (self.name, *self.selector) if key in chart.patched)[:1]
+        message = readable(f"the {document.kind} {document.name} needs a {self.kind} that does not exist")
+        hint = f"{spans[0].source if document.written and spans else document.template} refers to it"
+        if self.kind == "Secret":
+            hint += "; if the cluster already has it, set its name in your values"
+        return Finding("dangling-reference", message, path=path, spans=spans, found=readable(self.name), hint=hint)
+
+
+def _locate_patch(document: Document, name: str) -> tuple[Span, ...]:
+    """Return the location of the patch or extra manifest that refers to a name; () if there is none."""
+    if document.written:
+        return origin.spans_of_text(document, name)
+    for mark in reversed(document.marks):
+        # a mark without a location comes from a flag
+        if mark.span is not None and str(name) in json.dumps(tree.at(document.data, mark.path), ensure_ascii=False):
+            return (mark.span,)
+    return ()
+
+
+def _is_external_name(document: Document, name: str) -> bool:
+    """Return whether an extra manifest refers to a name that lacks the chart's name prefix."""
+    return bool(document.written) and not name.startswith(placeholder(FULL_NAME))
+
+
+class _ChartIndex(NamedTuple):
+    """An index of everything that objects can refer to.
+
+    `pods` is keyed by (namespace, label key, label value). `services` holds the port numbers and names of each Service.
+    `user_texts` maps each string that the user set to its paths. `patched` holds the locations of the patches that
+    removed an object (by object name) or changed a label (by label key).
+    """
+
+    existing: Collection[Need]
+    pods: Mapping[tuple[str, str, str], Sequence[Pod]]
+    services: Mapping[str, Collection[str | int]]
+    user_texts: Mapping[str, Sequence[Path]]
+    patched: Mapping[str, Span]
+
+    def missing(self, document: Document, needed: Iterable[Need]) -> Iterator[_DanglingReference]:
+        """Yield the references in `needed` that do not resolve."""
+        for need in needed:
+            if need not in self.existing and not (need.is_object and self._is_external(need, document)):
+                yield _DanglingReference(document, need.kind, str(need.name or ""))
+
+    def _is_external(self, need: Need, document: Document) -> bool:
+        """Return whether the cluster provides the referenced object or the user chose its name."""
+        is_openshift_scc = need.kind == "SecurityContextConstraints" and need.name in _OPENSHIFT_SCCS
+        if is_openshift_scc or need.name == _CLUSTER_CA or _is_external_name(document, str(need.name)):
+            return True
+        return any(self.read_paths(need.name, document))
+
+    def read_paths(self, text: Any, document: Document) -> Iterator[Path]:
+        """Yield the paths of the user's values that equal `text` and that the document's template read."""
+        paths = self.user_texts.get(text, ())
+        return (path for path in paths if any(ancestor in document.reads for ancestor in tree.upwards(path)))
+
+    def selected(self, selector: Mapping[str, Any], document: Document) -> list[Pod]:
+        """Return the pods in the document's namespace that match a selector."""
+        document_namespace = namespace(document)
+        by_label = (self.pods.get((document_namespace, key, str(value)), ()) for key, value in selector.items())
+        return [pod for pod in min(by_label, key=len) if selector.items() <= pod.labels.items()]
+
+
+def check(
+    documents: Sequence[Document],
+    merged: Merged,
+    created_secrets: Collection[str] = (),
+    broken: Collection[Document] = (),
+    removed: Mapping[str, Span] = {},
+) -> list[Finding]:
+    """Report duplicate objects, dangling references, and selectors that match no pod.
+
+    `created_secrets` are Secrets that the release's jobs and controllers create. An object whose name comes from a
+    user's value may exist outside the chart, so it does not count as missing; neither does a reference that a component
+    declares as `dangling`. Objects in `broken` count as existing, but their references are not checked. `removed` maps
+    the name of each object that a patch removed to the location of that patch.
+    """
+    valid = [document for document in documents if document not in broken]
+    built_in = [document for document in valid if is_built_in(str(document.head.get("apiVersion")))]
+    pods = [(document, pod) for document in built_in if (pod := reference_extraction.pod(document)) is not None]
+    chart = _ChartIndex(
+        existing={
+            *(Need(document.kind, document.name) for document in documents),
+            *(Need("Secret", name) for name in created_secrets),
+        },
+        pods=_index_by_label(pod for _, pod in pods),
+        services={
+            document.name: _collect_service_ports(document) for document in built_in if document.kind == "Service"
+        },
+        user_texts=_index_user_strings(merged.user),
+        patched={**_locate_patched_labels(documents), **removed},
+    )
+    with_variables = [text for text in chart.user_texts if "$(" in text]
+    missing: list[_DanglingReference] = []
+    for document in built_in:
+        missing += [
+            *chart.missing(document, reference_extraction.of_object(document)),
+            *_check_kind_references(document, chart),
+        ]
+    for document, pod in pods:
+        missing += chart.missing(document, pod.needs)
+        # variables in the user's strings may be defined where chartgen cannot see them
+        texts = [text for text in with_variables if pod.undefined and any(chart.read_paths(text, document))]
+        defined = {name for text in texts for name in reference_extraction.variables(text)}
+        missing += chart.missing(document, [need for need in pod.undefined if need.name not in defined])
+    expected = {dangling for component in components.shipped() for dangling in component.dangling} if missing else ()
+    return [
+        *_check_duplicates(documents),
+        *_check_resources_of_bundled_crds(documents),
+        *(
+            reference.finding(chart, merged.sources)
+            for reference in missing
+            if (reference.document.template, reference.kind) not in expected
+        ),
+    ]
+
+
+def _locate_patched_labels(documents: Iterable[Document]) -> dict[str, Span]:
+    marks = (mark for document in documents for mark in document.marks)
+    return {str(mark.path[-1]): mark.span for mark in marks if "labels" in mark.path and mark.span is not None}
+
+
+def _index_by_label(pods: Iterable[Pod]) -> dict[tuple[str, str, str], list[Pod]]:
+    index: dict[tuple[str, str, str], list[Pod]] = {}
+    for pod in pods:
+        for key, value in pod.labels.items():
+            index.setdefault((pod.namespace, key, str(value)), []).append(pod)
+    return index
+
+
+def _collect_service_ports(document: Document) -> set[str | int]:
+    ports = document.data["spec"].get("ports") or []
+    return {identifier for port in ports for identifier in (port.get("port"), port.get("name"))}
+
+
+def _index_user_strings(user: Mapping[str, Any]) -> dict[str, list[Path]]:
+    """Map each string value that differs from its default to its paths."""
+    paths: dict[str, list[Path]] = {}
+    for path, value in tree.walk(user):
+        if isinstance(value, str) and value != tree.at(schema.defaults(), path):
+            paths.setdefault(value, []).append(path)
+    return paths
+
+
+def _check_duplicates(documents: Sequence[Document]) -> Iterator[Finding]:
+    first_seen: dict[tuple[str, str, str, str], Document] = {}
+    for document in documents:
+        version, kind, _, name = document.identity
+        other = first_seen.setdefault((version.rpartition("/")[0], kind, namespace(document), name), document)
+        if other is not document:
+            prefix = "the chart has two objects" if document.written else "two templates create the"
+            message, spans = f"{prefix} {document.kind} {document.name}", origin.spans_of_text(document, document.name)
+            origins = f"{other.marks[0].by if other.written else other.template} and {document.template}"
+            hint = "to change an object of the chart, use a patch" if document.written else ""
+            yield Finding("object-twice", readable(message), spans=spans, found=origins, hint=hint)
+
+
+def _check_resources_of_bundled_crds(documents: Sequence[Document]) -> Iterator[Finding]:
+    """Report extra manifests whose CRD is in the same chart. Helm resolves all kinds before it installs anything."""
+    for document in documents:
+        is_custom = document.written and not is_built_in(str(document.head.get("apiVersion")))
+        if not is_custom or (document.head["metadata"].get("annotations") or {}).get("helm.sh/hook"):
+            continue
+        group = str(document.head["apiVersion"]).partition("/")[0]
+        crd_specs = (
+            other.data["spec"]
+            for other in documents
+            if other.kind == "CustomResourceDefinition" and other.name.endswith(f".{group}")
+        )
+        if any(document.kind == spec["names"]["kind"] for spec in crd_specs):
+            name = f"{document.kind} {readable(document.name)}"
+            message = f"Helm cannot install the {name}: the same chart defines this kind"
+            yield Finding("object-before-definition", message, spans=origin.spans_of_text(document, document.kind))
+
+
+def _check_kind_references(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
+    """Yield the dangling references to pods and Services that are specific to an object's kind."""
+    match document.kind:
+        case "Service":
+            yield from _check_service(document, chart)
+        case "Ingress":
+            yield from _check_ingress(document, chart)
+        case "PodDisruptionBudget":
+            selector = (part(document.data, "spec").get("selector") or {}).get("matchLabels") or {}
+            if "release" in selector and not chart.selected(selector, document):
+                yield _DanglingReference(document, "pod of the chart", readable_labels(selector), selector)
+        case "StatefulSet":
+            if name := document.data["spec"].get("serviceName"):
+                yield from _check_service_port(document, chart, name)
+        case "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration":
+            for webhook in document.data.get("webhooks") or ():
+                if service := webhook["clientConfig"].get("service"):
+                    yield from _check_service_port(document, chart, service["name"], service.get("port", 443))
+
+
+def _check_service(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
+    spec = document.data["spec"]
+    selector = spec.get("selector")
+    # a selector without the release label is the user's own
+    if not isinstance(selector, dict) or "release" not in selector:
+        return
+    selected = chart.selected(selector, document)
+    if not selected:
+        yield _DanglingReference(document, "pod of the chart", readable_labels(selector), selector)
+        return
+    for port in spec.get("ports") or ():
+        target = port.get("targetPort")
+        if isinstance(target, str) and not any(target in pod.ports for pod in selected):
+            yield _DanglingReference(document, "port of its pods", target)
+
+
+def _check_ingress(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
+    for rule in part(document.data, "spec").get("rules") or ():
+        for path in rule.get("http", {}).get("paths") or ():
+            if "service" in path["backend"]:
+                service = path["backend"]["service"]
+                port = service["port"].get("number") or service["port"].get("name")
+                yield from _check_service_port(document, chart, service["name"], port)
+
+
+def _check_service_port(
+    document: Document, chart: _ChartIndex, name: str, port: str | int = ""
+) -> Iterator[_DanglingReference]:
+    """Yield a dangling reference if a Service, or the given port on it, does not exist."""
+    if name not in chart.services:
+        if not _is_external_name(document, name):
+            yield _DanglingReference(document, "Service", name)
+    elif port and port not in chart.services[name]:
+        yield _DanglingReference(document, "port of a Service", f"{name}:{port}")

@@ -1,0 +1,174 @@
+"""Check, compare or compile a batch of builds. New charts are staged next to their destinations."""
+
+import gc
+import pickle
+import sys
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import NamedTuple, TypeVar
+
+from chartgen.chart import Chart, publish
+from chartgen.chart.index import Entry, Index
+from chartgen.chart.models import Content, Published
+from chartgen.chart.publish import Staged
+from chartgen.compiler import pipeline
+from chartgen.compiler.selection import Selection
+from chartgen.findings import Finding, Rejected
+from chartgen.findings.kinds import Weight
+from chartgen.project import stale
+from chartgen.project.build import Build
+from chartgen.project.file_source import Disk, ValuesFiles
+from chartgen.project.pulls import Pulled
+from chartgen.project.stale import Compared
+from chartgen.publishing import version as versions
+from chartgen.publishing.version import FIRST, Step, Summary
+
+T = TypeVar("T")
+
+
+class Portion(NamedTuple):
+    """A batch of builds, with the settings from the build file and the command line that apply to all of them.
+
+    `indexes` maps each output directory to its index, or to the error from reading it. `pulled` maps an output
+    directory and chart name to the newest charts in the registry, or to the error from pulling them. `stagings` maps
+    each output directory to its staging directory, and is empty on remote workers.
+    """
+
+    builds: tuple[Build, ...]
+    selection: Selection = Selection()
+    step: Step | None = None
+    fail_on: str = "error"
+    indexes: Mapping[str, Index | Rejected | OSError] = {}
+    pulled: Mapping[tuple[str, str], Pulled] = {}
+    stagings: Mapping[str, Path] = {}
+
+    def published(self, output: str) -> Index:
+        """Return the index of an output directory, or raise the error from reading it."""
+        index = self.indexes[output]
+        if isinstance(index, Index):
+            return index
+        raise index
+
+    def newest(self, build: Build) -> tuple[Entry, ...]:
+        """Return the newest charts in a build's registry, or none if the registry could not be read."""
+        pulled = self.pulled.get((build.output, build.name), ())
+        return () if isinstance(pulled, Rejected) else pulled
+
+    def about_registry(self, build: Build) -> tuple[Finding, ...]:
+        """Report an unreadable registry: as errors if the chart version depends on it, otherwise as warnings.
+
+        A build file may specify a registry only for `push` and be built offline. The next version then follows the
+        earlier charts in the output directory. If there are none, only the registry knows the next version: a build
+        that guessed 0.1.0 would succeed, but its push would fail. Without Helm's engine this machine cannot push, so
+        the registry is assumed to be meant for other machines.
+        """
+        pulled = self.pulled.get((build.output, build.name), ())
+        if not isinstance(pulled, Rejected):
+            return ()
+        is_known = build.name in self.published(build.output).entries
+        is_for_others = any(finding.code == "needs-helm-engine" for finding in pulled.diagnostics)
+        if is_known or is_for_others:
+            weight: Weight = "unwise"
+            hint = f"the version follows the charts in {build.output}"
+        else:
+            weight = "refused"
+            hint = f"to build {FIRST} without the registry, add --version {FIRST}"
+        return tuple(
+            finding._replace(weight=weight, hint="; ".join(filter(None, (finding.hint, hint))))
+            for finding in pulled.diagnostics
+        )
+
+
+class Result(NamedTuple):
+    """The outcome of a build: its findings and its chart.
+
+    `summary` describes the chart, and is None if it was rejected. `content` is what remains to be written, and `staged`
+    is where it was staged. `failed` is the error if a file could not be read or written.
+    """
+
+    build: Build
+    findings: tuple[Finding, ...] = ()
+    summary: Summary | None = None
+    content: Content | None = None
+    staged: Staged | None = None
+    failed: OSError | None = None
+
+
+def for_each(function: Callable[[Build, Portion, ValuesFiles], T], batch: Portion) -> list[T]:
+    """Call a function of this module for each build and return the results. Shared files are read once."""
+    files = ValuesFiles(Disk())
+    results = []
+    for build in batch.builds:
+        results.append(function(build, batch, files))
+        # Jinja macros form reference cycles; collecting them now takes less time and memory than doing so later
+        gc.collect(0)
+    return results
+
+
+def check(build: Build, batch: Portion, files: ValuesFiles) -> Result:
+    """Validate a build and return its findings."""
+    try:
+        return Result(build, pipeline.check(build.read(files), build.options(batch.selection)).findings)
+    except Rejected as rejected:
+        return Result(build, rejected.diagnostics)
+
+
+def compare(build: Build, batch: Portion, files: ValuesFiles) -> Compared:
+    """Compare a build with its published chart. Raise `OSError` if that chart cannot be read."""
+    try:
+        return stale.compare(chart(build, batch, files), build, batch.published(build.output))
+    except Rejected as rejected:
+        return Compared(build, rejected.diagnostics, rejected=True)
+
+
+def chart(build: Build, batch: Portion, files: ValuesFiles) -> Chart:
+    """Compile a build into a chart whose version is not chosen yet. Raise `Rejected` on errors."""
+    # an unreadable index is reported when the version is chosen, after the findings about the values
+    index = batch.indexes[build.output]
+    if isinstance(index, Index):
+        build = build.with_previous_version(index, batch.newest(build))
+    return pipeline.compile_sources(build.read(files), build.options(batch.selection))
+
+
+def compile_build(build: Build, batch: Portion, files: ValuesFiles) -> Result:
+    """Compile a build, choose its chart version and stage it. Errors are returned in the result."""
+    try:
+        compiled = chart(build, batch, files)
+        index = batch.published(build.output)
+        decision = versions.decided(compiled, build.output, build.version, batch.step, index, batch.newest(build))
+        findings = (*batch.about_registry(build), *decision.findings(batch.selection))
+        # errors always keep a chart from being written
+        severities = ("error", "warning") if batch.fail_on == "warning" else ("error",)
+        if any(finding.severity in severities for finding in findings):
+            return Result(build, findings)
+    except Rejected as rejected:
+        return Result(build, rejected.diagnostics)
+    except OSError as error:
+        return Result(build, failed=error)
+    content = decision.content
+    destinations = publish.places(content.metadata, Path(build.output), build.folder)
+    published = Published(*destinations, content.digest, written=True)
+    return staged(Result(build, findings, versions.summary(versions.Outcome(decision, published)), content), batch)
+
+
+def staged(result: Result, batch: Portion) -> Result:
+    """Write a chart to its staging directory, if there is one, so that `publish.place` only has to rename it."""
+    build, findings, summary, content, *_ = result
+    staging = batch.stagings.get(build.output)
+    if content is None or summary is None or staging is None:
+        return result
+    index_entry = batch.published(build.output).entry(content.name, content.version)
+    try:
+        outcome = publish.stage(content, index_entry, staging, Path(build.output), folder=build.folder)
+    except Rejected as rejected:
+        return Result(build, rejected.diagnostics)
+    except OSError as error:
+        return Result(build, findings, failed=error)
+    if isinstance(outcome, Published):
+        return Result(build, findings, summary._replace(published=outcome))
+    return Result(build, findings, summary, staged=outcome)
+
+
+def main() -> None:
+    """Compile a pickled `Portion` from standard input and write the pickled results to standard output."""
+    sys.stdout.buffer.write(pickle.dumps(for_each(compile_build, pickle.load(sys.stdin.buffer))))

@@ -1,0 +1,129 @@
+"""Determine what has changed since a published chart version."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple
+
+from chartgen.chart import Chart
+from chartgen.chart.index import Entry
+from chartgen.chart.models import Changes
+from chartgen.diff import charts, recompile
+from chartgen.diff.consul_change import ConsulChange, find_consul_change
+from chartgen.diff.state import State
+from chartgen.findings import Finding, Rejected, Span, dotted
+from chartgen.impact.effects import Bump, bump, reason
+from chartgen.impact.object_diff import Change, changes
+from chartgen.secrets.redact import is_redacted
+from chartgen.target import Target
+from chartgen.values import tree
+
+# the maximum number of changed fields per object, and of objects, that Chart.yaml lists
+_MAX_FIELDS, _MAX_CHANGES = 5, 60
+
+
+class Since(NamedTuple):
+    """The changes since a published chart version.
+
+    `changes` is None if another tool built that chart and Helm's engine cannot render it. `opened` lists the values
+    that became install-time values, and `closed` those that no longer are.
+    """
+
+    changes: tuple[Change, ...] | None
+    warnings: tuple[Finding, ...]
+    opened: tuple[str, ...] = ()
+    closed: tuple[str, ...] = ()
+    consul_change: ConsulChange | None = None
+
+    @property
+    def step(self) -> Bump | None:
+        """The version bump that these changes require. Unknown changes count as breaking."""
+        if self.changes is None or self.closed or self.consul_change:
+            return "major"
+        step = bump(self.changes)
+        return "minor" if self.opened and step != "major" else step
+
+    @property
+    def reason(self) -> str:
+        """A short explanation of the version bump."""
+        if self.consul_change:
+            return str(self.consul_change)
+        if self.closed:
+            return f"{', '.join(self.closed)} can no longer be set at the installation"
+        return reason(self.changes) if self.changes is not None else "the previous chart cannot be compared"
+
+    def listed(self) -> Changes:
+        """Return the changes as changelog entries for Artifact Hub."""
+        return (
+            *((("changed", str(self.consul_change)),) if self.consul_change else ()),
+            *(("removed", f"{name} can no longer be set at the installation") for name in self.closed),
+            *(("added", f"{name} can be set at the installation") for name in self.opened),
+            *_list_changes(self.changes),
+        )
+
+
+def compared(chart: Chart, path: str, entry: Entry) -> Since:
+    """Compare a chart with the published chart at `path`, whose index entry is `entry`."""
+    target = Target("RELEASE", "NAMESPACE")
+    try:
+        old = charts.state(path, target)
+    except Rejected as rejected:
+        if {finding.code for finding in rejected.diagnostics} <= {"needs-helm-engine", "helm-refuses"}:
+            return Since(None, ())
+        raise
+    new = [data for _, data in chart.objects(target.release, target.namespace, upgrade=True)]
+    old_names, new_names = recompile.install_values(entry), sorted(map(dotted, chart.late))
+    opened, closed = (
+        tuple(name for name in names if name not in others)
+        for names, others in ((new_names, old_names), (old_names, new_names))
+    )
+    warnings = _check_same_cluster(chart, entry, old.values)
+    differences = changes(old.objects, new, target.namespace)
+    new_state = State(chart.name, "values", tuple(new), target=target.with_consul_of(chart.target))
+    return Since(differences, warnings, opened, closed, find_consul_change(differences, old, new_state))
+
+
+def _check_same_cluster(chart: Chart, released: Entry, old_values: Mapping[str, Any] | None) -> tuple[Finding, ...]:
+    """Return a warning if the datacenter has changed, which suggests that the chart is for a different cluster.
+
+    The names of values files are no evidence: users rename them, and scripts write them to temporary directories.
+    """
+    old, new = (str(tree.at(values or {}, ("global", "datacenter")) or "") for values in (old_values, chart.values))
+    if not old or old == new:
+        return ()
+    finding = Finding(
+        "different-cluster",
+        f"{chart.name} {released['version']} seems to be for a different cluster: the datacenter is {new} instead of {old}",
+        spans=tuple(Span(name, 0, 0) for name in chart.values_files[-1:]),
+    )
+    return (finding,)
+
+
+def _list_changes(changes: Iterable[Change] | None) -> Changes:
+    """Return changelog entries for Artifact Hub, without secrets."""
+    rows = [(change.what, _describe_change(change)) for change in changes or () if change.weight != "stored"]
+    if len(rows) > _MAX_CHANGES:
+        rows = [*rows[:_MAX_CHANGES], ("changed", f"and {len(rows) - _MAX_CHANGES} more objects")]
+    return tuple(rows)
+
+
+def _describe_change(change: Change) -> str:
+    fields = [field for field in change.fields if field.weight == change.weight]
+    if change.what != "changed" or not fields:
+        return change.title
+    if change.weight == "spelling" and all("checksum" in str(field.path[-1]) for field in fields):
+        return f"{change.title}: its pods restart with the new configuration"
+    if change.weight == "spelling":
+        return f"{change.title} has a different format and the same meaning"
+    parts = [_describe_field(change, field.path, field.old, field.new) for field in fields[:_MAX_FIELDS]]
+    more = f" and {len(fields) - _MAX_FIELDS} more" if len(fields) > _MAX_FIELDS else ""
+    return f"{change.title}: {', '.join(parts)}{more}"
+
+
+def _describe_field(change: Change, path: Any, old: Any, new: Any) -> str:
+    name = dotted(path)
+    scalar_types = (str, int, float, bool)
+    is_short = all(
+        isinstance(side, scalar_types) and len(str(side)) <= 40 and "\n" not in str(side) for side in (old, new)
+    )
+    if change.kind == "Secret" or not is_short or is_redacted(old) or is_redacted(new) or "checksum" in name:
+        return name
+    return f"{name} from {old} to {new}"

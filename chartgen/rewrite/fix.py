@@ -1,0 +1,250 @@
+"""Apply the fixes of findings to the text of a values file.
+
+Only the affected lines change. Comments, order, quotes, indentation, line endings and a byte order mark are preserved.
+The result is parsed again, and a fix is skipped if it does not produce the expected values.
+"""
+
+import difflib
+from collections.abc import Collection, Iterator, Sequence
+from typing import Any
+
+from yaml.error import YAMLError
+
+from chartgen import rules, schema, values
+from chartgen.compiler import pipeline
+from chartgen.compiler.options import Options
+from chartgen.discovery import classify
+from chartgen.findings import Finding, Fix, Path, Rejected, Span, single
+from chartgen.rewrite import changed_defaults, yaml_edits
+from chartgen.schema import chart_versions, consul_versions, removed
+from chartgen.secrets.redact import redact_lines
+from chartgen.validation import validator
+from chartgen.values import files, source, tree
+from chartgen.values.inputs import Read
+from chartgen.values.source import Source
+
+# a fix can lead to new findings, for example about the value of a key that now has the right name
+_MAX_PASSES = 5
+
+
+def read(path: str) -> str:
+    """Read a values file, or standard input for `-`, preserving its line endings and byte order mark.
+
+    Raise `Rejected` if it cannot be read or parsed.
+    """
+    raw = files.read(path)
+    source.read_text(raw, files.display_name(path))
+    return files.decoded(raw, path)
+
+
+def fixed(
+    text: str,
+    name: str,
+    codes: Collection[str] = (),
+    others: Sequence[Source] | None = None,
+    *,
+    since: str | None = None,
+    convert: bool = False,
+    set_elsewhere: Collection[Path] = (),
+) -> tuple[str, list[Finding], tuple[Finding, ...]]:
+    """Return the fixed text, the findings that were fixed, and the findings in the new text.
+
+    `codes` limits the fixes to findings with these codes. `others` are the release's other values files, or None if
+    they are unknown. In that case, the removed values of a component that the text does not mention stay, because
+    another file may enable the component.
+
+    A removed value also stays if an official chart from version `since` on needs it, or if it overrides a path in
+    `set_elsewhere`. With `convert`, the removed values that chart `since` reads are converted for the current chart
+    anyway.
+
+    Raise `Rejected` if the text cannot be read.
+    """
+    base_sources = () if others is None else (source.from_mapping(removed.switches(), "defaults"), *others)
+    resolved: list[Finding] = []
+    current = findings(text, name, base_sources)
+    for _ in range(_MAX_PASSES):
+        is_truncated = any(candidate.code == "too-many-findings" for candidate in current)
+        candidates = [*single(_validate_without_limit(text, name, base_sources) if is_truncated else current)]
+        if since is not None:
+            candidates = _reassess_removed(
+                candidates, [*base_sources, source.read_text(text, name)], since, convert=convert
+            )
+        candidates = [
+            candidate
+            for candidate in candidates
+            if not (removed.is_about(candidate) and removed.is_overriding(candidate.path, set_elsewhere))
+        ]
+        fixable = [candidate for candidate in candidates if candidate.fix and (not codes or candidate.code in codes)]
+        new_text = apply(text, [candidate.fix for candidate in fixable if candidate.fix])
+        if new_text == text:
+            break
+        text, current = new_text, findings(new_text, name, base_sources)
+        remaining = {(candidate.code, candidate.path) for candidate in single(current)}
+        resolved += [candidate for candidate in fixable if (candidate.code, candidate.path) not in remaining]
+    return text, resolved, tuple(finding for finding in current if not base_sources or _is_in_file(finding, name))
+
+
+def _reassess_removed(
+    findings: Sequence[Finding], sources: Sequence[Source], since: str, *, convert: bool
+) -> list[Finding]:
+    """Update the fixes for removed values to those that chart version `since` allows.
+
+    A normal check has to assume any chart version.
+    """
+    _, user, effective = values.merge(sources, schema.defaults())
+    allowed = {}
+    for conversion in single(removed.find_conversions(user, effective)):
+        # moving a value that the chart ignores would enable something; removing it does not
+        is_removal = conversion.fix is not None and conversion.fix.action == "remove"
+        is_converted = convert and (is_removal or removed.is_read_by(conversion.path, since))
+        allowed[conversion.path] = conversion if is_converted else removed.restrict_fix(conversion, effective, since)
+    return [
+        finding._replace(fix=allowed[finding.path].fix, hint=allowed[finding.path].hint)
+        if finding.path in allowed
+        else finding
+        for finding in findings
+    ]
+
+
+def migrate(
+    text: str,
+    name: str = "values.yaml",
+    others: Sequence[Source] | None = None,
+    *,
+    since: str | None = None,
+    set_elsewhere: Collection[Path] = (),
+) -> tuple[str, list[Finding], tuple[Finding, ...]]:
+    """Convert values written for chart version `since` to the current chart.
+
+    Return the new text, the findings for the values that were moved or removed, and the remaining findings, including
+    changed defaults. Without `since`, make only changes that affect no chart version. The other arguments are those of
+    `fixed`.
+    """
+    codes = {"removed-value", *(slug for slug in rules.by_slug() if slug.startswith("removed-"))}
+    new_text, resolved, remaining = fixed(text, name, codes, others, since=since, set_elsewhere=set_elsewhere)
+    if since is not None:
+        new_text, converted, remaining = fixed(new_text, name, codes, others, since=since, convert=True)
+        resolved, remaining = [*resolved, *converted], (*remaining, *_report_oldest_chart(converted, name, since))
+    old_user = values.layer([*(others or ()), source.read_text(text, name)])
+    if old_user and (classify.no_values(old_user) or classify.of_data(old_user, chosen=True).verdict == "other"):
+        # this chart's defaults are irrelevant to a file for another program or chart
+        return new_text, resolved, remaining
+    sources = [*(others or ()), source.read_text(new_text, name)]
+    if since is None:
+        return new_text, resolved, (*remaining, *changed_defaults.summarize_unset(values.layer(sources)))
+    return new_text, resolved, (*remaining, *changed_defaults.find_changes(sources, old_user, since))
+
+
+def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) -> Iterator[Finding]:
+    """Report the minimum chart version for the converted values, unless they still work with `since`."""
+    entries = [entry for finding in converted if (entry := removed.removed(finding.path))]
+    if entries:
+        oldest = chart_versions.get_next_version(max((entry.last for entry in entries), key=consul_versions.number))
+        message = f"the converted values are for chart {oldest} or later"
+        hint = f"keep using the previous values with chart {since} and with any upgrade step before {oldest}"
+        yield Finding("needs-newer-chart", message, spans=(Span(name, 0, 0),), hint=hint)
+
+
+def _is_in_file(finding: Finding, name: str) -> bool:
+    """Return whether a finding is located in this file or has no location."""
+    spans = [span for part in (finding, *single([finding])) for span in part.spans]
+    return not spans or any(span.source == name for span in spans)
+
+
+def findings(text: str, name: str, below: Sequence[Source] = ()) -> tuple[Finding, ...]:
+    """Check the text, merged over the sources `below`, and return the findings."""
+    return pipeline.check(Read((*below, source.read_text(text, name))), Options()).findings
+
+
+def _validate_without_limit(text: str, name: str, base_sources: Sequence[Source]) -> list[Finding]:
+    """Return all schema findings, without the limit of a normal check."""
+    sources = [*base_sources, source.read_text(text, name)]
+    effective = values.effective(values.layer(sources), schema.defaults())
+    return validator.check(effective, sources, most=10**9)
+
+
+def apply(text: str, fixes: Sequence[Fix]) -> str:
+    """Apply fixes to YAML text, skipping any whose key is missing or whose new key already exists."""
+    bom = "\ufeff" if text.startswith("\ufeff") else ""
+    text = text.removeprefix("\ufeff")
+    # deeper keys first, because renaming a parent changes their paths
+    new_text = _applied(text, sorted(fixes, key=lambda fix: -len(fix.path)))
+    return bom + (yaml_edits.with_quotes(new_text) if new_text != text and yaml_edits.is_json(text) else new_text)
+
+
+def unified_diff(before: str, after: str, name: str) -> str:
+    """Return the changes as a unified diff without secrets; empty if there are none."""
+    before, after = redact_lines(before), redact_lines(after)
+    lines = difflib.unified_diff(before.splitlines(True), after.splitlines(True), name, name)
+    return "".join(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in lines)
+
+
+def _applied(text: str, fixes: Sequence[Fix]) -> str:
+    """Apply the fixes together or, if that fails, recursively apply each half."""
+    if not fixes:
+        return text
+    try:
+        # an alias shares its data with the anchor, and must not change along with it
+        expected = tree.copied(source.read_text(text, "").data)
+        if all(_apply_to_data(expected, fix) for fix in fixes):
+            new_text = yaml_edits.edited(text, fixes)
+            if source.read_text(new_text, "").data == expected:
+                return new_text
+    except (Rejected, YAMLError, yaml_edits.NotEditable):
+        pass
+    if len(fixes) == 1:
+        return text
+    half = len(fixes) // 2
+    return _applied(_applied(text, fixes[:half]), fixes[half:])
+
+
+def _apply_to_data(data: Any, fix: Fix) -> bool:
+    """Apply a fix to parsed values. Return False if its key is missing or the new key already exists."""
+    parent, key = tree.at(data, fix.path[:-1]), fix.path[-1]
+    try:
+        value = parent[key]
+    except (IndexError, KeyError, TypeError):
+        return False
+    match fix.action:
+        case "replace":
+            parent[key] = fix.to
+            return True
+        case "rename":
+            if not isinstance(parent, dict) or fix.to in parent:
+                return False
+            parent[fix.to] = parent.pop(key)
+            return True
+        case "move":
+            is_inside = fix.to[: len(fix.path)] == fix.path
+            return not is_inside and _set_if_absent(data, fix.to, value) and _remove_entry(data, fix.path)
+        case "remove":
+            return _remove_entry(data, fix.path)
+        case "become":
+            return all(_set_if_absent(data, path, new_value) for path, new_value in fix.to) and _remove_entry(
+                data, fix.path
+            )
+
+
+def _set_if_absent(data: Any, path: Path, value: Any) -> bool:
+    """Set a value unless the path has one. Return whether the path now holds that value."""
+    for key in path[:-1]:
+        if data.get(key) is None:
+            data[key] = {}
+        data = data[key]
+        if not isinstance(data, dict):
+            return False
+    return bool(data.setdefault(path[-1], value) == value)
+
+
+def _remove_entry(data: Any, path: Path) -> bool:
+    """Remove an entry and any sections left empty, because an empty (null) section would remove its defaults."""
+    parents = [data]
+    for key in path[:-1]:
+        parents.append(parents[-1][key])
+    for parent, key in zip(reversed(parents), reversed(path), strict=True):
+        if not isinstance(parent, dict):
+            return False
+        del parent[key]
+        if parent:
+            break
+    return True

@@ -1,0 +1,61 @@
+"""Report values of a feature that is disabled by default and that the user has not enabled."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Any
+
+from chartgen import schema, values
+from chartgen.findings import Finding, Path, dotted
+from chartgen.findings.hints import set_to
+from chartgen.values import tree
+from chartgen.values.access_tracking import touches
+from chartgen.values.source import Source
+
+# the value that "-" inherits from, for features that are disabled by default
+_INHERITED_FROM = {
+    "dns": "connectInject.transparentProxy.defaultEnabled",
+    "server.exposeService": "global.adminPartitions.enabled",
+    "ui.metrics": "global.metrics.enabled",
+    "connectInject.apiGateway.managedGatewayClass.metrics": "global.metrics.enabled",
+}
+# the `enabled` key of this section does not control its other value
+_INDEPENDENT = ("connectInject", "multiportServiceRegistration")
+
+
+def check(
+    user: Mapping[str, Any], effective: Mapping[str, Any], sources: Sequence[Source], reported: Collection[Path]
+) -> Iterator[Finding]:
+    """Warn about each section whose values have no effect because `enabled` is not set.
+
+    Sections that already have a finding at one of the `reported` paths are skipped.
+    """
+    sections = [path[:-1] for path in schema.leaves() if path[-1] == "enabled" and not schema.find_not_built(path)]
+    disabled = [section for section in sections if not _is_enabled(effective, section)]
+    for section in disabled:
+        section_values = tree.at(user, section)
+        if not isinstance(section_values, Mapping) or "enabled" in section_values or section == _INDEPENDENT:
+            continue
+        # values in a subsection with its own `enabled` depend on that key, and all values depend on the enclosing
+        # sections
+        subsections = [other for other in sections if other[: len(section)] == section != other]
+        is_parent_disabled = any(section[: len(other)] == other != section for other in disabled)
+        changed = [
+            path
+            for path, value in tree.leaves(section_values, section).items()
+            if value not in (None, "", [], {})
+            and not tree.same(value, schema.leaves().get(path))
+            and not any(path[: len(other)] == other for other in subsections)
+        ]
+        if changed and not is_parent_disabled and not any(touches(path, section) for path in reported):
+            enabled_path = dotted((*section, "enabled"))
+            message = f"{dotted(section)} has settings, but it is off: {enabled_path} is not set"
+            alternatives = set_to(enabled_path, True) | set_to(enabled_path, False)
+            hint = alternatives.in_words(f"set {enabled_path}: true, or false if it is off on purpose")
+            spans = values.spans_of(changed[0], sources)
+            yield Finding("settings-of-what-is-off", message, path=changed[0], spans=spans, hint=hint)
+
+
+def _is_enabled(effective: Mapping[str, Any], section: Path) -> bool:
+    state = tree.at(effective, (*section, "enabled"))
+    if state == "-" and dotted(section) in _INHERITED_FROM:
+        state = tree.at(effective, _INHERITED_FROM[dotted(section)].split("."))
+    return bool(state)

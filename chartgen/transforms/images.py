@@ -1,0 +1,298 @@
+"""Rewrite a chart's image references to use a mirror (`--mirror`) or to pin digests (`--digests`).
+
+Images that come from values are rewritten in the values, so that everything derived from them changes too. Images that
+appear only in templates are rewritten in the rendered objects.
+"""
+
+import hashlib
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from chartgen import values
+from chartgen.findings import Finding, Path, Rejected, Span
+from chartgen.kubernetes import images
+from chartgen.kubernetes.image_name import reference
+from chartgen.kubernetes.images import Use
+from chartgen.render.document import Document, Mark
+from chartgen.schema import suggest
+from chartgen.transforms.patch_files import error_at
+from chartgen.values import files, source
+from chartgen.values.placeholders import OPEN, PLACEHOLDER
+from chartgen.values.source import Source
+
+_DIGEST = r"sha256:[0-9a-f]{64}"
+_EXAMPLE = "hashicorp/consul:2.1.1: sha256:… (64 hexadecimal digits)"
+# how many characters of a digest are shown
+_SHOWN = len("sha256:") + 12
+# registry, repository, tag
+_Key = tuple[str, str, str]
+
+
+class Digests(NamedTuple):
+    """A digests file. `of` maps an image (registry, repository, tag) to its digest and its key in the file."""
+
+    source: Source
+    of: Mapping[_Key, tuple[str, str]]
+    # the digest of the file itself
+    sha256: str
+
+
+class Renaming(NamedTuple):
+    """The options for renaming images: a mirror, digests, or both.
+
+    When a chart is recompiled from its archive, `known` maps old names to new ones, and `known_flags` holds the flags
+    that produced them.
+    """
+
+    mirror: str = ""
+    digests: Digests | None = None
+    known: Mapping[str, str] = {}
+    known_flags: tuple[str, ...] = ()
+
+    @property
+    def flags(self) -> tuple[str, ...]:
+        mirror = ("--mirror", self.mirror) if self.mirror else ()
+        digests = ("--digests", f"sha256:{self.digests.sha256}") if self.digests is not None else ()
+        return self.known_flags or (*mirror, *digests)
+
+
+class Renamed(NamedTuple):
+    """The documents with renamed images, a map from old names to new ones, and the findings."""
+
+    documents: tuple[Document, ...]
+    names: Mapping[str, str]
+    findings: tuple[Finding, ...]
+
+
+def mirror(text: str) -> str:
+    """Validate a mirror (a registry with an optional path) and return it without trailing slashes.
+
+    Raise `ValueError` if it is invalid.
+    """
+    bare = text.rstrip("/")
+    if "://" in bare:
+        raise ValueError(f"write the registry without {bare.partition('://')[0]}://")
+    parts = reference(f"{bare}/a")
+    if not bare or parts is None or parts.tag or not parts.registry:
+        raise ValueError("a registry is a host with a dot or a port, and an optional path: registry.example.com/mirror")
+    return bare
+
+
+def read_digests(path: str) -> Digests:
+    """Read a YAML or JSON file that maps tagged images to digests. Raise `Rejected` with all errors in it."""
+    data = files.read(path)
+    parsed = source.read_text(data, path)
+    digests: dict[_Key, tuple[str, str]] = {}
+    errors: list[Finding] = []
+    for key, digest in parsed.data.items():
+        parts = reference(key)
+        if parts is None or parts.digest:
+            errors.append(error_at(parsed, (key,), "this is not an image with a tag", "bad-digests", expected=_EXAMPLE))
+        elif not isinstance(digest, str) or not re.fullmatch(_DIGEST, digest):
+            message, found_text = f"{key} has no digest", str(digest)[:100]
+            errors.append(error_at(parsed, (key,), message, "bad-digests", found=found_text, expected=_EXAMPLE))
+        elif (other := digests.get((*parts.full, parts.tag))) and other[0] != digest:
+            message = f"{key} is the same image as {other[1]}, but has a different digest"
+            errors.append(error_at(parsed, (key,), message, "bad-digests", expected="one digest for each image"))
+        else:
+            digests[(*parts.full, parts.tag)] = (digest, key)
+    if errors:
+        raise Rejected(errors)
+    return Digests(parsed, digests, hashlib.sha256(data).hexdigest())
+
+
+class _ImageRenamer:
+    """A resolver of new image names that records the old names of each."""
+
+    def __init__(self, renaming: Renaming) -> None:
+        self.renaming = renaming
+        self.old: dict[str, set[str]] = {}
+
+    def mirrored(self, image: str) -> str:
+        """Return the image's known new name, or else its name in the mirror."""
+        known_name = self.renaming.known.get(image)
+        if known_name is not None:
+            return known_name
+        host, parts = self.renaming.mirror, reference(image)
+        if not host or parts is None or image.startswith(f"{host}/"):
+            return image
+        registry, _, path = host.partition("/")
+        _, repository = parts.full
+        mirror_repository = f"{path}/{repository}" if path else repository
+        return str(parts._replace(registry=registry, repository=mirror_repository))
+
+    def pinned(self, image: str, original: str) -> str:
+        """Return the image with its digest. The digests file may list it under its `original` or its mirrored name."""
+        parts, entry = reference(image), self.entry(original, image)
+        return str(parts._replace(digest=entry[0])) if parts and entry and not parts.digest else image
+
+    def entry(self, *names: str) -> tuple[str, str] | None:
+        """Return the digest and key for the first of the names that the digests file lists."""
+        listed = self.renaming.digests.of if self.renaming.digests is not None else {}
+        known = (listed.get((*parts.full, parts.tag)) for parts in map(reference, names) if parts is not None)
+        return next(filter(None, known), None)
+
+    def place(self, image: str) -> Span | None:
+        """Return the location of an image in the digests file."""
+        entry, digests = self.entry(image, self.mirrored(image)), self.renaming.digests
+        return digests.source.spans[(entry[1],)] if entry and digests else None
+
+    def new(self, image: str) -> str:
+        """Return and record an image's new name. A name that depends on install-time values is unchanged."""
+        if OPEN in image:
+            return image
+        new_name = self.pinned(self.mirrored(image), image)
+        if new_name != image:
+            self.old.setdefault(new_name, set()).add(image)
+        return new_name
+
+
+def in_values(effective: Mapping[str, Any], renaming: Renaming) -> tuple[Source, ...]:
+    """Return the renamed images in the effective values, as sources that override all others.
+
+    A mirrored name is attributed to the flag, and a pinned name to its line in the digests file.
+    """
+    renamer, spans = _ImageRenamer(renaming), dict[Path, Span]()
+
+    def new(use: Use) -> str:
+        mirrored = renamer.mirrored(use.image)
+        pinned = renamer.pinned(mirrored, use.image)
+        if pinned != mirrored and (span := renamer.place(use.image)):
+            spans[use.path] = span
+        return pinned
+
+    new_values = images.texts(effective, new)
+    mirrored = tuple((path, text) for path, text in new_values.items() if path not in spans)
+    pinned = tuple((path, text) for path, text in new_values.items() if path in spans)
+    file = renaming.digests.source.name if renaming.digests is not None else ""
+    sources = (Source(f"--mirror {renaming.mirror}", {}, edits=mirrored), Source(file, {}, spans, edits=pinned))
+    return tuple(source for source in sources if source.edits)
+
+
+def old_names(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, tuple[str, ...]]:
+    """Map the new name of each image that was renamed in the values to its old names."""
+    names: dict[str, set[str]] = {}
+    for new, old in zip(images.uses(after), images.uses(before), strict=True):
+        if new.image != old.image:
+            names.setdefault(new.image, set()).add(old.image)
+    return {new: tuple(sorted(old)) for new, old in names.items()}
+
+
+def in_documents(
+    documents: Sequence[Document], renaming: Renaming, old: Mapping[str, Sequence[str]], sources: Sequence[Source]
+) -> Renamed:
+    """Rename the images in rendered objects. `old` maps the names already rewritten in the values to their old names.
+
+    Report images whose new names collide, whose digest is missing from the digests file or contradicts it, or whose
+    name is known only at install time.
+    """
+    renamer = _ImageRenamer(renaming)
+    for new, before in (*old.items(), *((new, (before,)) for before, new in renaming.known.items())):
+        renamer.old.setdefault(new, set()).update(before)
+    new_documents: list[Document] = []
+    objects_by_image: dict[str, list[str]] = {}
+    for document in documents:
+        data = images.replaced(document.head, lambda use: renamer.new(use.image))
+        marks: list[Mark] = []
+        for use in images.uses(data):
+            if use.image in renamer.old:
+                marks.append(Mark(use.path, *_attribute_rename(renamer, min(renamer.old[use.image]), use.image)))
+            objects_by_image.setdefault(use.image, []).append(
+                f"{document.kind}/{PLACEHOLDER.sub('RELEASE', document.name)}"
+            )
+        if marks:
+            document = replace(document, head=data, marks=(*document.marks, *marks))
+        new_documents.append(document)
+    findings = [] if renaming.known else [*_check_images(objects_by_image, renamer, sources)]
+    renamed = renaming.known or {
+        before: new for new in sorted(objects_by_image) for before in sorted(renamer.old.get(new, ()))
+    }
+    return Renamed(tuple(new_documents), dict(sorted(renamed.items())), tuple(findings))
+
+
+def _attribute_rename(renamer: _ImageRenamer, old: str, new: str) -> tuple[str, Span | None]:
+    """Return the flag or digests file line that renamed an image, and its location if it has one."""
+    renaming = renamer.renaming
+    if renaming.known_flags:
+        return flags_between(old, new, renaming.known_flags), None
+    if span := renamer.place(old):
+        return f"{span.source}:{span.line}", span
+    return (f"--mirror {renaming.mirror}" if renaming.mirror else "the chart's own names", None)
+
+
+def flags_between(old: str, new: str, flags: Sequence[str]) -> str:
+    """Format the `chartgen build` flags that gave an image its new name, with their arguments."""
+    before, after = reference(old), reference(new)
+    pinned = before is not None and after is not None and bool(after.digest) and not before.digest
+    moved = before is None or after is None or before._replace(digest="") != after._replace(digest="")
+    arguments = dict(zip(flags[::2], flags[1::2], strict=False))
+    used = [flag for flag, is_used in (("--mirror", moved), ("--digests", pinned)) if is_used and flag in arguments]
+    return " ".join(f"{flag} {shortened(arguments[flag])}" for flag in used or arguments)
+
+
+def shortened(text: str) -> str:
+    """Abbreviate a digest; return any other string unchanged."""
+    return f"{text[:_SHOWN]}…" if re.fullmatch(_DIGEST, text) else text
+
+
+def _check_images(
+    found: Mapping[str, Sequence[str]], renamer: _ImageRenamer, sources: Sequence[Source]
+) -> Iterator[Finding]:
+    digests = renamer.renaming.digests
+    own_sources = (f"--mirror {renamer.renaming.mirror}", digests.source.name if digests is not None else "")
+    user_sources = [candidate for candidate in sources if candidate.name not in own_sources]
+    for image, objects in sorted(found.items()):
+        old = sorted(renamer.old.get(image, ()))
+        original = old[0] if old else image
+        value_path = next(
+            (value_path for name in (*old, image) if (value_path := _find_value_path(name, user_sources))), ()
+        )
+        spans = values.value_spans_of(value_path, user_sources) if value_path else ()
+        if OPEN in image:
+            message = "the name of this image is known only when the chart is installed, so it stays as it is"
+            text = f"{PLACEHOLDER.sub('…', image)} in {objects[0]}"
+            yield Finding("image-not-renamed", message, path=value_path, spans=spans, found=text)
+            continue
+        repositories = {parts.full if (parts := reference(name)) else name for name in old}
+        if renamer.renaming.mirror and len(repositories) > 1:
+            message = f"{' and '.join(old)} would have the same name in {renamer.renaming.mirror}"
+            yield Finding("mirror-clash", message, path=value_path, spans=spans, found=image)
+        if digests is None:
+            continue
+        parts = reference(image)
+        entry = renamer.entry(original, image)
+        if entry is not None and parts is not None and parts.digest != entry[0]:
+            message = f"{original} has a different digest in {digests.source.name}"
+            all_spans = (*spans, digests.source.spans[(entry[1],)])
+            yield Finding(
+                "digest-contradicts", message, path=value_path, spans=all_spans, found=parts.digest, expected=entry[0]
+            )
+        elif parts is None or not parts.digest:
+            message = f"{digests.source.name} has no digest for {original}"
+            all_spans = (Span(digests.source.name, 0, 0), *spans)
+            hint = f"add a line {original}: sha256:…" + _suggest_similar_image(original, digests)
+            yield Finding(
+                "digest-missing",
+                message,
+                path=value_path,
+                spans=all_spans,
+                found=_format_object_names(objects),
+                hint=hint,
+            )
+
+
+def _find_value_path(image: str, sources: Sequence[Source]) -> Path:
+    """Return the path of the user's value that specifies an image, or () if there is none."""
+    return next((use.path for use in images.uses(values.layer(sources)) if use.image == image), ())
+
+
+def _suggest_similar_image(image: str, digests: Digests) -> str:
+    closest = suggest.closest(image, [key for _, key in digests.of.values()])
+    return f"; it has a digest for {closest}" if closest else ""
+
+
+def _format_object_names(objects: Sequence[str]) -> str:
+    names = list(dict.fromkeys(objects))
+    return ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")

@@ -1,0 +1,218 @@
+"""Read patch files: strategic merge patches, JSON patches (RFC 6902), and extra manifests to add to the chart."""
+
+import hashlib
+import re
+import unicodedata
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any, NamedTuple
+
+from chartgen import values
+from chartgen.findings import Finding, Path, Rejected, Span
+from chartgen.kubernetes import fields
+from chartgen.kubernetes.accessors import part
+from chartgen.kubernetes.formats import unknown
+from chartgen.render.document import Document, Mark, without_nulls
+from chartgen.schema import suggest
+from chartgen.secrets.findings import redact_findings
+from chartgen.transforms.json_patch import pointers
+from chartgen.values import files, source, tree
+from chartgen.values.source import Source
+
+_PATCHES, _OBJECTS = "patches", "objects"
+_KEYS = ("kind", "name", "namespace", "merge", "json")
+_EXAMPLE = "such as {kind: StatefulSet, name: server, merge: {spec: …}}"
+_OBJECT = "such as {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {…}}"
+# the file in the chart's `templates/` that contains the objects
+OBJECTS_FILE = "objects.yaml"
+# metadata that only the API server sets, and that it rejects in a new object
+_BY_SERVER = ("resourceVersion", "uid")
+
+
+class Patch(NamedTuple):
+    """A patch for the objects that match a kind and a name, which may contain `*`.
+
+    `body` is a partial object to merge, or a list of JSON patch operations. `path` is the patch's location in `source`.
+    """
+
+    kind: str
+    name: str
+    namespace: str | None
+    body: Any
+    is_json: bool
+    path: Path
+    source: Source
+
+    def span(self, path: Path = ()) -> Span:
+        """Return the location of a path in the body, or of its nearest ancestor with a known location."""
+        full_path = (*self.path, "json" if self.is_json else "merge", *path)
+        spans = self.source.spans
+        return next(spans[ancestor] for ancestor in tree.upwards(full_path) if ancestor in spans)
+
+
+class Patches(NamedTuple):
+    """A patch file: its patches, its content, and the extra manifests that it adds to the chart."""
+
+    patches: tuple[Patch, ...]
+    text: str
+    sha256: str
+    objects: tuple[Document, ...] = ()
+    source: Source = Source("", {})
+
+
+def read(path: str) -> Patches:
+    """Read a file with the lists `patches` and `objects`. Raise `Rejected` with all errors in it."""
+    data = files.read(path)
+    return of(source.read_text(data, path), files.decoded(data, path).removeprefix("\ufeff"))
+
+
+def of(parsed: Source, text: str) -> Patches:
+    """Validate a parsed patch file and return its patches and objects. Raise `Rejected` with all errors in it."""
+    if "kind" in parsed.data:
+        message = "this is an object, not a file of patches"
+        expected = f"the object as an entry of the list {_OBJECTS}"
+        raise Rejected(redact_findings([error_at(parsed, ("kind",), message, expected=expected)], [text]))
+    errors = [
+        error_at(parsed, (key,), f"there is no section {key}", expected=f"{_PATCHES} or {_OBJECTS}")
+        for key in parsed.data
+        if key not in (_PATCHES, _OBJECTS)
+    ]
+    if _PATCHES in parsed.data or _OBJECTS not in parsed.data:
+        errors += _validate_section(parsed, _PATCHES, _EXAMPLE, _validate_patch)
+    if _OBJECTS in parsed.data:
+        errors += _validate_section(parsed, _OBJECTS, _OBJECT, _validate_object)
+    if errors:
+        raise Rejected(redact_findings(errors, [text], [parsed.data]))
+    patches = tuple(_create_patch(parsed, (_PATCHES, index)) for index in range(len(parsed.data.get(_PATCHES, ()))))
+    objects = tuple(_create_document(parsed, (_OBJECTS, index)) for index in range(len(parsed.data.get(_OBJECTS, ()))))
+    return Patches(patches, text, hashlib.sha256(text.encode()).hexdigest(), objects, parsed)
+
+
+def _create_patch(parsed: Source, path: Path) -> Patch:
+    entry = tree.at(parsed.data, path)
+    is_json = "json" in entry
+    body = entry["json" if is_json else "merge"]
+    return Patch(entry["kind"], entry["name"], entry.get("namespace"), body, is_json, path, parsed)
+
+
+def _validate_section(
+    parsed: Source, key: str, example: str, check: Callable[[Source, Path, Any], Iterable[Finding]]
+) -> Iterator[Finding]:
+    """Validate that a section is a nonempty list, and validate each entry with `check`."""
+    entries = parsed.data.get(key)
+    if not isinstance(entries, list) or not entries:
+        yield error_at(parsed, (key,), f"{key} must be a list of {key}", expected=example)
+        return
+    for index, entry in enumerate(entries):
+        yield from check(parsed, (key, index), entry)
+
+
+def _validate_object(parsed: Source, path: Path, entry: Any) -> Iterator[Finding]:
+    for field_path, message, expected in _find_object_errors(entry):
+        yield error_at(parsed, (*path, *field_path), message, "bad-object", expected=expected)
+
+
+def error_at(parsed: Source, path: Path, message: str, code: str = "bad-patch", **details: Any) -> Finding:
+    """Create an error in an input file of `chartgen build`, at the value if `found` is passed, or else at its key."""
+    spans = values.value_spans_of(path, (parsed,)) if "found" in details else values.spans_of(path, (parsed,))
+    return Finding(code, message, path=path, spans=spans or (Span(parsed.name, 0, 0),), **details)
+
+
+def _validate_patch(parsed: Source, path: Path, entry: Any) -> Iterator[Finding]:
+    """Validate the structure of a patch."""
+    if not isinstance(entry, dict):
+        yield error_at(parsed, path, "a patch must be a map", expected=_EXAMPLE)
+        return
+    for key in entry:
+        if key not in _KEYS:
+            yield error_at(parsed, (*path, key), f"a patch cannot have the key {key}", expected=", ".join(_KEYS))
+    for key in ("kind", "name"):
+        if not isinstance(entry.get(key), str) or not entry[key]:
+            yield error_at(parsed, (*path, key), f"a patch needs the {key} of its object", expected=_EXAMPLE)
+    if not isinstance(entry.get("namespace", ""), str):
+        yield error_at(parsed, (*path, "namespace"), "a namespace must be text", found=str(entry["namespace"]))
+    if ("merge" in entry) == ("json" in entry):
+        yield error_at(parsed, path, "a patch needs either merge or json", expected=_EXAMPLE)
+    elif "merge" in entry:
+        if not isinstance(entry["merge"], dict) or not entry["merge"]:
+            yield error_at(parsed, (*path, "merge"), "merge must be a part of an object", expected="a map with keys")
+    elif not isinstance(entry["json"], list) or not entry["json"]:
+        yield error_at(
+            parsed, (*path, "json"), "json must be a list of operations", expected="such as [{op: add, path: /spec/x, value: 1}]"
+        )  # fmt: skip
+    else:
+        yield from _validate_operations(parsed, (*path, "json"), entry["json"])
+
+
+def _validate_operations(parsed: Source, path: Path, operations: list[Any]) -> Iterator[Finding]:
+    import jsonpatch
+    import jsonpointer
+
+    for index, operation in enumerate(operations):
+        try:
+            if not isinstance(operation, dict):
+                raise jsonpatch.InvalidJsonPatch("an operation must be a map")
+            jsonpatch.JsonPatch([operation])
+            for key in pointers(operation):
+                if not isinstance(operation.get(key), str):
+                    raise jsonpatch.InvalidJsonPatch(f"it needs a text `{key}`")
+                jsonpointer.JsonPointer(operation[key])
+        except (jsonpatch.JsonPatchException, jsonpointer.JsonPointerException) as error:
+            yield error_at(
+                parsed, (*path, index), f"this is not a valid JSON patch operation: {error}",
+                expected="op (add, remove, replace, move, copy or test), path, and value or from",
+            )  # fmt: skip
+
+
+# ---------------------------------------------------------------- objects
+
+
+def _find_object_errors(entry: Any) -> Iterator[tuple[Path, str, str]]:
+    """Yield the path, message and expected value for each reason why an entry is not a valid object."""
+    if not isinstance(entry, dict):
+        yield (), "an object must be a map", _OBJECT
+        return
+    for key in ("apiVersion", "kind"):
+        if not isinstance(entry.get(key), str) or not entry[key]:
+            yield (key,), f"an object needs its {key}", _OBJECT
+    if str(entry.get("kind")).endswith("List") and "items" in entry:
+        yield ("kind",), "this is a list of objects", f"each of its items as an entry of {_OBJECTS}"
+        return
+    yield from _validate_kind(str(entry.get("apiVersion")), str(entry.get("kind")))
+    metadata = part(entry, "metadata")
+    if not isinstance(metadata.get("name"), str) or not metadata["name"]:
+        is_other_type = metadata.get("name") not in (None, "")
+        yield ("metadata", "name"), "an object needs a name", "text, in quotes" if is_other_type else _OBJECT
+    if not isinstance(metadata.get("namespace", ""), (str, type(None))):
+        yield ("metadata", "namespace"), "a namespace must be text", "text, in quotes"
+    for key in ("labels", "annotations"):
+        if not isinstance(metadata.get(key), (dict, type(None))):
+            yield ("metadata", key), f"{key} must be a map", "a map of text"
+    for key in _BY_SERVER:
+        if key in metadata:
+            expected = "the object without what a cluster added to it"
+            yield ("metadata", key), f"a new object cannot have a {key}", expected
+
+
+def _validate_kind(api_version: str, kind: str) -> Iterator[tuple[Path, str, str]]:
+    """Report a kind that a built-in API version lacks, or a built-in kind with an unknown API version."""
+    known = fields.kinds()
+    if kind in known.get(api_version, ()) or unknown(api_version) or unknown(kind):
+        return
+    versions = [version for version, kinds in known.items() if kind in kinds]
+    elsewhere = " or ".join(versions)
+    if api_version in known:
+        # letters of other scripts can look like those of a kind
+        closest = suggest.closest(unicodedata.normalize("NFKC", kind), known[api_version])
+        expected = f"apiVersion: {elsewhere}" if elsewhere else closest or ", ".join(known[api_version])
+        yield ("kind",), f"{api_version} has no kind {kind}", expected
+    # the groups of custom resources have a dot in their names
+    elif elsewhere and (re.fullmatch(r"([^./]+/)?v\d+", api_version) or suggest.closest(api_version, versions)):
+        yield ("apiVersion",), f"Kubernetes has no {api_version}", elsewhere
+
+
+def _create_document(parsed: Source, path: Path) -> Document:
+    """Create the document for the extra manifest at a path in a patch file."""
+    data = parsed.data[path[0]][path[1]]
+    spans = {key_path[len(path) :]: span for key_path, span in parsed.spans.items() if key_path[: len(path)] == path}
+    mark = Mark((), f"{spans[()].source}:{spans[()].line}", spans[()])
+    return Document(without_nulls(data), OBJECTS_FILE, marks=(mark,), written=spans)

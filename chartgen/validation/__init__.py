@@ -1,0 +1,1 @@
+"""Validate values against the schema, and suggest corrections."""

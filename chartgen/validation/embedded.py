@@ -1,0 +1,285 @@
+"""Parsing of YAML and JSON embedded in string values, so that the content is validated like other values.
+
+The official chart accepts many maps and lists only as strings, in which Helm renders templates. The rendered string is
+validated. Placeholders in it match anything; a string that only Helm can render is skipped.
+"""
+
+import json
+import re
+from bisect import bisect_right
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from chartgen import schema, values
+from chartgen.findings import Finding, Path, Rejected, Span, dotted
+from chartgen.schema import templated
+from chartgen.validation import validator
+from chartgen.values import placeholders, source, tree
+from chartgen.values.source import Source
+
+# replaces each character of a placeholder (a Unicode private-use character, not expected in values)
+_UNKNOWN = "\ue000"
+
+# maps an offset in a string value to its location in the file
+Place = Callable[[int], Span]
+
+
+class Opened(NamedTuple):
+    """The user's values with embedded documents parsed.
+
+    `effective` is these values merged with the defaults, `sources` holds the locations inside the strings, and
+    `findings` holds the parse errors.
+    """
+
+    values: Mapping[str, Any]
+    effective: Mapping[str, Any]
+    paths: frozenset[Path]
+    sources: tuple[Source, ...]
+    findings: tuple[Finding, ...]
+
+
+def opened(user: Mapping[str, Any], effective: Mapping[str, Any], sources: Sequence[Source]) -> Opened:
+    """Replace each YAML or JSON string in the user's values with its content. Templates in it read `effective`."""
+    parsed_values = user
+    sources_by_path: dict[Path, Source] = {}
+    findings: list[Finding] = []
+    for path, text, kind in _texts(user):
+        try:
+            content = _parse_embedded_document(path, text, kind, effective, sources)
+        except Rejected as rejected:
+            findings += rejected.diagnostics
+            continue
+        if content is not None:
+            parsed_values = tree.replaced(parsed_values, path, content.data)
+            sources_by_path[path] = content._replace(data={})
+    paths = frozenset(sources_by_path)
+    return Opened(
+        parsed_values,
+        _merge_parsed_documents(parsed_values, effective, paths),
+        paths,
+        tuple(sources_by_path.values()),
+        tuple(findings),
+    )
+
+
+def _parse_embedded_document(
+    path: Path, written: str, kind: str, effective: Mapping[str, Any], sources: Sequence[Source]
+) -> Source | None:
+    """Parse a string into a source with file locations, or return None to skip it. Raise `Rejected` on errors."""
+    rendered = _render_string(path, written, kind, effective)
+    if rendered is None:
+        return None
+    document, origin = rendered
+    owner = _find_defining_source(path, sources)
+    locate_offset = _make_locator(path, written, owner)
+    # an error at the end of the string may be on the line after the last one
+    line_starts = [*_find_line_starts(document), len(document)]
+
+    def place(span: Span) -> Span:
+        """Map a location in the rendered string to its location in the file."""
+        return locate_offset(
+            min(origin(line_starts[min(span.line, len(line_starts)) - 1] + span.column - 1), len(written))
+        )
+
+    try:
+        parsed = _read(document, kind)
+    except Rejected as rejected:
+        if "{{" in written and kind == "yaml":
+            # there is a separate rule for templates whose result is not YAML
+            return None
+        findings = []
+        for finding in rejected.diagnostics:
+            message, locations = f"in {dotted(path)}: {finding.message}", tuple(map(place, finding.spans))
+            findings.append(finding._replace(message=message, path=(*path, *finding.path), spans=locations))
+        raise Rejected(findings) from None
+    if parsed.data is None:
+        return None
+    if not isinstance(parsed.data, (dict, list)) and kind == "yaml":
+        message, found = f"the text in {dotted(path)} is not a map or list", json.dumps(parsed.data, ensure_ascii=False)
+        expected = "YAML such as `key: value`"
+        type_error = Finding(
+            "wrong-type", message, path=path, spans=(locate_offset(0),), found=found[:80], expected=expected
+        )
+        raise Rejected([type_error])
+    spans = {(*path, *inner_path): place(span) for inner_path, span in parsed.spans.items()}
+    value_spans = {(*path, *inner_path): place(span) for inner_path, span in parsed.value_spans.items() if inner_path}
+    return Source(owner.name if owner else "", parsed.data, spans, value_spans)
+
+
+def _merge_parsed_documents(
+    parsed_values: Mapping[str, Any], effective: Mapping[str, Any], paths: Collection[Path]
+) -> Mapping[str, Any]:
+    """Return the effective values with the parsed strings at `paths`.
+
+    A string replaces its default, whereas a map is merged with it.
+    """
+    changed_keys = {str(path[0]) for path in paths}
+    defaults = schema.defaults()
+    merged: Mapping[str, Any] = values.effective(
+        {key: parsed_values[key] for key in changed_keys},
+        {key: defaults[key] for key in changed_keys if key in defaults},
+    )
+    for path in paths:
+        merged = tree.replaced(merged, path, tree.at(parsed_values, path))
+    return {key: merged[key] if key in changed_keys else item for key, item in effective.items()}
+
+
+def check(texts: Opened, sources: Sequence[Source]) -> list[Finding]:
+    """Return the parse and schema errors in embedded documents, with their locations."""
+    findings = [finding._replace(weight="harmful") for finding in texts.findings]
+    # all other sections were checked before
+    if validator.fits({key: texts.effective[key] for key in {str(path[0]) for path in texts.paths}}):
+        return findings
+    for finding in validator.check(texts.effective, [*sources, *texts.sources]):
+        is_embedded = any(path in texts.paths for path in tree.upwards(finding.path))
+        if is_embedded and not any(
+            _UNKNOWN in str(part) for part in (*finding.path, tree.at(texts.effective, finding.path))
+        ):
+            # `chartgen fix` cannot edit inside a string
+            finding = finding._replace(fix=None, weight="harmful")
+            for name in ("message", "found", "hint"):
+                if _UNKNOWN in (text := getattr(finding, name)):
+                    finding = finding._replace(**{name: re.sub(f"{_UNKNOWN}+", "{{ }}", text)})
+            findings.append(finding)
+    return findings
+
+
+def select_valid_yaml(texts: Opened, findings: Sequence[Finding]) -> dict[Path, Any]:
+    """Return the content of the YAML strings without `findings`, by path."""
+    invalid = {path for finding in findings for path in tree.upwards(finding.path)}
+    paths = (path for path in texts.paths - invalid if schema.texts()[templated.setting(path)] == "yaml")
+    return {path: tree.at(texts.values, path) for path in paths}
+
+
+def at_offset(path: Path, offset: int, sources: Sequence[Source]) -> tuple[Span, ...]:
+    """Return the location of an offset in the string at `path`, or () if no source has the string."""
+    owner = _find_defining_source(path, sources)
+    text = tree.at(owner.data, path) if owner else None
+    return (_make_locator(path, text, owner)(offset),) if isinstance(text, str) else ()
+
+
+def _texts(user: Mapping[str, Any]) -> Iterator[tuple[Path, str, str]]:
+    """Yield the path, string and format (`yaml` or `json`) of each string that stands for a map or list."""
+    for path, value in tree.walk(user):
+        kind = schema.texts().get(templated.setting(path))
+        if kind and isinstance(value, str) and value.strip() not in _EMPTY_DOCUMENTS:
+            yield path, value, kind
+
+
+# strings without content, such as the defaults
+_EMPTY_DOCUMENTS = ("", "{}", "[]")
+
+
+def _render_string(
+    path: Path, text: str, kind: str, effective: Mapping[str, Any]
+) -> tuple[str, Callable[[int], int]] | None:
+    """Return the string as the chart uses it, and a function that maps its offsets to the original string.
+
+    Return None if only Helm can render it, or if a rule reports an error in it.
+    """
+    rendered: Any
+    if kind == "json":
+        rendered = templated.config(effective, text)
+    elif "{{" not in text or templated.setting(path) not in templated.paths():
+        return text, lambda offset: offset
+    else:
+        # imported lazily: few values contain templates
+        from chartgen.schema import template_results
+
+        rendered = template_results.expanded(text, template_results.compile_data(effective))
+        rendered = None if rendered and rendered.missing else rendered
+    if rendered is None:
+        return None
+    # the replacement has the same length, to keep the positions
+    return placeholders.PLACEHOLDER.sub(lambda match: _UNKNOWN * len(match[0]), rendered.text), rendered.origin
+
+
+def _find_line_starts(text: str) -> list[int]:
+    """Return the offset at which each line starts."""
+    return [0, *(match.end() for match in re.finditer("\n", text))]
+
+
+def _read(text: str, kind: str) -> Source:
+    """Parse a YAML or JSON string, with locations relative to the string. Raise `Rejected` on errors."""
+    if kind == "yaml":
+        return source.read_text(text, "text", any_shape=True)
+    try:
+        data = json.loads(text)
+    except (ValueError, RecursionError):
+        # a rule reports invalid JSON
+        return Source("text", None)
+    try:
+        return source.read_text(text, "text", any_shape=True)._replace(data=data)
+    except Rejected as rejected:
+        if all(finding.code == "duplicate-key" for finding in rejected.diagnostics):
+            raise
+        # JSON that YAML cannot express, such as surrogates: the data is correct but has no locations
+        return Source("text", data)
+
+
+def _find_defining_source(path: Path, sources: Sequence[Source]) -> Source | None:
+    return next((candidate for candidate in reversed(sources) if path in candidate.spans), None)
+
+
+def _make_locator(path: Path, text: str, owner: Source | None) -> Place:
+    """Return a function that maps string offsets to file locations, falling back to the whole value's location."""
+    if owner is None:
+        return lambda offset: Span("<values>", 0, 0)
+    (full_span,), value_span = values.value_spans_of(path, [owner]), owner.value_spans.get(path)
+    if value_span is None or not owner.lines:
+        return lambda offset: full_span
+    # the scalar begins after its anchor and tag
+    prefix = re.compile(r"(?:[&!]\S*\s+)*").match(value_span.text, value_span.column - 1)
+    first = prefix.end() if prefix else value_span.column - 1
+    if value_span.text[first : first + 1] == "|":
+        return _make_block_locator(text, value_span, owner, full_span)
+    columns = _map_columns(text, value_span.text, first)
+    return lambda offset: (
+        _find_token_span(owner.name, value_span.line, value_span.text, columns[offset]) if columns else full_span
+    )
+
+
+def _make_block_locator(text: str, header: Span, owner: Source, full_span: Span) -> Place:
+    """Return the locator for a literal block scalar, whose indented lines follow the header."""
+    starts, lines = _find_line_starts(text), text.rstrip("\n").split("\n")
+
+    def place(offset: int) -> Span:
+        # errors at the end of the string are shown at the end of its last line
+        number = min(bisect_right(starts, offset), len(lines))
+        line, file_line_number = lines[number - 1], header.line + number
+        if file_line_number > len(owner.lines) or not owner.lines[file_line_number - 1].endswith(line):
+            return full_span
+        file_line = owner.lines[file_line_number - 1]
+        column = len(file_line) - len(line) + min(offset - starts[number - 1], len(line)) + 1
+        return _find_token_span(owner.name, file_line_number, file_line, column)
+
+    return place
+
+
+def _find_token_span(source: str, number: int, line: str, column: int) -> Span:
+    """Return the span of the word, quoted string or single character at a column."""
+    match = re.compile(r'"(?:[^"\\]|\\.)*"|\\"(?:(?!\\").)*\\"|\'[^\']*\'|[\w./$-]+').match(line, column - 1)
+    return Span(source, number, column, column + (len(match[0]) if match else 1), line)
+
+
+# the lengths of escapes in double quotes; all others have two characters
+_ESCAPE_LENGTHS = {"x": 4, "u": 6, "U": 10}
+
+
+def _map_columns(text: str, line: str, position: int) -> list[int] | None:
+    """Return the column of each character of a scalar and of its end, or None for a multiline scalar."""
+    quote = line[position : position + 1]
+    if quote in ('"', "'"):
+        position += 1
+    columns = []
+    for character in text:
+        columns.append(position + 1)
+        if quote == '"' and line[position : position + 1] == "\\":
+            position += _ESCAPE_LENGTHS.get(line[position + 1 : position + 2], 2)
+        elif quote == "'" and line[position : position + 2] == "''":
+            position += 2
+        elif line[position : position + 1] == character:
+            position += 1
+        else:
+            return None
+    return [*columns, position + 1]

@@ -1,0 +1,183 @@
+"""Conversion of jsonschema errors into findings with actionable hints."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from typing import Any, TypeAlias
+
+from chartgen.findings import Finding, Fix, Hint, Path, dotted
+from chartgen.schema import EXPECTED, describe, nodes, suggest
+from chartgen.schema.describe import shown, with_type
+from chartgen.validation import value_hints
+from chartgen.values.source import Source
+
+# findings about a key, or about everything below it; all others are about a value
+ABOUT_KEYS = ("other file", "key", "entry")
+
+# builds the finding for an unknown key from its path, its known sibling keys, and its value
+UnknownKey: TypeAlias = Callable[[Path, Mapping[str, Any], Any], Finding]
+
+
+def explained(errors: Iterable[Any], unknown_key: UnknownKey, sources: Sequence[Source]) -> Iterator[Finding]:
+    """Yield findings, without locations, for jsonschema errors. Multiple errors about one value become one finding.
+
+    `sources` lets a hint repeat a number exactly as it is written in the file.
+    """
+    reported: set[tuple[Path, str]] = set()
+    # type errors are the least specific, so they come last
+    for error in sorted(errors, key=lambda error: error.validator == "type"):
+        for finding in _explain(error, unknown_key, sources):
+            identity = (finding.path, finding.message if finding.about in ABOUT_KEYS else "")
+            if identity not in reported:
+                reported.add(identity)
+                yield finding
+
+
+def _explain(error: Any, unknown_key: UnknownKey, sources: Sequence[Source]) -> Iterator[Finding]:
+    path = tuple(error.absolute_path)
+    if error.validator == "additionalProperties":
+        yield from _report_unknown_keys(error, path, unknown_key)
+    elif error.validator == "required":
+        yield from _report_missing_keys(error, path)
+    elif "propertyNames" in error.absolute_schema_path:
+        # the key is invalid, but the error has the path of the enclosing map
+        yield _report_invalid_value(error, (*path, error.instance), sources)
+    elif error.validator == "anyOf":
+        yield from _report_any_of_error(error, path, unknown_key, sources)
+    else:
+        yield _report_invalid_value(error, path, sources)
+
+
+def _report_unknown_keys(error: Any, path: Path, unknown_key: UnknownKey) -> Iterator[Finding]:
+    properties, patterns = error.schema.get("properties", {}), error.schema.get("patternProperties", {})
+    for key, value in error.instance.items():
+        if key not in properties and not any(re.search(pattern, key) for pattern in patterns):
+            yield unknown_key((*path, key), properties, value)
+
+
+def _report_missing_keys(error: Any, path: Path) -> Iterator[Finding]:
+    properties = error.schema.get("properties", {})
+    unknown_keys = [key for key in error.instance if key not in properties]
+    for key in error.validator_value:
+        # a misspelled key already has a finding
+        if key in error.instance or suggest.closest(key, unknown_keys):
+            continue
+        description = properties.get(key, {}).get("description", "").rstrip(".")
+        expected = f"{key}: {description[:1].lower()}{description[1:]}" if description else f"{key} with a value"
+        yield Finding("missing-key", f"{dotted(path) or 'the document'} has no {key}", path=path, expected=expected)
+
+
+def _report_any_of_error(
+    error: Any, path: Path, unknown_key: UnknownKey, sources: Sequence[Source]
+) -> Iterator[Finding]:
+    """Yield the findings for a failed `anyOf`, preferring the subschema that matches the value's type."""
+    errors_by_subschema: dict[int, list[Any]] = {}
+    for suberror in error.context:
+        errors_by_subschema.setdefault(suberror.schema_path[0], []).append(suberror)
+    same_type = [
+        errors
+        for errors in errors_by_subschema.values()
+        if not any(
+            suberror.validator == "type" and suberror.absolute_path == error.absolute_path for suberror in errors
+        )
+    ]
+    if len(same_type) == 1 or (same_type and isinstance(error.instance, (dict, list))):
+        for suberror in min(same_type, key=len):
+            yield from _explain(suberror, unknown_key, sources)
+        return
+    value, subschemas = error.instance, error.validator_value
+    types = [name for node in subschemas for name in nodes.types_of(node)]
+    if value_hints.is_single_item(value, types):
+        yield _report_non_list(path, value, error.schema)
+        return
+    fix = value_hints.without_quotes(path, value, types)
+    hint = value_hints.of_fix(fix) if fix else value_hints.of_slip(path, value, error.schema)
+    message, found = f"{dotted(path)} cannot be {shown(value)}", shown(value)
+    expected = ", or ".join(dict.fromkeys(map(describe.expected, subschemas)))
+    finding = Finding("wrong-type", message, path=path, found=found, expected=expected, hint=hint, fix=fix)
+    yield _warn_about_quoted_false(finding)
+
+
+def _warn_about_quoted_false(finding: Finding) -> Finding:
+    """Withhold a fix that turns a string into `false`: Helm treats the string as true, so behavior would change."""
+    if finding.fix is None or finding.fix.to is not False or nodes.at(finding.path) is None:
+        return finding
+    text = (
+        "Helm treats every non-empty string as true, so this value is enabled in a running release. "
+        "Write true to keep it enabled, or false without quotes to disable it"
+    )
+    return finding._replace(fix=None, hint=value_hints.write(finding.path, False, True, text=text))
+
+
+def _report_invalid_value(error: Any, path: Path, sources: Sequence[Source]) -> Finding:
+    """Build the finding for a value that violates one schema keyword."""
+    value, constraint, node = error.instance, error.validator_value, error.schema
+    name, found, hint, fix = dotted(path) or "the document", shown(value), value_hints.NONE, None
+    match error.validator:
+        case "type":
+            if value_hints.is_single_item(value, [constraint] if isinstance(constraint, str) else constraint):
+                return _report_non_list(path, value, node)
+            code, message, found, expected = (
+                "wrong-type",
+                "has the wrong type",
+                with_type(value),
+                describe.types(constraint),
+            )
+            fix = value_hints.without_quotes(path, value, constraint) or value_hints.with_quotes(
+                path, value, node, sources
+            )
+            hint = value_hints.of_fix(fix) if fix else value_hints.of_slip(path, value, node)
+            hint = hint or value_hints.single_value(path, value, node) or value_hints.list_or_map(path, value, node)
+        case "enum":
+            code, message, expected = (
+                "bad-enum",
+                "cannot have this value",
+                "one of " + ", ".join(map(shown, constraint)),
+            )
+            hint, fix = _suggest_enum_value(value, path, constraint, node)
+        case "not":
+            code, message = "bad-value", "cannot have this value"
+            expected = node.get("errorMessage") or "a different value"
+        case "pattern":
+            code, message = "bad-format", "has the wrong format"
+            expected = node.get("patternErrorMessage", f"text that matches {constraint}")
+            hint = value_hints.of_slip(path, value, node)
+        case keyword:
+            code, message, expected = "out-of-range", "is out of range", f"{describe.BOUNDS[keyword]} {constraint}"
+    expected = expected.removeprefix(EXPECTED)
+    finding = Finding(code, f"{name} {message}", path=path, found=found, expected=expected, hint=hint, fix=fix)
+    return _warn_about_quoted_false(finding)
+
+
+def _report_non_list(path: Path, value: Any, node: Mapping[str, Any]) -> Finding:
+    name, found, items = dotted(path), with_type(value), value_hints.items_in(value)
+    if items is None:
+        hint = value_hints.how_it_happened(path, value, node) or value_hints.write(
+            path, value_hints.as_items(value, node)
+        )
+        return Finding("not-a-list", f"{name} is not a list", path=path, found=found, hint=hint)
+    message, expected, fix = f"{name} is a list in quotes", "the list without quotes", Fix("replace", path, items)
+    hint = value_hints.write(path, items, text=f"write it without quotes: {shown(items)}")
+    return Finding("wrong-type", message, path=path, found=found, expected=expected, hint=hint, fix=fix)
+
+
+def _suggest_enum_value(value: Any, path: Path, allowed: list[Any], node: Mapping[str, Any]) -> tuple[Hint, Fix | None]:
+    """Return a hint and, if it is unambiguous, a fix for the enum value that was probably intended."""
+    if not isinstance(value, str):
+        return value_hints.NONE, None
+    allows_boolean = any(isinstance(option, bool) for option in allowed)
+    if allows_boolean and (fix := value_hints.without_quotes(path, value, "boolean")):
+        return value_hints.of_fix(fix), fix
+    strings = [option for option in allowed if isinstance(option, str)]
+    case_variants = [option for option in strings if option.lower() == value.lower()]
+    if case_variants:
+        return _suggest_word(path, case_variants[0]), Fix("replace", path, case_variants[0]) if len(
+            case_variants
+        ) == 1 else None
+    if meanings := value_hints.usual_words(value, node):
+        return value_hints.as_usual(path, meanings), Fix("replace", path, meanings[0]) if len(meanings) == 1 else None
+    suggestion = suggest.closest(value, strings)
+    return _suggest_word(path, suggestion) if suggestion else value_hints.NONE, None
+
+
+def _suggest_word(path: Path, word: str) -> Hint:
+    return value_hints.write(path, word, text=f'did you mean "{word}"?')

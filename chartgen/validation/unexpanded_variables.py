@@ -1,0 +1,54 @@
+"""One finding per file for unexpanded variables such as `${datacenter}`, which another tool must substitute."""
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from chartgen.findings import Finding, Hint
+from chartgen.schema.describe import shown
+from chartgen.values import tree
+
+# placeholders of Terraform and envsubst
+VARIABLE = r"\$\{[\w.]+\}"
+HINT = Hint("another tool has to replace ${…}: check the file that it writes")
+_MAX_NAMED = 4
+_SUMMARY_CODE = "unrendered-template"
+
+
+def summarized(findings: Sequence[Finding], user: Mapping[str, Any]) -> tuple[Finding, ...]:
+    """Merge each file's errors about values with unexpanded variables into one finding."""
+    # keyed by file, or by index for a finding that is not merged
+    groups: dict[str | int, list[Finding]] = {}
+    for index, finding in enumerate(findings):
+        value = tree.at(user, finding.path)
+        if finding.severity == "error" and isinstance(value, str) and re.search(VARIABLE, value):
+            file = finding.spans[0].source if finding.spans else ""
+            groups.setdefault(file, []).append(finding._replace(hint=HINT))
+        else:
+            groups[index] = [finding]
+    return tuple(_merge_findings(group, user) for group in groups.values())
+
+
+def _merge_findings(group: Sequence[Finding], user: Mapping[str, Any]) -> Finding:
+    """Merge a group into one finding, located at the first member."""
+    first = group[0]
+    if len(group) == 1:
+        return first
+    # the group may include an earlier summary, because rendered objects can reveal more placeholders
+    unexpanded = dict.fromkeys(
+        finding.found if finding.code == _SUMMARY_CODE else shown(tree.at(user, finding.path)) for finding in group
+    )
+    more = f" and {len(unexpanded) - _MAX_NAMED} more" if len(unexpanded) > _MAX_NAMED else ""
+    return first._replace(
+        code=_SUMMARY_CODE,
+        message="this file is a template that another tool has to fill in first",
+        found=", ".join([*unexpanded][:_MAX_NAMED]) + more,
+        expected="what that tool makes of it, such as Terraform's templatefile()",
+        spans=tuple(
+            span
+            for finding in group
+            for span in (finding.spans if finding.code == _SUMMARY_CODE else finding.spans[:1])
+        ),
+        fix=None,
+        meant=(),
+    )

@@ -1,0 +1,181 @@
+"""Validation of the keys and types of values, with the source location of each error."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain, islice
+from typing import Any
+
+from chartgen import schema, values
+from chartgen.discovery import other_files
+from chartgen.findings import MAX_FINDINGS, Finding, Hint, Path, bounded, dotted
+from chartgen.findings.hints import remove, set_to
+from chartgen.schema import consul_versions, fast_validator, nodes, removed, templated
+from chartgen.schema.describe import with_type
+from chartgen.validation import unknown_keys, value_hints
+from chartgen.validation.schema_errors import ABOUT_KEYS, explained
+from chartgen.values import tree
+from chartgen.values.source import Source
+
+# the schema of any section
+_MAP = {"type": "object"}
+
+
+def fits(effective: Mapping[str, Any]) -> bool:
+    """Return whether the effective values match the schema. Defaults are always valid and are skipped."""
+    return fast_validator.fits(_strip_defaults(effective, schema.defaults()), schema.shape(), schema.shape()["$defs"])
+
+
+def _strip_defaults(effective: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the values that do not come from the defaults."""
+    return {
+        key: _strip_defaults(value, defaults[key])
+        if isinstance(value, dict) and isinstance(defaults.get(key), dict)
+        else value
+        for key, value in effective.items()
+        if key not in defaults or value is not defaults[key]
+    }
+
+
+def check(effective: Mapping[str, Any], sources: Sequence[Source], most: int = MAX_FINDINGS) -> list[Finding]:
+    """Return the schema errors in the effective values: up to `most`, plus one that reports any truncation.
+
+    An unknown key is allowed if a template in the user's values reads it.
+    """
+    section_findings = [*_check_sections(effective, schema.defaults(), schema.sections(), ())]
+    errors = [] if fits(effective) else [*islice(_build_validator().iter_errors(effective), most + 1)]
+    if not errors and not section_findings:
+        return []
+    user = values.layer(sources)
+    in_templates = _find_template_reads(effective)
+    reported = {finding.path for finding in section_findings}
+    findings = (
+        finding
+        for finding in _explain_errors(errors, effective, user, sources)
+        if finding.path not in reported and not (finding.code == "unknown-key" and finding.path in in_templates)
+    )
+    summarized = other_files.summarized(bounded(chain(findings, section_findings), most), user, sources)
+    return [_locate_with_hints(finding, sources) for finding in summarized]
+
+
+@consul_versions.cached
+def _build_validator() -> Any:
+    import jsonschema
+
+    def pattern(_: Any, regex: str, instance: Any, __: Any) -> Iterator[Any]:
+        if isinstance(instance, str) and not fast_validator.matches(regex, instance):
+            yield jsonschema.ValidationError(f"{instance!r} does not match {regex!r}")
+
+    return jsonschema.validators.extend(jsonschema.Draft7Validator, {"pattern": pattern})(schema.document())
+
+
+def _find_template_reads(effective: Mapping[str, Any]) -> frozenset[Path]:
+    """Return the paths that templates in the values read, and their ancestors."""
+    texts = [text for _, text in templated.texts(effective)]
+    if not texts:
+        return frozenset()
+    from chartgen.schema import template_results
+
+    return frozenset(chain.from_iterable(map(tree.upwards, template_results.used_values(texts))))
+
+
+def _check_sections(
+    effective: Mapping[str, Any], defaults: Mapping[str, Any], sections: Mapping[str, Any], path: Path
+) -> Iterator[Finding]:
+    """Yield a finding for each section that is not a map. All three maps are the subtrees at `path`."""
+    for key, subsections in sections.items():
+        value, section_path = effective.get(key), (*path, key)
+        if isinstance(value, dict):
+            yield from _check_sections(value, defaults[key], subsections, section_path)
+        elif key in effective or not schema.unset(defaults[key]):
+            yield Finding(
+                "section-set-to-null" if value is None else "section-not-a-map",
+                f"{dotted(section_path)} is a section with settings of its own",
+                path=section_path,
+                found="" if value is None else with_type(value),
+                expected="a map, or {} for the defaults",
+                hint=value_hints.how_it_happened(section_path, value, _MAP)
+                or value_hints.inside_section(section_path, value)
+                or value_hints.list_or_map(section_path, value, _MAP)
+                or Hint(
+                    f"remove the line, or write {key}: {{}}", (remove(section_path) | set_to(section_path, {})).ways
+                ),
+            )
+
+
+def _explain_errors(
+    errors: Sequence[Any], effective: Mapping[str, Any], user: Mapping[str, Any], sources: Sequence[Source]
+) -> Iterator[Finding]:
+    def unknown_key(path: Path, known: Mapping[str, Any], value: Any) -> Finding:
+        return unknown_keys.finding(path, known, value, user)
+
+    for finding in explained(errors, unknown_key, sources):
+        if finding.code == "unknown-key" and removed.removed(finding.path):
+            yield removed.restrict_fix(removed.finding(finding.path, effective, user), effective)
+        elif finding.code == "unknown-key" and (release := _find_consul_version_with(finding.path)):
+            preposition = "since" if consul_versions.number(release) > consul_versions.current().number else "up to"
+            with consul_versions.use(release):
+                is_built = schema.find_not_built(finding.path) is None
+            alternative = f", or make the chart for Consul {release} (--consul {release})" if is_built else ""
+            yield Finding(
+                "setting-of-other-release",
+                f"{dotted(finding.path)} exists {preposition} Consul {release}, and this chart is for {consul_versions.current().name}",
+                path=finding.path,
+                hint=remove(finding.path).but(alternative),
+            )
+        else:
+            yield finding
+
+
+def _find_consul_version_with(path: Path) -> str | None:
+    """Return the next Consul version that has a key, or else the last one that had it; None if no version does."""
+    supporting = []
+    for release in consul_versions.all_releases().values():
+        with consul_versions.use(release.name):
+            if path in schema.leaves():
+                supporting.append(release)
+    later = [release for release in supporting if release.number > consul_versions.current().number]
+    return (later or supporting[-1:])[0].name if supporting else None
+
+
+def _locate_with_hints(finding: Finding, sources: Sequence[Source]) -> Finding:
+    """Attach locations to a finding and its parts, adapting hints to how the value was set."""
+    if hint := _suggest_escaping_dots(finding, sources) or _suggest_anchor_prefix(finding, sources):
+        finding = finding._replace(hint=hint, meant=())
+    return placed(finding, sources)._replace(parts=tuple(_locate_with_hints(part, sources) for part in finding.parts))
+
+
+def placed(finding: Finding, sources: Sequence[Source]) -> Finding:
+    """Attach the source location of the offending key or value."""
+    spans_of = values.spans_of if finding.about in ABOUT_KEYS else values.value_spans_of
+    spans = spans_of(finding.path, sources)
+    if spans and spans[0].source.startswith("--set") and not spans[0].source.startswith("--set-json"):
+        finding = finding._replace(
+            hint=value_hints.in_flag(finding.hint, finding.path, spans[0].text[spans[0].column - 1 :])
+        )
+    return finding._replace(spans=spans)
+
+
+def _suggest_escaping_dots(finding: Finding, sources: Sequence[Source]) -> str:
+    """Return the hint for a flag such as `--set server.annotations.example.com/a=b`, or "" for other findings."""
+    if finding.code not in ("wrong-type", "unknown-key"):
+        return ""
+    depth = len(finding.path) - 1
+    allows_any_key = isinstance(nodes.keywords(finding.path[:depth]).get("additionalProperties"), dict)
+    for source in reversed(sources):
+        for path, _ in source.edits:
+            is_below = path[: depth + 1] == finding.path and len(path) > depth + 1
+            if is_below and allows_any_key:
+                name = "\\.".join(map(str, path[depth:]))
+                return f"write a dot in a name as \\.: {dotted(finding.path[:depth])}.{name}=…"
+    return ""
+
+
+def _suggest_anchor_prefix(finding: Finding, sources: Sequence[Source]) -> str:
+    """Return the hint for an unknown top-level key that only defines a YAML anchor, or "" for other findings."""
+    if finding.code != "unknown-key" or len(finding.path) != 1 or finding.fix:
+        return ""
+    key = str(finding.path[0])
+    lines = [source.spans[finding.path].text for source in sources if finding.path in source.spans]
+    if key and any(re.match(r"[\"']?\s*:\s*&\S", line.partition(key)[2]) for line in lines):
+        return unknown_keys.anchor_hint(key)
+    return ""

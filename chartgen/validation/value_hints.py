@@ -1,0 +1,279 @@
+"""Hints that guess the intent of an invalid value.
+
+They cover unexpanded placeholders, extra or missing quotes, and conventions of other charts. A hint carries the
+suggested value as data, if there is one.
+"""
+
+import json
+import re
+import shlex
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+from chartgen import bundle, values
+from chartgen.findings import Fix, Hint, Path, Rejected, dotted
+from chartgen.findings.hints import REMOVED, Edit
+from chartgen.schema import defaults, document, fast_validator, nodes
+from chartgen.schema.describe import shown
+from chartgen.schema.nodes import Fit, resolved, types_of
+from chartgen.validation import unexpanded_variables
+from chartgen.values import helm_scalar, source
+from chartgen.values.source import Source
+
+# placeholders of helmfile, Jinja and others
+_ACTION = r"\{\{.*\}\}|\{%.*%\}|<%.*%>"
+# longer strings are not looked up as words
+_MAX_LENGTH = 200
+# keys that contain the value itself in other charts
+_VALUE_KEYS = ("size", "value", "enabled", "name")
+NONE = Hint()
+
+
+def write(path: Path, *candidates: Any, text: str = "") -> Hint:
+    """Build a hint that sets `path` to one of the candidates. `text` overrides the default `write …` message.
+
+    A candidate that is itself invalid is mentioned but gets no edit; the next check reports its errors.
+    """
+    text = text or "write " + " or ".join(map(shown, candidates))
+    return Hint(text, [(Edit(path, value),) for value in candidates if _is_valid(path, value)]) if candidates else NONE
+
+
+def _is_valid(path: Path, value: Any) -> bool:
+    """Return whether the schema accepts the value. Paths outside the schema, such as build file keys, always pass."""
+    return nodes.at(path) is None or nodes.accepts(path, value)
+
+
+def how_it_happened(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
+    """Return a hint for a value that another tool left unexpanded or that YAML misread; otherwise an empty hint."""
+    types = types_of(node)
+    if isinstance(value, str) and re.search(unexpanded_variables.VARIABLE, value):
+        return unexpanded_variables.HINT
+    if isinstance(value, str) and re.search(_ACTION, value):
+        return Hint("another tool has to replace {{ … }}: Helm does not expand templates here")
+    if isinstance(value, str) and "\n" in value and "object" in types and "string" not in types:
+        content = _parse_yaml(value)
+        text = "remove the | after the key: these lines are a map, not text"
+        return write(path, content, text=text) if isinstance(content, dict) else NONE
+    if isinstance(value, dict) and list(value.values()) == [None] and "string" in types:
+        name = f"{{{next(iter(value))}}}"
+        if _is_valid(path, name):
+            return write(path, name, text=f"quote it: YAML reads {name} as a map")
+        return Hint(f"another tool has to replace {name}: check the file that it writes")
+    return NONE
+
+
+def without_quotes(path: Path, value: Any, types: str | Sequence[str]) -> Fix | None:
+    """Return a fix that unquotes a number or boolean, if `types` allows the result."""
+    if not isinstance(value, str):
+        return None
+    accepted_types = {types} if isinstance(types, str) else {*types}
+    if accepted_types & {"integer", "number"} and re.fullmatch("-?[0-9]{1,18}", value):
+        return Fix("replace", path, int(value))
+    if "boolean" in accepted_types and value in ("true", "false"):
+        return Fix("replace", path, value == "true")
+    return None
+
+
+def with_quotes(path: Path, value: Any, node: Mapping[str, Any], sources: Sequence[Source]) -> Fix | None:
+    """Return a fix that quotes a number or boolean that is valid as a string, keeping its spelling, such as 1.20."""
+    if not isinstance(value, (bool, int, float)) or "string" not in types_of(node):
+        return None
+    # Helm reads 2.0 as 2
+    if not any(fast_validator.matches(node.get("pattern", ""), text) for text in (shown(value), f"{value}.0")):
+        return None
+    return Fix("replace", path, _get_source_literal(path, sources) or shown(value))
+
+
+def _get_source_literal(path: Path, sources: Sequence[Source]) -> str:
+    """Return a number or boolean as it is written in the file, or "" if it is not found."""
+    spans = values.value_spans_of(path, sources)
+    match = re.match(r"[\w.+-]+", spans[0].text[spans[0].column - 1 :]) if spans else None
+    return match[0] if match and helm_scalar.plain(match[0]) != match[0] else ""
+
+
+def of_fix(fix: Fix) -> Hint:
+    """Build the hint for a fix from `without_quotes` or `with_quotes`."""
+    text = "quote it" if isinstance(fix.to, str) else "write it without quotes"
+    return write(fix.path, fix.to, text=f"{text}: {shown(fix.to)}")
+
+
+def usual_words(value: Any, node: Mapping[str, Any]) -> list[Any]:
+    """Return the valid values that a common spelling, such as `on` or `10 GB`, may stand for."""
+    return [meaning for meaning in _guess_meanings(value) if _is_valid_under(meaning, node)]
+
+
+def _guess_meanings(value: Any) -> list[Any]:
+    """Return the values that an invalid string may stand for, based on common words and units."""
+    if not isinstance(value, str) or len(value) > _MAX_LENGTH:
+        return []
+    text, vocabulary = value.strip(), bundle.table("words")
+    candidates: list[Any] = [word for word in (vocabulary["values"].get(text.lower()),) if isinstance(word, str)]
+    candidates += [
+        state == "true" for state in ("true", "false") if text.lower() in (state, *vocabulary["values"][state])
+    ]
+    if quantity := re.fullmatch(r"([0-9]+(?:\.[0-9]+)?)\s*([A-Za-z]*)", text):
+        number, unit = quantity.groups()
+        candidates += [
+            number + valid_unit for valid_unit in vocabulary["units"].get(unit, [unit] if " " in text else [])
+        ]
+    return [word for word in (*candidates, text) if word != value]
+
+
+def as_usual(path: Path, meanings: Sequence[Any]) -> Hint:
+    """Build a hint that suggests the likely intended values from `usual_words`."""
+    return write(path, *meanings, text="write " + " or ".join(shown(meaning).strip('"') for meaning in meanings))
+
+
+def _is_valid_under(value: Any, node: Mapping[str, Any]) -> bool:
+    import jsonschema
+
+    return bool(jsonschema.Draft7Validator({**node, "$defs": document()["$defs"]}).is_valid(value))
+
+
+def of_slip(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
+    """Return a hint for an unexpanded or misread value, or for a common spelling of a valid value."""
+    return how_it_happened(path, value, node) or as_usual(path, usual_words(value, node))
+
+
+def list_or_map(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
+    """Return a hint for a list without `-`, a map with `-`, or a bare name where a map is expected."""
+    types, items = types_of(node), resolved(node).get("items", {})
+    if isinstance(value, Mapping) and value and "array" in types:
+        if types_of(items) == ["string"]:
+            return _suggest_names_only(path, [*value], node)
+        if {"name", "value"} <= _get_properties(items).keys() and "name" not in value:
+            return write(path, [{"name": name, "value": item} for name, item in value.items()])
+        return write(path, [value], text="it is a list: write a - before the first key, and indent the others")
+    if isinstance(value, list) and value and "object" in types and all(isinstance(item, Mapping) for item in value):
+        if all(item.keys() == {"name", "value"} for item in value):
+            return write(path, {str(item["name"]): item["value"] for item in value})
+        merged = {key: part for item in value for key, part in item.items()}
+        return write(path, merged, text="it is a map, not a list: remove the -")
+    return write(path, item) if "object" in types and (item := _wrap_scalar(value, node)) != value else NONE
+
+
+def _suggest_names_only(path: Path, names: Any, node: Mapping[str, Any]) -> Hint:
+    """Return a hint for name-value pairs where only names are accepted."""
+    if not _is_valid_under(names, node):
+        return NONE
+    key_path = tuple(part for part in path if isinstance(part, str))
+    reason = bundle.table("words")["names_only"].get(dotted(key_path), "")
+    text = f"write only the name{'s' * isinstance(names, list)}: {shown(names)}"
+    return write(path, names, text=f"{text}; {reason}" if reason else text)
+
+
+def single_value(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
+    """Return a hint for a map where the chart expects a scalar, such as an image split into repository and tag."""
+    if not isinstance(value, Mapping):
+        return NONE
+    is_item = len(path) > 1 and isinstance(path[-1], int)
+    # for example, an item of `paths` may hold its value under the key `path`
+    keys = (*([str(path[-2]).removesuffix("s")] if is_item else []), *_VALUE_KEYS)
+    prefix = "write " if is_item else f"it is a single value: write {path[-1]}: "
+    for key in keys:
+        if key in value and _is_valid_under(value[key], node):
+            return write(path, value[key], text=prefix + shown(value[key]))
+    if is_item and len(value) == 1:
+        return _suggest_names_only(path, next(iter(value)), node)
+    if isinstance(value.get("repository"), str) and "tag" in value:
+        image = f"{value['repository']}:{value['tag']}"
+        return write(path, image, text=f"it is a single text: write {path[-1]}: {shown(image)}")
+    if {"repository", "tag", "registry"} & value.keys():
+        return Hint(f"it is a single text, such as {defaults()['global']['image']}")
+    return NONE
+
+
+def inside_section(path: Path, value: Any) -> Hint:
+    """Return a hint for a scalar that replaces a section but belongs to a key inside it."""
+    if not isinstance(value, (bool, int, str)):
+        return NONE
+    # treat a word such as `on` as a boolean
+    value = next((meaning for meaning in _guess_meanings(value) if isinstance(meaning, bool)), value)
+    edits = [Edit(target, value) for target in _find_candidate_keys(path, value)]
+    text = " or ".join(f"{dotted(edit.path)}: {shown(value)}" for edit in edits)
+    return Hint(f"did you mean {text}?", [(edit,) for edit in edits]) if edits else NONE
+
+
+def _find_candidate_keys(section: Path, value: Any) -> list[Path]:
+    """Return the paths in a section that the value may be meant for, or none if there are more than two."""
+    properties = {name: resolved(child) for name, child in _get_properties(nodes.known(section) or {}).items()}
+    names: list[str]
+    if isinstance(value, bool):
+        names = [name for name in ("enabled", "defaultEnabled", "manageSystemACLs") if name in properties]
+    else:
+        names = [name for name, child in properties.items() if value in child.get("enum", ())]
+        names = names or [
+            name
+            for name, child in properties.items()
+            if nodes.how_well_fits(child, value) == Fit.RIGHT and not {"object", "array"} & {*types_of(child)}
+        ]
+    return [(*section, name) for name in names] if len(names) <= 2 else []
+
+
+def is_single_item(value: Any, types: Iterable[str]) -> bool:
+    """Return whether a non-empty scalar was given where only a list is accepted."""
+    return bool(value) and not isinstance(value, (dict, list)) and {*types} - {"null"} == {"array"}
+
+
+def items_in(text: Any) -> list[Any] | None:
+    """Parse a string such as `[a, b]` as a list; return None for any other value."""
+    data = _parse_yaml(text) if isinstance(text, str) and text.strip().startswith("[") else None
+    return data if isinstance(data, list) else None
+
+
+def _parse_yaml(text: str) -> Any:
+    """Parse a string as YAML; return None on failure."""
+    try:
+        return source.read_text(text, "text", any_shape=True).data
+    except Rejected:
+        return None
+
+
+def as_items(value: Any, node: Mapping[str, Any]) -> list[Any]:
+    """Convert a value to a list for a schema node, splitting a string such as `a, b` into items."""
+    words = re.split(r"\s*,\s*", value) if isinstance(value, str) else []
+    is_word_list = words and all(re.fullmatch(r"[\w.:/*-]+", word) for word in words)
+    return [_wrap_scalar(item, node.get("items", {})) for item in (words if is_word_list else [value])]
+
+
+def _wrap_scalar(value: Any, node: Mapping[str, Any]) -> Any:
+    """Wrap a scalar in a map under the first property that accepts it; otherwise return the value unchanged."""
+    is_scalar = not isinstance(value, (Mapping, list))
+    return next(
+        ({key: value} for key, child in _get_properties(node).items() if is_scalar and _is_valid_under(value, child)),
+        value,
+    )
+
+
+def _get_properties(node: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the properties of a schema node."""
+    properties: Mapping[str, Any] = resolved(node).get("properties", {})
+    return properties
+
+
+# ---------------------------------------------------------------- flags
+
+
+def in_flag(hint: str, path: Path, written: str) -> Hint | str:
+    """Adapt a hint to a value `written` in a `--set` flag, suggesting the corrected flag where possible."""
+    if path == ("consul",):
+        return Hint("leave out consul: only the values of a parent chart have it")
+    if not hint and written.startswith("{"):
+        return Hint("braces are a list in this flag: use --set-json")
+    # no flag removes a value
+    alternatives = (
+        [edits for edits in hint.ways if all(edit.value != REMOVED for edit in edits)] if isinstance(hint, Hint) else []
+    )
+    if alternatives and all(len(edits) == 1 and edits[0].path == path for edits in alternatives):
+        return Hint("write " + " or ".join(_format_set_flag(edits[0]) for edits in alternatives), alternatives)
+    return hint
+
+
+def _format_set_flag(edit: Edit) -> str:
+    name = "".join(f"[{part}]" if isinstance(part, int) else "." + part.replace(".", "\\.") for part in edit.path)[1:]
+    if isinstance(edit.value, str):
+        text = edit.value.replace("\\", "\\\\").replace(",", "\\,")
+        return f"--set-string {shlex.quote(f'{name}={text}')}"
+    if isinstance(edit.value, (dict, list)):
+        return f"--set-json {shlex.quote(f'{name}={json.dumps(edit.value, ensure_ascii=False)}')}"
+    return f"--set {shlex.quote(f'{name}={json.dumps(edit.value)}')}"

@@ -1,0 +1,21 @@
+"""Draw the documentation's diagrams of what the examples install."""
+
+from collections.abc import Mapping
+
+from chartgen import compile
+from chartgen.diagram.svg import svg
+from chartgen.diagram.topology import installation
+from chartgen.schema import bundled_paths
+
+# the examples whose diagrams appear in the documentation
+_EXAMPLES = ("secure", "gateways", "external-servers")
+
+
+def outputs() -> Mapping[str, str]:
+    """Return the SVG of each diagram, by its path relative to the project root."""
+    diagrams = {}
+    for name in _EXAMPLES:
+        chart = compile(bundled_paths.ROOT / "examples" / f"{name}.yaml", strict=False)
+        title = f"What examples/{name}.yaml installs"
+        diagrams[f"docs/pictures/{name}.svg"] = svg(installation([data for _, data in chart.objects()]), title=title)
+    return diagrams
