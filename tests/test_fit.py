@@ -9,9 +9,10 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from chartgen import schema, values
+from chartgen import schema
 from chartgen.schema import fast_validator
 from chartgen.validation import validator
+from chartgen.values import merging
 from tools import schema_build
 
 DEFINITIONS = schema.shape()["$defs"]
@@ -68,14 +69,16 @@ def test_every_setting_is_decided_as_jsonschema_does(path: tuple[str, ...]) -> N
 def test_any_value_is_decided_as_jsonschema_does(path: tuple[str, ...], value: Any) -> None:
     if value is not None:
         # over the defaults, too, where what is a default is not looked at
-        assert agree(nested(path, value)) == validator.fits(values.effective(nested(path, value), schema.defaults()))
+        assert agree(nested(path, value)) == validator.fits(
+            merging.apply_defaults(nested(path, value), schema.defaults())
+        )
     agree(nested(path[:-1], {path[-1] + "x": value}))
 
 
 @pytest.mark.parametrize("value", ["dc1", "dc 1", "dc1\n", "", 3])
 def test_what_does_not_fit_is_explained(value: Any) -> None:
     """No value falls between the two: what the fast answer refuses, the slow one has words for."""
-    effective = values.effective({"global": {"datacenter": value}}, schema.defaults())
+    effective = merging.apply_defaults({"global": {"datacenter": value}}, schema.defaults())
     assert validator.fits(effective) == (validator.check(effective, []) == [])
 
 

@@ -19,7 +19,7 @@ from chartgen.diff import charts
 from chartgen.publishing import rebuild
 from chartgen.publishing import version as versions
 from chartgen.target import Target
-from chartgen.values import effective, tree
+from chartgen.values import merging, tree
 from tests import compiled
 from tests.test_cli import run
 
@@ -60,7 +60,7 @@ def test_what_it_is_made_of_has_one_digest(drawn: list[tuple[tuple[str, ...], An
     user: dict[str, Any] = {}
     for path, data in drawn:
         user = tree.replaced(user, path, data)
-    settled = schema.settled(effective(user, schema.defaults()))
+    settled = schema.settled(merging.apply_defaults(user, schema.defaults()))
     whole = {"values": tree.ordered(metadata.own(settled)), "flags": ["--lenient"]}
     text = json.dumps(whole, ensure_ascii=False).replace("\u2028", "\\u2028")
     assert metadata.inputs_digest(settled, ["--lenient"]) == hashlib.sha256(text.encode()).hexdigest()

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 import chartgen
-from chartgen import values
+from chartgen.values import merging
 
 BASE: dict[str, Any] = {
     "global": {"name": "consul", "metrics": {"enabled": True, "enableAgentMetrics": True}},
@@ -22,7 +22,7 @@ def pods(given: dict[str, Any]) -> dict[str, Any]:
 
 
 def restarted(change: dict[str, Any]) -> set[str]:
-    before, after = pods(BASE), pods(values.effective(change, BASE))
+    before, after = pods(BASE), pods(merging.apply_defaults(change, BASE))
     return {name for name in before if before[name] != after[name]}
 
 

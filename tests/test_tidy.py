@@ -8,7 +8,7 @@ import pytest
 import chartgen
 from chartgen import bundle, schema, values
 from chartgen.rewrite import tidy
-from chartgen.values import source, tree
+from chartgen.values import merging, source, tree
 from tests import compiled
 
 CASES = Path(__file__).parent / "cases"
@@ -22,7 +22,7 @@ FILES = [
 
 def meaning(text: str) -> dict[str, Any]:
     read = source.read_text(text, "v.yaml")
-    return schema.complete(values.effective(values.layer([read]), schema.defaults()))
+    return schema.complete(merging.apply_defaults(values.layer([read]), schema.defaults()))
 
 
 @pytest.mark.parametrize("ordered", [False, True], ids=["dropped", "sorted"])

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 import chartgen
 from chartgen import Rejected, schema, values
 from chartgen.validation import validator
-from chartgen.values import set_flag, source, tree
+from chartgen.values import merging, set_flag, source, tree
 from chartgen.values.source import Source
 from tests.test_cli import run
 
@@ -33,11 +33,11 @@ def test_merging_does_not_touch_its_inputs(base: dict, user: dict, over: dict) -
     files = [source.from_mapping(user), source.from_mapping(over)]
     flag = Source("--set", {}, edits=((("a", "b", "c"), 1),))
     before = copy.deepcopy((base, [file.data for file in files]))
-    merged = values.effective(values.layer(files), base)
+    merged = merging.apply_defaults(values.layer(files), base)
     with suppress(set_flag.Blocked):
         values.layer([*files, flag])
     assert (base, [file.data for file in files]) == before
-    assert values.effective(values.layer(files), base) == merged
+    assert merging.apply_defaults(values.layer(files), base) == merged
 
 
 def test_what_one_file_says_of_a_part_is_its_own() -> None:
@@ -51,7 +51,7 @@ def test_what_one_file_says_of_a_part_is_its_own() -> None:
 
 def test_null_removes_a_default_and_lists_replace() -> None:
     base = {"a": 1, "b": {"c": 2, "d": 3}, "e": [1, 2]}
-    assert values.effective({"a": None, "b": {"c": None}, "e": [9]}, base) == {"b": {"d": 3}, "e": [9]}
+    assert merging.apply_defaults({"a": None, "b": {"c": None}, "e": [9]}, base) == {"b": {"d": 3}, "e": [9]}
 
 
 def test_defaults_are_valid() -> None:
@@ -69,7 +69,7 @@ FULL = st.recursive(
 @given(st.dictionaries(st.sampled_from("abc"), FULL, max_size=3), MAPS)
 def test_merging_as_helm(base: dict, user: dict) -> None:
     """Maps merge, lists and scalars replace, null removes: what the engine makes of a chart's values and a user's."""
-    assert values.effective(values.layer([source.from_mapping(user)]), base) == engine([base], user)
+    assert merging.apply_defaults(values.layer([source.from_mapping(user)]), base) == engine([base], user)
 
 
 @settings(max_examples=200, deadline=None, derandomize=True)
@@ -141,7 +141,7 @@ def test_each_value_knows_who_set_it(
             sources.append(set_flag.parse(kind, text, values.layer(sources)))
         except Rejected:
             sources.append(Source("nothing", {}))
-    effective = values.effective(values.layer(sources), base)
+    effective = merging.apply_defaults(values.layer(sources), base)
     for path, value in leaves(effective):
         found = values.origin(path, sources)
         if isinstance(value, int):

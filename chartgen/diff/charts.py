@@ -19,7 +19,7 @@ from chartgen.schema import consul_versions
 from chartgen.secrets.redact import redact_text
 from chartgen.target import Candidate, Target, resolve_target
 from chartgen.transforms import Baseline, images
-from chartgen.values import effective, layer, source, tree
+from chartgen.values import layer, merging, source, tree
 from chartgen.values.findings import reject
 from chartgen.values.inputs import Inputs
 from chartgen.values.source import Source
@@ -60,7 +60,7 @@ def state(
         if not is_compiled:
             return replace(chart_state, objects=tuple(_render_with_helm(path, layer(loaded.sources), target)))
         sources = (*select_install_values(target, recompile.install_values(meta)), *loaded.sources)
-        effective_values = effective(layer(sources), values.data) if sources else values.data
+        effective_values = merging.apply_defaults(layer(sources), values.data) if sources else values.data
         objects = None
         if not sources or _can_accept_values(effective_values, values.data, files, meta):
             objects = _render_compiled_chart(path, files, meta, effective_values, target)
@@ -117,7 +117,9 @@ def check_release_values(
     if not target.install_values:
         return ()
     install_paths = [tuple(key.split(".")) for key in install_keys]
-    return frozen.find_rejected_keys(effective(target.install_values, built), built, install_paths, renamed_images)
+    return frozen.find_rejected_keys(
+        merging.apply_defaults(target.install_values, built), built, install_paths, renamed_images
+    )
 
 
 def _list_install_paths(meta: Mapping[str, Any]) -> list[tuple[str, ...]]:
@@ -180,7 +182,7 @@ def _add_build_details(
     spans = {key_path: span for key_path, span in values.spans.items() if tree.at(user_values, key_path) is not None}
     return replace(
         state,
-        values=schema.settled(effective(layer(install_sources), chart.values)),
+        values=schema.settled(merging.apply_defaults(layer(install_sources), chart.values)),
         sources=(values._replace(data=user_values, spans=spans), *install_sources),
         flags=recompile.flags(meta),
         renamed=tuple(Source(set_by, {}, edits=tuple(edits)) for set_by, edits in renamed.items()),

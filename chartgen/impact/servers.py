@@ -5,14 +5,13 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from chartgen import values
 from chartgen.impact.normalize import parts
 from chartgen.kubernetes.accessors import mapped, part
 from chartgen.kubernetes.pod_template import pod_spec
 from chartgen.schema import consul_versions
 from chartgen.target.inputs import parse_consul_version
 from chartgen.target.placeholders import Placeholders
-from chartgen.values import tree
+from chartgen.values import merging, tree
 
 Objects = Sequence[Mapping[str, Any]]
 # a flag on the command line of the injector
@@ -160,7 +159,7 @@ def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Ag
     for name in sorted(config_map_names, key=lambda name: "extra" in name):
         for file in sorted(files_by_config_map.get(name, {})):
             options = _parse_json_object(files_by_config_map[name][file])
-            configuration = values.effective(options, configuration)
+            configuration = merging.apply_defaults(options, configuration)
             if file == "extra-from-values.json":
                 extra_config = options
     for key, value in _HCL.findall(" ".join(map(str, agent.get("command") or ()))):

@@ -17,7 +17,7 @@ from chartgen.findings import Finding, Path, Rejected, dotted
 from chartgen.kubernetes.pod_template import template_path
 from chartgen.render import components
 from chartgen.render.document import Document, without_nulls
-from chartgen.values import tree
+from chartgen.values import merging, tree
 
 KEY, DEFAULTS, RESTRICTED = "pods", "defaults", "restricted"
 # what the `restricted` Pod Security Standard requires of a container; most images specify their user by name, which
@@ -166,7 +166,7 @@ def _merge_setting(setting: _Setting, current: Any) -> Any:
         # most restrictions conflict with a privileged container
         return current
     # the pod's own keys stay first
-    return tree.merged(current, value if setting.wins else tree.merged(value, current))
+    return merging.merge_layers(current, value if setting.wins else merging.merge_layers(value, current))
 
 
 def _merge_items(setting: _Setting, current: list[Any]) -> list[Any]:

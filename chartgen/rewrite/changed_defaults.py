@@ -10,7 +10,7 @@ from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Hint, Path, dotted, single
 from chartgen.findings.hints import Edit
 from chartgen.schema import chart_versions, consul_versions, removed
-from chartgen.values import source, tree
+from chartgen.values import merging, source, tree
 from chartgen.values.inputs import Read
 from chartgen.values.source import Source
 
@@ -37,7 +37,7 @@ def find_changes(sources: Sequence[Source], old_user: Mapping[str, Any], version
     `sources` hold the migrated values, and `old_user` the values before the migration.
     """
     _, user, new = values.merge(sources, schema.defaults())
-    old = values.effective(user, chart_versions.get_default((), version))
+    old = merging.apply_defaults(user, chart_versions.get_default((), version))
     errors = _list_errors(sources)
     for key in _list_keys():
         if not chart_versions.has_key(key, version) or not _is_in_use(key, old):
@@ -56,7 +56,7 @@ def summarize_unset(user: Mapping[str, Any]) -> Iterator[Finding]:
 
     The note suggests no value, because none fits all chart versions.
     """
-    effective = values.effective(user, schema.defaults())
+    effective = merging.apply_defaults(user, schema.defaults())
     changed = {}
     for key in _list_keys():
         is_relied_on = not tree.has(user, key) and _is_in_use(key, effective)

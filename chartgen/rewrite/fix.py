@@ -19,7 +19,7 @@ from chartgen.rewrite import changed_defaults, yaml_edits
 from chartgen.schema import chart_versions, consul_versions, removed
 from chartgen.secrets.redact import redact_lines
 from chartgen.validation import validator
-from chartgen.values import files, source, tree
+from chartgen.values import files, merging, source, tree
 from chartgen.values.inputs import Read
 from chartgen.values.source import Source
 
@@ -159,7 +159,7 @@ def findings(text: str, name: str, below: Sequence[Source] = ()) -> tuple[Findin
 def _validate_without_limit(text: str, name: str, base_sources: Sequence[Source]) -> list[Finding]:
     """Return all schema findings, without the limit of a normal check."""
     sources = [*base_sources, source.read_text(text, name)]
-    effective = values.effective(values.layer(sources), schema.defaults())
+    effective = merging.apply_defaults(values.layer(sources), schema.defaults())
     return validator.check(effective, sources, most=10**9)
 
 

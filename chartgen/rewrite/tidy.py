@@ -15,7 +15,7 @@ from chartgen.findings import Finding, Fix, Path, Rejected
 from chartgen.rewrite import fix, yaml_edits
 from chartgen.rewrite.changed_defaults import find_key, summarize_kept
 from chartgen.schema import chart_versions, removed
-from chartgen.values import source, tree
+from chartgen.values import merging, source, tree
 from chartgen.values.source import Source
 
 # a sentinel that is unequal to every value
@@ -43,7 +43,7 @@ def tidied(
     """
     data = source.read_text(text, name).data
     lower = values.layer(below)
-    base = values.effective(lower, schema.defaults())
+    base = merging.apply_defaults(lower, schema.defaults())
     for path in set_elsewhere:
         nearest = next((ancestor for ancestor in tree.upwards(path) if tree.has(data, ancestor)), None)
         if nearest is not None and not (isinstance(tree.at(data, nearest), Mapping) and tree.at(data, nearest)):

@@ -14,7 +14,7 @@ from chartgen import schema, values
 from chartgen.findings import Finding, Path, Rejected, Span, dotted
 from chartgen.schema import templated
 from chartgen.validation import validator
-from chartgen.values import placeholders, source, tree
+from chartgen.values import merging, placeholders, source, tree
 from chartgen.values.source import Source
 
 # replaces each character of a placeholder (a Unicode private-use character, not expected in values)
@@ -115,7 +115,7 @@ def _merge_parsed_documents(
     """
     changed_keys = {str(path[0]) for path in paths}
     defaults = schema.defaults()
-    merged: Mapping[str, Any] = values.effective(
+    merged: Mapping[str, Any] = merging.apply_defaults(
         {key: parsed_values[key] for key in changed_keys},
         {key: defaults[key] for key in changed_keys if key in defaults},
     )

@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from chartgen.findings import Path, Span
 from chartgen.values import set_flag, tree
+from chartgen.values.merging import apply_defaults, merge_layers
 from chartgen.values.source import Source
 
 
@@ -18,29 +19,13 @@ def layer(sources: Sequence[Source]) -> dict[str, Any]:
     merged: dict[str, Any] = {}
     for source in sources:
         if not source.edits:
-            merged = tree.merged(merged, source.data)
+            merged = merge_layers(merged, source.data)
             continue
         # assignments replace values instead of merging
         merged = tree.copied(merged)
         for path, value in source.edits:
             set_flag.assign(merged, (path, tree.copied(value)))
     return {key: value for key, value in merged.items() if not key.startswith("x-")}
-
-
-def effective(user: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
-    """Merge the user's values over the defaults: maps merge, lists and scalars replace, and null removes.
-
-    Keys follow the order of the defaults and all other keys are sorted, so key order in a user's file has no effect.
-    """
-    merged: dict[str, Any] = {}
-    for key, default in defaults.items():
-        if key not in user:
-            merged[key] = default
-        elif isinstance(user[key], dict) and isinstance(default, dict):
-            merged[key] = effective(user[key], default)
-        elif user[key] is not None:
-            merged[key] = tree.ordered(user[key])
-    return merged | {key: tree.ordered(user[key]) for key in sorted(user.keys() - defaults.keys(), key=str)}
 
 
 def spans_of(path: Path, sources: Sequence[Source], *, exact: bool = False) -> tuple[Span, ...]:
@@ -95,7 +80,7 @@ class Merged(NamedTuple):
 def merge(sources: Sequence[Source], defaults: Mapping[str, Any]) -> Merged:
     """Merge the sources over the defaults by Helm's rules."""
     user = layer(sources)
-    return Merged(tuple(sources), user, effective(user, defaults))
+    return Merged(tuple(sources), user, apply_defaults(user, defaults))
 
 
 class Origin(NamedTuple):

@@ -68,13 +68,6 @@ def copied(data: Any) -> Any:
     return data
 
 
-def merged(base: Any, override: Any) -> Any:
-    """Merge two maps recursively without modifying them. Unless both values are maps, the second wins."""
-    if not isinstance(base, dict) or not isinstance(override, dict):
-        return override
-    return {**base, **override, **{key: merged(base[key], item) for key, item in override.items() if key in base}}
-
-
 def same(left: Any, right: Any) -> bool:
     """Return whether data is equal in value and type: true is not 1, 1.0 is not 1, and -0.0 is not 0.0."""
     if isinstance(left, Mapping) and isinstance(right, Mapping):

@@ -11,7 +11,6 @@ import pytest
 from click.testing import CliRunner
 
 import chartgen
-from chartgen import values as merging
 from chartgen.cli.commands import cli
 from chartgen.diff import upgrade
 from chartgen.diff.difference import Difference
@@ -20,7 +19,7 @@ from chartgen.impact.effects import HARMFUL
 from chartgen.impact.object_diff import changes
 from chartgen.impact.steps import Advice, Step, ValueEdit
 from chartgen.target import Target
-from chartgen.values import tree
+from chartgen.values import layer, merging, tree
 from chartgen.values.inputs import Inputs
 from tests import engine
 
@@ -84,7 +83,7 @@ def read_server(state: State) -> tuple[Values, Values]:
     config: Values = {}
     for name in ("config", "tmp-extra-config"):
         for text in by_name["ConfigMap", f"mesh-consul-server-{name}"]["data"].values():
-            config = tree.merged(config, json.loads(text))
+            config = merging.merge_layers(config, json.loads(text))
     return by_name["StatefulSet", "mesh-consul-server"]["spec"], config
 
 
@@ -171,7 +170,7 @@ class Operator:
             options = [*zip(words[::2], words[1::2], strict=True)]
             files = tuple(value for option, value in options if option == "-f")
             flags: Any = tuple((option[2:], value) for option, value in options if option.startswith("--set"))
-            values = merging.layer(Inputs(files, flags).read().sources)
+            values = layer(Inputs(files, flags).read().sources)
             self.upgrade(values, is_statefulset_deleted="--cascade=orphan" in result.stdout)
 
 

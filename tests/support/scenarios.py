@@ -19,7 +19,7 @@ from chartgen import schema
 from chartgen.findings import Rejected, dotted
 from chartgen.schema import bundled_paths, consul_versions, fast_validator, nodes
 from chartgen.validation.install_time import definitions
-from chartgen.values import source, tree
+from chartgen.values import merging, source, tree
 from chartgen.values.access_tracking import touches
 from tests import compiled
 from tools import install_time
@@ -59,14 +59,14 @@ class Scenario:
     @property
     def build_values(self) -> dict[str, Any]:
         """The content of the values file that the chart is built from."""
-        return dict(tree.merged(source.read_file(str(self.base)).data, nest(self.changes)))
+        return dict(merging.merge_layers(source.read_file(str(self.base)).data, nest(self.changes)))
 
     def compile(self) -> chartgen.Chart:
         return chartgen.compile(self.build_values, late=[*map(dotted, self.late)], consul=self.consul)
 
     def bake(self) -> "Scenario":
         """Return the scenario that builds the install-time values into the chart."""
-        changes = tree.leaves(tree.merged(nest(self.changes), nest(self.install_values)))
+        changes = tree.leaves(merging.merge_layers(nest(self.changes), nest(self.install_values)))
         return replace(
             self,
             changes={path: value for path, value in changes.items() if path},

@@ -1,0 +1,92 @@
+"""The stages that turn valid values into a chart. `pipeline` calls them in order."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple
+
+from chartgen import manifests, render, schema
+from chartgen.chart import Chart, release_size
+from chartgen.compiler import transform_stages
+from chartgen.compiler.checks import Checked
+from chartgen.compiler.options import Options
+from chartgen.findings import Finding, Path, any_error
+from chartgen.render import Rendered
+from chartgen.schema import consul_versions
+from chartgen.transforms import Done
+from chartgen.values import files as user_files
+
+
+class Draft(NamedTuple):
+    """A chart in the making: its validated values, its objects so far, and all findings about those objects."""
+
+    checked: Checked
+    rendered: Rendered
+    transformed: Done | None = None
+    install_values: Mapping[Path, Any] = {}
+    findings: tuple[Finding, ...] = ()
+
+    def with_findings(self, findings: Iterable[Finding]) -> "Draft":
+        """Return a copy with the findings appended."""
+        return self._replace(findings=(*self.findings, *findings))
+
+
+def render_templates(checked: Checked, options: Options) -> Draft:
+    """Render the templates into objects."""
+    return Draft(checked, render.render(checked.view, checked.facts, options.only, options.cluster))
+
+
+def apply_transforms(draft: Draft) -> Draft:
+    """Apply patches, add extra manifests and rewrite image references."""
+    rendered, transformed, findings = transform_stages.adjusted(draft.rendered, draft.checked)
+    return draft._replace(rendered=rendered, transformed=transformed).with_findings(findings)
+
+
+def add_install_values(draft: Draft, options: Options) -> Draft:
+    """Replace the install-time values in the objects with Helm expressions."""
+    if not options.late:
+        return draft
+    # imported lazily: it renders the templates a second time, and few charts have install-time values
+    from chartgen.compiler import install_values
+
+    rendered, values, findings = install_values.added(draft.rendered, draft.checked, options)
+    return draft._replace(rendered=rendered, install_values=values).with_findings(findings)
+
+
+def check_manifests(draft: Draft, options: Options) -> Draft:
+    """Validate the objects, unless some are missing: the remaining objects may refer to them."""
+    if options.only or any_error(draft.findings):
+        return draft
+    removed = draft.transformed.gone if draft.transformed is not None else ()
+    removed_at = {removal.document.name: removal.mark.span for removal in removed if removal.mark.span}
+    return draft.with_findings(
+        manifests.check(draft.rendered, draft.checked.opened, options.cluster, removed_at, schemas=options.validate)
+    )
+
+
+def apply_baseline(draft: Draft, options: Options) -> Draft:
+    """Keep the formatting of the running release for the objects that are equivalent to it."""
+    rendered, transformed = transform_stages.with_baseline(draft.rendered, draft.transformed, draft.checked, options)
+    return draft._replace(rendered=rendered, transformed=transformed)
+
+
+def package_chart(draft: Draft, options: Options) -> Checked:
+    """Assemble the chart and check its size. The result has the chart unless there are errors."""
+    chart = Chart(
+        name=options.name,
+        version=options.version,
+        values=schema.settled(draft.checked.merged.effective),
+        documents=draft.rendered.documents,
+        texts=draft.rendered.texts,
+        guarded=options.strict,
+        flags=(*options.flags, *(draft.transformed.flags if draft.transformed is not None else ())),
+        done=draft.transformed,
+        sign_key=options.sign_key,
+        values_files=user_files.portable_names(options.values_files),
+        inputs=options.values_files,
+        about=options.about,
+        consul=consul_versions.current().name,
+        late=draft.install_values,
+    )
+    checked = draft.checked.adding(draft.findings)
+    if not options.only and not any_error(checked.findings):
+        checked = checked.adding(release_size.findings(chart, checked.merged))
+    return checked if any_error(checked.findings) else checked._replace(chart=chart)
