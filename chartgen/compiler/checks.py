@@ -240,8 +240,8 @@ def _waiting(paths: Iterable[Path]) -> Iterable[Finding]:
     """
     keys = sorted(map(dotted, paths))
     if keys:
-        until = "it is right" if len(keys) == 1 else "they are right"
-        yield Finding("rules-wait", f"the rules that read {', '.join(keys)} wait until {until}")
+        verb = "is" if len(keys) == 1 else "are"
+        yield Finding("rules-wait", f"some checks were skipped because {', '.join(keys)} {verb} invalid")
 
 
 def _unquote_values(effective: dict[str, Any], findings: Iterable[Finding]) -> dict[str, Any]:

@@ -96,11 +96,11 @@ class Selector:
                 is_seen_elsewhere = any(fnmatchcase(seen_code, code) for seen_code in self.seen)
                 yield Finding(
                     "ignore-unused",
-                    f"ignoring {code} has no effect here",
+                    f"unused ignore comment: {code} is not reported here",
                     spans=(ignore.span,),
-                    hint="a comment applies to its own line or the next one, and errors that no chart accepts cannot be ignored"
+                    hint="a comment applies to its own line or the next; errors that prevent a build cannot be ignored"
                     if is_seen_elsewhere
-                    else "remove it from the comment; `chartgen rules` lists all codes",
+                    else "remove the code from the comment; `chartgen rules` lists all codes",
                 )
 
 

@@ -73,10 +73,12 @@ def mirror(text: str) -> str:
     """
     bare = text.rstrip("/")
     if "://" in bare:
-        raise ValueError(f"write the registry without {bare.partition('://')[0]}://")
+        raise ValueError(f"specify the registry without {bare.partition('://')[0]}://")
     parts = reference(f"{bare}/a")
     if not bare or parts is None or parts.tag or not parts.registry:
-        raise ValueError("a registry is a host with a dot or a port, and an optional path: registry.example.com/mirror")
+        raise ValueError(
+            "expected a host with a dot or port, and an optional path, such as registry.example.com/mirror"
+        )
     return bare
 
 
@@ -89,9 +91,9 @@ def read_digests(path: str) -> Digests:
     for key, digest in parsed.data.items():
         parts = reference(key)
         if parts is None or parts.digest:
-            errors.append(error_at(parsed, (key,), "this is not an image with a tag", "bad-digests", expected=_EXAMPLE))
+            errors.append(error_at(parsed, (key,), "key is not a tagged image", "bad-digests", expected=_EXAMPLE))
         elif not isinstance(digest, str) or not re.fullmatch(_DIGEST, digest):
-            message, found_text = f"{key} has no digest", str(digest)[:100]
+            message, found_text = f"invalid digest for {key}", str(digest)[:100]
             errors.append(error_at(parsed, (key,), message, "bad-digests", found=found_text, expected=_EXAMPLE))
         elif (other := digests.get((*parts.full, parts.tag))) and other[0] != digest:
             message = f"{key} is the same image as {other[1]}, but has a different digest"
@@ -251,13 +253,13 @@ def _check_images(
         )
         spans = values.value_spans_of(value_path, user_sources) if value_path else ()
         if OPEN in image:
-            message = "the name of this image is known only when the chart is installed, so it stays as it is"
+            message = "image was not rewritten because its name is known only at install time"
             text = f"{PLACEHOLDER.sub('…', image)} in {objects[0]}"
             yield Finding("image-not-renamed", message, path=value_path, spans=spans, found=text)
             continue
         repositories = {parts.full if (parts := reference(name)) else name for name in old}
         if renamer.renaming.mirror and len(repositories) > 1:
-            message = f"{' and '.join(old)} would have the same name in {renamer.renaming.mirror}"
+            message = f"{' and '.join(old)} map to the same repository in {renamer.renaming.mirror}"
             yield Finding("mirror-clash", message, path=value_path, spans=spans, found=image)
         if digests is None:
             continue
@@ -272,7 +274,7 @@ def _check_images(
         elif parts is None or not parts.digest:
             message = f"{digests.source.name} has no digest for {original}"
             all_spans = (Span(digests.source.name, 0, 0), *spans)
-            hint = f"add a line {original}: sha256:…" + _suggest_similar_image(original, digests)
+            hint = f"add the line {original}: sha256:…" + _suggest_similar_image(original, digests)
             yield Finding(
                 "digest-missing",
                 message,
@@ -290,7 +292,7 @@ def _find_value_path(image: str, sources: Sequence[Source]) -> Path:
 
 def _suggest_similar_image(image: str, digests: Digests) -> str:
     closest = suggest.closest(image, [key for _, key in digests.of.values()])
-    return f"; it has a digest for {closest}" if closest else ""
+    return f"; the file lists {closest}" if closest else ""
 
 
 def _format_object_names(objects: Sequence[str]) -> str:

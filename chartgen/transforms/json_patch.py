@@ -44,11 +44,11 @@ def operated(data: Any, operations: Sequence[Any], name: str, origins: Origins) 
         except jsonpatch.JsonPatchTestFailed:
             actual = jsonpointer.resolve_pointer(data, pointer, None)
             actual = None if isinstance(actual, jsonpointer.EndOfList) else actual
-            message = f"{pointer} of {name} has a different value"
+            message = f"test failed: {pointer} of {name} has a different value"
             raise PatchFails((index,), message, _format_value(operation.get("value")), _format_value(actual)) from None
         except (jsonpatch.JsonPatchException, jsonpointer.JsonPointerException, TypeError, KeyError):
             missing = operation[pointers(operation)[-1]] or pointer
-            message = f"{name} has no {missing}, so the patch cannot {operation['op']} it"
+            message = f"{operation['op']} failed: {name} has no {missing}"
             raise PatchFails((index,), message, _describe_nearest_node(data, missing), missing) from None
         if operation["op"] == "move":
             origins.append((_find_changed_path(data, operation["from"]), (index,)))

@@ -68,11 +68,11 @@ def read(path: str) -> Patches:
 def of(parsed: Source, text: str) -> Patches:
     """Validate a parsed patch file and return its patches and objects. Raise `Rejected` with all errors in it."""
     if "kind" in parsed.data:
-        message = "this is an object, not a file of patches"
-        expected = f"the object as an entry of the list {_OBJECTS}"
+        message = "expected a patch file, but found a Kubernetes object"
+        expected = f"the object as an item of the {_OBJECTS} list"
         raise Rejected(redact_findings([error_at(parsed, ("kind",), message, expected=expected)], [text]))
     errors = [
-        error_at(parsed, (key,), f"there is no section {key}", expected=f"{_PATCHES} or {_OBJECTS}")
+        error_at(parsed, (key,), f"unknown section {key}", expected=f"{_PATCHES} or {_OBJECTS}")
         for key in parsed.data
         if key not in (_PATCHES, _OBJECTS)
     ]
@@ -100,7 +100,7 @@ def _validate_section(
     """Validate that a section is a nonempty list, and validate each entry with `check`."""
     entries = parsed.data.get(key)
     if not isinstance(entries, list) or not entries:
-        yield error_at(parsed, (key,), f"{key} must be a list of {key}", expected=example)
+        yield error_at(parsed, (key,), f"{key} must be a nonempty list", expected=example)
         return
     for index, entry in enumerate(entries):
         yield from check(parsed, (key, index), entry)
@@ -124,21 +124,20 @@ def _validate_patch(parsed: Source, path: Path, entry: Any) -> Iterator[Finding]
         return
     for key in entry:
         if key not in _KEYS:
-            yield error_at(parsed, (*path, key), f"a patch cannot have the key {key}", expected=", ".join(_KEYS))
+            yield error_at(parsed, (*path, key), f"unknown patch key {key}", expected=", ".join(_KEYS))
     for key in ("kind", "name"):
         if not isinstance(entry.get(key), str) or not entry[key]:
-            yield error_at(parsed, (*path, key), f"a patch needs the {key} of its object", expected=_EXAMPLE)
+            yield error_at(parsed, (*path, key), f"patch must specify the {key} of its target", expected=_EXAMPLE)
     if not isinstance(entry.get("namespace", ""), str):
-        yield error_at(parsed, (*path, "namespace"), "a namespace must be text", found=str(entry["namespace"]))
+        yield error_at(parsed, (*path, "namespace"), "namespace must be a string", found=str(entry["namespace"]))
     if ("merge" in entry) == ("json" in entry):
-        yield error_at(parsed, path, "a patch needs either merge or json", expected=_EXAMPLE)
+        yield error_at(parsed, path, "patch must have exactly one of merge and json", expected=_EXAMPLE)
     elif "merge" in entry:
         if not isinstance(entry["merge"], dict) or not entry["merge"]:
-            yield error_at(parsed, (*path, "merge"), "merge must be a part of an object", expected="a map with keys")
+            yield error_at(parsed, (*path, "merge"), "merge must be a partial object", expected="a nonempty map")
     elif not isinstance(entry["json"], list) or not entry["json"]:
-        yield error_at(
-            parsed, (*path, "json"), "json must be a list of operations", expected="such as [{op: add, path: /spec/x, value: 1}]"
-        )  # fmt: skip
+        example = "such as [{op: add, path: /spec/x, value: 1}]"
+        yield error_at(parsed, (*path, "json"), "json must be a list of operations", expected=example)
     else:
         yield from _validate_operations(parsed, (*path, "json"), entry["json"])
 
@@ -154,13 +153,15 @@ def _validate_operations(parsed: Source, path: Path, operations: list[Any]) -> I
             jsonpatch.JsonPatch([operation])
             for key in pointers(operation):
                 if not isinstance(operation.get(key), str):
-                    raise jsonpatch.InvalidJsonPatch(f"it needs a text `{key}`")
+                    raise jsonpatch.InvalidJsonPatch(f"`{key}` must be a string")
                 jsonpointer.JsonPointer(operation[key])
         except (jsonpatch.JsonPatchException, jsonpointer.JsonPointerException) as error:
             yield error_at(
-                parsed, (*path, index), f"this is not a valid JSON patch operation: {error}",
+                parsed,
+                (*path, index),
+                f"invalid JSON patch operation: {error}",
                 expected="op (add, remove, replace, move, copy or test), path, and value or from",
-            )  # fmt: skip
+            )
 
 
 # ---------------------------------------------------------------- objects
@@ -173,24 +174,28 @@ def _find_object_errors(entry: Any) -> Iterator[tuple[Path, str, str]]:
         return
     for key in ("apiVersion", "kind"):
         if not isinstance(entry.get(key), str) or not entry[key]:
-            yield (key,), f"an object needs its {key}", _OBJECT
+            yield (key,), f"object is missing {key}", _OBJECT
     if str(entry.get("kind")).endswith("List") and "items" in entry:
-        yield ("kind",), "this is a list of objects", f"each of its items as an entry of {_OBJECTS}"
+        yield ("kind",), "List objects are not supported", f"each item listed separately under {_OBJECTS}"
         return
     yield from _validate_kind(str(entry.get("apiVersion")), str(entry.get("kind")))
     metadata = part(entry, "metadata")
     if not isinstance(metadata.get("name"), str) or not metadata["name"]:
         is_other_type = metadata.get("name") not in (None, "")
-        yield ("metadata", "name"), "an object needs a name", "text, in quotes" if is_other_type else _OBJECT
+        yield (
+            ("metadata", "name"),
+            "metadata.name must be a nonempty string",
+            "a quoted string" if is_other_type else _OBJECT,
+        )
     if not isinstance(metadata.get("namespace", ""), (str, type(None))):
-        yield ("metadata", "namespace"), "a namespace must be text", "text, in quotes"
+        yield ("metadata", "namespace"), "namespace must be a string", "a quoted string"
     for key in ("labels", "annotations"):
         if not isinstance(metadata.get(key), (dict, type(None))):
-            yield ("metadata", key), f"{key} must be a map", "a map of text"
+            yield ("metadata", key), f"{key} must be a map", "a map of strings"
     for key in _BY_SERVER:
         if key in metadata:
-            expected = "the object without what a cluster added to it"
-            yield ("metadata", key), f"a new object cannot have a {key}", expected
+            expected = "the object without the fields that the API server sets"
+            yield ("metadata", key), f"metadata.{key} must not be set on a new object", expected
 
 
 def _validate_kind(api_version: str, kind: str) -> Iterator[tuple[Path, str, str]]:
@@ -201,13 +206,13 @@ def _validate_kind(api_version: str, kind: str) -> Iterator[tuple[Path, str, str
     versions = [version for version, kinds in known.items() if kind in kinds]
     elsewhere = " or ".join(versions)
     if api_version in known:
-        # letters of other scripts can look like those of a kind
+        # normalize Unicode lookalikes of ASCII letters
         closest = suggest.closest(unicodedata.normalize("NFKC", kind), known[api_version])
         expected = f"apiVersion: {elsewhere}" if elsewhere else closest or ", ".join(known[api_version])
         yield ("kind",), f"{api_version} has no kind {kind}", expected
     # the groups of custom resources have a dot in their names
     elif elsewhere and (re.fullmatch(r"([^./]+/)?v\d+", api_version) or suggest.closest(api_version, versions)):
-        yield ("apiVersion",), f"Kubernetes has no {api_version}", elsewhere
+        yield ("apiVersion",), f"unknown apiVersion {api_version}", elsewhere
 
 
 def _create_document(parsed: Source, path: Path) -> Document:

@@ -94,7 +94,7 @@ def applied(documents: Sequence[Document], files: Sequence[Patches], names: Mapp
             else:
                 unchanged += 1
         if unchanged == len(indexes):
-            message = "this patch changes nothing: the object already has these values"
+            message = "patch has no effect: the object already has these values"
             findings.append(Finding("patch-changes-nothing", message, spans=(patch.span(),)))
     for index in marks.keys() & current.keys():
         current[index] = replace(current[index], marks=tuple(marks[index].values()))
@@ -208,7 +208,7 @@ def _find_targets(patch: Patch, documents: Mapping[int, Document]) -> list[int]:
         names = sorted({_format_title(document).partition("/")[2] for document in of_kind.values()})
         closest = suggest.closest(patch.name, names) if names else suggest.closest(patch.kind, kinds)
         listed = f"objects of this kind: {', '.join(names)}" if names else f"kinds in the chart: {', '.join(kinds)}"
-        message = f"with these values the chart has no {patch.kind} {patch.name}"
+        message = f"patch matches no object: these values render no {patch.kind} named {patch.name}"
         hint = f"did you mean {closest}?" if closest else listed
         raise _create_target_error(patch, "name" if names else "kind", message, f"{patch.kind}/{patch.name}", hint)
     if len(matches) == 1 or "*" in patch.name:
@@ -217,12 +217,14 @@ def _find_targets(patch: Patch, documents: Mapping[int, Document]) -> list[int]:
     if len(exact) == 1:
         return exact
     candidates = ", ".join(
-        f"{_format_title(document)} in {PLACEHOLDER.sub('the release’s namespace', _namespace(document))}"
+        f"{_format_title(document)} in {PLACEHOLDER.sub('the release namespace', _namespace(document))}"
         for index, document in matches.items()
         if index in exact or not exact
     )
-    message = f"several objects have the name {patch.name}"
-    raise _create_target_error(patch, "name", message, candidates, "add the namespace, or use * to patch all of them")
+    message = f"ambiguous patch: several objects are named {patch.name}"
+    raise _create_target_error(
+        patch, "name", message, candidates, "specify the namespace, or use * to patch all of them"
+    )
 
 
 def _namespace(document: Document) -> str:

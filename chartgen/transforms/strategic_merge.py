@@ -55,7 +55,7 @@ def _merge_map(
     if directive == "delete":
         return GONE
     if directive not in (None, "replace", "merge"):
-        raise PatchFails((*patch_path, _DIRECTIVE), f"there is no directive {directive}", "replace, delete or merge")
+        raise PatchFails((*patch_path, _DIRECTIVE), f"unknown patch directive {directive}", "replace, delete or merge")
     patch_fields = {key: item for key, item in patch.items() if not str(key).startswith("$")}
     merged_map = dict(data)
     for key, items in patch.items():
@@ -64,7 +64,7 @@ def _merge_map(
         field = str(key).removeprefix(_DELETE_FROM)
         if key not in (_RETAIN, _DELETE_FROM + field):
             expected = f"{_DIRECTIVE}, {_RETAIN} or {_DELETE_FROM}FIELD"
-            raise PatchFails((*patch_path, key), f"there is no directive {key}", expected)
+            raise PatchFails((*patch_path, key), f"unknown patch directive {key}", expected)
         if not isinstance(items, list):
             raise PatchFails((*patch_path, key), f"{key} must be a list", "a list such as [name, emptyDir]")
         if isinstance(merged_map.get(field), list):
@@ -100,15 +100,16 @@ def _merge_list(
         for patch_index, item in enumerate(patch):
             if isinstance(item, dict) and item.get(_DIRECTIVE) == "delete":
                 raise PatchFails(
-                    (*patch_path, patch_index), f"{path[-1]} has no merge key, so a merge cannot delete single items",
+                    (*patch_path, patch_index),
+                    f"{path[-1]} has no merge key, so a merge patch cannot delete individual items",
                     "the whole list, or a JSON patch",
-                )  # fmt: skip
+                )
         return [tree.copied(item) for item in patch]
     items = list(data)
     for patch_index, item in enumerate(patch):
         item_path = (*patch_path, patch_index)
         if not isinstance(item, dict) or item.get(key) is None:
-            raise PatchFails(item_path, f"each item of {path[-1]} needs a {key}", f"an item with {key}")
+            raise PatchFails(item_path, f"item of {path[-1]} is missing the merge key {key}", f"an item with {key}")
         matches = (
             position for position, other in enumerate(items) if isinstance(other, dict) and other.get(key) == item[key]
         )
@@ -116,7 +117,7 @@ def _merge_list(
         is_new = index == len(items)
         if item.get(_DIRECTIVE) == "delete":
             if is_new:
-                raise PatchFails(item_path, f"there is no item with {key} {item[key]}", _format_merge_keys(items, key))
+                raise PatchFails(item_path, f"no item with {key} {item[key]} to delete", _format_merge_keys(items, key))
             del items[index]
             continue
         if len(items) >= len(data):

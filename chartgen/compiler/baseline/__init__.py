@@ -35,7 +35,7 @@ def _parse_baseline_file(data: Mapping[str, Any], name: str) -> Baseline:
         and isinstance(objects, list)
         and all(map(_is_object, objects))
     ):
-        reject("no-baseline", f"{name} contains no running objects", name)
+        reject("no-baseline", f"{name} contains neither manifests nor a baseline", name)
     return Baseline(release, namespace, tuple(objects), is_whole=False)
 
 
@@ -57,9 +57,9 @@ def of_objects(
         missing = [flag for flag, argument in (("--release", release), ("--namespace", namespace)) if not argument]
         reject(
             "baseline-without-release",
-            f"the objects in {name} do not say to which release they belong",
+            f"cannot determine the Helm release name and namespace from the objects in {name}",
             name,
             expected="a label such as app.kubernetes.io/instance, and a namespace",
-            hint=f"add {' and '.join(missing)}",
+            hint=f"pass {' and '.join(missing)}",
         )
     return Baseline(release, namespace, live_objects)

@@ -14,8 +14,8 @@ from chartgen.version import FORMAT
 # as in production.adopted.yaml
 _SUFFIX = ".adopted"
 _HEADER = """\
-# Objects of a running release. The chart has the same objects, but would format them differently. Builds with the values
-# beside this file use the format here, so that an upgrade changes nothing and no pod restarts.
+# Objects of a running Helm release that the chart would format differently. Builds of the values file next to this file
+# keep this formatting, so that an upgrade changes nothing and no pod restarts.
 # `chartgen build --baseline` writes this file.
 """
 

@@ -77,10 +77,10 @@ def _check_parents(paths: Iterable[Path], values: Mapping[str, Any]) -> Iterator
 def _report_needed_at_build(path: Path, reason: Reason) -> Finding:
     return Finding(
         "install-value-decides",
-        f"{dotted(path)} cannot be set at the installation: {reason.text}",
+        f"{dotted(path)} cannot be an install-time value because {reason.text}",
         path=path,
         spans=(Span("--late", 0, 0),),
-        hint="give it a value in your values" if reason.is_missing else "compile a chart for each of its values",
+        hint="set it in your values file" if reason.is_missing else "build a separate chart for each value",
     )
 
 
@@ -94,7 +94,7 @@ def _report_build_only_rules(checked: Checked, paths: Sequence[Path]) -> Iterato
     if codes:
         yield Finding(
             "install-value-unchecked",
-            f"{len(codes)} rules checked the values at the build, and do not run at the installation: {', '.join(codes)}",
+            f"these rules ran at build time and will not check values set at install time: {', '.join(codes)}",
         )
 
 
@@ -108,13 +108,14 @@ def _report_ineffective_values(
         uses, remaining = len(pattern.findall(before)), len(pattern.findall(after))
         if path in _NAME_PATHS or (uses and remaining == uses):
             continue
-        reason = "a patch replaces it in an object" if uses else "no object contains it"
+        reason = "a patch overrides it" if uses else "no object uses it"
+        effect = "will not affect every object" if remaining else "will have no effect"
         yield Finding(
             "install-value-without-effect",
-            f"{dotted(path)} changes {'less' if remaining else 'nothing'} at the installation: {reason}",
+            f"setting {dotted(path)} at install time {effect} because {reason}",
             path=path,
             spans=(Span("--late", 0, 0),),
-            hint="remove the patch, or leave out --late" if uses else "switch on what reads it, or leave out --late",
+            hint="remove the patch, or omit --late" if uses else "enable the component that uses it, or omit --late",
         )
 
 

@@ -22,10 +22,10 @@ SET: Mapping[str, Any] = {
     "minLength": 1, "minItems": 1, "minProperties": 1, "not": {"enum": [None, False, 0]},
 }  # fmt: skip
 # reasons why a template needs a value at build time; @ stands for the template location
-SWITCH = "it decides in @"
-PARTS = "@ takes its value apart"
-MISSING = "it has no value at the build, and @ writes a part only if it has one"
-OPTIONAL_KEY = "it decides whether a key is in the JSON text in @"
+SWITCH = "it is used in a condition at @"
+PARTS = "@ needs its value at build time"
+MISSING = "it is unset at build time, so @ omits the field that uses it"
+OPTIONAL_KEY = "it determines whether a key appears in the JSON at @"
 # the template with the expressions of all component.yaml files
 _COMPONENTS = "components"
 
@@ -43,9 +43,9 @@ class Reason(NamedTuple):
 
     @property
     def text(self) -> str:
-        return (
-            self.why.replace("@", self.place) if self.place != _COMPONENTS else "it decides which objects the chart has"
-        )
+        if self.place == _COMPONENTS:
+            return "it determines which objects the chart contains"
+        return self.why.replace("@", self.place)
 
 
 class Limits:
