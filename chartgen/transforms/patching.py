@@ -245,11 +245,11 @@ def _update_checksums(documents: Iterable[Document], before: Iterable[Document])
     `before` holds the unpatched documents.
     """
     unpatched = set(before)
-    patched = {
-        document.name: _compute_digest(json.dumps(document.data, sort_keys=True))
+    patched = [
+        (document.name, _compute_digest(json.dumps(document.data, sort_keys=True)))
         for document in documents
         if document not in unpatched and document.kind in ("ConfigMap", "Secret")
-    }
+    ]
     return tuple(_update_pod_checksums(document, patched) if patched else document for document in documents)
 
 
@@ -257,12 +257,12 @@ def _compute_digest(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
 
 
-def _update_pod_checksums(document: Document, patched: Mapping[str, str]) -> Document:
+def _update_pod_checksums(document: Document, patched: Sequence[tuple[str, str]]) -> Document:
     template = template_path(document.head)
     if template is None:
         return document
     text = json.dumps(tree.at(document.head, (*template, "spec")))
-    mounted = "".join(digest for name, digest in patched.items() if json.dumps(name) in text)
+    mounted = "".join(digest for name, digest in patched if json.dumps(name) in text)
     annotations_path = (*template, "metadata", "annotations")
     annotations = tree.at(document.head, annotations_path)
     if not mounted or not annotations:
