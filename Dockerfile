@@ -6,7 +6,7 @@ COPY pyproject.toml hatch_build.py README.md LICENSE /source/
 COPY chartgen /source/chartgen
 COPY schema /source/schema
 COPY templates /source/templates
-COPY docs/rules /source/docs/rules
+COPY docs/reference/rules /source/docs/reference/rules
 # without pip in it, which nobody calls there
 RUN python3 -m venv --without-pip /opt/chartgen \
  && python3 -m pip --python /opt/chartgen/bin/python install --no-cache-dir --disable-pip-version-check /source

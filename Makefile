@@ -92,7 +92,7 @@ lock: | $(VENV)/bin/python
 	  --no-emit-index-url --no-emit-find-links --no-annotate --quiet \
 	  --custom-compile-command "make lock" --output-file constraints.txt
 
-# the figures of docs/performance.md, on a machine without other work: needs `helm`
+# the figures of docs/reference/performance.md, on a machine without other work: needs `helm`
 bench: $(VENV)/.installed-test
 	$(BIN)/python benchmarks/measure.py
 

@@ -3,7 +3,7 @@
     .ci/conformance.py FOLDER [OPTION]...
 
 FOLDER has the observations and `score.py`, whose options this takes. A chart gets newer patch releases than the observed one.
-Differences on purpose that docs/deviations.md lists count as equal.
+Differences on purpose that docs/reference/deviations.md lists count as equal.
 """
 
 import os

@@ -1,4 +1,4 @@
-# Checks Consul Helm values in a GitLab pipeline: docs/ci.md says how to include it. (A component would have to lie in this
+# Checks Consul Helm values in a GitLab pipeline: docs/guides/ci.md says how to include it. (A component would have to lie in this
 # repository's templates/, which are the templates of the charts.)
 spec:
   inputs:

@@ -1,4 +1,4 @@
-# Metrics for the Prometheus of kube-prometheus-stack, with TLS and ACLs: docs/monitoring.md.
+# Metrics for the Prometheus of kube-prometheus-stack, with TLS and ACLs: docs/guides/monitoring.md.
 global:
   name: consul
   tls:

@@ -1,4 +1,4 @@
-# A NetworkPolicy for each component, with TLS, ACLs and gateways: docs/network-policies.md.
+# A NetworkPolicy for each component, with TLS, ACLs and gateways: docs/guides/network-policies.md.
 global:
   name: consul
   tls:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/values.schema.json
 # The servers' certificates, the gossip key and the first ACL token are in Vault, and pods fetch them through Vault's agent
-# injector. docs/vault.md has the commands that prepare Vault, and names the two Secrets that stay in Kubernetes.
+# injector. docs/guides/vault.md has the commands that prepare Vault, and names the two Secrets that stay in Kubernetes.
 global:
   name: consul
   secretsBackend:

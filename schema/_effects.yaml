@@ -251,7 +251,7 @@ effects:
     consequence: restarts
     # nobody sets the field any more, so Kubernetes resets it to 1
     reason: Kubernetes first reduces the $count pods to 1, and $autoscaler adds pods again after some seconds
-    way: give `replicas` a second owner before the upgrade, as docs/autoscaling.md says
+    way: give `replicas` a second owner before the upgrade, as docs/guides/autoscaling.md says
     needs_operator: true
     source: "Kubernetes: Server-Side Apply, “Transferring ownership”"
   claims-deleted:

@@ -1,5 +1,5 @@
 # Known security holes in the images that a chart runs, by the number of the CVE, the newest first. `chartgen check` warns of those
-# that the values leave open, and suggests no image that has one. To bring the table up to date: docs/releasing.md.
+# that the values leave open, and suggests no image that has one. To bring the table up to date: docs/contributing/release-process.md.
 #
 #   image    the kind of image, as in _versions.yaml
 #   from     the first release that has the hole

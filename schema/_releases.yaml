@@ -6,7 +6,7 @@
 #   kubernetes     the oldest and the newest version that HashiCorp supports with it
 #   source         where that is from
 #
-# To add one: docs/releases.md.
+# To add one: docs/contributing/consul-versions.md.
 
 "1.21":
   version: 1.21.5

@@ -177,7 +177,7 @@
       run: [kubectl get tcproutes.v1.gateway.networking.k8s.io --all-namespaces --output yaml]
     rollback:
     - >-
-      Store the TCPRoutes as v1alpha2 again, with the commands in docs/releases.md. Otherwise Kubernetes rejects the old CRD, and the
+      Store the TCPRoutes as v1alpha2 again, with the commands in docs/guides/consul-upgrades.md. Otherwise Kubernetes rejects the old CRD, and the
       rollback stops halfway.
     source: D, C, rollback seen on a cluster
 

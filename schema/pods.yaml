@@ -1,7 +1,7 @@
 description: >-
   Settings for every pod that the chart makes, those of jobs included: nodeSelector, tolerations, resources, labels and
   more. `defaults` is for all pods, and each other key for one workload, where it wins over all other settings. See
-  docs/pods.md.
+  docs/guides/pod-settings.md.
 properties:
   restricted:
     type: boolean

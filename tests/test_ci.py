@@ -21,7 +21,7 @@ ROOT = Path(__file__).parent.parent
 SCRIPTS = Path(sysconfig.get_path("scripts"))
 ACTION = yaml.safe_load((ROOT / "action.yml").read_text(encoding="utf-8"))
 STEPS = {step["name"]: step for step in ACTION["runs"]["steps"]}
-PAGE = (ROOT / "docs" / "ci.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs" / "guides" / "ci.md").read_text(encoding="utf-8")
 # a check of a pull request, a push of the chart, GitLab's include, and the hooks of pre-commit
 WORKFLOW, PUSH, INCLUDE, _ = re.findall(r"```yaml\n(.*?)```", PAGE, re.S)
 WRONG = 'server:\n  replicas: "3"\n  replica: 3\n'

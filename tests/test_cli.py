@@ -306,7 +306,7 @@ def test_the_script_for_zsh_completes(on_path: dict[str, str], tmp_path: Path) -
 
 
 def test_the_commands_are_documented() -> None:
-    text = (ROOT / "docs" / "commands.md").read_text(encoding="utf-8")
+    text = (ROOT / "docs" / "reference" / "commands.md").read_text(encoding="utf-8")
     assert [name for name in COMMANDS if f"| `chartgen {name}" not in text] == []
 
 

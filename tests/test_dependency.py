@@ -74,7 +74,7 @@ def test_two_aliases_have_nothing_in_common(tmp_path: Path) -> None:
 
 
 def test_what_has_one_name_in_every_release_is_known(tmp_path: Path) -> None:
-    """docs/using-a-chart.md lists it."""
+    """docs/guides/helm.md lists it."""
     values: Any = yaml12.parse_yaml(
         (compiled.ROOT / "tests" / "cases" / "compiled" / "policies-whole.yaml").read_text(encoding="utf-8")
     )

@@ -11,13 +11,15 @@ ROOT = Path(__file__).parent.parent
 PAGES = [
     ROOT / "README.md",
     ROOT / "CONTRIBUTING.md",
-    *(ROOT / "docs").glob("*.md"),
+    *(ROOT / "docs").glob("*/*.md"),
     ROOT / "examples" / "README.md",
 ]
 
 
 def test_every_component_is_told() -> None:
-    told = re.findall(r"^\| `([a-z-]+)` \|", (ROOT / "docs" / "components.md").read_text(encoding="utf-8"), re.M)
+    told = re.findall(
+        r"^\| `([a-z-]+)` \|", (ROOT / "docs" / "reference" / "components.md").read_text(encoding="utf-8"), re.M
+    )
     there = [path.name for path in (ROOT / "templates").iterdir() if path.name[0] != "_" and path.is_dir()]
     assert sorted(told) == sorted(there)
 
@@ -30,7 +32,7 @@ def test_each_folder_of_the_package_has_tests_that_import_it() -> None:
 
 
 def test_named_settings_are_there() -> None:
-    text = (ROOT / "docs" / "components.md").read_text(encoding="utf-8")
+    text = (ROOT / "docs" / "reference" / "components.md").read_text(encoding="utf-8")
     named = re.findall(r"`((?:global|server|client|ui|dns|connectInject|[a-z]+[A-Z]\w*)(?:\.\w+)+)`", text)
     assert named
     assert [one for one in named if setting_named(one) is None] == []

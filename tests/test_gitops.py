@@ -29,7 +29,7 @@ DEFINITIONS = {
 
 
 def objects() -> list[dict[str, Any]]:
-    text = (ROOT / "docs" / "gitops.md").read_text(encoding="utf-8")
+    text = (ROOT / "docs" / "guides" / "argo-cd.md").read_text(encoding="utf-8")
     blocks = re.findall(r"```yaml\n(.*?)```", text, re.S)
     return [one for block in blocks for one in yaml.safe_load_all(block) if "kind" in one]
 

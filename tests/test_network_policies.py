@@ -8,7 +8,7 @@ import chartgen
 from tests import compiled
 from tests.test_patches import built
 
-PAGE = (compiled.ROOT / "docs" / "network-policies.md").read_text(encoding="utf-8")
+PAGE = (compiled.ROOT / "docs" / "guides" / "network-policies.md").read_text(encoding="utf-8")
 # probes come from the node, which no policy stops
 PROBES = {"gateway-health"}
 OPEN = {"global": {"networkPolicies": {"enabled": True}}}

@@ -51,10 +51,10 @@ def test_a_component_needs_no_python(tmp_path: Path) -> None:
 
     made = run("tools")
     assert made.returncode == 0, made.stderr
-    assert "| `greeter` | Greets | `greeter.enabled` | |\n" in (tmp_path / "docs" / "components.md").read_text(
-        encoding="utf-8"
-    )
-    assert "greeter.words" in (tmp_path / "docs" / "values.md").read_text(encoding="utf-8")
+    assert "| `greeter` | Greets | `greeter.enabled` | |\n" in (
+        tmp_path / "docs" / "reference" / "components.md"
+    ).read_text(encoding="utf-8")
+    assert "greeter.words" in (tmp_path / "docs" / "reference" / "values.md").read_text(encoding="utf-8")
     rendered = run("chartgen", "render", "--set", "greeter.enabled=true", "--set", "greeter.words=hello")
     assert rendered.returncode == 0, rendered.stderr
     assert "# greeter-configmap.yaml\n" in rendered.stdout and "words: hello\n" in rendered.stdout

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.slow
 ROOT = Path(__file__).parent.parent
 # what a clone of the repository has that a build needs
 PARTS = (
-    ".pre-commit-hooks.yaml", "pyproject.toml", "hatch_build.py", "README.md", "LICENSE", "chartgen", "templates", "schema", "docs/rules",
+    ".pre-commit-hooks.yaml", "pyproject.toml", "hatch_build.py", "README.md", "LICENSE", "chartgen", "templates", "schema", "docs/reference/rules",
 )  # fmt: skip
 OURS = ("values.yaml", "consul-values.yaml", "clusters/consul/values-dc2.yml")
 # the values of other charts, and a chart that chartgen has compiled

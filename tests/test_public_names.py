@@ -1,4 +1,4 @@
-"""The public names of the package, as programs use them (docs/python.md)."""
+"""The public names of the package, as programs use them (docs/reference/python-api.md)."""
 
 import copy
 import dataclasses
@@ -17,7 +17,7 @@ import pytest
 import chartgen
 
 VALUES = {"server": {"replicas": 3}}
-PAGE = Path(__file__).parent.parent / "docs/python.md"
+PAGE = Path(__file__).parent.parent / "docs/reference/python-api.md"
 
 
 def test_every_public_name_is_documented() -> None:

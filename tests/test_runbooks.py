@@ -43,7 +43,7 @@ def test_values_with_mistakes_run_too():
 
 
 def test_all_are_documented():
-    text = (ROOT / "docs" / "runbooks.md").read_text(encoding="utf-8")
+    text = (ROOT / "docs" / "guides" / "runbooks.md").read_text(encoding="utf-8")
     assert [name for name in runbooks.all_names() if f"| `{name}` |" not in text] == []
 
 

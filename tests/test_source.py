@@ -25,7 +25,7 @@ def test_scalar_as_helm(text: str) -> None:
     assert source.read_text(document, "v").data == helm_python.values_from_yaml(document)
 
 
-# docs/deviations.md says why
+# docs/reference/deviations.md says why
 OURS_ALONE = {"duplicate-key", "bad-tag", "bad-key", "several-documents", "byte-order-mark"}
 PLAIN = st.text("abcxyz0123456789_.:+-eExXoO~", min_size=1, max_size=8)
 

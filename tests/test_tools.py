@@ -21,17 +21,21 @@ def test_outdated_files_are_updated_and_surplus_files_deleted(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(bundled_paths, "ROOT", tmp_path)
-    monkeypatch.setattr(generator, "GENERATORS", (lambda: {"docs/rules/one.md": "one\n", "docs/other.md": "two\n"},))
+    monkeypatch.setattr(
+        generator, "GENERATORS", (lambda: {"docs/reference/rules/one.md": "one\n", "docs/other.md": "two\n"},)
+    )
     monkeypatch.setattr(generator, "_quickstart", dict)
     monkeypatch.setattr(lint_sources, "found", list)
-    gone = tmp_path / "docs/rules/gone.md"
+    gone = tmp_path / "docs/reference/rules/gone.md"
     gone.parent.mkdir(parents=True)
     gone.write_text("of a rule that is no more")
     (tmp_path / "docs/other.md").write_text("old")
 
     assert generator.main(["--check"]) == 1
     output = capsys.readouterr().err
-    assert all(name in output for name in ("docs/rules/one.md", "docs/other.md", "docs/rules/gone.md"))
+    assert all(
+        name in output for name in ("docs/reference/rules/one.md", "docs/other.md", "docs/reference/rules/gone.md")
+    )
     assert gone.is_file()
 
     assert generator.main([]) == 0

@@ -1,4 +1,4 @@
-"""docs/vault.md with a real Vault: the commands run, and pods then get what the chart's annotations ask for."""
+"""docs/guides/vault.md with a real Vault: the commands run, and pods then get what the chart's annotations ask for."""
 
 import os
 import re
@@ -54,7 +54,7 @@ def pods() -> Iterator[tuple[str, dict[str, str]]]:
 
 
 def test_pods_get_what_they_ask_for(reader: Reader) -> None:
-    for block in blocks("docs/vault.md"):
+    for block in blocks("docs/guides/vault.md"):
         # outside a cluster, Vault does not find its CA
         reader.run(block.replace("kubernetes_host=", "disable_local_ca_jwt=true kubernetes_host="))
     found = [*pods()]

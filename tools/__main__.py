@@ -40,7 +40,7 @@ GENERATORS: tuple[Generator, ...] = (
 CHARTS = "charts"
 EXAMPLE = "consul-quickstart"
 # directories that hold only generated files; any other file in them is deleted
-GENERATED_FOLDERS = ("docs/rules", "templates/crds/_expanded", f"{CHARTS}/{EXAMPLE}/0.1.0")
+GENERATED_FOLDERS = ("docs/reference/rules", "templates/crds/_expanded", f"{CHARTS}/{EXAMPLE}/0.1.0")
 _QUICKSTART = bundled_paths.ROOT / "examples" / "quickstart.yaml"
 
 

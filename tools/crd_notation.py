@@ -1,4 +1,4 @@
-"""Parse the compact field lists in `templates/crds/*.yaml` into CustomResourceDefinitions (see `docs/crds.md`)."""
+"""Parse the compact field lists in `templates/crds/*.yaml` into CustomResourceDefinitions (see `docs/contributing/crds.md`)."""
 
 import copy
 import json

@@ -17,5 +17,5 @@ def outputs() -> Mapping[str, str]:
     for name in _EXAMPLES:
         chart = compile(bundled_paths.ROOT / "examples" / f"{name}.yaml", strict=False)
         title = f"What examples/{name}.yaml installs"
-        diagrams[f"docs/pictures/{name}.svg"] = svg(installation([data for _, data in chart.objects()]), title=title)
+        diagrams[f"docs/diagrams/{name}.svg"] = svg(installation([data for _, data in chart.objects()]), title=title)
     return diagrams

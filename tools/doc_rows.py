@@ -39,9 +39,9 @@ def _format_runbook_row(name: str) -> str:
 def outputs() -> dict[str, str]:
     """Return the content of each page that has such a table, by its path relative to the project root."""
     rows = {
-        "docs/components.md": {item.name: _format_component_row(item) for item in components.shipped()},
-        "docs/findings.md": {name: _format_report_row(name) for name in FORMATS},
-        "docs/runbooks.md": {name: _format_runbook_row(name) for name in runbooks.all_names()},
+        "docs/reference/components.md": {item.name: _format_component_row(item) for item in components.shipped()},
+        "docs/reference/findings.md": {name: _format_report_row(name) for name in FORMATS},
+        "docs/guides/runbooks.md": {name: _format_runbook_row(name) for name in runbooks.all_names()},
     }
     return {
         file: with_rows((bundled_paths.ROOT / file).read_text(encoding="utf-8"), item) for file, item in rows.items()

@@ -23,7 +23,7 @@ _PAGE_HEADER = """\
 # Settings that can change at the installation
 
 With `chartgen build -f values.yaml --late SETTING`, a setting has an install-time value: `helm install` can set it
-([one chart for several clusters](clusters.md)). This page is generated: it lists the settings for which that works, and for all others
+([one chart for several clusters](../guides/install-time-values.md)). This page is generated: it lists the settings for which that works, and for all others
 what needs their value at the build.
 
 """
@@ -76,4 +76,4 @@ def outputs() -> dict[str, str]:
     rejected_rows = "".join(f"| `{name}` | {reason} |\n" for name, reason in reason_by_name.items() if reason)
     page = f"{_PAGE_HEADER}## Can be install-time values\n\n{allowed_items}\n## Must be known at the build\n\n| setting | why |\n|---|---|\n{rejected_rows}"
     data: Any = {name: reason for name, reason in reason_by_name.items() if reason}
-    return {"schema/install_time.json": json.dumps(data, indent=1) + "\n", "docs/install-time.md": page}
+    return {"schema/install_time.json": json.dumps(data, indent=1) + "\n", "docs/reference/late-keys.md": page}

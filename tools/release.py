@@ -1,4 +1,4 @@
-"""List what is left to do before releasing chartgen (docs/releasing.md): `python -m tools.release`."""
+"""List what is left to do before releasing chartgen (docs/contributing/release-process.md): `python -m tools.release`."""
 
 import re
 import subprocess

@@ -19,7 +19,7 @@ def build() -> str:
 
 
 def page(removed_values: Mapping[str, Mapping[str, Any]]) -> str:
-    """Return the content of `docs/removed.md`: removed values with their replacements, and changed defaults."""
+    """Return the content of `docs/reference/removed-values.md`: removed values with their replacements, and changed defaults."""
     lines = [
         "# Removed values",
         "",
@@ -68,4 +68,4 @@ def _format_default(default: Any) -> str:
 def outputs() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
     text = build()
-    return {"schema/removed.json": text, "docs/removed.md": page(json.loads(text))}
+    return {"schema/removed.json": text, "docs/reference/removed-values.md": page(json.loads(text))}

@@ -1,4 +1,4 @@
-"""Generate a page in docs/rules/ for each rule, from its docstring and test case, and record the values it reads."""
+"""Generate a page in docs/reference/rules/ for each rule, from its docstring and test case, and record the values it reads."""
 
 import json
 from functools import partial
@@ -92,5 +92,9 @@ def index() -> str:
 
 def outputs() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
-    pages = {f"docs/rules/{code}.md": page(code) for code in rules.by_slug()}
-    return {"docs/rules/README.md": index(), "schema/rule_reads.json": json.dumps(reads(), indent=1) + "\n", **pages}
+    pages = {f"docs/reference/rules/{code}.md": page(code) for code in rules.by_slug()}
+    return {
+        "docs/reference/rules/README.md": index(),
+        "schema/rule_reads.json": json.dumps(reads(), indent=1) + "\n",
+        **pages,
+    }

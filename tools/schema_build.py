@@ -1,4 +1,4 @@
-"""Generate the JSON Schema, the defaults, a complete values file and `docs/values.md` from `schema/*.yaml`.
+"""Generate the JSON Schema, the defaults, a complete values file and `docs/reference/values.md` from `schema/*.yaml`.
 
 The source files specify the type, default and description of each value. `python -m tools` runs this generator.
 """
@@ -574,6 +574,6 @@ def outputs() -> dict[str, str]:
             f"schema/{prefix}templated.json": _format_json(templated(root)),
             f"schema/{prefix}not_built.json": _format_json(not_built(root)),
             f"schema/{prefix}values.yaml": values_file(root),
-            f"docs/{prefix}values.md": reference(root),
+            f"docs/reference/{prefix}values.md": reference(root),
         }
     return files

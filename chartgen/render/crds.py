@@ -1,6 +1,6 @@
 """Read the pregenerated CRDs.
 
-`templates/crds/<kind>.yaml` is written by hand in the notation of `docs/crds.md`. `make generate` expands it to
+`templates/crds/<kind>.yaml` is written by hand in the notation of `docs/contributing/crds.md`. `make generate` expands it to
 `templates/crds/_expanded/<Consul version>/<output file>`, with an index for each Consul version. An unchanged CRD is
 stored only in the directory of the first version that has it.
 

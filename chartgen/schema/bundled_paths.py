@@ -7,4 +7,4 @@ from chartgen import bundle
 ROOT = Path(bundle.ROOT)
 TEMPLATES = ROOT / "templates"
 SCHEMA = ROOT / "schema"
-RULE_PAGES = ROOT / "rules" if bundle.INSTALLED else ROOT / "docs" / "rules"
+RULE_PAGES = ROOT / "rules" if bundle.INSTALLED else ROOT / "docs" / "reference" / "rules"

@@ -61,8 +61,8 @@ def describe_upgrade_path(version: str) -> str:
     if major != "1" or not minor.isdecimal() or minor == "21":
         return ""
     if int(minor) > 21:
-        return 'From Consul 1.22 (chart 1.9), upgrade with --consul 2.0; see "From Consul 1.22" in docs/upgrading.md.'
-    return "Upgrade to Consul 1.21 with the official chart first; see docs/upgrading.md."
+        return 'From Consul 1.22 (chart 1.9), upgrade with --consul 2.0; see "From Consul 1.22" in docs/guides/adoption.md.'
+    return "Upgrade to Consul 1.21 with the official chart first; see docs/guides/adoption.md."
 
 
 def newest() -> Release:

@@ -1,4 +1,4 @@
-# What several kinds share. The notation is described in docs/crds.md.
+# What several kinds share. The notation is described in docs/contributing/crds.md.
 columns:
   age: Age date .metadata.creationTimestamp
   synced: Synced string .status.conditions[?(@.type=="Synced")].status

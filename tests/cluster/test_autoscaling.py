@@ -1,4 +1,4 @@
-"""Autoscaling of gateways, switched on in a running release as docs/autoscaling.md says."""
+"""Autoscaling of gateways, switched on in a running release as docs/guides/autoscaling.md says."""
 
 import re
 from pathlib import Path
@@ -12,7 +12,7 @@ from tests.cluster.test_lifecycle import kept
 
 # with its flag, Helm 4 installs and upgrades as Helm 3 does
 AS_HELM_3 = "--server-side=false"
-PAGE = Path(__file__).parent.parent.parent / "docs" / "autoscaling.md"
+PAGE = Path(__file__).parent.parent.parent / "docs" / "guides" / "autoscaling.md"
 NAMESPACE = "autoscaling"
 
 

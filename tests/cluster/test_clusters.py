@@ -49,7 +49,7 @@ def assert_installed(api, expected, namespace):
 
 
 def test_an_upgrade_keeps_the_values_of_the_installation(cluster, tmp_path):
-    """`--reuse-values` would keep the old chart's values, too (docs/upgrading.md)."""
+    """`--reuse-values` would keep the old chart's values, too (docs/guides/upgrades.md)."""
     old, new = (
         chartgen.compile(
             {"global": {"logLevel": level}}, late=["server.replicas"], version=version, strict=False

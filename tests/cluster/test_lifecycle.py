@@ -20,7 +20,7 @@ from tests.cluster.kept import as_stored, dropped
 from tests.cluster.programs import WHOLE
 
 RELEASE = "mesh"
-DOCUMENT = compiled.ROOT / "docs" / "using-a-chart.md"
+DOCUMENT = compiled.ROOT / "docs" / "guides" / "helm.md"
 # set-ups that differ most; with WHOLE, each example on every pair of versions, and the compiled sets dealt out
 USUAL = ("client-in-cluster-join", "federation-primary", "gateways", "monitoring", "network-policies", "secure", "sync-catalog",
          "vault")  # fmt: skip

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-DOCS = Path(__file__).parent.parent.parent / "docs"
+DOCS = Path(__file__).parent.parent.parent / "docs" / "guides"
 
 
 @pytest.mark.parametrize(("page", "count"), [("monitoring", 2), ("network-policies", 3)])

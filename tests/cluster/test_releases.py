@@ -34,8 +34,8 @@ OLD, NEW = list(consul_versions.all_releases())[-2:]
 
 
 def documented_way_back() -> str:
-    """What docs/releases.md says to run before the rollback."""
-    page = (compiled.ROOT / "docs" / "releases.md").read_text("utf-8")
+    """What docs/guides/consul-upgrades.md says to run before the rollback."""
+    page = (compiled.ROOT / "docs" / "guides" / "consul-upgrades.md").read_text("utf-8")
     section = page.partition("### Back to 2.0")[2]
     found = re.search(r"^```sh\n(.*?)^```", section, re.M | re.S)
     assert found

@@ -1,4 +1,4 @@
-"""Agents of one release find the servers of another through Kubernetes, and join them, by the commands of docs/agents.md."""
+"""Agents of one release find the servers of another through Kubernetes, and join them, by the commands of docs/guides/client-agents.md."""
 
 import re
 from pathlib import Path
@@ -6,7 +6,7 @@ from pathlib import Path
 from tests.consul.conftest import Cluster
 from tests.consul.test_runbooks import ROOT, Shell
 
-PAGE = (ROOT / "docs" / "agents.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs" / "guides" / "client-agents.md").read_text(encoding="utf-8")
 SERVERS = """\
 global: {name: consul}
 server: {replicas: 3}

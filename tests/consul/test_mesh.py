@@ -134,7 +134,7 @@ def test_uninstall_and_install_again(mesh: Mesh) -> None:
     mesh.shell.run("helm uninstall main --namespace mesh --wait")
     assert mesh.lost() == []
     mesh.install("main", "mesh")
-    mesh.follow_page("using-a-chart.md", "Custom resources are saved")
+    mesh.follow_page("guides/helm.md", "Custom resources are saved")
     assert mesh.lost() == []
     # as the page says, first what calls others
     for name in ("orders", "prices"):
@@ -144,7 +144,7 @@ def test_uninstall_and_install_again(mesh: Mesh) -> None:
 
 
 def test_upgrade_to_2_1_and_back(tmp_path: Path) -> None:
-    """The steps of docs/releases.md."""
+    """The steps of docs/guides/consul-upgrades.md."""
     with running(tmp_path) as mesh:
         mesh.add(TLS + ACLS)
         mesh.install("consul", "consul", "--consul 2.0 --ignore known-hole")
@@ -158,7 +158,7 @@ def test_upgrade_to_2_1_and_back(tmp_path: Path) -> None:
             assert mesh.lost() == []
         mesh.restart()
         assert mesh.lost() == []
-        mesh.follow_page("releases.md", "Back to 2.0")
+        mesh.follow_page("guides/consul-upgrades.md", "Back to 2.0")
         assert mesh.lost() == []
         mesh.restart()
         assert mesh.lost() == []

@@ -54,7 +54,7 @@ def pods(cluster, component):
 
 
 def token_of_the_page(cluster, ca):
-    """The token that the commands of docs/monitoring.md create."""
+    """The token that the commands of docs/guides/monitoring.md create."""
     ca.write_text(secret(cluster, {"name": "consul-ca-cert", "key": "tls.crt"}))
     wait_for(lambda: cluster.api.get(f"{SECRETS}/consul-bootstrap-acl-token"))
     first = secret(cluster, {"name": "consul-bootstrap-acl-token", "key": "token"})
@@ -69,7 +69,7 @@ def token_of_the_page(cluster, ca):
         words = [binary, *shlex.split(command)[1:], "-format=json"]
         return json.loads(subprocess.run(words, env=environment, check=True, capture_output=True).stdout)
 
-    commands = re.findall(r"^consul acl .*", (ROOT / "docs" / "monitoring.md").read_text(), re.M)
+    commands = re.findall(r"^consul acl .*", (ROOT / "docs" / "guides" / "monitoring.md").read_text(), re.M)
     return [run(command) for command in commands][-1]["SecretID"]
 
 

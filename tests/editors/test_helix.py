@@ -1,4 +1,4 @@
-"""Helix in a terminal, with the settings that docs/editors.md gives, against `chartgen lsp`."""
+"""Helix in a terminal, with the settings that docs/guides/editors.md gives, against `chartgen lsp`."""
 
 import os
 import re
@@ -23,7 +23,7 @@ def helix(tmp_path: Path) -> Iterator[Terminal]:
     """Helix with a file of values; it shows that it knows what is wrong there."""
     documented = re.search(
         r"```toml\n(\[language-server\.chartgen\]\n.*?)```",
-        (bundled_paths.ROOT / "docs" / "editors.md").read_text(),
+        (bundled_paths.ROOT / "docs" / "guides" / "editors.md").read_text(),
         re.S,
     )
     assert documented is not None

@@ -316,7 +316,7 @@ def test_no_number_is_made_up(editor: Editor, text: str, label: str, snippet: st
 
 
 def test_yaml_is_read_as_helm_reads_it_where_that_is_set(tmp_path: Path) -> None:
-    """`yes` and `on` are true for Helm; the editor knows with the setting that docs/editors.md names."""
+    """`yes` and `on` are true for Helm; the editor knows with the setting that docs/guides/editors.md names."""
     text = "server:\n  enabled: yes\nclient:\n  enabled: on\n"
     with Editor(tmp_path / "1.2") as editor:
         assert len(editor.problems(text)) == 2

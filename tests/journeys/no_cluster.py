@@ -28,7 +28,7 @@ SHORT_NAMES = {
     "sts": "statefulset",
     "svc": "service",
 }
-# what the chart's jobs and the injector create: docs/using-a-chart.md has the names
+# what the chart's jobs and the injector create: docs/guides/helm.md has the names
 MADE_THERE = {
     "Secret": ("gossip-encryption-key", "bootstrap-acl-token", "ca-cert", "ca-key", "server-cert"),
     "Job": ("server-acl-init", "uninstall"),

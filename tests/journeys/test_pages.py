@@ -13,13 +13,17 @@ import pytest
 from chartgen.cli.commands import COMMANDS
 from tests.journeys.pages import COMMITTED, ROOT, Reader, can_run, without_cluster
 
-PAGES = ["README.md", "examples/README.md", *(f"docs/{path.name}" for path in sorted((ROOT / "docs").glob("*.md")))]
+PAGES = [
+    "README.md",
+    "examples/README.md",
+    *(path.relative_to(ROOT).as_posix() for path in sorted((ROOT / "docs").glob("*/*.md"))),
+]
 # pages and sections that are not followed here, and where their commands run
 ELSEWHERE = {
-    "docs/publishing.md, From CI": "tests/registry",
-    "docs/publishing.md, Sign a chart": "tests/registry",
-    "docs/releasing.md": "only a release can run them",
-    "docs/vault.md": "tests/test_vault.py",
+    "docs/guides/publishing.md, From CI": "tests/registry",
+    "docs/guides/publishing.md, Sign a chart": "tests/registry",
+    "docs/contributing/release-process.md": "only a release can run them",
+    "docs/guides/vault.md": "tests/test_vault.py",
 }
 # the same for lines
 LINES_ELSEWHERE = {
@@ -37,40 +41,40 @@ EXAMPLES = f"cp -r '{ROOT}/examples' .\n"
 # What readers have when they begin a page or a section. The others begin with an empty folder, or go on with what is there.
 BEFORE = {
     "README.md": "chartgen init new.yaml\necho '  storage: 20Gi' >> new.yaml",
-    "docs/agents.md": f"{EXAMPLES}chartgen build -q -f examples/secure.yaml\n"
+    "docs/guides/client-agents.md": f"{EXAMPLES}chartgen build -q -f examples/secure.yaml\n"
     "helm install consul charts/consul-0.1.0.tgz --namespace consul\n",
-    "docs/autoscaling.md": f"{VALUES}echo 'meshGateway: {{enabled: true}}' >> values.yaml\n"
+    "docs/guides/autoscaling.md": f"{VALUES}echo 'meshGateway: {{enabled: true}}' >> values.yaml\n"
     "chartgen build -q -f values.yaml\nhelm install consul charts/consul-0.1.0.tgz --namespace consul\n"
     "chartgen build -q -f values.yaml --set meshGateway.autoscaling.enabled=true",
-    "docs/build-file.md, One chart": f"cp -r '{ROOT}/examples/fleet/.' .\n{COMMITTED}chartgen build -q",
-    "docs/ci.md": f"{VALUES}{COMMITTED}",
-    "docs/clusters.md": VALUES,
-    "docs/commands.md": CHART,
-    "docs/commands.md, Explain an object": "rm values.yaml",
-    "docs/components.md": VALUES,
-    "docs/deviations.md": f"{VALUES}chartgen build -q -f values.yaml --version 2.1.1 -o .",
-    "docs/diff.md": f"{INSTALLED}cp values.yaml old.yaml\ncp values.yaml new.yaml",
-    "docs/diff.md, Compare with a git revision": f"cp values.yaml base.yaml\necho 'ui: {{enabled: true}}' > production.yaml\n{COMMITTED}",
-    "docs/diff.md, All charts that a branch changes": f"cp -r '{ROOT}/examples/fleet/.' .\n{COMMITTED}",
-    "docs/findings.md": VALUES,
-    "docs/gitops.md": INSTALLED,
-    "docs/images.md": INSTALLED,
-    "docs/install.md": VALUES,
-    "docs/install-time.md": VALUES,
-    "docs/monitoring.md": INSTALLED,
-    "docs/patches.md": f"{VALUES}{EXAMPLES}",
-    "docs/pods.md": EXAMPLES,
-    "docs/publishing.md": VALUES,
-    "docs/releases.md": f"{VALUES}chartgen build -q -f values.yaml --version 1.0.0\n"
+    "docs/reference/build-file.md, One chart": f"cp -r '{ROOT}/examples/fleet/.' .\n{COMMITTED}chartgen build -q",
+    "docs/guides/ci.md": f"{VALUES}{COMMITTED}",
+    "docs/guides/install-time-values.md": VALUES,
+    "docs/reference/commands.md": CHART,
+    "docs/reference/commands.md, Explain an object": "rm values.yaml",
+    "docs/reference/components.md": VALUES,
+    "docs/reference/deviations.md": f"{VALUES}chartgen build -q -f values.yaml --version 2.1.1 -o .",
+    "docs/guides/diff.md": f"{INSTALLED}cp values.yaml old.yaml\ncp values.yaml new.yaml",
+    "docs/guides/diff.md, Compare with a git revision": f"cp values.yaml base.yaml\necho 'ui: {{enabled: true}}' > production.yaml\n{COMMITTED}",
+    "docs/guides/diff.md, All charts that a branch changes": f"cp -r '{ROOT}/examples/fleet/.' .\n{COMMITTED}",
+    "docs/reference/findings.md": VALUES,
+    "docs/guides/argo-cd.md": INSTALLED,
+    "docs/guides/images.md": INSTALLED,
+    "docs/getting-started/installation.md": VALUES,
+    "docs/reference/late-keys.md": VALUES,
+    "docs/guides/monitoring.md": INSTALLED,
+    "docs/guides/patches.md": f"{VALUES}{EXAMPLES}",
+    "docs/guides/pod-settings.md": EXAMPLES,
+    "docs/guides/publishing.md": VALUES,
+    "docs/guides/consul-upgrades.md": f"{VALUES}chartgen build -q -f values.yaml --version 1.0.0\n"
     "helm install consul charts/consul-1.0.0.tgz --namespace consul",
-    "docs/releases.md, To add a release": "chartgen build -q -f values.yaml --version 2.2.0 -o .",
-    "docs/removed.md": VALUES,
-    "docs/runbooks.md": VALUES,
-    "docs/upgrading.md": f"{VALUES}helm install consul hashicorp/consul --namespace consul -f values.yaml\nrm values.yaml",
-    "docs/upgrading.md, Change a value": "echo 'connectInject: {replicas: 2}' >> values.yaml",
-    "docs/using-a-chart.md": CHART,
+    "docs/guides/consul-upgrades.md, To add a release": "chartgen build -q -f values.yaml --version 2.2.0 -o .",
+    "docs/reference/removed-values.md": VALUES,
+    "docs/guides/runbooks.md": VALUES,
+    "docs/guides/upgrades.md": f"{VALUES}helm install consul hashicorp/consul --namespace consul -f values.yaml\nrm values.yaml",
+    "docs/guides/upgrades.md, Change a value": "echo 'connectInject: {replicas: 2}' >> values.yaml",
+    "docs/guides/helm.md": CHART,
     # `chartgen runbook uninstall` makes it, and sets BACKUP
-    "docs/using-a-chart.md, Remove the rest": "echo data > backup.snap",
+    "docs/guides/helm.md, Remove the rest": "echo data > backup.snap",
     "examples/README.md": EXAMPLES,
 }
 # what stands for something of the reader's

@@ -87,7 +87,7 @@ def list_differences(left: Any, right: Any, path: tuple[Any, ...] = ()) -> list[
 
 
 def is_documented_difference(path: tuple[Any, ...], late: Any, baked: Any) -> bool:
-    """Return whether docs/clusters.md lists this difference between an install-time value and a baked one."""
+    """Return whether docs/guides/install-time-values.md lists this difference between an install-time value and a baked one."""
     if len(path) == 1:
         kind, name = path[0]
         return kind in ("Role", "RoleBinding") and "-auto-join" in name

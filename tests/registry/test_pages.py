@@ -1,4 +1,4 @@
-"""CI with a registry, as docs/ci.md and docs/publishing.md say it: each job starts on a new machine, with the real Helm."""
+"""CI with a registry, as docs/guides/ci.md and docs/guides/publishing.md say it: each job starts on a new machine, with the real Helm."""
 
 import re
 import subprocess
@@ -12,7 +12,7 @@ from tests.journeys.pages import Reader, blocks
 from tests.registry import server
 from tests.registry.test_push import HELMS, Desk
 
-PUBLISHING = "docs/publishing.md"
+PUBLISHING = "docs/guides/publishing.md"
 
 
 class Machine:
@@ -39,7 +39,7 @@ class Machine:
 
 
 def test_the_workflow_for_github(tmp_path):
-    (workflow,) = blocks("docs/ci.md", "GitHub: publish the chart", "yaml")
+    (workflow,) = blocks("docs/guides/ci.md", "GitHub: publish the chart", "yaml")
     (job,) = yaml.safe_load(workflow)["jobs"].values()
     (step,) = (step for step in job["steps"] if "run" in step)
     github = {"${{ github.token }}": server.PASSWORD, "${{ github.actor }}": server.USER}

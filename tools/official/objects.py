@@ -17,7 +17,7 @@ from tools.official.trials import DEFAULTS, Trial, compiled
 RELEASE, NAMESPACE = "consul", "consul"
 DEFINITION = "CustomResourceDefinition"
 THERE = "there"
-# the intentional deviations in docs/deviations.md: fields, and whole objects
+# the intentional deviations in docs/reference/deviations.md: fields, and whole objects
 _DEVIATING_FIELDS = re.compile(
     r"\.ports\[https?\]\.hostPort|^spec\.hostPorts|auto-join-port|-global-image-pull-policy"
     r"|^metadata\.labels\.(chart|helm\.sh/chart)$|annotations\.\S*checksum"
