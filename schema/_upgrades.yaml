@@ -184,7 +184,7 @@
   - what: The injector watches TCPRoute as v1, which the platform's CRDs serve only from Gateway API v1.6 on.
     when: >-
       facts.connect_inject and facts.watches_tcp_routes and not (facts.gateway_api_managed and global.installK8sNetworkingCRDs
-      and "tcproutes.gateway.networking.k8s.io" not in facts.existing_definitions)
+      and "tcproutes.gateway.networking.k8s.io" not in facts.existing_crds)
     before:
     - text: >-
         Check that the cluster's TCPRoute CRD serves v1 (Gateway API v1.6 or later). If it does not, set global.crds.enableTcpRoute:

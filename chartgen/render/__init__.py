@@ -145,7 +145,7 @@ def _select_crds(conditions: Conditions, facts: Facts) -> list[crds.CrdFile]:
     return [
         crd
         for crd in crds.expanded(consul_versions.current().name)
-        if conditions.holds[crd.when] and crd.name not in facts.existing_definitions
+        if conditions.holds[crd.when] and crd.name not in facts.existing_crds
     ]
 
 

@@ -244,14 +244,14 @@ def named_partition_beside_servers(values: Values, facts: Facts) -> Harmful:
 def reserved_partition_name(values: Values, facts: Facts) -> Refused:
     """Consul reserves a few names."""
     name = values["global"]["adminPartitions"]["name"]
-    if facts.partition_cluster and name in RESERVED:
+    if facts.non_default_partition and name in RESERVED:
         hint = choose("global.adminPartitions.name", "team-a").but(" to a different name")
         yield RuleFinding(f"Consul reserves the partition name {name}", ("global.adminPartitions.name",), hint)
 
 
 def named_partition_without_external_servers(values: Values, facts: Facts) -> Refused:
     """A cluster with a partition of its own needs the address of the servers."""
-    if facts.partition_cluster and not facts.external_servers:
+    if facts.non_default_partition and not facts.external_servers:
         message = "this cluster is a partition without servers, and no external servers are set"
         hint = set_to("externalServers.enabled", True) & choose("externalServers.hosts", ["consul.example.com"])
         yield RuleFinding(message, ("global.adminPartitions.name", "externalServers.enabled"), hint)
@@ -260,7 +260,7 @@ def named_partition_without_external_servers(values: Values, facts: Facts) -> Re
 def vault_partition_without_role(values: Values, facts: Facts) -> Refused:
     """The job that creates the partition reads its token from Vault and needs a role for that."""
     role = "global.secretsBackend.vault.adminPartitionsRole"
-    if facts.partition_cluster and facts.vault and facts.acls and not at(values, role):
+    if facts.non_default_partition and facts.vault and facts.acls and not at(values, role):
         message = "secrets are in Vault, but the job that creates the partition has no role to log in"
         yield RuleFinding(message, ("global.secretsBackend.vault.enabled", role), choose(role, "consul-partitions"))
 

@@ -97,7 +97,7 @@ def _templates(facts: Facts) -> list[tuple[Path, str]]:
 
 
 def _check_templates(facts: Facts, kind: str, pattern: str) -> Iterator[RuleFinding]:
-    for path, text in facts.once(_templates):
+    for path, text in facts.memoize(_templates):
         if only_names(text) is not None or not templated.is_used(path, facts):
             continue
         # imported lazily: few values contain templates, and the evaluator is a fifth of what a check would load

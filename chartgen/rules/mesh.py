@@ -460,7 +460,7 @@ def consul_gateway_api_without_definitions(values: Values, facts: Facts) -> Harm
     Only this chart installs them. On OpenShift, the settings in global.openshift decide about that, but global.crds
     starts the controllers too.
     """
-    if not facts.connect_inject or not facts.consul_gateway_api or facts.consul_gateway_definitions:
+    if not facts.connect_inject or not facts.consul_gateway_api or facts.installs_consul_gateway_crds:
         return
     if facts.gateway_api_managed:
         yield RuleFinding(
@@ -483,7 +483,7 @@ def tcp_route_without_definition(values: Values, facts: Facts) -> Unwise:
     channel.
     """
     enable_path = f"{'global.openshift' if facts.openshift else 'global'}.crds.enableTcpRoute"
-    if not facts.connect_inject or not facts.watches_tcp_routes or facts.tcp_route_there:
+    if not facts.connect_inject or not facts.watches_tcp_routes or facts.has_tcp_route_crd:
         return
     cause = (
         "global.installK8sNetworkingCRDs"

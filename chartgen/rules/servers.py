@@ -98,7 +98,7 @@ def no_servers_anywhere(values: Values, facts: Facts) -> Harmful:
     gateways = ("meshGateway", "ingressGateways", "terminatingGateways")
     dependents = [*filter(facts.on, ("connectInject", "syncCatalog", *gateways, "telemetryCollector"))]
     # named-partition-without-external-servers covers partition clusters
-    if dependents and not facts.server and not facts.external_servers and not facts.partition_cluster:
+    if dependents and not facts.server and not facts.external_servers and not facts.non_default_partition:
         message = f"{dependents[0]} is on, but there are no servers for it"
         yield RuleFinding(
             f"{message}: it does not use those that client agents join" if facts.client else message,
@@ -151,7 +151,7 @@ def license_not_autoloaded(values: Values, facts: Facts) -> Unwise:
 
     The job that applies the licence later is for older versions.
     """
-    if facts.server and facts.license_given and not facts.vault and not facts.license_loaded:
+    if facts.server and facts.has_license and not facts.vault and not facts.license_autoload:
         message = "the servers do not read the licence, and the job that applies it only works before Consul 1.10"
         hint = remove(_AUTOLOAD).but(", unless global.image is older than 1.10")
         yield RuleFinding(message, (_AUTOLOAD, "global.image"), hint)
@@ -159,7 +159,7 @@ def license_not_autoloaded(values: Values, facts: Facts) -> Unwise:
 
 def license_job_under_vault(values: Values, facts: Facts) -> Harmful:
     """With Vault, the job that applies the licence reads a file that does not exist in its pod."""
-    if facts.server and facts.vault and facts.license_given and not facts.license_loaded:
+    if facts.server and facts.vault and facts.has_license and not facts.license_autoload:
         message = "the job that applies the licence cannot read it from Vault, and fails after 20 minutes"
         hint = remove(_AUTOLOAD).but(": the servers read the licence from Vault themselves")
         yield RuleFinding(message, (_AUTOLOAD, "global.secretsBackend.vault.enabled"), hint)
@@ -183,7 +183,7 @@ def external_servers_without_hosts(values: Values, facts: Facts) -> Refused:
     """The components need the address of the external servers."""
     if not facts.external_servers or values["externalServers"]["hosts"]:
         return
-    tls, is_needed = values["global"]["tls"], facts.connect_inject or facts.client or facts.partition_cluster
+    tls, is_needed = values["global"]["tls"], facts.connect_inject or facts.client or facts.non_default_partition
     if is_needed or (values["tests"]["enabled"] and facts.tls and tls["enableAutoEncrypt"]):
         yield _NO_ADDRESS
 
@@ -239,7 +239,7 @@ def external_tls_without_server_name(values: Values, facts: Facts) -> Harmful:
 
     With an IP address this is only a warning: it works if the certificate lists that address.
     """
-    host = str(facts.outside_host or "") if facts.tls and not at(values, _SERVER_NAME) else ""
+    host = str(facts.external_server_host or "") if facts.tls and not at(values, _SERVER_NAME) else ""
     is_command = host.startswith("exec=")
     if is_command or _is_ip_address(host):
         problem = "will fail: an exec= command provides no server name"
@@ -282,7 +282,7 @@ def outside_agents_without_ca_key(values: Values, facts: Facts) -> Harmful:
     If the servers are external, or have a certificate of yours, no job creates this key.
     """
     is_signing = facts.client and facts.tls and not facts.vault and not values["global"]["tls"]["enableAutoEncrypt"]
-    if is_signing and not facts.tls_init and not facts.own_ca:
+    if is_signing and not facts.tls_init and not facts.has_custom_ca:
         tls = values["global"]["tls"]
         ca_hints = [] if tls["caCert"]["secretName"] else [_CA_HINT]
         key_hints = [] if tls["caKey"]["secretName"] else [choose("global.tls.caKey.secretName", "consul-ca-key")]

@@ -55,7 +55,7 @@ class Facts:
         # each fact's result and the paths that it read, keyed by the function that computes it
         self._facts: dict[Callable[[Facts], Any], tuple[Any, frozenset[Path]]] = {}
 
-    def once(self, function: Callable[["Facts"], T]) -> T:
+    def memoize(self, function: Callable[["Facts"], T]) -> T:
         """Return the cached result of `function`, and record the values that it read as read by the caller too."""
         if function not in self._facts:
             self._facts[function] = self.values.reads.of(lambda: function(self))
@@ -115,7 +115,7 @@ class Facts:
         return needs_certificates and not self.values["server"]["serverCert"]["secretName"]
 
     # the user provides the CA certificate and key with which the Jobs sign certificates
-    own_ca = _make_truthy_fact("global.tls.caCert.secretName", "global.tls.caKey.secretName")
+    has_custom_ca = _make_truthy_fact("global.tls.caCert.secretName", "global.tls.caKey.secretName")
     # the certificates of external servers are from a public CA
     system_roots = _make_truthy_fact("externalServers.enabled", "externalServers.useSystemRoots")
 
@@ -140,7 +140,7 @@ class Facts:
         return not (self.tls and self.values["global"]["tls"]["httpsOnly"])
 
     @fact
-    def outside_host(self) -> str | None:
+    def external_server_host(self) -> str | None:
         """The first external server host, or None if external servers are disabled."""
         hosts = self.values["externalServers"]["hosts"] if self.external_servers else None
         return (hosts or [""])[0] if self.external_servers else None
@@ -156,49 +156,49 @@ class Facts:
             return self.values["externalServers"]["httpsPort"]
         return 8501 if self.tls else 8500
 
-    bootstrap_token_given = _make_secret_fact("global.acls.bootstrapToken")
-    replication_token_given = _make_secret_fact("global.acls.replicationToken")
-    snapshot_config_given = _make_secret_fact("server.snapshotAgent.configSecret")
+    has_bootstrap_token = _make_secret_fact("global.acls.bootstrapToken")
+    has_replication_token = _make_secret_fact("global.acls.replicationToken")
+    has_snapshot_config = _make_secret_fact("server.snapshotAgent.configSecret")
     # the CA of Vault itself is in a Secret
-    vault_ca_given = _make_secret_fact("global.secretsBackend.vault.ca")
-    gossip_key_given = _make_secret_fact("global.gossipEncryption")
+    has_vault_ca = _make_secret_fact("global.secretsBackend.vault.ca")
+    has_gossip_key = _make_secret_fact("global.gossipEncryption")
 
     @fact
     def gossip_encrypted(self) -> bool:
-        return bool(self.values["global"]["gossipEncryption"]["autoGenerate"]) or self.gossip_key_given
+        return bool(self.values["global"]["gossipEncryption"]["autoGenerate"]) or self.has_gossip_key
 
-    license_given = _make_secret_fact("global.enterpriseLicense")
+    has_license = _make_secret_fact("global.enterpriseLicense")
 
     # servers load the license at startup; otherwise a Job applies it
-    license_loaded = _make_truthy_fact(
+    license_autoload = _make_truthy_fact(
         "global.enterpriseLicense.secretName",
         "global.enterpriseLicense.secretKey",
         "global.enterpriseLicense.enableLicenseAutoload",
     )
 
     @fact
-    def license_beside_servers(self) -> bool:
+    def agent_license_autoload(self) -> bool:
         """Whether client and snapshot agents also load the license. With ACLs, they get it from the servers."""
-        return self.license_loaded and not self.acls
+        return self.license_autoload and not self.acls
 
     agent_metrics = _make_truthy_fact("global.metrics.enabled", "global.metrics.enableAgentMetrics")
     gateway_metrics = _make_truthy_fact("global.metrics.enabled", "global.metrics.enableGatewayMetrics")
 
     @fact
-    def monitored_gateways(self) -> bool:
+    def gateway_pod_monitors(self) -> bool:
         """Whether gateways get PodMonitors. Their proxies expose metrics only if the injector's default is on."""
         metrics = self.values["global"]["metrics"]
         by_default = switched_on(self.values["connectInject"]["metrics"]["defaultEnabled"], metrics["enabled"])
         return bool(metrics["podMonitors"]["enabled"] and self.gateway_metrics and by_default)
 
     @fact
-    def partition_cluster(self) -> bool:
+    def non_default_partition(self) -> bool:
         """Whether the cluster is a non-default admin partition that runs no servers."""
         is_non_default = self.partitions and self.values["global"]["adminPartitions"]["name"] != "default"
         return is_non_default and not self.server
 
     @fact
-    def primary(self) -> str | None:
+    def primary_datacenter(self) -> str | None:
         """The primary datacenter, or None if it is not set or federation is disabled."""
         federation = self.values["global"]["federation"]
         return (federation["primaryDatacenter"] or None) if federation["enabled"] else None
@@ -214,14 +214,14 @@ class Facts:
 
         These components log in to the primary datacenter, which has one auth method per datacenter.
         """
-        if not self.primary:
+        if not self.primary_datacenter:
             return self.auth_method
         return f"{self.auth_method}-{helm_scalar.go_text(self.values['global']['datacenter'])}"
 
     @fact
     def login_datacenter(self) -> Any:
         """The datacenter of `global_auth_method`."""
-        return self.primary or self.values["global"]["datacenter"]
+        return self.primary_datacenter or self.values["global"]["datacenter"]
 
     vault_webhook_certs = _make_truthy_fact(
         "global.secretsBackend.vault.enabled",
@@ -232,7 +232,7 @@ class Facts:
 
     @fact
     def federation_secondary(self) -> bool:
-        return self.primary is not None and self.primary != self.values["global"]["datacenter"]
+        return self.primary_datacenter is not None and self.primary_datacenter != self.values["global"]["datacenter"]
 
     @fact
     def gateway_api_managed(self) -> bool:
@@ -241,16 +241,16 @@ class Facts:
         return bool(gateway["manageExternalCRDs"] or gateway["manageNonStandardCRDs"])
 
     @fact
-    def existing_definitions(self) -> frozenset[str]:
+    def existing_crds(self) -> frozenset[str]:
         """The Gateway API CRDs that are already in the cluster and managed outside the chart."""
         names = str(self.values["global"]["crds"]["existing"] or "").split()
         return frozenset(name.rpartition("/")[2] for name in names if name.endswith(_GATEWAY_API))
 
     @fact
-    def tcp_route_there(self) -> bool:
+    def has_tcp_route_crd(self) -> bool:
         """Whether the chart installs the TCPRoute CRD or `global.crds.existing` lists it."""
         installed = self.gateway_api_managed and self.values["global"]["installK8sNetworkingCRDs"]
-        return bool(installed) or f"tcproutes{_GATEWAY_API}" in self.existing_definitions
+        return bool(installed) or f"tcproutes{_GATEWAY_API}" in self.existing_crds
 
     @fact
     def watches_tcp_routes(self) -> bool:
@@ -260,7 +260,7 @@ class Facts:
         requested = (global_values["openshift"] if self.openshift else global_values)["crds"][
             "enableTcpRoute"
         ] and not is_newer_openshift
-        return bool(requested) and (self.tcp_route_there or not self.existing_definitions)
+        return bool(requested) and (self.has_tcp_route_crd or not self.existing_crds)
 
     @fact
     def _gateway_api_on_openshift(self) -> bool:
@@ -281,7 +281,7 @@ class Facts:
         return bool(self.values["global"]["crds"]["consulapi"]["enabled"]) or self._gateway_api_on_openshift
 
     @fact
-    def consul_gateway_definitions(self) -> bool:
+    def installs_consul_gateway_crds(self) -> bool:
         """Whether the chart installs the CRDs of Consul's own Gateway API group.
 
         On OpenShift, only the OpenShift values decide this, as in the official chart. The controllers can therefore run
@@ -291,7 +291,7 @@ class Facts:
         return self.gateway_api_managed and requested
 
     @fact
-    def several_ports(self) -> bool:
+    def multiport_configured(self) -> bool:
         """Whether multiport registration or a conversion strategy is configured."""
         multiport = self.values["connectInject"]["multiportServiceRegistration"]
         return bool(multiport["enabled"]) or multiport["conversionStrategy"] not in (None, "NONE")

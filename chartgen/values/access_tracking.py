@@ -169,7 +169,7 @@ if TYPE_CHECKING:
 else:
 
     class fact(property):
-        """A property that its owner computes once and caches; see `Facts.once`."""
+        """A property that its owner computes once and caches; see `Facts.memoize`."""
 
         def __get__(self, owner: Any, kind: type) -> Any:
-            return owner.once(self.fget)
+            return owner.memoize(self.fget)

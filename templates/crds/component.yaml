@@ -14,4 +14,4 @@ conditions:
     and not (facts.openshift and global.openshift.isOcpGreaterthan4_18)
     and (global.openshift if facts.openshift else global).crds.enableTcpRoute
   # The same kinds in Consul's group.
-  consul-api: facts.consul_gateway_definitions
+  consul-api: facts.installs_consul_gateway_crds
