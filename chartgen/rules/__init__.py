@@ -13,13 +13,14 @@ from chartgen.rules import (
     consul_versions,
     datacenters,
     images,
-    keys,
     kubernetes,
     mesh,
     monitoring,
     proxies,
+    removed_keys,
     security,
     servers,
+    templates,
     unused,
 )
 from chartgen.rules.rule import Rule, RuleFinding, rules_in
@@ -29,9 +30,23 @@ from chartgen.validation import embedded
 from chartgen.values.access_tracking import Section, SetAside
 from chartgen.values.source import Source
 
+# rules run in this order
 _RULE_MODULES = (
-    keys, servers, agents, security, datacenters, mesh, monitoring, autoscaling, kubernetes, images, consul_versions, proxies, unused,
-)  # fmt: skip
+    removed_keys,
+    templates,
+    servers,
+    agents,
+    security,
+    datacenters,
+    mesh,
+    monitoring,
+    autoscaling,
+    kubernetes,
+    images,
+    consul_versions,
+    proxies,
+    unused,
+)
 
 
 @cache

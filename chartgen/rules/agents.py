@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any, TypeAlias
 
@@ -12,7 +12,7 @@ from chartgen.findings.hints import REMOVED, Edit, choose, remove, set_to, toget
 from chartgen.kubernetes import auto_join, formats
 from chartgen.rules.helpers import Values, at, loads_files, names_option, whole_number
 from chartgen.rules.plain_secrets import suggest_config_secret
-from chartgen.rules.rule import Harmful, Refused, Rule, RuleFinding, Unwise, needed_by_tls
+from chartgen.rules.rule import RuleFinding, needed_by_tls, rule
 from chartgen.schema import templated
 from chartgen.schema.describe import format_nested
 from chartgen.schema.facts import Facts
@@ -67,60 +67,80 @@ def _suggest_removal(path: Path) -> Hint:
 
 # the chart value for each kind of `prefix_filter` entry, with the sign that starts such an entry
 _FILTERS = (("allowList", "+"), ("blockList", "-"))
+_STATSD = "global.metrics.datadog.dogstatsd"
 
 
-def _make_repeated_option_rule(
-    option: str, setting: str, is_set_by_chart: Callable[[Values, Facts], Any] = lambda values, facts: True
-) -> Rule:
-    """Build a rule that rejects an option in `server.extraConfig` when the chart also sets it, from `setting`."""
-
-    def rule(values: Values, facts: Facts) -> Refused:
-        """If two configuration files set the same option, the result depends on their order."""
-        config = values["server"]["extraConfig"] if facts.server and is_set_by_chart(values, facts) else ""
-        if option not in (config if isinstance(config, str) else json.dumps(config)):
-            return
-        config_path: Path = ("server", "extraConfig")
-        path, value = next(
-            (entry for entry in _iter_extra_config(values, facts, "server") if entry[0][-1] == option),
-            (config_path, None),
+def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key: str) -> Iterator[RuleFinding]:
+    """Report an option in `server.extraConfig` that the chart already sets from the value at `chart_key`."""
+    config = values["server"]["extraConfig"]
+    if option not in (config if isinstance(config, str) else json.dumps(config)):
+        return
+    config_path: Path = ("server", "extraConfig")
+    path, value = next(
+        (entry for entry in _iter_extra_config(values, facts, "server") if entry[0][-1] == option),
+        (config_path, None),
+    )
+    replacement = set_to(chart_key, value)
+    if option == "prefix_filter" and isinstance(value, list):
+        lists = {key: [text[1:] for text in map(str, value) if text[:1] == sign] for key, sign in _FILTERS}
+        replacement = together(
+            *([set_to(f"{chart_key}.{key}", names) for key, names in lists.items() if names] or [replacement])
         )
-        replacement = set_to(setting, value)
-        if option == "prefix_filter" and isinstance(value, list):
-            lists = {key: [text[1:] for text in map(str, value) if text[:1] == sign] for key, sign in _FILTERS}
-            replacement = together(
-                *([set_to(f"{setting}.{key}", names) for key, names in lists.items() if names] or [replacement])
-            )
-        message = f"server.extraConfig sets {option}, for which the chart has the setting {setting}"
-        hint = (
-            replacement & remove(path)
-            if path != config_path
-            else f"remove it from server.extraConfig and set {setting}"
-        )
-        yield RuleFinding(message, (path, setting), hint)
-
-    return rule
+    message = f"server.extraConfig sets {option}, which the chart manages through {chart_key}"
+    hint = (
+        replacement & remove(path) if path != config_path else f"remove it from server.extraConfig and set {chart_key}"
+    )
+    yield RuleFinding(message, (path, chart_key), hint)
 
 
 def _has_statsd(values: Values, facts: Facts) -> bool:
     return bool(facts.agent_metrics and at(values, f"{_STATSD}.enabled"))
 
 
-_STATSD = "global.metrics.datadog.dogstatsd"
-extra_config_repeats_debug = _make_repeated_option_rule("enable_debug", "server.enableAgentDebug")
-extra_config_repeats_hide_hostname = _make_repeated_option_rule(
-    "disable_hostname", "global.metrics.disableAgentHostName"
-)
-extra_config_repeats_host_metrics = _make_repeated_option_rule(
-    "enable_host_metrics", "global.metrics.enableHostMetrics"
-)
-extra_config_repeats_prefix_filter = _make_repeated_option_rule("prefix_filter", "global.metrics.prefixFilter")
-extra_config_repeats_statsd_tags = _make_repeated_option_rule("dogstatsd_tags", f"{_STATSD}.dogstatsdTags", _has_statsd)
-extra_config_repeats_statsd_address = _make_repeated_option_rule(
-    "dogstatsd_addr", f"{_STATSD}.dogstatsdAddr", _has_statsd
-)
+@rule("invalid")
+def extra_config_repeats_debug(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The chart already sets `enable_debug`. If two config files set it, the result depends on their load order."""
+    if facts.server:
+        yield from _check_repeated_option(values, facts, "enable_debug", "server.enableAgentDebug")
 
 
-def extra_config_not_json(values: Values, facts: Facts) -> Harmful:
+@rule("invalid")
+def extra_config_repeats_hide_hostname(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The chart already sets `disable_hostname`. If two config files set it, the result depends on their load order."""
+    if facts.server:
+        yield from _check_repeated_option(values, facts, "disable_hostname", "global.metrics.disableAgentHostName")
+
+
+@rule("invalid")
+def extra_config_repeats_host_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The chart already sets `enable_host_metrics`. If two config files set it, the result depends on their load order."""
+    if facts.server:
+        yield from _check_repeated_option(values, facts, "enable_host_metrics", "global.metrics.enableHostMetrics")
+
+
+@rule("invalid")
+def extra_config_repeats_prefix_filter(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The chart already sets `prefix_filter`. If two config files set it, the result depends on their load order."""
+    if facts.server:
+        yield from _check_repeated_option(values, facts, "prefix_filter", "global.metrics.prefixFilter")
+
+
+@rule("invalid")
+def extra_config_repeats_statsd_tags(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The chart already sets `dogstatsd_tags`. If two config files set it, the result depends on their load order."""
+    if facts.server and _has_statsd(values, facts):
+        yield from _check_repeated_option(values, facts, "dogstatsd_tags", f"{_STATSD}.dogstatsdTags")
+
+
+@rule("invalid")
+def extra_config_repeats_statsd_address(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The chart already sets `dogstatsd_addr`. If two config files set it, the result depends on their load order."""
+    if facts.server and _has_statsd(values, facts):
+        yield from _check_repeated_option(values, facts, "dogstatsd_addr", f"{_STATSD}.dogstatsdAddr")
+
+
+@rule("broken")
+def extra_config_not_json(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The text becomes a .json file that the program reads when it starts. With invalid JSON it does not start."""
     for path in schema.texts_of("json"):
         config = at(values, path)
@@ -156,7 +176,8 @@ def _describe_json_error(error: json.JSONDecodeError) -> str:
     return error.msg[:1].lower() + error.msg[1:].removesuffix(":")
 
 
-def token_in_extra_config(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def token_in_extra_config(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """extraConfig becomes a ConfigMap, which many people can read. Secrets belong in a Secret."""
     for component in ("server", "client"):
         for secret_path in dict.fromkeys(
@@ -167,7 +188,8 @@ def token_in_extra_config(values: Values, facts: Facts) -> Unwise:
             yield RuleFinding(message, (path,), suggest_config_secret(values, component, path, _format_option(path)))
 
 
-def renamed_agent_option(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def renamed_agent_option(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Agents still accept the old name and log a warning. A later release will refuse it."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
         new_name = bundle.table("renamed_options").get(_format_option(path))
@@ -192,7 +214,8 @@ _PORTS = {"http": 8500, "https": 8501, "grpc": 8502, "grpc_tls": 8502, "dns": 86
           "serf_lan": 8301, "serf_wan": 8302}  # fmt: skip
 
 
-def extra_config_moves_port(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def extra_config_moves_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Services, probes and other agents use the ports that the chart has set."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
         port_name = _format_option(path).removeprefix("ports.")
@@ -220,7 +243,8 @@ _ANY_ADDRESS = r"(^|\s)(0\.0\.0\.0|\[?::\]?)(\s|$)|GetAllInterfaces"
 _LOOPBACK = r"(^|\s)(127\.|\[?::1\]?(\s|$))"
 
 
-def extra_config_hides_api(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Kubernetes asks each agent on the loopback address of its pod whether there is a leader, and has no certificate.
 
     An agent that does not answer there is never ready, so no Service leads to it. Other pods ask at the address of the pod.
@@ -263,7 +287,8 @@ def _is_missing_ca(values: Values, path: Path) -> bool:
     return bool(verifies) and not names_option(values, str(path[0]), "ca_file", "ca_path")
 
 
-def extra_config_without_ca(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def extra_config_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An agent that verifies certificates needs the CA that signed them. Without it, the agent does not start."""
     for path, value in _iter_extra_config(values, facts, "server", "client") if not facts.tls else ():
         if value is True and _is_missing_ca(values, path):
@@ -272,7 +297,8 @@ def extra_config_without_ca(values: Values, facts: Facts) -> Harmful:
             yield RuleFinding(message, (path, "global.tls.enabled"), hint, doubtful=loads_files(values, str(path[0])))
 
 
-def extra_config_port_taken(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def extra_config_port_taken(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A server does not start if two of its ports have the same number.
 
     With TLS, the chart's port for gRPC is `grpc_tls`, and `grpc` is off.
@@ -299,7 +325,8 @@ def extra_config_port_taken(values: Values, facts: Facts) -> Harmful:
             )
 
 
-def extra_config_undoes_chart(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def extra_config_undoes_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """extraConfig is loaded last, so it overrides what the chart derives from its settings."""
     global_values, server = values["global"], values["server"]
     expect = whole_number(server["bootstrapExpect"] or server["replicas"])
@@ -323,7 +350,8 @@ def extra_config_undoes_chart(values: Values, facts: Facts) -> Unwise:
             )
 
 
-def extra_config_bootstrap(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def extra_config_bootstrap(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The chart tells the servers how many of them elect a leader. With `bootstrap` as well, they do not start."""
     if _parse_extra_config(values, facts, "server").get("bootstrap") is True:
         path = ("server", "extraConfig", "bootstrap")
@@ -331,7 +359,8 @@ def extra_config_bootstrap(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding(message, (path,), _suggest_removal(path).but(": the servers elect a leader themselves"))
 
 
-def acl_deny_without_tokens(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def acl_deny_without_tokens(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """If only extraConfig turns ACLs on, no job creates tokens, and the servers refuse requests of the other
     components.
 
@@ -360,7 +389,8 @@ def acl_deny_without_tokens(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (options[policy][0], "global.acls.manageSystemACLs"), hint)
 
 
-def extra_config_same_node_name(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def extra_config_same_node_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Each server needs a name of its own. Consul refuses a second agent with the same name."""
     name = (
         _parse_extra_config(values, facts, "server").get("node_name")
@@ -387,7 +417,8 @@ _FLAGS = {
 }  # fmt: skip
 
 
-def extra_config_option_without_effect(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def extra_config_option_without_effect(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The agent's command line sets this option too, and overrides files."""
     for component, options in _FLAGS.items():
         config = _parse_extra_config(values, facts, component)
@@ -407,7 +438,8 @@ def _joined(values: Values, facts: Facts, setting: str) -> Iterator[tuple[Path, 
             yield (component, "extraConfig", *option_path), text
 
 
-def auto_join_finds_nothing(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def auto_join_finds_nothing(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Agents find no server with a `provider=…` text that they cannot read, or whose namespace cannot exist."""
     for path, text in _joined(values, facts, "client.join"):
         try:
@@ -424,7 +456,8 @@ def auto_join_finds_nothing(values: Values, facts: Facts) -> Unwise:
             yield RuleFinding(message, (path,), expected=expected)
 
 
-def wan_auto_join_with_moved_lan_port(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def wan_auto_join_with_moved_lan_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With `provider=k8s`, LAN and WAN joins read their port from the same pod annotation, so it cannot serve both.
 
     The chart omits the annotation, which keeps WAN joins on port 8302 and LAN joins on port 8301.
@@ -443,7 +476,8 @@ def wan_auto_join_with_moved_lan_port(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def secondary_without_federation(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def secondary_without_federation(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With another `primary_datacenter`, the ACL job treats this datacenter as a secondary. The injector and mesh gateways
     then need an auth method in the primary, which they only use with `global.federation`."""
     if not facts.acls or facts.federation_secondary or not (facts.connect_inject or facts.mesh_gateway):
@@ -460,7 +494,8 @@ def secondary_without_federation(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def auto_join_without_namespace(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def auto_join_without_namespace(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With `provider=k8s`, agents look for servers in one namespace: the one that the text names, or else `default`."""
     for path, text in _joined(values, facts, "client.join"):
         with suppress(auto_join.Unreadable):

@@ -6,7 +6,7 @@ from typing import Any
 from chartgen.findings import Path
 from chartgen.findings.hints import choose
 from chartgen.rules.helpers import Values, gateways, whole_number
-from chartgen.rules.rule import Harmful, RuleFinding, Unwise
+from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
@@ -35,7 +35,8 @@ def _iter_autoscaled_gateways(values: Values, facts: Facts) -> Iterator[tuple[Ma
             yield settings, paths
 
 
-def autoscaling_min_above_max(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def autoscaling_min_above_max(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Kubernetes refuses such an autoscaler."""
     for settings, paths in _iter_autoscaled_gateways(values, facts):
         key = "minReplicas" if settings["minReplicas"] else "replicas"
@@ -46,7 +47,8 @@ def autoscaling_min_above_max(values: Values, facts: Facts) -> Harmful:
             yield RuleFinding(message, (paths[key], paths["maxReplicas"]), hint)
 
 
-def autoscaling_without_request(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def autoscaling_without_request(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The use of CPU or memory in per cent is a share of what the pods request. Without a request, the number of pods stays."""
     for settings, paths in _iter_autoscaled_gateways(values, facts):
         resources = settings["resources"]

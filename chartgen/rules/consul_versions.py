@@ -1,9 +1,11 @@
 """Rules about values that were introduced in a specific Consul version."""
 
+from collections.abc import Iterator
+
 from chartgen import schema
 from chartgen.findings.hints import choose, remove, set_to, together
 from chartgen.rules.helpers import Values, at, loads_files, names_option
-from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise
+from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
@@ -20,7 +22,8 @@ _REGISTRY_VALUES = {
 }
 
 
-def not_built_yet(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def not_built_yet(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Some settings of Consul 2.1 are accepted at their default only, so that a full copy of the official values passes.
 
     Other images are accepted too, because a chart built with --mirror has them in its values.
@@ -33,7 +36,8 @@ def not_built_yet(values: Values, facts: Facts) -> Refused:
             yield RuleFinding(f"chartgen does not build {path} yet", (path,), hint)
 
 
-def multiport_strategy_unknown(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def multiport_strategy_unknown(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The official chart refuses any other strategy, too."""
     path = f"{_MULTIPORT}.conversionStrategy"
     strategy = at(values, path)
@@ -43,7 +47,8 @@ def multiport_strategy_unknown(values: Values, facts: Facts) -> Refused:
         )
 
 
-def multiport_conversion_while_enabled(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def multiport_conversion_while_enabled(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The job converts workloads for clusters in which a service has one port; with several allowed, nothing is to convert."""
     strategy, enabled = (at(values, f"{_MULTIPORT}.{key}") for key in ("conversionStrategy", "enabled"))
     if enabled and strategy not in (None, "NONE"):
@@ -54,7 +59,8 @@ def multiport_conversion_while_enabled(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, (f"{_MULTIPORT}.conversionStrategy", f"{_MULTIPORT}.enabled"), hint)
 
 
-def shared_servers_with_one_name(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def shared_servers_with_one_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Components log in to outside servers by an auth method with the release's name. Where several clusters share the
     servers, an admin partition and that name, each installation overwrites the others' login."""
     if (
@@ -70,7 +76,8 @@ def shared_servers_with_one_name(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def auth_method_named_twice(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def auth_method_named_twice(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The ACL Job sets up the auth method with one name, while mesh workloads would log in with the other."""
     override = "connectInject.overrideAuthMethodName"
     if facts.acls and facts.connect_inject and at(values, _AUTH_METHOD) and at(values, override):
@@ -78,7 +85,8 @@ def auth_method_named_twice(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, (override, _AUTH_METHOD), remove(override) | remove(_AUTH_METHOD))
 
 
-def global_registry_incomplete(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def global_registry_incomplete(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul requires an address, a cluster ID and a token when the global registry is enabled."""
     enabled_path = f"{_REGISTRY}.enabled"
     if (

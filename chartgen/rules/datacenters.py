@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from chartgen.findings.hints import choose, remove, run, set_to
 from chartgen.rules.helpers import Values, at, loads_files, names_option
-from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise, needed_by_tls, needs, turned_on
+from chartgen.rules.rule import RuleFinding, needed_by_tls, needs, rule, turned_on
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
@@ -13,21 +13,24 @@ RESERVED = ("system", "universal", "operator", "root")
 _DEFAULT_PARTITION = remove("global.adminPartitions.name").but(": servers are in the default partition")
 
 
-def peering_without_injector(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def peering_without_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector runs the controllers for peering."""
     if values["global"]["peering"]["enabled"] and not values["connectInject"]["enabled"]:
         message = "peering is on, but the injector that runs its controllers is off"
         yield needs("global.peering.enabled", "connectInject.enabled", message)
 
 
-def peering_without_tls(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def peering_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The servers of peered clusters communicate over gRPC with TLS."""
     if values["global"]["peering"]["enabled"] and not facts.tls:
         message = "peering is on, but TLS is off"
         yield needs("global.peering.enabled", "global.tls.enabled", message, *needed_by_tls(values, facts))
 
 
-def peering_without_mesh_gateway(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def peering_without_mesh_gateway(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Traffic between peers goes through mesh gateways."""
     if values["global"]["peering"]["enabled"] and not facts.mesh_gateway:
         message = "peering is on, but there is no mesh gateway"
@@ -36,7 +39,8 @@ def peering_without_mesh_gateway(values: Values, facts: Facts) -> Refused:
         )
 
 
-def federation_secret_without_federation(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def federation_secret_without_federation(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The secret tells other datacenters how to join a federation, and this datacenter is in none."""
     federation = values["global"]["federation"]
     if federation["createFederationSecret"] and not federation["enabled"]:
@@ -46,7 +50,8 @@ def federation_secret_without_federation(values: Values, facts: Facts) -> Refuse
         yield needs("global.federation.createFederationSecret", "global.federation.enabled", message, *prerequisites)
 
 
-def federation_secret_without_replication_token(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def federation_secret_without_replication_token(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Secondary datacenters find the replication token in the federation secret."""
     is_created = values["global"]["federation"]["createFederationSecret"]
     if is_created and facts.acls and not values["global"]["acls"]["createReplicationToken"]:
@@ -54,7 +59,8 @@ def federation_secret_without_replication_token(values: Values, facts: Facts) ->
         yield needs("global.federation.createFederationSecret", "global.acls.createReplicationToken", message)
 
 
-def federation_with_partitions(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def federation_with_partitions(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul does not support WAN federation together with admin partitions."""
     if (facts.server or facts.client) and values["global"]["federation"]["enabled"] and facts.partitions:
         federation_path, partitions_path = "global.federation.enabled", "global.adminPartitions.enabled"
@@ -64,14 +70,16 @@ def federation_with_partitions(values: Values, facts: Facts) -> Refused:
         )
 
 
-def federation_without_tls(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def federation_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Mesh gateways route traffic between datacenters by the names in TLS connections."""
     if facts.server and values["global"]["federation"]["enabled"] and not facts.tls:
         message = "federation is on, but TLS is off"
         yield needs("global.federation.enabled", "global.tls.enabled", message, *needed_by_tls(values, facts))
 
 
-def federation_without_mesh_gateway(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def federation_without_mesh_gateway(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Federated datacenters reach each other through mesh gateways."""
     if facts.server and values["global"]["federation"]["enabled"] and not facts.mesh_gateway:
         message = "federation is on, but there is no mesh gateway"
@@ -80,7 +88,8 @@ def federation_without_mesh_gateway(values: Values, facts: Facts) -> Refused:
         )
 
 
-def secondary_without_replication_token(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def secondary_without_replication_token(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A secondary datacenter with ACLs needs a token to replicate policies from the primary.
 
     If the token is in a configuration file or in server.extraConfig, this is only a warning: the ACL job does not
@@ -105,7 +114,8 @@ def secondary_without_replication_token(values: Values, facts: Facts) -> Harmful
         )
 
 
-def secondary_without_auth_method_host(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def secondary_without_auth_method_host(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The primary's servers check each login from this datacenter at this cluster's API server, so they need its address."""
     if (
         facts.federation_secondary
@@ -122,7 +132,8 @@ def secondary_without_auth_method_host(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def auth_method_host_inside_cluster(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def auth_method_host_inside_cluster(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Servers outside this cluster cannot resolve the names of its Services, so they cannot check logins there."""
     # servers that are addressed by a Service name run in this cluster
     is_in_cluster = facts.external_servers and all(
@@ -150,7 +161,8 @@ def auth_method_host_inside_cluster(values: Values, facts: Facts) -> Unwise:
 _LOCAL_ADDRESS = r"(\w+://)?(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[?::1?\]?)(:\d+)?(/.*)?"
 
 
-def local_address_for_others(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def local_address_for_others(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """In a pod, `localhost` and 127.0.0.1 are the pod itself, and on another machine they are that machine.
 
     A container that you add to the servers can answer them there.
@@ -183,7 +195,8 @@ def local_address_for_others(values: Values, facts: Facts) -> Unwise:
                 yield RuleFinding(f"at {address}, {readers} find only themselves", (address_path,), hint)
 
 
-def secondary_without_primary_gateways(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def secondary_without_primary_gateways(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A secondary datacenter reaches the primary through the primary's mesh gateways.
 
     Their addresses can also come from the federation secret, loaded with server.extraVolumes, or from
@@ -202,7 +215,8 @@ def secondary_without_primary_gateways(values: Values, facts: Facts) -> Harmful:
             )
 
 
-def partitions_without_namespaces(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def partitions_without_namespaces(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Each partition contains namespaces, and workloads register in both."""
     has_mesh_workloads = (
         facts.connect_inject
@@ -216,14 +230,16 @@ def partitions_without_namespaces(values: Values, facts: Facts) -> Refused:
         yield needs("global.adminPartitions.enabled", "global.enableConsulNamespaces", message)
 
 
-def named_partition_in_server_cluster(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def named_partition_in_server_cluster(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Servers are always in the default partition, so client agents in the same release are too."""
     if facts.client and facts.partitions and facts.server and values["global"]["adminPartitions"]["name"] != "default":
         message = "client agents cannot be in a different partition than the servers of the same release"
         yield RuleFinding(message, ("global.adminPartitions.name", "server.enabled"), _DEFAULT_PARTITION)
 
 
-def named_partition_beside_servers(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def named_partition_beside_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The job that creates a partition only runs if the servers are outside the cluster.
 
     If you create the partition by hand first, the mesh can use it. So this is only a warning, except for names that
@@ -241,7 +257,8 @@ def named_partition_beside_servers(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def reserved_partition_name(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def reserved_partition_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul reserves a few names."""
     name = values["global"]["adminPartitions"]["name"]
     if facts.non_default_partition and name in RESERVED:
@@ -249,7 +266,8 @@ def reserved_partition_name(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(f"Consul reserves the partition name {name}", ("global.adminPartitions.name",), hint)
 
 
-def named_partition_without_external_servers(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def named_partition_without_external_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A cluster with a partition of its own needs the address of the servers."""
     if facts.non_default_partition and not facts.external_servers:
         message = "this cluster is a partition without servers, and no external servers are set"
@@ -257,7 +275,8 @@ def named_partition_without_external_servers(values: Values, facts: Facts) -> Re
         yield RuleFinding(message, ("global.adminPartitions.name", "externalServers.enabled"), hint)
 
 
-def vault_partition_without_role(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def vault_partition_without_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The job that creates the partition reads its token from Vault and needs a role for that."""
     role = "global.secretsBackend.vault.adminPartitionsRole"
     if facts.non_default_partition and facts.vault and facts.acls and not at(values, role):
@@ -272,13 +291,15 @@ def _check_reserved_namespace(values: Values, component: str) -> Iterator[RuleFi
         yield RuleFinding(f"Consul reserves the namespace name {name}", (path,), hint)
 
 
-def reserved_injection_namespace(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def reserved_injection_namespace(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul reserves a few names."""
     if facts.connect_inject:
         yield from _check_reserved_namespace(values, "connectInject")
 
 
-def reserved_sync_namespace(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def reserved_sync_namespace(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul reserves a few names."""
     if facts.sync_catalog:
         yield from _check_reserved_namespace(values, "syncCatalog")

@@ -13,14 +13,15 @@ from chartgen.rules import image_versions
 from chartgen.rules.helpers import Values, at
 from chartgen.rules.image_hints import suggest_fix, suggest_images
 from chartgen.rules.image_versions import IMAGE_SETTINGS, find_consul_line, line
-from chartgen.rules.rule import Harmful, RuleFinding, Unwise
+from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 
 _ENTERPRISE = "hashicorp/consul-enterprise"
 
 
-def image_without_version(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def image_without_version(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The image behind such a name changes, so that pods of one release run different versions, and a rollback does
     not help.
     """
@@ -76,7 +77,8 @@ def _is_before_rename(image: str) -> bool:
     return is_control_plane and image_versions.UNKNOWN < line(image_name.tag(image)) < (0, 33)
 
 
-def control_plane_without_commands(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def control_plane_without_commands(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The chart's pods run the program consul-k8s-control-plane. Images before 0.33, which were named consul-k8s, do not
     contain it.
 
@@ -96,7 +98,8 @@ def control_plane_without_commands(values: Values, facts: Facts) -> Harmful:
             yield RuleFinding(message, (path,), hint, doubtful=True)
 
 
-def images_of_other_releases(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def images_of_other_releases(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A chart is made for and tested with one release line of Consul, its control plane and the dataplane."""
     # control-plane-without-commands reports the oldest images
     images = {path: image for path, image in _find_mismatched_images(values).items() if not _is_before_rename(image)}
@@ -116,7 +119,8 @@ def images_of_other_releases(values: Values, facts: Facts) -> Unwise:
     yield RuleFinding(message, tuple(images), suggest_images(values, [*images]))
 
 
-def known_hole(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def known_hole(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The image has security holes that these values leave open. A newer release closes them.
 
     The message names the worst one. The hint names the patch release that fixes them, or the next upgrade step.
@@ -161,7 +165,8 @@ def _find_eol_version(values: Values, agents: Sequence[str]) -> str:
     return next((release for release in versions if release in bundle.table("versions")["end_of_life"]), "")
 
 
-def injector_of_newer_release(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def injector_of_newer_release(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A newer injector needs custom resources and permissions that this chart does not install, and stops."""
     path = "connectInject.image" if values["connectInject"]["image"] else "global.imageK8S"
     image = str(at(values, path))
@@ -181,7 +186,8 @@ def _is_enterprise_server(values: Values) -> bool | None:
     return False if image.partition("@")[0].partition(":")[0] in official and image_name.tag(image) else None
 
 
-def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The community edition of Consul does not have these features. Components that need them fail or wait."""
     if not facts.server or _is_enterprise_server(values) is not False:
         return
@@ -208,7 +214,8 @@ def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Unw
             yield RuleFinding(message, (path, image_path), hint)
 
 
-def enterprise_image_without_license(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def enterprise_image_without_license(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul Enterprise does not start without a licence."""
     has_license = values["global"]["enterpriseLicense"]["secretName"] or any(
         name in ("CONSUL_LICENSE", "CONSUL_LICENSE_PATH") for name in values["server"]["extraEnvironmentVars"] or {}

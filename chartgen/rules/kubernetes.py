@@ -10,7 +10,7 @@ from chartgen.findings.hints import choose, remove, set_to
 from chartgen.kubernetes.accessors import mapped
 from chartgen.kubernetes.formats import amount
 from chartgen.rules.helpers import Values, at, list_ingress_services, whole_number
-from chartgen.rules.rule import Harmful, RuleFinding, Unwise
+from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema import names
 from chartgen.schema.facts import Facts
 from chartgen.values import helm_scalar, tree
@@ -65,7 +65,8 @@ def _iter_used_resources(values: Values, facts: Facts) -> Iterator[tuple[Path, M
             yield path, resources
 
 
-def requests_above_limits(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def requests_above_limits(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Kubernetes refuses a container whose request exceeds its limit. A limit that is not set has a default."""
     for path, resources in _iter_used_resources(values, facts):
         requests, limits = resources.get("requests") or {}, resources.get("limits") or {}
@@ -90,7 +91,8 @@ def _guess_memory_quantity(memory: Any) -> str:
     return f"{round(number * 1024 if number < 32 else number if number < 32 * 1024 else number / 1024)}Mi"
 
 
-def memory_without_unit(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def memory_without_unit(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A number without a unit is in bytes, and `m` means thousandths. No container starts with so little memory."""
     for path, resources in _iter_used_resources(values, facts):
         for kind in ("requests", "limits"):
@@ -104,7 +106,8 @@ def memory_without_unit(values: Values, facts: Facts) -> Harmful:
                 yield RuleFinding(message, ((*path, kind, "memory"),), hint)
 
 
-def server_storage_unset(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def server_storage_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Each server needs a volume with a size, otherwise Kubernetes refuses the servers."""
     if facts.server and not amount(values["server"]["storage"] or 0):
         yield RuleFinding(
@@ -112,7 +115,8 @@ def server_storage_unset(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def container_security_in_pod(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def container_security_in_pod(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The jobs for ACLs and TLS use these settings for their pod too, and a pod does not have all of the fields."""
     for name, is_enabled in (("aclInit", facts.acl_init), ("tlsInit", facts.tls_init)):
         context = values["server"]["containerSecurityContext"][name]
@@ -126,7 +130,8 @@ def container_security_in_pod(values: Values, facts: Facts) -> Harmful:
                 )
 
 
-def server_storage_too_small(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def server_storage_too_small(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul's log alone has files of 64 MiB. A number without a unit is in bytes."""
     size = amount(values["server"]["storage"])
     if facts.server and size and size < 64 * _MIB:
@@ -165,7 +170,8 @@ def _iter_node_ports(values: Values, facts: Facts) -> Iterator[NodePort]:
                     yield (*service.ports_path, position, "nodePort"), port["nodePort"], service.type
 
 
-def node_port_repeated(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def node_port_repeated(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Two ports of Services cannot have the same node port."""
     taken: dict[Any, Path] = {}
     node_ports = [*_iter_node_ports(values, facts)]
@@ -180,7 +186,8 @@ def node_port_repeated(values: Values, facts: Facts) -> Harmful:
             taken.setdefault(number, path)
 
 
-def node_port_out_of_range(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def node_port_out_of_range(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Node ports are between 30000 and 32767, unless the API server has a different range."""
     for path, number in {path: number for path, number, _ in _iter_node_ports(values, facts)}.items():
         if isinstance(number, int) and number not in _NODE_PORTS:
@@ -192,7 +199,8 @@ def node_port_out_of_range(values: Values, facts: Facts) -> Unwise:
             yield RuleFinding(f"node port {number} is outside the usual range", (path,), hint)
 
 
-def node_port_of_cluster_ip(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def node_port_of_cluster_ip(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Only Services of type NodePort and LoadBalancer have node ports. The chart ignores them for other types."""
     node_ports = [*_iter_node_ports(values, facts)]
     # gateways of several types can inherit the same port
@@ -216,7 +224,8 @@ def node_port_of_cluster_ip(values: Values, facts: Facts) -> Unwise:
 _SELECTOR_LABELS = ("app", "component", "release", "chart")
 
 
-def label_of_the_chart(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def label_of_the_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Services and controllers find their pods by these labels. With a different value they find none."""
     for section in (section for section, default in schema.defaults().items() if "extraLabels" in default):
         labels = values[section]["extraLabels"] if section == "global" or facts.on(section) else None
@@ -230,7 +239,8 @@ def label_of_the_chart(values: Values, facts: Facts) -> Harmful:
                 yield RuleFinding(message, (path,), hint)
 
 
-def server_budget_below_quorum(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def server_budget_below_quorum(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul needs a majority of the servers for every write."""
     budget, replicas = values["server"]["disruptionBudget"], whole_number(values["server"]["replicas"])
     max_unavailable = whole_number(budget["maxUnavailable"])
@@ -243,7 +253,8 @@ def server_budget_below_quorum(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (path, "server.replicas"), hint)
 
 
-def injector_budget_given_twice(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def injector_budget_given_twice(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A disruption budget has either the number of pods that stay or the number that may stop."""
     budget = values["connectInject"]["disruptionBudget"]
     if facts.connect_inject and budget["enabled"] and budget["minAvailable"] and budget["maxUnavailable"]:
@@ -258,7 +269,8 @@ def injector_budget_given_twice(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def host_network_without_cluster_dns(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def host_network_without_cluster_dns(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A pod in its node's network uses the node's DNS, which does not know the cluster's Services."""
     for section, is_enabled in (("client", facts.client), ("meshGateway", facts.mesh_gateway)):
         component = values[section]
@@ -277,7 +289,8 @@ def host_network_without_cluster_dns(values: Values, facts: Facts) -> Unwise:
             )
 
 
-def gossip_host_ports_clash(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def gossip_host_ports_clash(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Two pods cannot use the same port of a node, so a server and a client agent could not run there together.
 
     Client agents always use port 8502 of their node. If node selectors, affinity or taints keep the pods apart, this is only a
@@ -296,7 +309,8 @@ def gossip_host_ports_clash(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def exposed_servers_on_one_node(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def exposed_servers_on_one_node(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Exposed servers all open the same ports of their node, so no two of them fit on one node. No affinity changes that."""
     server = values["server"]
     exposed = facts.server and server["exposeGossipAndRPCPorts"]
@@ -310,7 +324,8 @@ def exposed_servers_on_one_node(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def pod_security_policies_gone(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def pod_security_policies_gone(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Kubernetes 1.25 and later do not have PodSecurityPolicy and refuse these objects."""
     if facts.pod_security_policies:
         message = "pod security policies only exist up to Kubernetes 1.24"
@@ -324,7 +339,8 @@ def pod_security_policies_gone(values: Values, facts: Facts) -> Unwise:
 _BARE_NAME = r':[ \t]+\{\{-?\s*(?:template|include)\s+"consul\.name"'
 
 
-def name_read_as_number(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def name_read_as_number(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The servers' default affinity selects pods by the chart's name, without quotes around it.
 
     If YAML reads the name as a number, a boolean or null, Kubernetes refuses the servers.
@@ -340,7 +356,8 @@ def name_read_as_number(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding(message, ("nameOverride", "server.affinity"), hint, expected="a name that YAML reads as text")
 
 
-def mesh_gateway_port_unset(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def mesh_gateway_port_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A gateway listens on a port of its pod, and Kubernetes refuses a port without a number."""
     if facts.mesh_gateway and values["meshGateway"].get("containerPort") is None:
         hint = remove("meshGateway.containerPort").but(": the default is 8443")

@@ -8,19 +8,21 @@ from chartgen import bundle, schema
 from chartgen.findings import Hint, Path
 from chartgen.findings.hints import choose, remove, set_to, together, turn_on
 from chartgen.rules.helpers import Values, at, gateways, list_ingress_services, off, whole_number
-from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise, needs
+from chartgen.rules.rule import RuleFinding, needs, rule
 from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 
 
-def cni_without_injector(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def cni_without_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The CNI plug-in acts on pods that the injector has marked."""
     if facts.cni and not values["connectInject"]["enabled"]:
         message = "the CNI plug-in is on, but the injector is off"
         yield needs("connectInject.cni.enabled", "connectInject.enabled", message)
 
 
-def cni_on_some_nodes(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def cni_on_some_nodes(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The CNI plug-in redirects the traffic of pods in the mesh, so it has to run on each node that they may run on."""
     pods = values.get("pods") or {}
     selector = (pods.get("defaults") or {}).get("nodeSelector")
@@ -36,31 +38,36 @@ def _check_injector_enabled(values: Values, key: str, subject: str) -> Iterator[
         yield needs(f"{key}.enabled", "connectInject.enabled", message)
 
 
-def mesh_gateway_without_injector(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def mesh_gateway_without_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector's controllers register gateways in Consul."""
     if facts.mesh_gateway:
         yield from _check_injector_enabled(values, "meshGateway", "mesh gateways are")
 
 
-def ingress_gateway_without_injector(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def ingress_gateway_without_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector's controllers register gateways in Consul."""
     if facts.ingress_gateways:
         yield from _check_injector_enabled(values, "ingressGateways", "ingress gateways are")
 
 
-def terminating_gateway_without_injector(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def terminating_gateway_without_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector's controllers register gateways in Consul."""
     if facts.terminating_gateways:
         yield from _check_injector_enabled(values, "terminatingGateways", "terminating gateways are")
 
 
-def telemetry_collector_without_injector(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def telemetry_collector_without_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector's controllers register the collector in Consul."""
     if facts.telemetry_collector:
         yield from _check_injector_enabled(values, "telemetryCollector", "the pods of the telemetry collector are")
 
 
-def gateways_with_dash_injector(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def gateways_with_dash_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector's "-" means the value of global.enabled, which is off, while gateways that need the injector are
     on.
 
@@ -79,7 +86,8 @@ def gateways_with_dash_injector(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def component_with_dash_injector(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def component_with_dash_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The CNI plugin and the telemetry collector need the injector. Its "-" means the value of global.enabled, which is
     false."""
     for path in ("connectInject.cni.enabled", "telemetryCollector.enabled"):
@@ -90,7 +98,8 @@ def component_with_dash_injector(values: Values, facts: Facts) -> Unwise:
             )
 
 
-def mesh_gateway_renamed_with_acls(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def mesh_gateway_renamed_with_acls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The ACL job creates a token only for the default service name."""
     path, name = "meshGateway.consulServiceName", values["meshGateway"]["consulServiceName"]
     if facts.mesh_gateway and facts.acls and name not in ("", "mesh-gateway", None):
@@ -99,14 +108,16 @@ def mesh_gateway_renamed_with_acls(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, (path, "global.acls.manageSystemACLs"), hint)
 
 
-def mesh_service_name_empty(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def mesh_service_name_empty(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A gateway cannot register in Consul without a name."""
     if facts.mesh_gateway and not values["meshGateway"]["consulServiceName"]:
         hint = remove("meshGateway.consulServiceName").in_words("remove it: the default is mesh-gateway")
         yield RuleFinding("the mesh gateway's service has no name", ("meshGateway.consulServiceName",), hint)
 
 
-def mesh_wan_static_without_address(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def mesh_wan_static_without_address(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The source Static needs an address."""
     wan = values["meshGateway"]["wanAddress"]
     is_read = facts.mesh_gateway or values["connectInject"]["enabled"]
@@ -116,7 +127,8 @@ def mesh_wan_static_without_address(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("meshGateway.wanAddress.source", "meshGateway.wanAddress.static"), hint)
 
 
-def mesh_wan_unknown_source(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def mesh_wan_unknown_source(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """There are four sources for a gateway's address."""
     source = values["meshGateway"]["wanAddress"]["source"]
     if facts.mesh_gateway and source not in ("NodeIP", "NodeName", "Static", "Service"):
@@ -124,7 +136,8 @@ def mesh_wan_unknown_source(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding(message, ("meshGateway.wanAddress.source",), expected="NodeIP, NodeName, Static or Service")
 
 
-def mesh_wan_service_nodeport_unset(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def mesh_wan_service_nodeport_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The gateway advertises this port, so it has to be fixed. Kubernetes would choose a random one."""
     gateway = values["meshGateway"]
     by_service = facts.mesh_gateway and gateway["wanAddress"]["source"] == "Service"
@@ -134,7 +147,8 @@ def mesh_wan_service_nodeport_unset(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("meshGateway.service.type", port), choose(port, 30443))
 
 
-def removed_mesh_global_mode(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def removed_mesh_global_mode(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A ProxyDefaults resource now sets how services use mesh gateways."""
     if facts.mesh_gateway and values["meshGateway"].get("globalMode"):
         yield RuleFinding("meshGateway.globalMode was removed", ("meshGateway.globalMode",))
@@ -152,19 +166,22 @@ def _check_gateway_names(values: Values, key: str) -> Iterator[RuleFinding]:
         seen.setdefault(name, path)
 
 
-def ingress_names(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def ingress_names(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An ingress gateway's objects and its service in Consul get its name."""
     if facts.ingress_gateways:
         yield from _check_gateway_names(values, "ingressGateways")
 
 
-def terminating_names(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def terminating_names(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A terminating gateway's objects and its service in Consul get its name."""
     if facts.terminating_gateways:
         yield from _check_gateway_names(values, "terminatingGateways")
 
 
-def terminating_name_taken_by_ingress(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def terminating_name_taken_by_ingress(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Gateways of both kinds would create objects with the same names, and one would overwrite the other."""
     ingress_paths = {gateway.get("name"): path for path, gateway in gateways(values, "ingressGateways")}
     for path, gateway in gateways(values, "terminatingGateways") if facts.terminating_gateways else ():
@@ -176,7 +193,8 @@ def terminating_name_taken_by_ingress(values: Values, facts: Facts) -> Refused:
             )
 
 
-def gateway_name_collides_with_component(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def gateway_name_collides_with_component(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The gateway's objects would have the names of the component's objects and replace them."""
     for key in ("ingressGateways", "terminatingGateways"):
         for path, gateway in gateways(values, key) if facts.on(key) else ():
@@ -195,7 +213,8 @@ def _fill_example_port(ports: list[dict[str, Any] | None], position: int, key: s
     return [*ports[:position], {**(ports[position] or {}), key: _EXAMPLE_PORTS[key]}, *ports[position + 1 :]]
 
 
-def ingress_ports(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def ingress_ports(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A gateway advertises its first port, which needs a number."""
     for service in list_ingress_services(values) if facts.ingress_gateways else ():
         port_key, ports = "nodePort" if service.type == "NodePort" else "port", service.ports
@@ -215,7 +234,8 @@ def ingress_ports(values: Values, facts: Facts) -> Refused:
             yield RuleFinding(message, ((*service.ports_path, 0), service.gateway), hint)
 
 
-def ingress_later_port_unset(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def ingress_later_port_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Kubernetes refuses a Service with a port that has no number."""
     for service in list_ingress_services(values) if facts.ingress_gateways else ():
         for position, port in enumerate(service.ports):
@@ -227,14 +247,16 @@ def ingress_later_port_unset(values: Values, facts: Facts) -> Harmful:
                 yield RuleFinding(message, ((*service.ports_path, position),), hint)
 
 
-def collector_without_image(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def collector_without_image(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The telemetry collector has no default image."""
     if facts.telemetry_collector and not values["telemetryCollector"]["image"]:
         hint = choose("telemetryCollector.image", schema.defaults()["telemetryCollector"]["image"])
         yield RuleFinding("the telemetry collector has no image", ("telemetryCollector.image",), hint, "an image")
 
 
-def hide_hostname_without_agent_metrics(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def hide_hostname_without_agent_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The option applies to the agents' own metrics, which are off."""
     metrics = values["global"]["metrics"]
     is_hidden = facts.server and metrics["enabled"] and metrics["disableAgentHostName"]
@@ -243,7 +265,8 @@ def hide_hostname_without_agent_metrics(values: Values, facts: Facts) -> Refused
         yield needs("global.metrics.disableAgentHostName", "global.metrics.enableAgentMetrics", message)
 
 
-def hide_hostname_without_metrics(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def hide_hostname_without_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Without global.metrics.enabled, the settings below it have no effect."""
     metrics = values["global"]["metrics"]
     is_hidden = facts.server and not metrics["enabled"] and metrics["disableAgentHostName"]
@@ -257,7 +280,8 @@ def _suggest_agent_metrics(values: Values) -> Hint:
     return turn_on(*off(values, "global.metrics.enabled", "global.metrics.enableAgentMetrics"))
 
 
-def host_metrics_without_agent_metrics(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def host_metrics_without_agent_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Host metrics are part of the agents' metrics, which are off. So the setting has no effect."""
     if facts.server and values["global"]["metrics"]["enableHostMetrics"] and not facts.agent_metrics:
         message = "host metrics are on, but the agent metrics that contain them are off"
@@ -265,7 +289,8 @@ def host_metrics_without_agent_metrics(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, ("global.metrics.enableHostMetrics", "global.metrics.enableAgentMetrics"), hint)
 
 
-def datadog_without_agent_metrics(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def datadog_without_agent_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Datadog collects the metrics of the agents."""
     metrics = values["global"]["metrics"]
     if facts.server and metrics["datadog"]["enabled"] and not facts.agent_metrics:
@@ -275,7 +300,8 @@ def datadog_without_agent_metrics(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("global.metrics.datadog.enabled", f"global.metrics.{missing}"), hint)
 
 
-def datadog_two_collection_methods(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def datadog_two_collection_methods(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Each metric would be counted twice."""
     datadog = values["global"]["metrics"]["datadog"]
     if facts.server and datadog["dogstatsd"]["enabled"] and datadog["openMetricsPrometheus"]["enabled"]:
@@ -286,14 +312,16 @@ def datadog_two_collection_methods(values: Values, facts: Facts) -> Refused:
         yield RuleFinding("Datadog would get each metric twice", (dogstatsd_path, openmetrics_path), hint)
 
 
-def datadog_otlp_without_collector(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def datadog_otlp_without_collector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The telemetry collector sends metrics over OTLP."""
     if facts.server and values["global"]["metrics"]["datadog"]["otlp"]["enabled"] and not facts.telemetry_collector:
         message = "OTLP is on, but the telemetry collector that uses it is off"
         yield needs("global.metrics.datadog.otlp.enabled", "telemetryCollector.enabled", message)
 
 
-def datadog_otlp_unknown_protocol(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def datadog_otlp_unknown_protocol(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The collector supports http and grpc."""
     protocol = values["global"]["metrics"]["datadog"]["otlp"]["protocol"]
     if facts.server and str(protocol).lower() not in ("http", "grpc"):
@@ -301,7 +329,8 @@ def datadog_otlp_unknown_protocol(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("global.metrics.datadog.otlp.protocol",), expected="http or grpc")
 
 
-def datadog_image_without_tag(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def datadog_image_without_tag(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Datadog shows the image's tag as the version."""
     if facts.server and values["global"]["metrics"]["datadog"]["enabled"] and ":" not in str(values["global"]["image"]):
         message = "the image has no tag, which Datadog shows as the version"
@@ -311,7 +340,8 @@ def datadog_image_without_tag(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("global.image", "global.metrics.datadog.enabled"), hint)
 
 
-def injector_replicas_none(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def injector_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Without an injector, Kubernetes refuses new pods that need a sidecar, and the injector's disruption budget is
     negative.
 
@@ -324,7 +354,8 @@ def injector_replicas_none(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding("the injector is on, but has no replicas", (path,), hint, doubtful=is_stopped)
 
 
-def injector_budget_blocks(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def injector_budget_blocks(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With two replicas, the disruption budget does not let any pod stop, so nodes cannot be drained."""
     inject = values["connectInject"]
     budget = inject["disruptionBudget"]
@@ -336,7 +367,8 @@ def injector_budget_blocks(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, ("connectInject.replicas", "connectInject.disruptionBudget.maxUnavailable"), hint)
 
 
-def ui_ingress_with_moved_port(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def ui_ingress_with_moved_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The Ingress always uses ports 80 and 443 of the UI's Service."""
     port, schemes = values["ui"]["service"]["port"], (("http", 80, facts.plain_http), ("https", 443, facts.tls))
     moved = next(
@@ -348,7 +380,8 @@ def ui_ingress_with_moved_port(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding(message, (f"ui.service.port.{moved}", "ui.ingress.enabled"), remove("ui.service.port"))
 
 
-def ui_ingress_without_hosts(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def ui_ingress_without_hosts(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An Ingress without hosts has no rules, and Kubernetes refuses it."""
     ui = values["ui"]
     has_ingress = facts.server and facts.ui and ui["service"]["enabled"] and ui["ingress"]["enabled"]
@@ -360,14 +393,16 @@ def ui_ingress_without_hosts(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def injection_without_client_grpc(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def injection_without_client_grpc(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Sidecars communicate with client agents over gRPC."""
     if facts.connect_inject and facts.client and not values["client"]["grpc"]:
         message = "injection is on, but the client agents' gRPC port is off"
         yield RuleFinding(message, ("connectInject.enabled", "client.grpc"), set_to("client.grpc", True))
 
 
-def mesh_gateway_address_of_node_unreachable(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def mesh_gateway_address_of_node_unreachable(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The gateway advertises the address of its node, but no port of the node leads to the gateway."""
     gateway = values["meshGateway"]
     wan, service = gateway["wanAddress"], gateway["service"]
@@ -380,7 +415,8 @@ def mesh_gateway_address_of_node_unreachable(values: Values, facts: Facts) -> Ha
         )
 
 
-def mesh_gateway_advertises_closed_port(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def mesh_gateway_advertises_closed_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With the source NodeIP or NodeName, other clusters dial the node at `wanAddress.port`, which is 443 by default.
 
     This is only a warning, because NAT or a load balancer on the nodes can forward that port.
@@ -409,7 +445,8 @@ def mesh_gateway_advertises_closed_port(values: Values, facts: Facts) -> Unwise:
     yield RuleFinding(message, (path, "meshGateway.wanAddress.source"), hint)
 
 
-def mesh_gateway_inside_only(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def mesh_gateway_inside_only(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Other datacenters and peers cannot reach an address that only exists in this cluster."""
     gateway, global_values = values["meshGateway"], values["global"]
     has_remote_clusters = global_values["federation"]["enabled"] or global_values["peering"]["enabled"]
@@ -421,7 +458,8 @@ def mesh_gateway_inside_only(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (type_path, source_path), hint)
 
 
-def api_gateway_instances_out_of_order(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def api_gateway_instances_out_of_order(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The number of pods starts at the default and stays between the minimum and the maximum."""
     path = "connectInject.apiGateway.managedGatewayClass.deployment"
     keys = [f"{path}.{key}" for key in ("minInstances", "defaultInstances", "maxInstances")]
@@ -444,7 +482,8 @@ _CNI_ON_OPENSHIFT = (
 )
 
 
-def redirection_on_openshift_without_cni(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def redirection_on_openshift_without_cni(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """On OpenShift, pods cannot have the privileged init container that redirects their traffic."""
     proxy_path = "connectInject.transparentProxy.defaultEnabled"
     if facts.connect_inject and facts.openshift and not facts.cni and at(values, proxy_path):
@@ -453,7 +492,8 @@ def redirection_on_openshift_without_cni(values: Values, facts: Facts) -> Unwise
         yield RuleFinding(message, paths, _CNI_ON_OPENSHIFT)
 
 
-def consul_gateway_api_without_definitions(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def consul_gateway_api_without_definitions(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector starts controllers for the Gateway API in Consul's own API group, and stops if the cluster does
     not have its custom resources.
 
@@ -476,7 +516,8 @@ def consul_gateway_api_without_definitions(values: Values, facts: Facts) -> Harm
         )
 
 
-def tcp_route_without_definition(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def tcp_route_without_definition(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector watches TCPRoute resources, and stops if the cluster does not have that kind.
 
     Most installations of the Gateway API do not include it: before release 1.6 it is only in the experimental
@@ -509,7 +550,8 @@ _SIDECAR_PORTS = {
 }
 
 
-def sidecar_listeners_on_one_port(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def sidecar_listeners_on_one_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A sidecar cannot use a port twice: consul-dataplane stops, or Envoy refuses its configuration."""
     inject = values["connectInject"]
     metrics, lifecycle = inject["metrics"], inject["sidecarProxy"]["lifecycle"]

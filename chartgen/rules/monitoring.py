@@ -1,8 +1,10 @@
 """Rules about PodMonitors."""
 
+from collections.abc import Iterator
+
 from chartgen.findings.hints import choose, set_to, together, turn_on
 from chartgen.rules.helpers import Values
-from chartgen.rules.rule import RuleFinding, Unwise
+from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
 
 _MONITORS = "global.metrics.podMonitors"
@@ -15,7 +17,8 @@ def _has_agent_monitors(values: Values, facts: Facts) -> bool:
     )
 
 
-def pod_monitors_without_metrics(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def pod_monitors_without_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A PodMonitor exists only for a component that has metrics. Metrics are off by default, and those of servers and
     client agents have their own switch.
     """
@@ -27,7 +30,8 @@ def pod_monitors_without_metrics(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (f"{_MONITORS}.enabled", *disabled), turn_on(*disabled))
 
 
-def pod_monitors_without_token(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def pod_monitors_without_token(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With ACLs, servers and client agents give their metrics only to clients with a token."""
     if (
         _has_agent_monitors(values, facts)
@@ -43,7 +47,8 @@ def pod_monitors_without_token(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def pod_monitors_without_ca(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def pod_monitors_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Prometheus verifies the servers' certificates. If their CA is in Vault, there is no Secret that it can read."""
     ca_secret = values["global"]["metrics"]["podMonitors"]["caSecret"]["secretName"]
     if _has_agent_monitors(values, facts) and facts.server and facts.tls and facts.vault and not ca_secret:
@@ -54,7 +59,8 @@ def pod_monitors_without_ca(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def client_metrics_behind_tls(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def client_metrics_behind_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The annotations of client agents lead Prometheus to port 8500, as in the official chart. With TLS, that port is closed."""
     if (
         not facts.client

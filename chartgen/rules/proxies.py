@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from chartgen.findings import Hint, Path
 from chartgen.findings.hints import choose
 from chartgen.rules.helpers import Values
-from chartgen.rules.rule import RuleFinding, Unwise
+from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
@@ -22,7 +22,8 @@ class _Variable(NamedTuple):
     text: str | None
 
 
-def proxy_without_exceptions(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def proxy_without_exceptions(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Programs send calls inside the cluster to the proxy too, except to what `NO_PROXY` names.
 
     Consul's components call the servers and Kubernetes by IP address, so `NO_PROXY` needs the networks of pods and services, not

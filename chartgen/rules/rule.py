@@ -1,8 +1,8 @@
 """The types that define a rule, and helpers for findings that several rules share."""
 
 from collections.abc import Callable, Iterator, Mapping
-from types import FunctionType, ModuleType
-from typing import Annotated, Any, NamedTuple, TypeAlias
+from types import ModuleType
+from typing import Literal, NamedTuple
 
 from chartgen.findings import Hint, Path
 from chartgen.findings.hints import choose, set_to, together
@@ -28,21 +28,28 @@ class RuleFinding(NamedTuple):
 
 
 Rule = Callable[[Values, Facts], Iterator[RuleFinding]]
-# A rule's return annotation sets its severity (see `Weight`). Functions with any other annotation are not rules.
-Refused: TypeAlias = Annotated[Iterator[RuleFinding], "refused"]
-Harmful: TypeAlias = Annotated[Iterator[RuleFinding], "harmful"]
-Unwise: TypeAlias = Annotated[Iterator[RuleFinding], "unwise"]
-_SEVERITIES: Mapping[Any, Weight] = {Refused: "refused", Harmful: "harmful", Unwise: "unwise"}
+# invalid: the official chart rejects the values too. Always an error.
+# broken: the official chart accepts the values, but the release will not work. An error; a warning in lenient mode.
+# warning: the release will work, but probably not as intended.
+RuleSeverity = Literal["invalid", "broken", "warning"]
+_WEIGHTS: Mapping[RuleSeverity, Weight] = {"invalid": "refused", "broken": "harmful", "warning": "unwise"}
+_REGISTRY: dict[str, dict[str, tuple[Weight, Rule]]] = {}
 
 
-def rules_in(module: ModuleType) -> dict[str, tuple[Weight, Rule]]:
-    """Return the (severity, rule) pairs of a module, by finding code: the function name with hyphens."""
-    rules: dict[str, tuple[Weight, Rule]] = {}
-    for name, value in vars(module).items():
-        annotation = value.__annotations__.get("return") if isinstance(value, FunctionType) else None
-        if annotation in _SEVERITIES:
-            rules[name.replace("_", "-")] = _SEVERITIES[annotation], value
-    return rules
+def rule(severity: RuleSeverity) -> Callable[[Rule], Rule]:
+    """Register a function as a rule. Its name, with hyphens, is the finding code; its docstring documents the code."""
+
+    def register(function: Rule) -> Rule:
+        code = function.__name__.replace("_", "-")
+        _REGISTRY.setdefault(function.__module__, {})[code] = _WEIGHTS[severity], function
+        return function
+
+    return register
+
+
+def rules_in(module: ModuleType) -> Mapping[str, tuple[Weight, Rule]]:
+    """Return the (weight, rule) pairs that a module registers, by finding code, in the order of definition."""
+    return _REGISTRY[module.__name__]
 
 
 def needs(path: str, missing: str, message: str, *prerequisites: Hint) -> RuleFinding:

@@ -5,13 +5,14 @@ from collections.abc import Iterator
 from chartgen.findings import Hint
 from chartgen.findings.hints import choose, remove, set_to, together
 from chartgen.rules.helpers import Values, at, names_option
-from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise, half_given, needed_by_tls, needs
+from chartgen.rules.rule import RuleFinding, half_given, needed_by_tls, needs, rule
 from chartgen.schema.facts import Facts
 
 _VAULT = "global.secretsBackend.vault"
 
 
-def replication_token_without_acls(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def replication_token_without_acls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Replication tokens only exist if ACLs are on."""
     if (
         (facts.server or facts.external_servers)
@@ -22,19 +23,22 @@ def replication_token_without_acls(values: Values, facts: Facts) -> Refused:
         yield needs("global.acls.createReplicationToken", "global.acls.manageSystemACLs", message)
 
 
-def bootstrap_token_half_given(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def bootstrap_token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A reference to a Secret needs the name of the Secret and the key in it."""
     if facts.server or (facts.external_servers and facts.acls):
         yield from half_given(values, "global.acls.bootstrapToken", "the bootstrap token")
 
 
-def replication_token_half_given(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def replication_token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A reference to a Secret needs the name of the Secret and the key in it."""
     if facts.acl_init:
         yield from half_given(values, "global.acls.replicationToken", "the replication token")
 
 
-def replication_token_made_and_given(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def replication_token_made_and_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A datacenter either creates the replication token or gets it from the primary.
 
     With Vault both are set: the token is created with the identifier that is in Vault.
@@ -50,7 +54,8 @@ def replication_token_made_and_given(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def vault_acls_without_token_source(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def vault_acls_without_token_source(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With Vault, the ACL job does not store tokens in Secrets of Kubernetes. It needs a path in Vault."""
     acls = values["global"]["acls"]
     lacks_bootstrap_token = facts.acl_init and facts.vault and not acls["bootstrapToken"]["secretName"]
@@ -70,31 +75,36 @@ def _check_vault_role(values: Values, role: str, subject: str) -> Iterator[RuleF
         yield RuleFinding(message, (f"{_VAULT}.enabled", f"{_VAULT}.{role}"), hint)
 
 
-def vault_acls_without_job_role(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def vault_acls_without_job_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The ACL job reads and writes tokens in Vault, and needs a role for that."""
     if facts.acl_init and facts.vault:
         yield from _check_vault_role(values, "manageSystemACLsRole", "the pods of the ACL job")
 
 
-def vault_without_server_role(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def vault_without_server_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Servers read their secrets from Vault, and need a role for that."""
     if facts.server and facts.vault:
         yield from _check_vault_role(values, "consulServerRole", "the servers")
 
 
-def vault_without_client_role(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def vault_without_client_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Client agents read their secrets from Vault, and need a role for that."""
     if facts.client and facts.vault:
         yield from _check_vault_role(values, "consulClientRole", "the client agents")
 
 
-def vault_tls_clients_without_ca_role(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def vault_tls_clients_without_ca_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Pods that only need the CA certificate read it from Vault with this role."""
     if facts.client and facts.vault and facts.tls:
         yield from _check_vault_role(values, "consulCARole", "the pods that read the CA")
 
 
-def vault_tls_without_ca_role(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def vault_tls_without_ca_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector, gateways and catalog sync read the CA from Vault with this role."""
     has_ca_readers = (
         facts.connect_inject
@@ -107,14 +117,16 @@ def vault_tls_without_ca_role(values: Values, facts: Facts) -> Harmful:
         yield from _check_vault_role(values, "consulCARole", "the pods that read the CA")
 
 
-def vault_ca_half_given(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def vault_ca_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Agents ignore one without the other. They then trust the certificate of Vault only if a public CA signed it."""
     ca = values["global"]["secretsBackend"]["vault"]["ca"]
     if facts.vault and (ca["secretName"] or ca["secretKey"]):
         yield from half_given(values, f"{_VAULT}.ca", "the certificate of Vault's CA")
 
 
-def vault_tls_without_ca_path(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def vault_tls_without_ca_path(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With Vault, the CA is not generated. It is read from a path in Vault."""
     if (
         (facts.server or facts.client)
@@ -127,7 +139,8 @@ def vault_tls_without_ca_path(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, (f"{_VAULT}.enabled", "global.tls.caCert.secretName"), hint)
 
 
-def vault_tls_without_server_cert(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def vault_tls_without_server_cert(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With Vault, no job creates certificates. The servers' certificate has to come from a path in Vault.
 
     Alternatives are annotations with which Vault's agent writes `servercert`, or `cert_file` in server.extraConfig.
@@ -148,7 +161,8 @@ def vault_tls_without_server_cert(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding(message, (f"{_VAULT}.enabled", "server.serverCert.secretName"), hint)
 
 
-def vault_tls_clients_without_auto_encrypt(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def vault_tls_clients_without_auto_encrypt(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The CA's key stays in Vault, so client agents have to get their certificates from the servers."""
     if facts.client and facts.vault and facts.tls and not values["global"]["tls"]["enableAutoEncrypt"]:
         auto_encrypt_path = "global.tls.enableAutoEncrypt"
@@ -156,7 +170,8 @@ def vault_tls_clients_without_auto_encrypt(values: Values, facts: Facts) -> Refu
         yield RuleFinding(message, (f"{_VAULT}.enabled", auto_encrypt_path), set_to(auto_encrypt_path, True))
 
 
-def vault_webhook_certs_partly_given(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def vault_webhook_certs_partly_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector reads its webhook certificate from Vault only if all three settings are there."""
     keys = ("connectInjectRole", "connectInject.tlsCert.secretName", "connectInject.caCert.secretName")
     paths = [f"{_VAULT}.{key}" for key in keys]
@@ -170,7 +185,8 @@ def vault_webhook_certs_partly_given(values: Values, facts: Facts) -> Refused:
         )
 
 
-def vault_connect_ca_half_given(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def vault_connect_ca_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Vault is the authority of the mesh only if its address and both paths are set. Otherwise Consul's own one is."""
     section = f"{_VAULT}.connectCA"
     paths = [f"{section}.{key}" for key in ("address", "rootPKIPath", "intermediatePKIPath")]
@@ -181,7 +197,8 @@ def vault_connect_ca_half_given(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, tuple(path for path in paths if at(values, path)), together(*missing))
 
 
-def token_half_given(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Without the name of the Secret or the key in it, a component does not get the token, and nobody says so."""
     for section, is_enabled in (
         ("connectInject.aclInjectToken", facts.connect_inject),
@@ -193,7 +210,8 @@ def token_half_given(values: Values, facts: Facts) -> Unwise:
             yield from half_given(values, section, "an ACL token")
 
 
-def gossip_key_generated_and_supplied(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def gossip_key_generated_and_supplied(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A cluster has one gossip key. With two sources, agents could get different keys."""
     gossip = values["global"]["gossipEncryption"]
     if gossip["autoGenerate"] and (gossip["secretName"] or gossip["secretKey"]):
@@ -206,19 +224,22 @@ def gossip_key_generated_and_supplied(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("global.gossipEncryption.autoGenerate", secret_paths[0]), hint)
 
 
-def gossip_secret_half_given(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def gossip_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A reference to a Secret needs the name of the Secret and the key in it."""
     if facts.server:
         yield from half_given(values, "global.gossipEncryption", "the gossip key")
 
 
-def client_gossip_secret_half_given(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def client_gossip_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With an incomplete reference, client agents start without encryption."""
     if facts.client and not facts.server:
         yield from half_given(values, "global.gossipEncryption", "the gossip key")
 
 
-def gossip_generated_under_vault(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def gossip_generated_under_vault(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The generated key is stored in a Secret of Kubernetes, but with Vault the agents read it from there."""
     if facts.vault and values["global"]["gossipEncryption"]["autoGenerate"]:
         use_vault_key = (
@@ -231,7 +252,8 @@ def gossip_generated_under_vault(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding(message, ("global.gossipEncryption.autoGenerate", f"{_VAULT}.enabled"), hint)
 
 
-def ca_cert_without_ca_key(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def ca_cert_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Without the CA's key, the TLS job signs the servers' certificate with a new CA, which nobody trusts.
 
     The Secret that the job itself creates, `<global.name>-ca-cert`, is allowed: it contains that new CA.
@@ -249,7 +271,8 @@ def ca_cert_without_ca_key(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def tls_off_with_https_ui(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def tls_off_with_https_ui(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The UI only has an https port if TLS is on."""
     port = values["ui"]["service"]["nodePort"]["https"]
     if facts.ui and not facts.tls and values["ui"]["service"]["enabled"] and port:
@@ -261,7 +284,8 @@ def tls_off_with_https_ui(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def tls_not_verified(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def tls_not_verified(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Connections are encrypted, but any certificate is accepted.
 
     This is only meant for the time in which you introduce TLS.
@@ -271,7 +295,8 @@ def tls_not_verified(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding("TLS is on, but certificates are not verified", ("global.tls.verify",), hint)
 
 
-def acls_without_tls(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def acls_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Each request contains a token. Without TLS, anyone who can read the traffic can use it."""
     if facts.acls and not facts.tls:
         message = "ACLs are on, but TLS is off, so tokens are sent without encryption"

@@ -2,13 +2,14 @@
 
 import json
 import re
+from collections.abc import Iterator
 from ipaddress import ip_address
 
 from chartgen import schema
 from chartgen.findings import Hint
 from chartgen.findings.hints import Edit, choose, remove, set_to, together
 from chartgen.rules.helpers import Values, at, loads_files, names_option, whole_number
-from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise, half_given, needs
+from chartgen.rules.rule import RuleFinding, half_given, needs, rule
 from chartgen.schema.facts import Facts
 
 _HOSTS_HINT = choose("externalServers.hosts", ["consul.example.com"])
@@ -22,7 +23,8 @@ _NO_ADDRESS = RuleFinding(
 )
 
 
-def both_own_and_external_servers(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def both_own_and_external_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """All components use the same servers: either those of the release or external ones."""
     if facts.server and facts.external_servers:
         server_path, external_path = "server.enabled", "externalServers.enabled"
@@ -32,7 +34,8 @@ def both_own_and_external_servers(values: Values, facts: Facts) -> Refused:
         )
 
 
-def bootstrap_expect_below_replicas(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def bootstrap_expect_below_replicas(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Servers that elect a leader before all have joined can form two clusters."""
     expect, replicas = values["server"]["bootstrapExpect"], values["server"]["replicas"]
     if facts.server and expect and whole_number(expect) < whole_number(replicas):
@@ -41,7 +44,8 @@ def bootstrap_expect_below_replicas(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("server.bootstrapExpect", "server.replicas"), hint)
 
 
-def bootstrap_expect_above_replicas(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def bootstrap_expect_above_replicas(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The servers wait for more members than there are, and never elect a leader.
 
     If other servers join from outside this release, list them in `retry_join` of server.extraConfig.
@@ -61,7 +65,8 @@ def bootstrap_expect_above_replicas(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def server_replicas_none(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def server_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Without servers, all other components fail.
 
     If you have stopped the cluster on purpose, keep server.bootstrapExpect at the usual number: then this is only a
@@ -76,7 +81,8 @@ def server_replicas_none(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding("servers are on, but there are 0 of them", (path,), hint, doubtful=bootstrap_expect > 0)
 
 
-def server_replicas_even(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def server_replicas_even(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An even number of servers tolerates no more failures than one server less."""
     replicas = whole_number(values["server"]["replicas"])
     if facts.server and replicas > 0 and replicas % 2 == 0:
@@ -89,7 +95,8 @@ def server_replicas_even(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(f"{replicas} servers tolerate as many failures as {replicas - 1}", ("server.replicas",), hint)
 
 
-def no_servers_anywhere(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def no_servers_anywhere(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The components wait forever if there are no servers in the release and no external ones.
 
     The injector, catalog sync and gateways do not use the servers that client agents join. For servers of another
@@ -109,7 +116,8 @@ def no_servers_anywhere(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def server_cert_without_ca(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def server_cert_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With a server certificate of your own, no job creates a CA, and clients cannot verify the certificate."""
     # vault-tls-without-ca-path covers Vault
     has_certificate = facts.server and values["server"]["serverCert"]["secretName"] and not (facts.vault and facts.tls)
@@ -119,7 +127,8 @@ def server_cert_without_ca(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("server.serverCert.secretName", "global.tls.caCert.secretName"), hint)
 
 
-def request_limit_unknown_mode(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def request_limit_unknown_mode(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The agent does not start with an unknown mode."""
     mode = values["server"]["limits"]["requestLimits"]["mode"]
     if facts.server and mode not in ("disabled", "permissive", "enforce"):
@@ -127,26 +136,30 @@ def request_limit_unknown_mode(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("server.limits.requestLimits.mode",), expected="disabled, permissive or enforce")
 
 
-def audit_log_without_acls(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def audit_log_without_acls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Each audit entry contains the token that was used. Without ACLs there are no tokens."""
     if facts.server and values["server"]["auditLogs"]["enabled"] and not facts.acls:
         message = "audit logs are on, but ACLs are off"
         yield needs("server.auditLogs.enabled", "global.acls.manageSystemACLs", message)
 
 
-def snapshot_config_half_given(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def snapshot_config_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A reference to a Secret needs the name of the Secret and the key in it."""
     if facts.server and values["server"]["snapshotAgent"]["enabled"]:
         yield from half_given(values, "server.snapshotAgent.configSecret", "the snapshot agent's configuration")
 
 
-def license_secret_half_given(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def license_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A reference to a Secret needs the name of the Secret and the key in it."""
     if facts.server or facts.client:
         yield from half_given(values, "global.enterpriseLicense", "the licence")
 
 
-def license_not_autoloaded(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def license_not_autoloaded(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Since version 1.10, Consul only reads its licence when it starts.
 
     The job that applies the licence later is for older versions.
@@ -157,7 +170,8 @@ def license_not_autoloaded(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (_AUTOLOAD, "global.image"), hint)
 
 
-def license_job_under_vault(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def license_job_under_vault(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With Vault, the job that applies the licence reads a file that does not exist in its pod."""
     if facts.server and facts.vault and facts.has_license and not facts.license_autoload:
         message = "the job that applies the licence cannot read it from Vault, and fails after 20 minutes"
@@ -165,7 +179,8 @@ def license_job_under_vault(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding(message, (_AUTOLOAD, "global.secretsBackend.vault.enabled"), hint)
 
 
-def expose_serf_port_moved(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def expose_serf_port_moved(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The Service that exposes the servers always uses the standard gossip port.
 
     Only client agents use gossip. If there are only sidecars, gateways and the injector, this is a warning.
@@ -179,7 +194,8 @@ def expose_serf_port_moved(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def external_servers_without_hosts(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def external_servers_without_hosts(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The components need the address of the external servers."""
     if not facts.external_servers or values["externalServers"]["hosts"]:
         return
@@ -188,7 +204,8 @@ def external_servers_without_hosts(values: Values, facts: Facts) -> Refused:
         yield _NO_ADDRESS
 
 
-def external_hosts_empty_elsewhere(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def external_hosts_empty_elsewhere(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The ACL job, catalog sync and the DNS proxy need the address of the external servers."""
     without_hosts = facts.external_servers and not values["externalServers"]["hosts"]
     if (
@@ -200,7 +217,8 @@ def external_hosts_empty_elsewhere(values: Values, facts: Facts) -> Harmful:
         yield _NO_ADDRESS
 
 
-def external_https_port_without_tls(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def external_https_port_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Without TLS, the components speak plain HTTP to this port. On servers, 8501 is for HTTPS."""
     if facts.external_servers and not facts.tls and values["externalServers"]["httpsPort"] == 8501:
         message = "TLS is off, but port 8501 of servers is for HTTPS"
@@ -208,7 +226,8 @@ def external_https_port_without_tls(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, ("externalServers.httpsPort", "global.tls.enabled", "externalServers.enabled"), hint)
 
 
-def external_servers_tls_without_ca(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def external_servers_tls_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """No job creates a CA for external servers, so pods would wait for a Secret that does not exist."""
     if facts.external_servers and facts.ca_mounted and not values["global"]["tls"]["caCert"]["secretName"]:
         yield RuleFinding(
@@ -218,7 +237,8 @@ def external_servers_tls_without_ca(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def external_hosts_only_first(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def external_hosts_only_first(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """As in the official chart, components only get the first entry of externalServers.hosts. New pods cannot start while
     that server is down."""
     hosts = values["externalServers"]["hosts"] if facts.external_servers else None
@@ -233,7 +253,8 @@ def external_hosts_only_first(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (("externalServers", "hosts", 1),), hint)
 
 
-def external_tls_without_server_name(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def external_tls_without_server_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Components verify the servers' certificate against externalServers.tlsServerName, or else against the host. An `exec=`
     command is no host name, so every TLS handshake fails.
 
@@ -260,7 +281,8 @@ def _is_ip_address(host: object) -> bool:
     return True
 
 
-def outside_agents_without_ca(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def outside_agents_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An agent does not use the system's CA certificates.
 
     It needs a file with the CA of the servers, also to request a certificate.
@@ -276,7 +298,8 @@ def outside_agents_without_ca(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def outside_agents_without_ca_key(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Each agent signs its own certificate with the CA's key.
 
     If the servers are external, or have a certificate of yours, no job creates this key.
@@ -301,7 +324,8 @@ def outside_agents_without_ca_key(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def skip_watch_without_external_servers(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def skip_watch_without_external_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """This setting is for external servers behind a load balancer. Addresses of servers in the cluster change."""
     path = "externalServers.skipServerWatch"
     if facts.connect_inject and at(values, path) and not facts.external_servers:
@@ -309,7 +333,8 @@ def skip_watch_without_external_servers(values: Values, facts: Facts) -> Refused
         yield RuleFinding(message, (path, "externalServers.enabled"), remove(path))
 
 
-def unknown_image_pull_policy(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def unknown_image_pull_policy(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Kubernetes has three pull policies. If the setting is empty, Kubernetes chooses one."""
     policy, global_values = values["global"]["imagePullPolicy"], values["global"]
     if policy in ("", "IfNotPresent", "Always", "Never"):
@@ -340,7 +365,8 @@ def unknown_image_pull_policy(values: Values, facts: Facts) -> Refused:
         yield RuleFinding(message, ("global.imagePullPolicy",), expected="IfNotPresent, Always, Never, or empty")
 
 
-def enabled_given_as_text(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def enabled_given_as_text(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Text that is not empty counts as true, so "false" in quotes turns a component on."""
     for path in (*schema.referring("switch"), "global.enabled"):
         value = at(values, path)
@@ -350,14 +376,16 @@ def enabled_given_as_text(values: Values, facts: Facts) -> Harmful:
             yield RuleFinding(f"{path} is text, and all text counts as true", (path,), hint, "true or false")
 
 
-def client_join_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def client_join_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Only client agents use `client.join`."""
     if values["client"]["join"] and not facts.client:
         hint = set_to("client.enabled", True) | remove("client.join")
         yield RuleFinding("client.join is set, but client agents are off", ("client.join", "client.enabled"), hint)
 
 
-def client_agents_without_servers(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def client_agents_without_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Client agents need servers to join: those of the release, external ones, or the addresses in client.join.
 
     `retry_join` in client.extraConfig works too. If client.extraVolumes loads a configuration file, which may
@@ -372,7 +400,8 @@ def client_agents_without_servers(values: Values, facts: Facts) -> Harmful:
         yield RuleFinding(message, ("client.enabled", "client.join"), hint, doubtful=loads_files(values, "client"))
 
 
-def agents_without_login(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def agents_without_login(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With ACLs, client agents log in to the servers before they join them, and do not use `client.join` for that.
 
     If the servers are those of another release with the same `global.name` in the same namespace, their Service has the name
@@ -395,7 +424,8 @@ def agents_without_login(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def agents_with_own_gossip_key(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def agents_with_own_gossip_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """All members of a cluster need the same key. The job generates one for this release, and its servers are elsewhere."""
     path = "global.gossipEncryption.autoGenerate"
     # gossip-generated-under-vault covers Vault
@@ -412,7 +442,8 @@ def agents_with_own_gossip_key(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (path, "client.enabled"), hint)
 
 
-def stagger_of_start_reversed(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def stagger_of_start_reversed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Client agents wait for a time between the minimum and the maximum before they start."""
     stagger = values["client"]["aclInit"]["startupStagger"]
     is_enabled = facts.client and stagger["enabled"]
@@ -426,7 +457,8 @@ def stagger_of_start_reversed(values: Values, facts: Facts) -> Harmful:
         )
 
 
-def external_host_with_port(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def external_host_with_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Sidecars, gateways and controllers resolve each entry as a host name.
 
     There are separate settings for the ports.

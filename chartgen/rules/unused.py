@@ -1,10 +1,12 @@
 """Rules about values that have no effect."""
 
+from collections.abc import Iterator
+
 from chartgen import schema
 from chartgen.findings import Path
 from chartgen.findings.hints import choose, remove, set_to, turn_on
 from chartgen.rules.helpers import Values, at, gateways
-from chartgen.rules.rule import RuleFinding, Unwise, needs
+from chartgen.rules.rule import RuleFinding, needs, rule
 from chartgen.schema.facts import Facts
 
 
@@ -34,7 +36,8 @@ _ENABLED_BY = {
 }
 
 
-def settings_of_another_switch(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def settings_of_another_switch(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """These settings belong to something that a switch elsewhere in the values turns on."""
     for path, enabled_path in _ENABLED_BY.items():
         if _filter_customized(values, path) and not at(values, enabled_path) and (facts.cni or "cni" not in path):
@@ -42,7 +45,8 @@ def settings_of_another_switch(values: Values, facts: Facts) -> Unwise:
             yield RuleFinding(message, (path, enabled_path), set_to(enabled_path, True) | remove(path))
 
 
-def pod_security_context_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def pod_security_context_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Despite its name, the setting is only for the job that saves the manifests of gateways."""
     path = "global.podSecurityContext.enabled"
     if at(values, path) and not values["global"]["generateManifests"]:
@@ -51,7 +55,8 @@ def pod_security_context_unused(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (path, "global.generateManifests"), hint)
 
 
-def vault_settings_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def vault_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Settings for Vault have no effect unless Vault is on."""
     vault = "global.secretsBackend.vault"
     customized = _filter_customized(values, *(path for path in schema.below(vault) if path != f"{vault}.enabled"))
@@ -61,7 +66,8 @@ def vault_settings_unused(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def external_hosts_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def external_hosts_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The addresses have no effect unless external servers are on."""
     if values["externalServers"]["hosts"] and not facts.external_servers:
         yield RuleFinding(
@@ -74,7 +80,8 @@ def external_hosts_unused(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def tls_settings_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def tls_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Certificates are set, but connections are not encrypted."""
     customized = _filter_customized(
         values, "global.tls.caCert.secretName", "global.tls.caKey.secretName", "server.serverCert.secretName",
@@ -84,7 +91,8 @@ def tls_settings_unused(values: Values, facts: Facts) -> Unwise:
         yield _report_unused("global.tls.enabled", customized, "there are settings for TLS, but TLS is off")
 
 
-def acl_tokens_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def acl_tokens_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Tokens are set, but everyone has access, because ACLs are off."""
     names = ("bootstrapToken", "replicationToken", "partitionToken")
     customized = _filter_customized(values, *(f"global.acls.{name}.secretName" for name in names))
@@ -92,7 +100,8 @@ def acl_tokens_unused(values: Values, facts: Facts) -> Unwise:
         yield _report_unused("global.acls.manageSystemACLs", customized, "ACL tokens are set, but ACLs are off")
 
 
-def federation_settings_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def federation_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The settings have no effect unless federation is on."""
     customized = _filter_customized(values, "global.federation.primaryDatacenter", "global.federation.primaryGateways")
     if customized and not values["global"]["federation"]["enabled"]:
@@ -100,7 +109,8 @@ def federation_settings_unused(values: Values, facts: Facts) -> Unwise:
         yield _report_unused("global.federation.enabled", customized, message, "TLS and a mesh gateway")
 
 
-def namespace_settings_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def namespace_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Without Consul namespaces, all services register in the default one."""
     customized: list[str | Path] = []
     for section in filter(facts.on, ("connectInject", "syncCatalog")):
@@ -116,7 +126,8 @@ def namespace_settings_unused(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding("a Consul namespace is set, but namespaces are off", (*customized, enabled_path), hint)
 
 
-def partition_name_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def partition_name_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Without admin partitions, the cluster is in the default one."""
     customized = _filter_customized(values, "global.adminPartitions.name")
     if customized and not facts.partitions:
@@ -126,7 +137,8 @@ def partition_name_unused(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding("an admin partition is set, but admin partitions are off", (*customized, enabled_path), hint)
 
 
-def destination_namespace_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def destination_namespace_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """While namespaces are mirrored, each service is in the Consul namespace of its Kubernetes namespace."""
     for section in filter(facts.on, ("connectInject", "syncCatalog")):
         path, mirrored = (f"{section}.consulNamespaces.{key}" for key in ("consulDestinationNamespace", "mirroringK8S"))
@@ -135,7 +147,8 @@ def destination_namespace_unused(values: Values, facts: Facts) -> Unwise:
             yield RuleFinding(f"{path} has no effect, as namespaces are mirrored", (path, mirrored), hint)
 
 
-def no_namespace_allowed(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def no_namespace_allowed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An empty list allows no namespace, and `*` stands for all."""
     for section in filter(facts.on, ("connectInject", "syncCatalog")):
         path = f"{section}.k8sAllowNamespaces"
@@ -144,7 +157,8 @@ def no_namespace_allowed(values: Values, facts: Facts) -> Unwise:
             yield RuleFinding(f"{consequence}, as no namespace is allowed", (path,), set_to(path, ["*"]))
 
 
-def sync_in_no_direction(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def sync_in_no_direction(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Catalog sync runs, but has nothing to do."""
     sync = values["syncCatalog"]
     if facts.sync_catalog and not sync["toConsul"] and not sync["toK8S"]:
@@ -157,7 +171,8 @@ def sync_in_no_direction(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def namespace_allowed_and_denied(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def namespace_allowed_and_denied(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A denied namespace is always ignored, even if it is also allowed."""
     for section in filter(facts.on, ("connectInject", "syncCatalog")):
         allowed = {name for name in values[section]["k8sAllowNamespaces"] or [] if isinstance(name, str)}
@@ -169,7 +184,8 @@ def namespace_allowed_and_denied(values: Values, facts: Facts) -> Unwise:
                 yield RuleFinding(f"{subject} denied", (path, f"{section}.k8sAllowNamespaces"), hint)
 
 
-def request_limits_without_rates(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def request_limits_without_rates(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A rate of -1 means no limit."""
     limits = values["server"]["limits"]["requestLimits"]
     is_enabled = facts.server and limits["mode"] in ("permissive", "enforce")
@@ -179,7 +195,8 @@ def request_limits_without_rates(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding("request limits are on, but no rate is set", (mode, read), hint)
 
 
-def request_rates_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def request_rates_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The servers only count requests if a mode is set."""
     section = "server.limits.requestLimits"
     customized = _filter_customized(values, f"{section}.readRate", f"{section}.writeRate")
@@ -191,7 +208,8 @@ def request_rates_unused(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def update_partition_holds_all(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def update_partition_holds_all(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Servers with a number below updatePartition keep their old version. Here that is all of them."""
     partition, replicas = values["server"]["updatePartition"], values["server"]["replicas"]
     if (
@@ -206,14 +224,16 @@ def update_partition_holds_all(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, ("server.updatePartition", "server.replicas"), hint)
 
 
-def dns_redirection_without_dns(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def dns_redirection_without_dns(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Sidecars can only redirect DNS requests if Consul's DNS Service is on."""
     if facts.connect_inject and values["dns"]["enableRedirection"] is True and not facts.dns:
         message = "DNS redirection is on, but Consul's DNS Service is off"
         yield needs("dns.enableRedirection", "dns.enabled", message)
 
 
-def dns_service_without_pods(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def dns_service_without_pods(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Servers and client agents answer at Consul's DNS Service. With neither of them, requests get no answer."""
     explicit_path = next(
         (path for path in ("dns.clusterIP", "dns.enabled") if at(values, path) not in (None, False, "-")), ""
@@ -224,7 +244,8 @@ def dns_service_without_pods(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (explicit_path,), hint)
 
 
-def dns_token_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def dns_token_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With managed ACLs, the DNS proxy logs in, and gets a token of its own."""
     path = "dns.proxy.aclToken"
     if facts.dns_proxy and facts.acls and at(values, f"{path}.secretName"):
@@ -232,7 +253,8 @@ def dns_token_unused(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (f"{path}.secretName", "global.acls.manageSystemACLs"), remove(path))
 
 
-def gateway_accounts_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def gateway_accounts_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector creates the ServiceAccount of each API gateway, without annotations from the values."""
     path = "connectInject.apiGateway.serviceAccount.annotations"
     if facts.connect_inject and at(values, path):
@@ -240,7 +262,8 @@ def gateway_accounts_unused(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (path,), remove(path).but(", and annotate the ServiceAccount of the Gateway"))
 
 
-def wan_address_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def wan_address_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The source decides which settings the address comes from."""
     source, section = values["meshGateway"]["wanAddress"]["source"], "meshGateway.wanAddress"
     if facts.mesh_gateway and source != "Static" and at(values, f"{section}.static"):
@@ -257,7 +280,8 @@ def wan_address_unused(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def stagger_without_time(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def stagger_without_time(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Client agents wait for a random time up to the maximum, which is 0 by default."""
     path = "client.aclInit.startupStagger"
     if facts.client and facts.acls and at(values, f"{path}.enabled") and not at(values, f"{path}.maxSeconds"):
@@ -266,7 +290,8 @@ def stagger_without_time(values: Values, facts: Facts) -> Unwise:
         yield RuleFinding(message, (f"{path}.enabled", f"{path}.maxSeconds"), hint)
 
 
-def telemetry_without_collector(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def telemetry_without_collector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Sidecars and gateways send their metrics to a Service that only exists with the telemetry collector."""
     if (
         facts.connect_inject
@@ -277,7 +302,8 @@ def telemetry_without_collector(values: Values, facts: Facts) -> Unwise:
         yield needs("global.metrics.enableTelemetryCollector", "telemetryCollector.enabled", message)
 
 
-def ui_ingress_without_service(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def ui_ingress_without_service(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An Ingress leads to a Service. Without the UI's Service, the chart has no Ingress either."""
     if (
         facts.server
@@ -289,7 +315,8 @@ def ui_ingress_without_service(values: Values, facts: Facts) -> Unwise:
         yield needs("ui.ingress.enabled", "ui.service.enabled", message)
 
 
-def parts_of_servers_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def parts_of_servers_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The chart only makes these for servers of its own."""
     for part in (
         "ui.ingress",
@@ -304,7 +331,8 @@ def parts_of_servers_unused(values: Values, facts: Facts) -> Unwise:
             yield RuleFinding(message, (path, "server.enabled"), set_to(path, False))
 
 
-def additional_names_unused(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def additional_names_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The names are for the certificate that the chart's job generates. A certificate of yours has its own."""
     customized = _filter_customized(values, "global.tls.serverAdditionalDNSSANs", "global.tls.serverAdditionalIPSANs")
     certificate_path = "server.serverCert.secretName"
@@ -315,7 +343,8 @@ def additional_names_unused(values: Values, facts: Facts) -> Unwise:
         )
 
 
-def prometheus_without_metrics(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def prometheus_without_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The bundled Prometheus only collects the metrics of Consul, which are off."""
     if values["prometheus"]["enabled"] and not values["global"]["metrics"]["enabled"]:
         yield needs("prometheus.enabled", "global.metrics.enabled", "Prometheus is on, but metrics are off")

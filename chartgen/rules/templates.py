@@ -1,4 +1,4 @@
-"""Rules about removed keys and about templates in values."""
+"""Rules about templates in values."""
 
 import re
 from collections.abc import Iterator
@@ -6,67 +6,32 @@ from collections.abc import Iterator
 from chartgen.findings import Path, dotted
 from chartgen.findings.hints import choose
 from chartgen.rules.helpers import Values, at
-from chartgen.rules.rule import Harmful, Refused, RuleFinding, Unwise
+from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema import templated
 from chartgen.schema.facts import Facts
 from chartgen.values.placeholders import only_names
 
 
-def _removed(values: Values, path: str) -> Iterator[RuleFinding]:
-    """Report a removed key that is set. The schema also rejects it, with the hint from `schema/_removed.yaml`."""
-    if at(values, path):
-        yield RuleFinding(f"{path} was removed", (path,))
-
-
-def removed_lowercase_image_key(values: Values, facts: Facts) -> Refused:
-    """The key ends with a capital S. With any other spelling, the default image would be used."""
-    return _removed(values, "global.imageK8s")
-
-
-def removed_api_gateway_stanza(values: Values, facts: Facts) -> Refused:
-    """There is no separate gateway controller any more. The injector runs API gateways."""
-    return _removed(values, "apiGateway")
-
-
-def removed_server_license_key(values: Values, facts: Facts) -> Refused:
-    """All agents need the licence, so it is a global setting."""
-    return _removed(values, "server.enterpriseLicense")
-
-
-def removed_bootstrap_acls_key(values: Values, facts: Facts) -> Refused:
-    """The old key has no effect, and ACLs would stay off."""
-    if facts.server or facts.external_servers:
-        yield from _removed(values, "global.bootstrapACLs")
-
-
-def removed_fsgroup_switch(values: Values, facts: Facts) -> Refused:
-    """The chart sets the group unless global.openshift.enabled is true."""
-    if facts.server:
-        yield from _removed(values, "server.disableFsGroupSecurityContext")
-
-
-def removed_lifecycle_sidecar(values: Values, facts: Facts) -> Refused:
-    """There is no lifecycle sidecar any more. Consul Dataplane does its work."""
-    if facts.ingress_gateways:
-        yield from _removed(values, "global.lifecycleSidecarContainer")
-
-
-def value_template_malformed(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def value_template_malformed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Helm expands templates in this setting, and the installation fails if it cannot."""
     return _check_templates(facts, "malformed", "Helm cannot expand the template in {path}: {message}")
 
 
-def value_template_of_another_language(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def value_template_of_another_language(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Helm expands templates in this setting. One for Vault, Consul or another program has to be escaped."""
     return _check_templates(facts, "other-language", "the template in {path} is not for Helm: {message}")
 
 
-def value_template_yields_no_yaml(values: Values, facts: Facts) -> Refused:
+@rule("invalid")
+def value_template_yields_no_yaml(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The result becomes part of a manifest, which Helm then cannot read."""
     return _check_templates(facts, "no-yaml", "Helm cannot read the result of the template in {path}: {message}")
 
 
-def value_template_leaves_gap(values: Values, facts: Facts) -> Harmful:
+@rule("broken")
+def value_template_leaves_gap(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Helm writes nothing for a value that is not set, and does not warn."""
     return _check_templates(facts, "gap", "the template in {path} writes an empty value: {message}")
 
@@ -75,7 +40,8 @@ def value_template_leaves_gap(values: Values, facts: Facts) -> Harmful:
 _PLACEHOLDERS = r"\{\{(Service\.(Name|Namespace|Partition)|Datacenter)\}\}"
 
 
-def dashboard_url_unknown_placeholder(values: Values, facts: Facts) -> Unwise:
+@rule("warning")
+def dashboard_url_unknown_placeholder(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul's UI replaces four placeholders, written without spaces. With any other the link is broken."""
     path = "ui.dashboardURLTemplates.service"
     url = at(values, path)

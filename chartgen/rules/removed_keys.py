@@ -1,0 +1,52 @@
+"""Rules about keys that were removed from the chart."""
+
+from collections.abc import Iterator
+
+from chartgen.rules.helpers import Values, at
+from chartgen.rules.rule import RuleFinding, rule
+from chartgen.schema.facts import Facts
+
+
+def _removed(values: Values, path: str) -> Iterator[RuleFinding]:
+    """Report a removed key that is set. The schema also rejects it, with the hint from `schema/_removed.yaml`."""
+    if at(values, path):
+        yield RuleFinding(f"{path} was removed", (path,))
+
+
+@rule("invalid")
+def removed_lowercase_image_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The key ends with a capital S. With any other spelling, the default image would be used."""
+    return _removed(values, "global.imageK8s")
+
+
+@rule("invalid")
+def removed_api_gateway_stanza(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """There is no separate gateway controller any more. The injector runs API gateways."""
+    return _removed(values, "apiGateway")
+
+
+@rule("invalid")
+def removed_server_license_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """All agents need the licence, so it is a global setting."""
+    return _removed(values, "server.enterpriseLicense")
+
+
+@rule("invalid")
+def removed_bootstrap_acls_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The old key has no effect, and ACLs would stay off."""
+    if facts.server or facts.external_servers:
+        yield from _removed(values, "global.bootstrapACLs")
+
+
+@rule("invalid")
+def removed_fsgroup_switch(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """The chart sets the group unless global.openshift.enabled is true."""
+    if facts.server:
+        yield from _removed(values, "server.disableFsGroupSecurityContext")
+
+
+@rule("invalid")
+def removed_lifecycle_sidecar(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """There is no lifecycle sidecar any more. Consul Dataplane does its work."""
+    if facts.ingress_gateways:
+        yield from _removed(values, "global.lifecycleSidecarContainer")
