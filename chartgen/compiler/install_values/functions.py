@@ -122,7 +122,7 @@ def extended(name: str, usual: Callable[..., Any]) -> Callable[..., Any]:
     return wrapper
 
 
-def joined(parts: Iterable[Any]) -> Any:
+def concatenate(parts: Iterable[Any]) -> Any:
     """Concatenate `parts`, for the `~` operator."""
     parts = [*map(_wrap_placeholders, parts)]
     first = next((part for part in parts if isinstance(part, InstallValue)), None)

@@ -16,7 +16,7 @@ from chartgen.render.filters import FILTERS
 from chartgen.render.scalar import Markup
 
 
-def either(left: Any, right: Callable[[], Any]) -> Any:
+def evaluate_or(left: Any, right: Callable[[], Any]) -> Any:
     """Evaluate `left or right`, in Go `(left | default right)`, since an empty value may be set at install time."""
     if not isinstance(left, InstallValue) or (left.at_build and not isinstance(left.at_build, bool)):
         return left or right()
@@ -24,7 +24,7 @@ def either(left: Any, right: Callable[[], Any]) -> Any:
     return left.result(f"({left.go} | default {expression(fallback)})", left.at_build or at_build(fallback), fallback)
 
 
-def chosen(test: Any, yes: Callable[[], Any], no: Callable[[], Any]) -> Any:
+def evaluate_conditional(test: Any, yes: Callable[[], Any], no: Callable[[], Any]) -> Any:
     """Evaluate `yes if test else no`, in Go `(ternary yes no test)` if the test is an install-time boolean."""
     if not isinstance(test, InstallValue) or not isinstance(test.at_build, bool):
         return yes() if test else no()
@@ -36,9 +36,9 @@ def chosen(test: Any, yes: Callable[[], Any], no: Callable[[], Any]) -> Any:
 class Environment(environment.ValuesEnvironment):
     """The Jinja environment that supports install-time values."""
 
-    joined = staticmethod(functions.joined)
-    either = staticmethod(either)
-    chosen = staticmethod(chosen)
+    joined = staticmethod(functions.concatenate)
+    either = staticmethod(evaluate_or)
+    chosen = staticmethod(evaluate_conditional)
     finalized = staticmethod(finalize)
 
     def functions(self, usual: Mapping[str, Any]) -> Mapping[str, Any]:
