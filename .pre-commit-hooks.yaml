@@ -1,4 +1,4 @@
-# for https://pre-commit.com: docs/guides/ci.md says how to use them, tests/test_pre_commit.py has it run them
+# for https://pre-commit.com: docs/guides/ci.md says how to use them, tests/distribution/test_pre_commit.py has it run them
 - id: chartgen-check
   name: chartgen check
   description: Checks Consul Helm values - names, types, contradictions, what a cluster would refuse.

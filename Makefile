@@ -82,8 +82,8 @@ generate: $(VENV)/.installed-test
 
 # rewrite the expected files of the test cases from what chartgen says now; read the diff before committing it
 cases: $(VENV)/.installed-test
-	CHARTGEN_UPDATE_CASES=1 $(BIN)/pytest -n auto tests/test_cases.py tests/test_commands.py tests/test_diff.py::test_verdict \
-	  tests/test_comparison.py::test_what_is_said_of_the_second_version
+	CHARTGEN_UPDATE_CASES=1 $(BIN)/pytest -n auto tests/product/test_cases.py tests/cli/test_commands.py tests/diff/test_difference.py::test_verdict \
+	  tests/diff/test_causes.py::test_what_is_said_of_the_second_version
 
 # the newest versions that pyproject.toml allows, for Python 3.11 and later; run `make test` before you commit them
 lock: | $(VENV)/bin/python

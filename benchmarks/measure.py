@@ -19,7 +19,7 @@ from typing import NamedTuple
 ROOT = Path(__file__).parent.parent
 sys.path.insert(0, str(ROOT))
 
-from tests import fleets  # noqa: E402
+from tests.support import fleets  # noqa: E402
 
 SECURE = ROOT / "examples" / "secure.yaml"
 OFFICIAL = os.environ.get("CONSUL_CHART")

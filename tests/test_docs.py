@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from chartgen.explain.lookup import setting_named
+from tests.support.paths import ROOT
 
-ROOT = Path(__file__).parent.parent
 PAGES = [
     ROOT / "README.md",
     ROOT / "CONTRIBUTING.md",

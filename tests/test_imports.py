@@ -6,7 +6,9 @@ from pathlib import Path
 
 import pytest
 
-PACKAGE = Path(__file__).parent.parent / "chartgen"
+from tests.support.paths import ROOT
+
+PACKAGE = ROOT / "chartgen"
 # from the bottom up: each stage may import those before it, and what is in its own row
 STAGES = (
     ("bundle", "findings", "optional_deps", "version"),

@@ -14,8 +14,9 @@ import pytest
 from chartgen import compile
 from chartgen.diagram.svg import svg
 from chartgen.diagram.topology import installation
-from tests import compiled
-from tests.test_cli import run
+from tests.support import compiled
+from tests.support.commands import run_process as run_chartgen
+from tests.support.paths import ROOT
 
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")
 OPTIONS = (
@@ -75,13 +76,11 @@ def test_no_text_overlaps_in_any_picture(width: int, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("width", [500, 1400])
-@pytest.mark.parametrize(
-    "more", [(), ("--from", str(compiled.ROOT / "examples" / "default.yaml"))], ids=["state", "change"]
-)
+@pytest.mark.parametrize("more", [(), ("--from", str(ROOT / "examples" / "default.yaml"))], ids=["state", "change"])
 def test_a_page_fits_its_window(more: tuple[str, ...], width: int, tmp_path: Path) -> None:
     # the name of the file is in the title
     values = tmp_path / f"{'a-long-name-' * 8}.yaml"
-    values.write_bytes((compiled.ROOT / "examples" / "gateways.yaml").read_bytes())
-    made = run("page", "-f", str(values), *more)
+    values.write_bytes((ROOT / "examples" / "gateways.yaml").read_bytes())
+    made = run_chartgen("page", "-f", str(values), *more)
     assert made.returncode == 0, made.stderr
     assert measured(made.stdout, tmp_path, width) == {"wide": 0, "out": [], "over": []}

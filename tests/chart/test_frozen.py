@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 import chartgen
-from tests import engine
+from tests.support import engine
 from tests.support.commands import run_chartgen
 
 
@@ -31,7 +31,7 @@ def test_own_values_file_is_accepted(values: dict[str, Any], tmp_path: Path) -> 
 def test_original_image_name_is_accepted_and_stays_mirrored(tmp_path: Path) -> None:
     values = {"global": {"image": "example.com/team/consul:2.1.1"}}
     (tmp_path / "values.yaml").write_text(json.dumps(values))
-    assert run_chartgen(tmp_path, "build", "-f", "values.yaml", "--mirror", "mirror.example.com").exit_code == 0
+    assert run_chartgen("build", "-f", "values.yaml", "--mirror", "mirror.example.com", cwd=tmp_path).returncode == 0
     chart = tmp_path / "charts/consul-0.1.0.tgz"
     assert engine.render(chart, values=values) == engine.render(chart)
     with pytest.raises(engine.HelmError, match=r"global\.image would be"):

@@ -3,14 +3,14 @@
 import io
 import shutil
 import tarfile
-from pathlib import Path
 
 import pytest
 
 import chartgen
 from tests.support.commands import read_tree, run_chartgen
+from tests.support.paths import TESTS
 
-STORED = Path(__file__).parent.parent / "data"
+STORED = TESTS / "data"
 SMALL = "connectInject: {enabled: false}\nserver: {replicas: 3}\n"
 OWN_CHART = "apiVersion: v2\nname: consul\nversion: 9.0.0\n"
 
@@ -27,13 +27,13 @@ def write(path, text):
 
 
 def rebuild(project, *arguments):
-    return run_chartgen(project, "build", "-f", "values.yaml", "--set", "global.logLevel=warn", *arguments)
+    return run_chartgen("build", "-f", "values.yaml", "--set", "global.logLevel=warn", *arguments, cwd=project)
 
 
 def assert_rejected(project, arguments, named):
     before = read_tree(project)
     result = rebuild(project, *arguments)
-    assert (result.exit_code, named in result.stderr) == (2, True), result.stderr
+    assert (result.returncode, named in result.stderr) == (2, True), result.stderr
     assert read_tree(project) == before
 
 
@@ -46,47 +46,47 @@ def test_chart_of_another_author_is_not_replaced_or_written_into(project, layout
 
 @pytest.mark.parametrize("file", ["notes.txt", "templates/ui-ingress.yaml", "values.yaml", ".git/HEAD"])
 def test_added_or_edited_file_is_not_deleted(project, file):
-    assert run_chartgen(project, "build", "-f", "values.yaml", "--folder", "name").exit_code == 0
+    assert run_chartgen("build", "-f", "values.yaml", "--folder", "name", cwd=project).returncode == 0
     write(project / "charts/consul" / file, "# mine\n")
     assert_rejected(project, ("--folder", "name"), file)
     (project / "charts/consul" / file).unlink()
-    assert rebuild(project, "--folder", "name").exit_code == 0
+    assert rebuild(project, "--folder", "name").returncode == 0
 
 
 def test_directory_with_an_input_is_not_replaced(project):
-    assert run_chartgen(project, "build", "-f", "values.yaml", "--folder", "name").exit_code == 0
+    assert run_chartgen("build", "-f", "values.yaml", "--folder", "name", cwd=project).returncode == 0
     assert_rejected(project, ("--folder", "name", "-f", "charts/consul/values.yaml"), "an input of this build")
 
 
 def test_fleet_build_does_not_replace_an_input(project):
-    assert run_chartgen(project, "build", "-f", "values.yaml", "--folder", "name").exit_code == 0
+    assert run_chartgen("build", "-f", "values.yaml", "--folder", "name", cwd=project).returncode == 0
     write(
         project / "chartgen.yaml",
         "charts: [{name: consul, values: [charts/consul/values.yaml], folder: name, set: {ui.enabled: false}}]\n",
     )
     before = read_tree(project)
-    result = run_chartgen(project, "build")
-    assert result.exit_code != 0
+    result = run_chartgen("build", cwd=project)
+    assert result.returncode != 0
     assert "an input of this build" in result.stdout + result.stderr
     assert read_tree(project) == before
 
 
 def test_switching_layout_keeps_files_in_version_directories(project):
-    assert run_chartgen(project, "build", "-f", "values.yaml").exit_code == 0
+    assert run_chartgen("build", "-f", "values.yaml", cwd=project).returncode == 0
     write(project / "charts/consul/0.1.0/notes.txt", "mine")
     assert_rejected(project, ("--folder", "name"), "notes.txt")
 
 
 def test_windows_checkout_and_file_manager_litter_are_replaced(project):
-    assert run_chartgen(project, "build", "-f", "values.yaml", "--folder", "name").exit_code == 0
+    assert run_chartgen("build", "-f", "values.yaml", "--folder", "name", cwd=project).returncode == 0
     for name, content in read_tree(project / "charts/consul").items():
         (project / "charts/consul" / name).write_bytes(content.replace(b"\n", b"\r\n"))
     write(project / "charts/consul/templates/.DS_Store", "")
-    assert rebuild(project, "--folder", "name").exit_code == 0
+    assert rebuild(project, "--folder", "name").returncode == 0
 
 
 def test_unindexed_archive_of_another_author_is_not_replaced(project):
-    assert run_chartgen(project, "build", "-f", "values.yaml").exit_code == 0
+    assert run_chartgen("build", "-f", "values.yaml", cwd=project).returncode == 0
     with tarfile.open(project / "charts/consul-0.1.1.tgz", "w:gz") as archive:
         member = tarfile.TarInfo("consul/Chart.yaml")
         member.size = len(OWN_CHART)
@@ -118,15 +118,15 @@ def test_write_does_not_replace_another_chart(tmp_path):
 
 def test_render_replaces_only_rendered_manifests(project):
     command = ("render", "-f", "values.yaml", "--output-dir", ".")
-    assert run_chartgen(project, *command).exit_code == 0
-    assert run_chartgen(project, *command).exit_code == 0
+    assert run_chartgen(*command, cwd=project).returncode == 0
+    assert run_chartgen(*command, cwd=project).returncode == 0
     write(project / "consul/templates/server-statefulset.yaml", "{{- if .Values.server.enabled }}\n")
     before = read_tree(project)
-    assert run_chartgen(project, *command, "--set", "global.logLevel=warn").exit_code == 2
+    assert run_chartgen(*command, "--set", "global.logLevel=warn", cwd=project).returncode == 2
     assert read_tree(project) == before
 
 
 def test_file_with_the_name_of_a_baseline_is_not_replaced(project):
-    write(project / "running.yaml", run_chartgen(project, "render", "-f", "values.yaml", "-n", "mesh").stdout)
+    write(project / "running.yaml", run_chartgen("render", "-f", "values.yaml", "-n", "mesh", cwd=project).stdout)
     write(project / "values.adopted.yaml", "server: {replicas: 5}\n")
     assert_rejected(project, ("--baseline", "running.yaml"), "values.adopted.yaml")

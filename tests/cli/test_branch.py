@@ -6,7 +6,8 @@ from typing import Any
 
 import pytest
 
-from tests.support.repository import FLEET, commit, git, run_chartgen, write_files
+from tests.support.commands import run_chartgen
+from tests.support.repository import FLEET, commit, git, write_files
 
 pytestmark = pytest.mark.usefixtures("in_tmp_path")
 
@@ -18,7 +19,7 @@ def compare(level: str, *arguments: str, since: str = "HEAD") -> tuple[int, dict
     """Return the exit code, and the consequence or status of each chart."""
     result = run_chartgen("diff", "--changed-since", since, "--fail-on", level, "--format", "json", *arguments)
     charts = json.loads(result.stdout)["charts"]
-    return result.code, {
+    return result.returncode, {
         chart["name"]: chart.get("difference", {}).get("consequence", chart["what"]) for chart in charts
     }
 
@@ -133,7 +134,7 @@ def test_shallow_clone_without_a_merge_base_warns(monkeypatch: pytest.MonkeyPatc
     git("clone", "--depth=1", "--no-single-branch", Path.cwd().as_uri(), "../clone")
     monkeypatch.chdir("../clone")
     result = run_chartgen("diff", "--changed-since", "origin/main", "--fail-on", "refused")
-    assert (result.code, "warning[no-merge-base]" in result.stderr) == (1, True)
+    assert (result.returncode, "warning[no-merge-base]" in result.stderr) == (1, True)
 
 
 def test_table_keeps_its_columns_and_object_shows_details() -> None:

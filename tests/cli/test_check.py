@@ -5,7 +5,8 @@ from pathlib import Path
 import pytest
 
 from chartgen.report.formats import FORMATS
-from tests.support.repository import FLEET, run_chartgen, write_files
+from tests.support.commands import run_chartgen
+from tests.support.repository import FLEET, write_files
 
 TYPO = "server:\n  replicas: 3\n  storge: 10Gi\n"
 VALID = "connectInject: {enabled: true}\n"
@@ -19,7 +20,7 @@ pytestmark = pytest.mark.usefixtures("in_tmp_path")
 def test_plausible_file_is_checked_but_not_written(arguments: tuple[str, ...]) -> None:
     write_files({"deploy/values.yaml": TYPO})
     result = run_chartgen("check", *arguments)
-    assert (result.code, "deploy/values.yaml:3:3" in result.stdout) == (1, True)
+    assert (result.returncode, "deploy/values.yaml:3:3" in result.stdout) == (1, True)
     run_chartgen("fix", *arguments)
     assert Path("deploy/values.yaml").read_text() == TYPO
 
@@ -28,7 +29,7 @@ def test_plausible_file_is_checked_but_not_written(arguments: tuple[str, ...]) -
 def test_checking_nothing_fails_with_a_report(report_format: str) -> None:
     write_files({"vault/values.yaml": TYPO})
     result = run_chartgen("check", "--fail-on", "never", "--format", report_format, "--output-file", "report", ".")
-    assert result.code == 2
+    assert result.returncode == 2
     report = Path("report").read_text()
     assert "nothing-checked" in report
     assert "file-skipped" in report and "vault/values.yaml" in report
@@ -38,34 +39,36 @@ def test_checking_nothing_fails_with_a_report(report_format: str) -> None:
 def test_doubtful_file_is_reported_as_skipped(text: str) -> None:
     write_files({"consul.yaml": VALID, "deploy/values.yaml": text})
     result = run_chartgen("check", "--fail-on", "warning", ".")
-    assert (result.code, "deploy/values.yaml was not checked" in result.stdout) == (0, True)
+    assert (result.returncode, "deploy/values.yaml was not checked" in result.stdout) == (0, True)
     assert run_chartgen("check", "--ignore", "file-skipped", ".").stdout == ""
 
 
 def test_hook_passes_on_files_of_other_charts_and_writes_its_report() -> None:
     write_files({"apps/redis/values.yaml": TYPO, "web/values.yaml": "replicaCount: 2\n"})
     files = ("apps/redis/values.yaml", "web/values.yaml")
-    assert run_chartgen("check", "--skip-others", "--format", "junit", "--output-file", "report", *files).code == 0
+    assert (
+        run_chartgen("check", "--skip-others", "--format", "junit", "--output-file", "report", *files).returncode == 0
+    )
     assert "apps/redis/values.yaml was not checked" in Path("report").read_text()
 
 
 @pytest.mark.parametrize("command", ["check", "images"])
 def test_empty_pipe_fails(command: str) -> None:
     result = run_chartgen(command, "-", stdin="")
-    assert (result.code, "error[nothing-checked]: <stdin> is empty" in result.stdout + result.stderr) == (2, True)
+    assert (result.returncode, "error[nothing-checked]: <stdin> is empty" in result.stdout + result.stderr) == (2, True)
 
 
 @pytest.mark.parametrize("command", ["fix", "tidy", "migrate"])
 def test_dry_run_without_a_file_fails(command: str) -> None:
     write_files({"deploy/values.yaml": TYPO})
     result = run_chartgen(command, "--diff", ".")
-    assert (result.code, "nothing-checked" in result.stderr) == (2, True)
-    assert run_chartgen(command, "--diff", "--skip-others", "deploy/values.yaml").code == 0
+    assert (result.returncode, "nothing-checked" in result.stderr) == (2, True)
+    assert run_chartgen(command, "--diff", "--skip-others", "deploy/values.yaml").returncode == 0
 
 
 def test_usage_error_replaces_an_outdated_report() -> None:
     write_files({**FLEET, "report": "outdated"})
-    assert run_chartgen("check", "--chart", "eu-*", "--format", "sarif", "--output-file", "report").code == 2
+    assert run_chartgen("check", "--chart", "eu-*", "--format", "sarif", "--output-file", "report").returncode == 2
     assert "has no chart eu-*" in Path("report").read_text()
 
 
@@ -75,7 +78,7 @@ def test_usage_error_replaces_an_outdated_report() -> None:
 def test_patterns_that_define_no_chart_fail_a_check(command: str, code: int) -> None:
     write_files({"chartgen.yaml": 'charts: [{name: "c-{c}", values: [{file: "x/{c}.yaml", optional: true}]}]\n'})
     result = run_chartgen(*command.split())
-    assert (result.code, "defines no charts" in result.stdout + result.stderr) == (code, True)
+    assert (result.returncode, "defines no charts" in result.stdout + result.stderr) == (code, True)
 
 
 @pytest.mark.parametrize(("project", "path"), [(".", "."), (".", "clusters"), ("deploy", ".")])
@@ -85,14 +88,14 @@ def test_layers_in_a_directory_are_checked_as_charts(project: str, path: str) ->
         write_files({f"{project}/{name}": text for name, text in files.items()})
 
     write_layers(TLS, PEERING)
-    assert run_chartgen("check", path).code == 0
+    assert run_chartgen("check", path).returncode == 0
     write_layers(PEERING.replace("global: {", "global: {tls: {enabled: true}, "), TLS.replace("true", "false"))
     result = run_chartgen("check", "--format", "concise", path)
-    assert (result.code, "peering-without-tls" in result.stdout) == (1, True)
+    assert (result.returncode, "peering-without-tls" in result.stdout) == (1, True)
     assert Path(result.stdout.partition(":")[0]).is_file()
 
 
 def test_file_outside_the_charts_is_still_checked() -> None:
     write_files({**FLEET, "consul-lab.yaml": TYPO})
     result = run_chartgen("check", ".")
-    assert (result.code, "consul-lab.yaml:3:3" in result.stdout) == (1, True)
+    assert (result.returncode, "consul-lab.yaml:3:3" in result.stdout) == (1, True)

@@ -8,7 +8,8 @@ from typing import Any
 import pytest
 
 from chartgen.cli import github
-from tests.support.repository import FLEET, Result, commit, git, run_chartgen, write_files
+from tests.support.commands import Result, run_chartgen
+from tests.support.repository import FLEET, commit, git, write_files
 
 pytestmark = pytest.mark.usefixtures("in_tmp_path")
 
@@ -77,7 +78,7 @@ def test_comment_has_only_the_changes_of_the_pull_request(
         git("merge", "--no-ff", "--message=merge", head)
     enter_clone(monkeypatch, "--depth=1")
     # the event's base commit can be behind the one that GitHub merges into
-    assert comment(start if checkout == "merge" else main, f"--head={head}").code == 0
+    assert comment(start if checkout == "merge" else main, f"--head={head}").returncode == 0
     (written,) = api.comments
     assert "| consul-a | **refused" in written["body"]
     assert "consul-b" not in written["body"] and "merge base" not in written["body"]
@@ -86,7 +87,7 @@ def test_comment_has_only_the_changes_of_the_pull_request(
 def test_full_clone_stays_full(api: FakeGitHub, monkeypatch: pytest.MonkeyPatch) -> None:
     _, main, head = diverge()
     enter_clone(monkeypatch, "--single-branch")
-    assert comment(main, f"--head={head}", "--diff-arguments=--fail-on refused").code == 1
+    assert comment(main, f"--head={head}", "--diff-arguments=--fail-on refused").returncode == 1
     assert "consul-a" in api.comments[0]["body"]
     assert git("rev-parse", "--is-shallow-repository") == "false"
 
@@ -99,7 +100,7 @@ def test_each_use_updates_its_own_comment(api: FakeGitHub) -> None:
     comment(base)
     comment(base, "--diff=base.yaml")
     write_files({"clusters/a.yaml": "server: [\n"})
-    assert comment(base).code == 0
+    assert comment(base).returncode == 0
     of_user, of_charts, of_file = (each["body"] for each in api.comments)
     assert of_user == quoted and "has errors" in of_charts and "base.yaml before" in of_file
 
@@ -108,19 +109,19 @@ def test_arguments_of_the_check_reach_the_comment(api: FakeGitHub) -> None:
     base = commit({"base.yaml": "server: {storage: 50Gi}\n", "values.yaml": "server: {storage: 10Gi}\n"})
     write_files({"values.yaml": "server: {xyzzy: 1}\n"})
     arguments = "--arguments=-f base.yaml --select unknown-key\n--lenient --fail-on warning"
-    assert comment(base, "--diff=values.yaml", arguments, "--diff-arguments=-n mesh").code == 0
+    assert comment(base, "--diff=values.yaml", arguments, "--diff-arguments=-n mesh").returncode == 0
     assert "**refused**" in api.comments[0]["body"] and "--namespace mesh" in api.comments[0]["body"]
 
 
 def test_without_charts_there_is_no_comment(api: FakeGitHub) -> None:
     base = commit({"chartgen.yaml": "findings: {ignore: [server-replicas-even]}\n", "values.yaml": "{}\n"})
-    assert (comment(base).code, api.comments) == (0, [])
+    assert (comment(base).returncode, api.comments) == (0, [])
 
 
 def test_failed_fetch_is_reported_in_the_comment(api: FakeGitHub) -> None:
     commit(FLEET)
-    assert comment("1" * 40).code == 0
-    assert comment("1" * 40, "--diff=base.yaml").code == 2
+    assert comment("1" * 40).returncode == 0
+    assert comment("1" * 40, "--diff=base.yaml").returncode == 2
     assert all("is unknown" in each["body"] for each in api.comments)
 
 
@@ -130,7 +131,7 @@ def test_read_only_token_fails_only_where_it_can_be_fixed(
 ) -> None:
     api.can_write = False
     result = comment(commit(FLEET), "--diff=base.yaml", f"--head-repository={head_repository}")
-    assert (result.code, "HTTP 403" in result.stdout) == (code, True)
+    assert (result.returncode, "HTTP 403" in result.stdout) == (code, True)
     assert "No differences" in (tmp_path / "summary").read_text()
 
 
@@ -138,15 +139,15 @@ def test_check_reads_every_line_of_its_arguments() -> None:
     write_files({"my values.yaml": "server: {replicas: 3}\n"})
     arguments = """--arguments=--set-json server.extraLabels={"a":"b"}\n--set 'global.datacenter=a b'"""
     result = run_chartgen("ci", "github-check", "--files=my values.yaml\n", arguments, "--sarif=out.sarif")
-    assert (result.code, result.stdout.count("::error"), "global.datacenter" in result.stdout) == (1, 1, True)
+    assert (result.returncode, result.stdout.count("::error"), "global.datacenter" in result.stdout) == (1, 1, True)
     assert len(json.loads(Path("out.sarif").read_text())["runs"][0]["results"]) >= 1
 
 
 @pytest.mark.parametrize("arguments", ["", "--chart consul-a"])
 def test_check_without_files_checks_the_charts(arguments: str) -> None:
     write_files(FLEET | {"clusters/a.yaml": "server: {bootstrapExpect: 1}\n"})
-    assert run_chartgen("check", "clusters/a.yaml").code == 0
-    assert run_chartgen("ci", "github-check", f"--arguments={arguments}").code == 1
+    assert run_chartgen("check", "clusters/a.yaml").returncode == 0
+    assert run_chartgen("ci", "github-check", f"--arguments={arguments}").returncode == 1
 
 
 @pytest.mark.parametrize("pipeline", ["merge request", "branch"])
@@ -162,7 +163,7 @@ def test_gitlab_job_writes_the_diff_even_if_the_check_fails(pipeline: str, monke
     for name, value in variables.items():
         monkeypatch.setenv(name, value)
     write_files({"lab.yaml": "connectInject: {enable: true}\n"})
-    assert run_chartgen("ci", "gitlab", "--fail-on=error", "--", "lab.yaml").code == 1
+    assert run_chartgen("ci", "gitlab", "--fail-on=error", "--", "lab.yaml").returncode == 1
     assert json.loads(Path("gl-code-quality-report.json").read_text())[0]["location"]["path"] == "lab.yaml"
     diff = Path("chartgen-diff.md").read_text()
     assert "| consul-a | **refused" in diff and "consul-b" not in diff and "merge base" not in diff

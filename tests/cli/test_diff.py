@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.support.repository import run_chartgen, write_files
+from tests.support.commands import run_chartgen
+from tests.support.repository import write_files
 
 pytestmark = pytest.mark.usefixtures("in_tmp_path")
 
@@ -22,7 +23,7 @@ FILES = {
 def test_empty_or_invalid_side_fails_a_gate(states: str) -> None:
     write_files(FILES)
     result = run_chartgen("diff", *states.split(), "--fail-on", "refused")
-    assert (result.code, "error[cannot-compare]" in result.stderr) == (1, True)
+    assert (result.returncode, "error[cannot-compare]" in result.stderr) == (1, True)
 
 
 @pytest.mark.parametrize(
@@ -35,4 +36,4 @@ def test_empty_or_invalid_side_fails_a_gate(states: str) -> None:
 )
 def test_deliberate_comparison_passes(arguments: str) -> None:
     write_files(FILES)
-    assert run_chartgen("diff", *arguments.split()).code == 0
+    assert run_chartgen("diff", *arguments.split()).returncode == 0

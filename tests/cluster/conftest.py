@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
-from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
@@ -10,18 +9,10 @@ from xdist.remote import Producer
 from xdist.scheduler import LoadScopeScheduling
 from xdist.workermanage import WorkerController
 
-from tests.cluster import control_plane, programs
-from tests.cluster.api import Api, Asker, of_kubeconfig
+from tests.cluster import control_plane
+from tests.cluster.api import Asker, of_kubeconfig
 from tests.cluster.helm import Helm
-
-# the newest Kubernetes with the newest Helm, and the oldest with the oldest
-PAIRS = {
-    f"kubernetes-{kubernetes}-helm-{helm}": (kubernetes, helm)
-    for kubernetes, helm in list(zip(programs.KUBERNETES.values(), programs.HELM.values(), strict=True))[
-        : programs.USED
-    ]
-}
-
+from tests.support.cluster import PAIRS, Cluster
 
 # the modules whose tests go to whichever worker is free; each other one stays together, as its tests share what they make
 _DEALT = ("test_lifecycle", "test_takeover", "test_baseline")
@@ -54,16 +45,6 @@ class _ByPair(LoadScopeScheduling):
 
 def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> LoadScopeScheduling:
     return _ByPair(config, log)
-
-
-@dataclass(frozen=True)
-class Cluster:
-    """A running control plane, and who speaks to it."""
-
-    version: str
-    api: Api
-    asker: Asker
-    helm: Helm
 
 
 class _Clusters:

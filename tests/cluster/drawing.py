@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 from chartgen import schema
 from chartgen.schema import fast_validator
 from chartgen.values import source
-from tests import compiled
+from tests.support import compiled
 
 Path = tuple[str, ...]
 Node = Mapping[str, Any]

@@ -4,7 +4,7 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-from tests.cluster.conftest import Cluster
+from tests.support.cluster import Cluster
 from tests.support.image import link_programs
 
 _ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"

@@ -9,8 +9,8 @@ import yaml12
 import chartgen
 from tests.cluster import jobs
 from tests.cluster.api import MERGE
-from tests.cluster.conftest import Cluster
 from tests.cluster.inventory import everything, wipe
+from tests.support.cluster import Cluster
 
 NAMESPACE = "of-argocd"
 CONSUL = "/apis/consul.hashicorp.com/v1alpha1"

@@ -1,18 +1,18 @@
 """Autoscaling of gateways, switched on in a running release as docs/guides/autoscaling.md says."""
 
 import re
-from pathlib import Path
 
 import pytest
 import yaml
 
 import chartgen
 from tests.cluster.inventory import everything, wipe
-from tests.cluster.test_lifecycle import kept
+from tests.support.installation import kept
+from tests.support.paths import ROOT
 
 # with its flag, Helm 4 installs and upgrades as Helm 3 does
 AS_HELM_3 = "--server-side=false"
-PAGE = Path(__file__).parent.parent.parent / "docs" / "guides" / "autoscaling.md"
+PAGE = ROOT / "docs" / "guides" / "autoscaling.md"
 NAMESPACE = "autoscaling"
 
 

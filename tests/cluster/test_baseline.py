@@ -6,19 +6,19 @@ Then single values are changed, and only what they concern is to roll.
 import json
 import subprocess
 import sys
-import time
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any
 
 import pytest
 
 import chartgen
-from tests.cluster.api import GONE, NAMES, Api
-from tests.cluster.conftest import PAIRS, Cluster
+from tests.cluster.api import GONE
 from tests.cluster.inventory import everything, wipe
 from tests.cluster.programs import WHOLE
-from tests.cluster.test_lifecycle import make_priorities
-from tests.cluster.test_takeover import OBSERVED, WORKLOADS, Observed, as_chart, of_cases
+from tests.support.cluster import PAIRS, Cluster
+from tests.support.installation import make_priorities
+from tests.support.official_objects import OBSERVED, WORKLOADS, Observed, as_chart, of_cases
+from tests.support.release_state import at_rest
 
 # each template with pods that any of all these set-ups has is in one of the usual ones
 USUAL = (
@@ -56,53 +56,6 @@ pytestmark = pytest.mark.skipif(not OBSERVED.is_dir(), reason="the observed obje
 @pytest.fixture(scope="module")
 def observed() -> Observed:
     return of_cases(CASES)
-
-
-class State(NamedTuple):
-    """What a release is: the identity and generation of each of its objects, what definitions define, its pods."""
-
-    objects: dict[tuple[str, str], tuple[str, int]]
-    pods: dict[str, str]
-    schemas: dict[str, Any]
-
-
-def state(api: Api, objects: list[dict[str, Any]], namespace: str) -> tuple[State, bool]:
-    """What a release is now, but for what definitions define, and whether controllers have seen all of it."""
-    wanted = {api.paths(data, namespace)[1] for data in objects}
-    kinds = {(data["kind"], api.paths(data, namespace)[0]) for data in objects}
-    found, seen = {}, True
-    for kind, folder in kinds:
-        is_rolled = kind in WORKLOADS
-        for data in api.listed(folder, "" if is_rolled else NAMES):
-            metadata = data["metadata"]
-            if f"{folder}/{metadata['name']}" in wanted:
-                generation = metadata.get("generation", 0)
-                found[kind, metadata["name"]] = metadata["uid"], generation
-                seen &= not is_rolled or data["status"].get("observedGeneration") == generation
-    pods = {
-        pod["metadata"]["name"]: pod["metadata"]["uid"]
-        for pod in api.listed(f"/api/v1/namespaces/{namespace}/pods")
-        if pod["status"].get("phase") == "Running"
-        and any(owner["kind"] != "Job" for owner in pod["metadata"].get("ownerReferences", []))
-    }
-    return State(found, pods, {}), seen
-
-
-def at_rest(api: Api, objects: list[dict[str, Any]], namespace: str) -> State:
-    """The state once nothing moves: the same in a row of looks, after controllers have seen it."""
-    last, looks = None, 0
-    for _ in range(240):
-        now, seen = state(api, objects, namespace)
-        last, looks = now, looks + 1 if seen and now == last else 0
-        if looks == 5:
-            return now._replace(schemas=schemas(api, objects, namespace))
-        time.sleep(0.5)
-    raise AssertionError("the release does not come to rest")
-
-
-def schemas(api: Api, objects: list[dict[str, Any]], namespace: str) -> dict[str, Any]:
-    definitions = [data for data in objects if data["kind"] == "CustomResourceDefinition"]
-    return {data["metadata"]["name"]: api.live(data, namespace).get("spec") for data in definitions}
 
 
 def built(values: Path, output: Path, *options: str) -> Path:

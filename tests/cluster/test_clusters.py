@@ -3,7 +3,6 @@
 import json
 import re
 import subprocess
-from pathlib import Path
 
 import pytest
 import yaml
@@ -13,8 +12,9 @@ from tests.cluster import programs
 from tests.cluster.helm import Failed
 from tests.cluster.inventory import everything, wipe
 from tests.cluster.kept import as_stored, dropped
+from tests.support.paths import ROOT
 
-EXAMPLE = Path(__file__).parent.parent.parent / "examples" / "clusters"
+EXAMPLE = ROOT / "examples" / "clusters"
 
 
 def test_one_chart_for_several_clusters(cluster, tmp_path):

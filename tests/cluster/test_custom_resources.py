@@ -9,9 +9,9 @@ import pytest
 import yaml12
 
 from tests.cluster.api import Answer
-from tests.cluster.conftest import PAIRS, Cluster
 from tests.cluster.kept import dropped
-from tests.test_crd import ALL, manifests
+from tests.support.cluster import PAIRS, Cluster
+from tests.support.crds import ALL, manifests
 from tools import crd_expansion
 from tools.crd_notation import Definition
 

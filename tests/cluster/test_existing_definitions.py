@@ -1,14 +1,13 @@
 """A chart for a cluster that has the Gateway API from somebody else, on a real API server with the real Helm."""
 
-from pathlib import Path
-
 import pytest
 
 import chartgen
 from tests.cluster.helm import Failed
 from tests.cluster.inventory import everything, wipe
+from tests.support.paths import ROOT
 
-EXAMPLE = Path(__file__).parent.parent.parent / "examples" / "gateway-api-present.yaml"
+EXAMPLE = ROOT / "examples" / "gateway-api-present.yaml"
 DEFINITION = "CustomResourceDefinition"
 
 

@@ -5,25 +5,21 @@ The names of ClusterRoles and definitions are one to a cluster, so the releases 
 
 import re
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 import chartgen
 from chartgen.schema import names
-from tests import compiled
-from tests.cluster.api import GONE, Api
-from tests.cluster.conftest import PAIRS, Cluster
+from tests.cluster.api import GONE
 from tests.cluster.helm import Failed
-from tests.cluster.inventory import WORKLOADS, Name, everything, settled, wipe
-from tests.cluster.kept import as_stored, dropped
+from tests.cluster.inventory import Name, everything, settled, wipe
 from tests.cluster.programs import WHOLE
+from tests.support import compiled
+from tests.support.cluster import PAIRS, Cluster
+from tests.support.installation import RELEASE, USUAL, kept, make_namespaces, make_priorities
+from tests.support.paths import ROOT
 
-RELEASE = "mesh"
-DOCUMENT = compiled.ROOT / "docs" / "guides" / "helm.md"
-# set-ups that differ most; with WHOLE, each example on every pair of versions, and the compiled sets dealt out
-USUAL = ("client-in-cluster-join", "federation-primary", "gateways", "monitoring", "network-policies", "secure", "sync-catalog",
-         "vault")  # fmt: skip
+DOCUMENT = ROOT / "docs" / "guides" / "helm.md"
 CASES = [
     pytest.param(pair, path, id=f"{path.stem}-{pair}")
     for turn, pair in enumerate(PAIRS)
@@ -63,57 +59,6 @@ def test_from_install_to_uninstall(cluster: Cluster, path: Path, tmp_path: Path)
 
 
 # ---------------------------------------------------------------- what is there
-
-
-def make_priorities(api: Api, chart: chartgen.Chart, namespace: str) -> None:
-    """The priority classes that the pods name: the cluster's, as a user of them has them, or no pod is made."""
-    for _, data in chart.objects(RELEASE, namespace, upgrade=True):
-        pod = data.get("spec", {}).get("template", {}).get("spec", {}) if data["kind"] in WORKLOADS else {}
-        name = pod.get("priorityClassName") or ""
-        if name and not name.startswith("system-"):
-            metadata = {"name": name}
-            api.apply({"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": metadata, "value": 1})
-
-
-def make_namespaces(api: Api, chart: chartgen.Chart, namespace: str) -> None:
-    """The other namespaces in which the chart has objects, such as that of the servers that its agents join."""
-    for name in {
-        str(data["metadata"].get("namespace") or namespace) for _, data in chart.objects(RELEASE, namespace)
-    } - {namespace}:
-        api.make_namespace(name)
-
-
-def kept(cluster: Cluster, chart: chartgen.Chart, namespace: str, moment: str, release: str = RELEASE) -> None:
-    """Each object of the chart is on the server as it was written, and each hook of the moment ended well."""
-    hooks = {f"pre-{moment}", f"post-{moment}"}
-    expected_hooks = set()
-    for file, data in chart.objects(release, namespace, upgrade=moment == "upgrade"):
-        annotations = data["metadata"].get("annotations") or {}
-        moments = {one.strip() for one in annotations.get("helm.sh/hook", "").split(",") if one.strip()}
-        if moments & hooks:
-            expected_hooks.add((data["kind"], data["metadata"]["name"]))
-        if moments and (not moments & hooks or "hook-succeeded" in annotations.get("helm.sh/hook-delete-policy", "")):
-            continue
-        if moment == "rollback" and moments:
-            continue
-        live = cluster.api.live(data, namespace)
-        name = f"{file}: {data['kind']} {data['metadata']['name']}"
-        if not live and _ended_by_a_hook(data):
-            continue
-        assert live, name
-        assert not list(dropped(as_stored(data), live)), name
-    told = cluster.helm.status(release, namespace)
-    ran = {
-        (one["kind"], one["name"])
-        for one in told.get("hooks", [])
-        if set(one["events"]) & hooks and one["last_run"]["phase"] == "Succeeded"
-    }
-    assert moment == "rollback" or ran == expected_hooks
-    assert told["info"]["status"] == "deployed"
-
-
-def _ended_by_a_hook(data: dict[str, Any]) -> bool:
-    return bool(data["kind"] == "Job")
 
 
 # ---------------------------------------------------------------- what the documentation says

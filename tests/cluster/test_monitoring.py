@@ -1,12 +1,10 @@
 """PodMonitors of different values, as the operator's own definition accepts them."""
 
-from pathlib import Path
-
 import pytest
 
 import chartgen
+from tests.support.paths import ROOT
 
-ROOT = Path(__file__).parent.parent.parent
 METRICS = {"enabled": True, "enableAgentMetrics": True, "podMonitors": {"enabled": True, "interval": "1m30s"}}
 CA = {"secretName": "consul-ca"}
 SETS = {

@@ -11,8 +11,8 @@ import pytest
 
 import chartgen
 from tests.cluster import drawing, oracle
-from tests.cluster.conftest import PAIRS, Cluster
 from tests.cluster.control_plane import HERE
+from tests.support.cluster import PAIRS, Cluster
 
 
 def lines(name: str) -> list[dict[str, Any]]:

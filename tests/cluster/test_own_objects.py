@@ -1,16 +1,15 @@
 """Objects that users add to the chart, installed, changed and removed by the real Helm on a real API server."""
 
-from pathlib import Path
-
 import pytest
 
 import chartgen
 from tests.cluster.helm import Failed
 from tests.cluster.inventory import everything, wipe
-from tests.cluster.test_lifecycle import kept
-from tests.test_patches import built
+from tests.support.installation import kept
+from tests.support.patches import built
+from tests.support.paths import ROOT
 
-EXAMPLE = (Path(__file__).parent.parent.parent / "examples" / "patches" / "objects.yaml").read_text()
+EXAMPLE = (ROOT / "examples" / "patches" / "objects.yaml").read_text()
 ADDED = {("CronJob", "mesh-consul-snapshot"), ("PersistentVolumeClaim", "mesh-consul-snapshots")}
 MESH = "objects: [{apiVersion: consul.hashicorp.com/v1alpha1, kind: Mesh, metadata: {name: mesh}}]"
 

@@ -1,12 +1,13 @@
 """The API server accepts the objects that the pages offer to copy."""
 
 import re
-from pathlib import Path
 
 import pytest
 import yaml
 
-DOCS = Path(__file__).parent.parent.parent / "docs" / "guides"
+from tests.support.paths import ROOT
+
+DOCS = ROOT / "docs" / "guides"
 
 
 @pytest.mark.parametrize(("page", "count"), [("monitoring", 2), ("network-policies", 3)])

@@ -5,8 +5,8 @@ import pytest
 import chartgen
 from chartgen.transforms import patching
 from tests.cluster.api import Refusal
-from tests.cluster.conftest import Cluster
-from tests.test_patches import REFUSED, file_of, read
+from tests.support.cluster import Cluster
+from tests.support.patches import REFUSED, file_of, read
 
 
 def refusals(cluster: Cluster, name: str, way: str) -> list[Refusal]:

@@ -3,8 +3,8 @@
 import pytest
 
 import chartgen
-from tests import compiled
-from tests.cluster.conftest import Cluster
+from tests.support.cluster import Cluster
+from tests.support.paths import ROOT
 
 ALL_SETTINGS = {
     "nodeSelector": {"dedicated": "consul"},
@@ -39,7 +39,7 @@ ALL_SETTINGS = {
 
 @pytest.mark.parametrize("example", ["pods", "secure", "gateways", "openshift", "federation-primary"])
 def test_accepted(cluster: Cluster, example: str) -> None:
-    path = compiled.ROOT / "examples" / f"{example}.yaml"
+    path = ROOT / "examples" / f"{example}.yaml"
     more = {} if example == "pods" else {"pods": {"defaults": ALL_SETTINGS, "cni": {"nodeSelector": None}}}
     objects = (data for _, data in chartgen.compile([path, more]).objects("consul", "default"))
     # an API server of Kubernetes has no kinds of OpenShift

@@ -6,8 +6,8 @@ import pytest
 
 import chartgen
 from tests.cluster.api import Refusal
-from tests.cluster.conftest import Cluster
-from tests.test_refused import BASE, CASES
+from tests.support.api_server_cases import BASE, CASES
+from tests.support.cluster import Cluster
 
 
 def refusals(cluster: Cluster, values: Any, *, strict: bool) -> list[Refusal]:

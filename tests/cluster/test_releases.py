@@ -11,13 +11,14 @@ import pytest
 
 import chartgen
 from chartgen.schema import consul_versions
-from tests import compiled
 from tests.cluster import jobs, programs
 from tests.cluster.api import MERGE
-from tests.cluster.conftest import Cluster
 from tests.cluster.inventory import everything, wipe
 from tests.cluster.programs import WHOLE
-from tests.cluster.test_lifecycle import RELEASE, USUAL, kept, make_namespaces
+from tests.support import compiled
+from tests.support.cluster import Cluster
+from tests.support.installation import RELEASE, USUAL, kept, make_namespaces
+from tests.support.paths import ROOT
 
 TCP_ROUTES = {
     "apiVersion": "apiextensions.k8s.io/v1",
@@ -35,7 +36,7 @@ OLD, NEW = list(consul_versions.all_releases())[-2:]
 
 def documented_way_back() -> str:
     """What docs/guides/consul-upgrades.md says to run before the rollback."""
-    page = (compiled.ROOT / "docs" / "guides" / "consul-upgrades.md").read_text("utf-8")
+    page = (ROOT / "docs" / "guides" / "consul-upgrades.md").read_text("utf-8")
     section = page.partition("### Back to 2.0")[2]
     found = re.search(r"^```sh\n(.*?)^```", section, re.M | re.S)
     assert found

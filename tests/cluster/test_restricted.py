@@ -6,7 +6,8 @@ import chartgen
 from chartgen.manifests import cluster_policies
 from chartgen.render import pods
 from chartgen.values import tree
-from tests import compiled
+from tests.support import compiled
+from tests.support.paths import ROOT
 
 NAMESPACE = "restricted"
 LABEL = {"pod-security.kubernetes.io/enforce": "restricted"}
@@ -47,7 +48,7 @@ def test_admission_agrees(cluster, namespace):
 
 
 def test_the_example_runs_in_a_restricted_namespace(cluster, namespace, tmp_path):
-    chart = chartgen.compile(compiled.ROOT / "examples" / "restricted.yaml")
+    chart = chartgen.compile(ROOT / "examples" / "restricted.yaml")
     assert not [each for each in chart.diagnostics if each.code == "pod-not-restricted"]
     cluster.helm.install("consul", chart.write_archive(tmp_path / "chart.tgz"), NAMESPACE)
     cluster.helm.test("consul", NAMESPACE)

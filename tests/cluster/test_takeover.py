@@ -3,22 +3,17 @@
 The observations are kept beside the project; without them there is nothing to take over.
 """
 
-import gzip
-import json
-from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 import chartgen
-from tests import compiled
-from tests.cluster.conftest import PAIRS, Cluster
 from tests.cluster.inventory import everything, wipe
-from tests.cluster.test_lifecycle import kept, make_priorities
+from tests.support.cluster import PAIRS, Cluster
+from tests.support.installation import kept, make_priorities
+from tests.support.official_objects import OBSERVED, WORKLOADS, Observed, as_chart, of_cases
 
-OBSERVED = compiled.ROOT.parent / "shared" / "conformance" / "data"
-OBSERVED_1_21 = OBSERVED.with_name("1.21")
 # set-ups that differ in what they run, and so in what could be lost
 CASES = (
     "scenario/default",
@@ -32,41 +27,13 @@ CASES = (
     "scenario/cni-multus",
     "scenario/datadog",
 )
-WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 
 pytestmark = pytest.mark.skipif(not OBSERVED.is_dir(), reason="the observed objects are not beside the project")
-
-
-def lines(file: Path) -> list[dict[str, Any]]:
-    return [json.loads(line) for line in gzip.decompress(file.read_bytes()).splitlines()]
-
-
-Observed = dict[str, tuple[dict[str, Any], list[dict[str, Any]]]]
-
-
-def of_cases(names: Sequence[str], folder: Path = OBSERVED) -> Observed:
-    """The values and the objects of each case."""
-    cases = {case["id"]: case for case in lines(folder / "cases.jsonl.gz") if case["id"] in names}
-    expected = {case["id"]: case["objects"] for case in lines(folder / "expected.jsonl.gz") if case["id"] in names}
-    wanted = {key for objects in expected.values() for key, _ in objects}
-    objects = {seen["hash"]: seen["object"] for seen in lines(folder / "objects.jsonl.gz") if seen["hash"] in wanted}
-    return {name: (cases[name], [objects[key] for key, _ in expected[name]]) for name in names}
 
 
 @pytest.fixture(scope="module")
 def observed() -> Observed:
     return of_cases(CASES)
-
-
-def as_chart(objects: list[dict[str, Any]], folder: Path) -> Path:
-    """A chart that installs these very objects."""
-    (folder / "templates").mkdir(parents=True)
-    (folder / "Chart.yaml").write_text("apiVersion: v2\nname: consul\nversion: 2.0.3\n")
-    for number, one in enumerate(objects):
-        # what looks like a template's action in an object is text
-        text = json.dumps(one, ensure_ascii=False).replace("{{", '{{ "{{" }}')
-        (folder / "templates" / f"{number:03}.yaml").write_text(text)
-    return folder
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)

@@ -11,8 +11,8 @@ import yaml12
 import chartgen
 from tests.cluster import jobs
 from tests.cluster.api import MERGE, Api
-from tests.cluster.conftest import Cluster
 from tests.cluster.inventory import everything, wipe
+from tests.support.cluster import Cluster
 
 NAMESPACE = "uninstall"
 INJECTOR = f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments/consul-connect-injector"

@@ -10,10 +10,10 @@ import pytest
 
 import chartgen
 from chartgen.impact.object_diff import Change
-from tests import compiled
 from tests.cluster import drawing, upgrades
-from tests.cluster.conftest import PAIRS, Cluster
-from tests.test_diff import CASES, objects
+from tests.support import compiled
+from tests.support.cluster import PAIRS, Cluster
+from tests.support.diff_cases import CASES, objects
 
 KEPT = [json.loads(line) for line in upgrades.PAIRS.read_text("utf-8").splitlines()]
 # whether a storage class lets its volumes grow

@@ -10,10 +10,10 @@ import pytest
 import yaml
 
 from chartgen.schema import consul_versions
-from tests.cluster.conftest import Cluster
 from tests.cluster.inventory import everything, wipe
 from tests.cluster.programs import WHOLE
-from tests.cluster.test_takeover import OBSERVED_1_21, WORKLOADS, as_chart, of_cases
+from tests.support.cluster import Cluster
+from tests.support.official_objects import OBSERVED_1_21, WORKLOADS, as_chart, of_cases
 
 CASES = ("scenario/default", *(("scenario/secure-all-clients-sync",) if WHOLE else ()))
 # those that run: a chart of chartgen has newer ones

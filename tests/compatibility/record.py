@@ -14,7 +14,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-FIRST_PROJECT = Path(__file__).parent.parent / "data" / "0.1.0"
+from tests.support.paths import TESTS
+
+FIRST_PROJECT = TESTS / "data" / "0.1.0"
 # the directory in which each call starts
 FILES = {
     "values.yaml": "server: {replicas: 3}\n",

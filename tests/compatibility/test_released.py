@@ -4,7 +4,6 @@ import dataclasses
 import json
 import pickle
 import shutil
-from pathlib import Path
 
 import pytest
 import yaml
@@ -13,8 +12,9 @@ import chartgen
 from chartgen.chart import checksums, index
 from tests.compatibility.record import observe
 from tests.support.commands import read_tree, run_chartgen
+from tests.support.paths import TESTS
 
-DATA = Path(__file__).parent.parent / "data"
+DATA = TESTS / "data"
 # each release's directory, with how `verify` names it
 RELEASES = {
     "0.1.0": "chartgen 0.1.0 (commit 3bb8a56)",
@@ -45,16 +45,16 @@ def test_this_version_differs_from_every_released_one():
 
 
 def test_verify_names_the_compiler_and_claims_no_difference(project):
-    result = run_chartgen(project, "verify", EAST)
-    assert result.exit_code == 1
+    result = run_chartgen("verify", EAST, cwd=project)
+    assert result.returncode == 1
     assert f"error[made-by-another]: {RELEASES[project.name]} made this chart" in result.stderr
     assert "chart-differs" not in result.stdout + result.stderr
 
 
 def test_build_keeps_stored_charts_and_their_consul_version(project):
     archives = {name: content for name, content in read_tree(project).items() if name.endswith(".tgz")}
-    result = run_chartgen(project, "build", "--bump", "patch")
-    assert result.exit_code == 0, result.stderr
+    result = run_chartgen("build", "--bump", "patch", cwd=project)
+    assert result.returncode == 0, result.stderr
     assert archives.items() <= read_tree(project).items()
     for new, old in index.read(project / "charts").entries.values():
         assert (new["version"], old["version"]) == ("0.1.1", "0.1.0")
@@ -62,8 +62,8 @@ def test_build_keeps_stored_charts_and_their_consul_version(project):
 
 
 def test_stored_chart_can_be_compared(project):
-    result = run_chartgen(project, "diff", EAST, "clusters/east.yaml,server.storage=20Gi", "--fail-on", "refused")
-    assert (result.exit_code, "The upgrade is refused" in result.stdout) == (1, True), result.stdout
+    result = run_chartgen("diff", EAST, "clusters/east.yaml,server.storage=20Gi", "--fail-on", "refused", cwd=project)
+    assert (result.returncode, "The upgrade is refused" in result.stdout) == (1, True), result.stdout
 
 
 @pytest.mark.parametrize("release", RELEASES)
@@ -108,18 +108,18 @@ def test_verify_tells_another_compiler_from_an_alteration(tmp_path, compiler, is
     for name in files:
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(files[name])
-    result = run_chartgen(tmp_path, "verify", ".", "--format", "json")
-    assert result.exit_code == 1
+    result = run_chartgen("verify", ".", "--format", "json", cwd=tmp_path)
+    assert result.returncode == 1
     assert {finding["code"] for finding in json.loads(result.stdout)["diagnostics"]} == {code}
 
 
 def test_defaults_beside_values_warn_unless_they_would_replace_the_values(tmp_path):
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
     for _ in range(2):
-        result = run_chartgen(tmp_path, "build")
-        assert (result.exit_code, "warning: values.yaml is not used" in result.stderr) == (0, True)
-    assert run_chartgen(tmp_path, "build", "-f", "values.yaml").exit_code == 0
+        result = run_chartgen("build", cwd=tmp_path)
+        assert (result.returncode, "warning: values.yaml is not used" in result.stderr) == (0, True)
+    assert run_chartgen("build", "-f", "values.yaml", cwd=tmp_path).returncode == 0
     before = read_tree(tmp_path)
-    result = run_chartgen(tmp_path, "build")
-    assert (result.exit_code, "  chartgen build -f values.yaml\n" in result.stderr) == (2, True)
+    result = run_chartgen("build", cwd=tmp_path)
+    assert (result.returncode, "  chartgen build -f values.yaml\n" in result.stderr) == (2, True)
     assert read_tree(tmp_path) == before

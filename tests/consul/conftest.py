@@ -1,22 +1,14 @@
 """The cluster that these tests share."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 import pytest
 
 from tests.cluster import control_plane, programs
-from tests.cluster.api import Api, of_kubeconfig
+from tests.cluster.api import of_kubeconfig
 from tests.cluster.helm import Helm
 from tests.consul import kubelet
-
-
-@dataclass(frozen=True)
-class Cluster:
-    """A control plane whose pods run, and who speaks to it."""
-
-    api: Api
-    helm: Helm
+from tests.support.consul_cluster import Cluster
 
 
 @pytest.fixture(scope="session")

@@ -7,7 +7,8 @@ import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-ROOT = Path(__file__).parent.parent.parent
+from tests.support.paths import ROOT
+
 PLACE = "--release main --namespace mesh"
 # independent of the functions and variables that a run-book defines
 SERVER = "kubectl exec main-consul-server-0 --namespace mesh --container consul --"

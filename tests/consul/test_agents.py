@@ -3,8 +3,9 @@
 import re
 from pathlib import Path
 
-from tests.consul.conftest import Cluster
-from tests.consul.test_runbooks import ROOT, Shell
+from tests.consul.shell import Shell
+from tests.support.consul_cluster import Cluster
+from tests.support.paths import ROOT
 
 PAGE = (ROOT / "docs" / "guides" / "client-agents.md").read_text(encoding="utf-8")
 SERVERS = """\

@@ -15,7 +15,8 @@ from pathlib import Path
 import pytest
 
 from tests.cluster import programs
-from tests.consul.shell import ROOT, Shell
+from tests.consul.shell import Shell
+from tests.support.paths import ROOT
 
 PODS = ROOT.parent / "shared" / "cluster" / "pods.py"
 LOGS = Path.home() / ".cache/kubernetes-on-loopback/real/logs"

@@ -8,15 +8,14 @@ import shlex
 import subprocess
 import urllib.request
 from contextlib import contextmanager
-from pathlib import Path
 
 import yaml
 
 import chartgen
 from tests.cluster import programs
-from tests.consul.test_servers import wait_for
+from tests.support.paths import ROOT
+from tests.support.waiting import wait_for
 
-ROOT = Path(__file__).parent.parent.parent
 NAMESPACE = "monitored"
 MONITORS = f"/apis/monitoring.coreos.com/v1/namespaces/{NAMESPACE}/podmonitors"
 SECRETS = f"/api/v1/namespaces/{NAMESPACE}/secrets"

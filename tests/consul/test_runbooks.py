@@ -11,8 +11,9 @@ from pathlib import Path
 import pytest
 
 from tests.cluster import programs
-from tests.consul.conftest import Cluster
-from tests.consul.shell import KV, ROOT, SERVER, TOKEN, Shell
+from tests.consul.shell import KV, SERVER, TOKEN, Shell
+from tests.support.consul_cluster import Cluster
+from tests.support.paths import ROOT
 
 CLASS = """\
 apiVersion: storage.k8s.io/v1

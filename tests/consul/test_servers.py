@@ -2,9 +2,7 @@
 
 import base64
 import json
-import time
 import urllib.request
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -13,7 +11,8 @@ import pytest
 import chartgen
 from tests.cluster.api import MERGE
 from tests.cluster.helm import Failed
-from tests.consul.conftest import Cluster
+from tests.support.consul_cluster import Cluster
+from tests.support.waiting import wait_for
 
 NAMESPACE = "consul"
 SERVERS = f"/apis/apps/v1/namespaces/{NAMESPACE}/statefulsets/consul-server"
@@ -94,14 +93,6 @@ def ask(cluster: Cluster, question: str, body: bytes | None = None) -> Any:
 
 def colour(cluster: Cluster) -> bytes:
     return base64.b64decode(ask(cluster, "kv/colour")[0]["Value"])
-
-
-def wait_for(is_so: Callable[[], bool]) -> None:
-    for _ in range(120):
-        if is_so():
-            return
-        time.sleep(0.5)
-    raise AssertionError("waited a minute")
 
 
 # ---------------------------------------------------------------- custom resources

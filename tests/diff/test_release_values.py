@@ -9,7 +9,7 @@ import helm_python
 import pytest
 
 import chartgen
-from tests import engine
+from tests.support import engine
 from tests.support.commands import run_chartgen
 
 VALUES = {"global": {"name": "consul"}, "connectInject": {"enabled": False}}
@@ -25,8 +25,8 @@ def compare(directory: Path, release_values: Any, late: list[str], new: str = CH
     (directory / "values.yaml").write_text(json.dumps(VALUES))
     chartgen.compile(VALUES, late=late).publish(directory / "charts")
     flags = ("--install-values", "release.yaml", "--fail-on", "refused", "--format", "json")
-    result = run_chartgen(directory, "diff", "running.yaml", new, *flags, *(f"--late={key}" for key in late))
-    return result.exit_code, json.loads(result.stdout)["difference"]
+    result = run_chartgen("diff", "running.yaml", new, *flags, *(f"--late={key}" for key in late), cwd=directory)
+    return result.returncode, json.loads(result.stdout)["difference"]
 
 
 def list_commands(difference: Any) -> list[str]:

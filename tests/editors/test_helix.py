@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from chartgen.schema import bundled_paths
-from tests.terminal import Terminal
+from tests.support.terminal import Terminal
 
 MISSING = [program for program in ("hx", "tmux") if shutil.which(program) is None]
 pytestmark = pytest.mark.skipif(bool(MISSING), reason=f"not installed: {', '.join(MISSING)}")

@@ -12,11 +12,11 @@ import yaml
 from chartgen import schema
 from chartgen.schema import removed
 from chartgen.values import source
-from tests.checked import checked
 from tests.editors.editor import Editor, chosen, documentation, inserted
+from tests.support.checked import checked
+from tests.support.paths import ROOT
 from tools import schema_build
 
-ROOT = Path(__file__).parent.parent.parent
 EXAMPLES = sorted((ROOT / "examples").glob("*.yaml"))
 # a line that is wrong for certain: that it is underlined shows that the schema was applied to the text
 WRONG = "\nnoSuchSection: {}\n"

@@ -161,7 +161,7 @@ def _rendered(chart: str, values: Object, **of_release: Any) -> list[Object]:
     """The objects of a chart. chartgen makes those of the official one."""
     # most commands need neither
     import chartgen
-    from tests import engine
+    from tests.support import engine
 
     if chart == "hashicorp/consul":
         return [dict(data) for _, data in chartgen.compile(values).objects(**of_release)]

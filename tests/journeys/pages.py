@@ -10,8 +10,8 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from tests.cluster import programs as built
+from tests.support.paths import ROOT
 
-ROOT = Path(__file__).parent.parent.parent
 # the folder in git, as it is on the main branch
 COMMITTED = (
     "git init -q\ngit add .\ngit -c user.name=nobody -c user.email=nobody@example.com commit -qm first\n"

@@ -6,11 +6,12 @@ from pathlib import Path
 import pytest
 
 from tests.cluster import programs
-from tests.cluster.conftest import Cluster, cluster, clusters
+from tests.cluster.conftest import cluster, clusters
 from tests.cluster.inventory import everything, wipe
-from tests.cluster.test_baseline import at_rest
-from tests.cluster.test_takeover import OBSERVED, as_chart, of_cases
 from tests.journeys.pages import Reader, blocks
+from tests.support.cluster import Cluster
+from tests.support.official_objects import OBSERVED, as_chart, of_cases
+from tests.support.release_state import at_rest
 
 __all__ = ["cluster", "clusters"]
 NAMESPACE = "consul"

@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 
 from chartgen.cli.commands import COMMANDS
-from tests.journeys.pages import COMMITTED, ROOT, Reader, can_run, without_cluster
+from tests.journeys.pages import COMMITTED, Reader, can_run, without_cluster
+from tests.support.paths import ROOT
 
 PAGES = [
     "README.md",
@@ -23,13 +24,13 @@ ELSEWHERE = {
     "docs/guides/publishing.md, From CI": "tests/registry",
     "docs/guides/publishing.md, Sign a chart": "tests/registry",
     "docs/contributing/release-process.md": "only a release can run them",
-    "docs/guides/vault.md": "tests/test_vault.py",
+    "docs/guides/vault.md": "tests/product/test_vault.py",
 }
 # the same for lines
 LINES_ELSEWHERE = {
-    "uv |pipx ": "tests/test_wheel.py",
+    "uv |pipx ": "tests/distribution/test_wheel.py",
     "make ": "CI",
-    "docker ": "tests/test_ci.py",
+    "docker ": "tests/distribution/test_ci_integrations.py",
     "consul ": "tests/consul: they run in a pod",
     ".*oci://": "tests/registry",
 }

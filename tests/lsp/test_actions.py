@@ -8,7 +8,7 @@ from lsprotocol import types as lsp
 
 from chartgen.rewrite import fix
 from tests.lsp.client import CURSOR, Client, position
-from tests.lsp.test_server import told
+from tests.support.lsp import told
 
 
 def applied(text: str, change: lsp.WorkspaceEdit | None, uri: str) -> str:

@@ -7,7 +7,7 @@ import pytest
 from lsprotocol import types as lsp
 
 from tests.lsp.client import CURSOR, Client
-from tests.test_cli import run
+from tests.support.commands import run_process as run_chartgen
 
 NAME = "chartgen.yaml"
 WRONG = {
@@ -32,7 +32,7 @@ def folder(client: Client, name: str) -> Path:
 def test_findings_are_those_of_check(client: Client, what: str) -> None:
     here, text = folder(client, what), WRONG[what]
     (here / NAME).write_text(text)
-    answer = json.loads(run("check", "--format", "json", cwd=here).stdout)
+    answer = json.loads(run_chartgen("check", "--format", "json", cwd=here).stdout)
     wanted = sorted((one["code"], one["spans"][0]["line"], one["spans"][0]["column"]) for one in answer["diagnostics"])
     told = client.open(text, f"{here.name}/{NAME}")
     assert wanted

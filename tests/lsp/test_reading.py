@@ -1,7 +1,6 @@
 """A file that is broken in one section keeps what is found in the others."""
 
 import random
-from pathlib import Path
 
 import pytest
 
@@ -12,8 +11,9 @@ from chartgen.lsp.analysis import Analysis, ClientSettings, Place, analyse
 from chartgen.lsp.text import Text
 from chartgen.project import BuildFile
 from chartgen.values import source
+from tests.support.lsp import STROKES
+from tests.support.paths import ROOT
 
-ROOT = Path(__file__).parent.parent.parent
 SEED, ROUNDS = 20, 100
 HERE = Place(ROOT, BuildFile(), "values.yaml")
 # a section with findings of each kind: a name, a type, a word, a contradiction within, text with YAML in it
@@ -44,8 +44,6 @@ connectInject:
     a: b
   k8sAllowNamespaces: ["*", 'a']
 """
-STROKES = ["\n", " ", "  ", ":", ": ", "-", "- ", '"', "'", "{", "}", "[", "]", "|", "|\n", "#", "&a ", "*a", "!", "%", "@", "`", ",", "\t",
-           "x", "é", "😀", "?", "? ", "---", "...", "\n- ", "\n\n", "key", "<<: "]  # fmt: skip
 
 
 def analysed(text: str, before: Analysis | None = None) -> Analysis:

@@ -4,29 +4,10 @@ import pytest
 from lsprotocol import types as lsp
 
 from chartgen import schema
-from chartgen.compiler import pipeline
-from chartgen.compiler.options import Options
-from chartgen.lsp import diagnostics
-from chartgen.values import source
-from chartgen.values.inputs import Read
 from tests.lsp.client import Client, position
+from tests.support.lsp import checked, told
 
 WRONG = "server:\n  replicas: 2\n  replicaz: 4\nglobal:\n  tls:\n    caCert:\n      secretName: x\n"
-
-
-def checked(text: str, name: str = "values.yaml") -> list[tuple[str, int, str]]:
-    """(code, line, message) of what `check` finds in a text."""
-    found = pipeline.check(Read((source.read_text(text, name),)), Options()).findings
-    return sorted((one.code, one.spans[0].line if one.spans else 1, diagnostics.message(one)) for one in found)
-
-
-def told(diagnostics: list[lsp.Diagnostic]) -> list[tuple[str, int, str]]:
-    """The same of what the server told, without the hints, which are no findings."""
-    return sorted(
-        (str(one.code), one.range.start.line + 1, one.message)
-        for one in diagnostics
-        if one.severity != lsp.DiagnosticSeverity.Hint
-    )
 
 
 def test_findings_are_those_of_check(client: Client) -> None:

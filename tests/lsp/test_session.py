@@ -9,12 +9,12 @@ from lsprotocol import types as lsp
 from chartgen.findings import Rejected
 from chartgen.values import source
 from tests.lsp.client import Client
-from tests.lsp.test_reading import STROKES
-from tests.lsp.test_server import checked, told
+from tests.support.lsp import STROKES, checked, told
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 
-START = (Path(__file__).parent.parent.parent / "benchmarks" / "values.yaml").read_text(encoding="utf-8")
+START = (ROOT / "benchmarks" / "values.yaml").read_text(encoding="utf-8")
 # whole lines that change what other lines mean
 LINES = [
     "  replicas: 2\n", "  enabled: false\n", "  enabled: true\n", "global:\n", "  tls:\n    enabled: false\n", "# 😀 é\n",

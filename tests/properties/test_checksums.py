@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 import chartgen
-from tests import engine
+from tests.support import engine
 from tests.support.commands import run_chartgen
 
 VALUES = {"global": {"name": "consul"}, "server": {"replicas": 3, "storage": "20Gi"}}
@@ -29,8 +29,8 @@ def test_rebuilt_chart_keeps_the_checksum_of_chartgen_0_2(late: list[str], check
 def test_baking_an_install_time_value_is_reported_as_a_restart(tmp_path: Path) -> None:
     chartgen.compile(VALUES, late=LATE).write(tmp_path / "late")
     chartgen.compile(VALUES).write(tmp_path / "baked")
-    result = run_chartgen(tmp_path, "diff", "late", "baked", "--namespace", "consul", "--fail-on", "restarts")
-    assert result.exit_code != 0
+    result = run_chartgen("diff", "late", "baked", "--namespace", "consul", "--fail-on", "restarts", cwd=tmp_path)
+    assert result.returncode != 0
     assert "StatefulSet/consul-server: 3 pods are replaced" in result.stdout
 
 
@@ -42,8 +42,8 @@ def test_checksum_follows_install_time_values_and_patches(late: list[str], tmp_p
         patch = {"kind": "ConfigMap", "name": "server-config", "merge": {"data": {f"{name}.json": "{}"}}}
         (tmp_path / "patches.yaml").write_text(json.dumps({"patches": [patch]}))
         options = ["--late", "global.datacenter", *late, "--patches", "patches.yaml", "-o", name]
-        result = run_chartgen(tmp_path, "build", "-f", "values.yaml", *options)
-        assert result.exit_code == 0
+        result = run_chartgen("build", "-f", "values.yaml", *options, cwd=tmp_path)
+        assert result.returncode == 0
         assert "install-value-without-effect" not in result.stderr
         for datacenter in ("east", "west"):
             objects = engine.objects(

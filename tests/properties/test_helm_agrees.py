@@ -16,8 +16,7 @@ from click.testing import CliRunner
 from chartgen.cli.commands import cli
 from chartgen.findings import dotted
 from chartgen.values import tree
-from tests import engine
-from tests.support import scenarios
+from tests.support import engine, scenarios
 from tests.support.scenarios import Scenario, list_seeds, nest
 from tools import install_time
 

@@ -6,7 +6,7 @@ import shutil
 import pytest
 
 from tests.registry import server
-from tests.registry.test_push import Desk
+from tests.support.workstation import Desk
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ import yaml
 from tests.cluster import programs
 from tests.journeys.pages import Reader, blocks
 from tests.registry import server
-from tests.registry.test_push import HELMS, Desk
+from tests.support.workstation import HELMS, Desk
 
 PUBLISHING = "docs/guides/publishing.md"
 

@@ -6,7 +6,6 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
@@ -15,72 +14,10 @@ from typing import Any
 import pytest
 import yaml12
 
-from tests.cluster import programs
 from tests.registry import server
 from tests.registry.server import PASSWORD, USER, Registry
-from tests.test_answers import shaped
-
-VALUES = "server:\n  replicas: 3\n"
-HELMS = tuple(programs.HELM.values())[: programs.USED]
-
-
-class Desk:
-    """Where somebody works: a folder with charts, and a home of their own for Helm's and Docker's files."""
-
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
-        folder.mkdir()
-        homes = {f"HELM_{name}_HOME": str(folder / "helm" / name.lower()) for name in ("CACHE", "CONFIG", "DATA")}
-        kept = {name: text for name, text in os.environ.items() if not name.startswith(("HELM_", "SSL_"))}
-        self.env = {**kept, **homes, "DOCKER_CONFIG": str(folder / "docker"), "HOME": str(folder)}
-        self.helm_logins = folder / "helm" / "config" / "registry" / "config.json"
-        self.docker_logins = folder / "docker" / "config.json"
-
-    def chartgen(self, *arguments: str, stdin: str = "", **variables: str) -> subprocess.CompletedProcess[str]:
-        return self._run([sys.executable, "-m", "chartgen", *arguments], stdin, variables)
-
-    def helm(self, version: str, *arguments: str) -> subprocess.CompletedProcess[str]:
-        program = programs.program(programs.helm(version), "helm")
-        return self._run([str(program), *arguments], "", {})
-
-    def build(self, version: str = "0.1.0", values: str = VALUES, options: tuple[str, ...] = ()) -> Path:
-        """The archive that values make."""
-        done = self.chartgen("build", "-f", "-", "--version", version, "-q", *options, stdin=values)
-        assert done.returncode == 0, done.stderr
-        return self.folder / "charts" / f"consul-{version}.tgz"
-
-    def push(self, archive: Path, registry: Registry, *options: str, **variables: str) -> dict[str, Any]:
-        """What the command answers; `exit` is its code."""
-        plain = () if registry.certificate else ("--plain-http",)
-        command = ("push", str(archive), f"oci://{registry.host}/charts", *plain, *options, "--format", "json")
-        done = self.chartgen(*command, **variables)
-        assert done.stderr == ""
-        return {**shaped("push", done.stdout), "exit": done.returncode}
-
-    def codes(self, archive: Path, registry: Registry, *options: str, **variables: str) -> list[str]:
-        """The codes of what is in the way."""
-        told = self.push(archive, registry, *options, **variables)
-        assert "pushed" not in told and told["exit"] in (1, 2)
-        return [finding["code"] for finding in told["diagnostics"]]
-
-    def pulled(self, registry: Registry, version: str = "0.1.0", helm: str = HELMS[0]) -> bytes:
-        """The archive as the real Helm pulls it."""
-        where = self.folder / "pulled"
-        shutil.rmtree(where, ignore_errors=True)
-        where.mkdir()
-        done = self.helm(
-            helm, "pull", f"oci://{registry.host}/charts/consul", "--version", version, "--plain-http",
-            "-d", str(where),
-        )  # fmt: skip
-        assert done.returncode == 0, done.stderr
-        (file,) = where.glob("*.tgz")
-        return file.read_bytes()
-
-    def _run(self, command: list[str], stdin: str, variables: dict[str, str]) -> subprocess.CompletedProcess[str]:
-        return subprocess.run(
-            command, cwd=self.folder, input=stdin, text=True, capture_output=True, check=False,
-            env={**self.env, **variables}, timeout=300,
-        )  # fmt: skip
+from tests.support.json_output import shaped
+from tests.support.workstation import HELMS, Desk
 
 
 @pytest.fixture

@@ -1,7 +1,6 @@
 """Rules treat equivalent values alike, however they are written."""
 
 from collections.abc import Callable
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -13,8 +12,9 @@ from chartgen.compiler import checks, pipeline
 from chartgen.compiler.options import Options
 from chartgen.schema import nodes, templated
 from chartgen.values import merge, source, tree
+from tests.support.paths import TESTS
 
-CASES = Path(__file__).parent.parent / "cases" / "rejected"
+CASES = TESTS / "cases" / "rejected"
 
 
 def find_codes(values: Any) -> set[str]:

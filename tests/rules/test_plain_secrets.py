@@ -7,7 +7,7 @@ import pytest
 from chartgen import compile
 from chartgen.findings.hints import REMOVED
 from chartgen.values import source, tree
-from tests.checked import checked
+from tests.support.checked import checked
 
 CODES = ("secret-in-values", "token-in-extra-config")
 

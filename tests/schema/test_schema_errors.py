@@ -16,13 +16,13 @@ from tests.support.commands import run_chartgen
 )
 def test_fix_does_not_disable_what_a_quoted_false_enables(tmp_path, text):
     (tmp_path / "values.yaml").write_text(text)
-    assert run_chartgen(tmp_path, "fix", "values.yaml").exit_code == 1
+    assert run_chartgen("fix", "values.yaml", cwd=tmp_path).returncode == 1
     assert (tmp_path / "values.yaml").read_text() == text
-    report = run_chartgen(tmp_path, "check", "values.yaml", "--format", "concise").stdout
+    report = run_chartgen("check", "values.yaml", "--format", "concise", cwd=tmp_path).stdout
     assert "Write true to keep it enabled" in report
 
 
 def test_fix_unquotes_true(tmp_path):
     (tmp_path / "values.yaml").write_text('global: {tls: {enabled: "true"}}\n')
-    assert run_chartgen(tmp_path, "fix", "values.yaml").exit_code == 0
+    assert run_chartgen("fix", "values.yaml", cwd=tmp_path).returncode == 0
     assert (tmp_path / "values.yaml").read_text() == "global: {tls: {enabled: true}}\n"

@@ -10,7 +10,7 @@ import yaml
 
 from chartgen.cli import commands
 from chartgen.report.formats import FORMATS
-from tests import engine
+from tests.support import engine
 
 # Every secret begins with this, so that truncated secrets are found too.
 CANARY = "Zq7"

@@ -1,15 +1,8 @@
 """Helpers for tests that run commands in a git repository in the current directory."""
 
-import io
 import subprocess
 from collections.abc import Mapping
-from contextlib import redirect_stderr, redirect_stdout
 from pathlib import Path
-from typing import NamedTuple
-from unittest import mock
-
-from chartgen.cli import commands
-from chartgen.values.files import pipes_read_once
 
 FLEET = {
     "chartgen.yaml": 'charts:\n  - name: consul-{cluster}\n    values: [base.yaml, "clusters/{cluster}.yaml"]\n',
@@ -24,25 +17,6 @@ _GIT_CONFIG = (
     "init.defaultBranch=main",
     "protocol.file.allow=always",
 )
-
-
-class Result(NamedTuple):
-    code: int
-    stdout: str
-    stderr: str
-
-
-def run_chartgen(*arguments: str, stdin: str = "") -> Result:
-    """Run a command line in this process."""
-    stdout, stderr = io.StringIO(), io.StringIO()
-    with (
-        redirect_stdout(stdout),
-        redirect_stderr(stderr),
-        mock.patch("sys.stdin", io.TextIOWrapper(io.BytesIO(stdin.encode()))),
-        pipes_read_once(),
-    ):
-        code = commands.run(arguments)
-    return Result(code, stdout.getvalue(), stderr.getvalue())
 
 
 def write_files(files: Mapping[str, str]) -> None:

@@ -21,7 +21,7 @@ from chartgen.schema import bundled_paths, consul_versions, fast_validator, node
 from chartgen.validation.install_time import definitions
 from chartgen.values import merging, source, tree
 from chartgen.values.access_tracking import touches
-from tests import compiled
+from tests.support import compiled
 from tools import install_time
 
 KeyPath = tuple[Any, ...]

@@ -38,8 +38,8 @@ def fleet(tmp_path: Path) -> Path:
 
 
 def run_json(directory: Path, *arguments: str) -> Any:
-    result = run_chartgen(directory, *arguments, "--format", "json")
-    assert result.exit_code == 0, result
+    result = run_chartgen(*arguments, "--format", "json", cwd=directory)
+    assert result.returncode == 0, result
     return json.loads(result.stdout)
 
 
@@ -53,12 +53,12 @@ def write_manifests(directory: Path, values: Any, **options: Any) -> None:
 
 def test_build_stays_on_the_previous_consul_version(project: Path) -> None:
     build(project, "--consul", "1.21")
-    result = run_chartgen(project, "build", "-f", "values.yaml", "--set", "ui.service.type=NodePort")
+    result = run_chartgen("build", "-f", "values.yaml", "--set", "ui.service.type=NodePort", cwd=project)
     assert result.stdout.startswith("consul 0.1.1, a patch version")
     assert "Consul 1.21 (from the previous version: consul 0.1.0)" in result.stderr
     assert "to upgrade, pass --consul 2.0" in result.stderr
     assert "helm get manifest RELEASE --namespace NAMESPACE |" in result.stdout
-    assert "hashicorp/consul:1.21" in run_chartgen(project, "render", "-f", "values.yaml").stdout
+    assert "hashicorp/consul:1.21" in run_chartgen("render", "-f", "values.yaml", cwd=project).stdout
 
 
 def test_fleet_stays_on_the_previous_consul_version(fleet: Path) -> None:
@@ -72,7 +72,7 @@ def test_change_of_consul_version_is_major(project: Path) -> None:
     build(project, "--consul", "1.21", "--version", "1.4.0")
     chart = build(project, "--consul", "2.0")
     assert (chart["version"], chart["reason"]) == ("2.0.0", "Consul 1.21 → 2.0")
-    result = run_chartgen(project, "build", "-f", "values.yaml", "--consul", "2.1", "--bump", "minor")
+    result = run_chartgen("build", "-f", "values.yaml", "--consul", "2.1", "--bump", "minor", cwd=project)
     assert "warning[consul-change-not-major]" in result.stderr
 
 
@@ -94,8 +94,8 @@ def test_diff_withholds_the_upgrade_if_the_chart_leaves_pinned_images_behind(tmp
     (tmp_path / "values.yaml").write_text(PINNED)
     write_manifests(tmp_path, tmp_path / "values.yaml")
     archive = build(tmp_path, "--consul", consul, "--lenient")["archive"]
-    result = run_chartgen(tmp_path, "diff", "running.yaml", archive, "--fail-on", "loses-data")
-    assert result.exit_code == 1
+    result = run_chartgen("diff", "running.yaml", archive, "--fail-on", "loses-data", cwd=tmp_path)
+    assert result.returncode == 1
     assert "Build with --consul 1.21 to stay" in result.stdout
     assert "helm upgrade" not in result.stdout
 
@@ -119,7 +119,7 @@ def test_chart_with_pinned_images_equals_its_own_manifests(tmp_path: Path) -> No
     ],
 )
 def test_commands_have_placeholders_for_an_unknown_release(project: Path, command: str) -> None:
-    stdout = run_chartgen(project, *command.split()).stdout
+    stdout = run_chartgen(*command.split(), cwd=project).stdout
     commands = " ".join(re.findall(r"(?:kubectl|helm) [a-z]+ [^`\n]*", stdout))
     assert set(re.findall(r"--namespace (\w+)", commands)) == {"NAMESPACE"}
     assert "consul-consul" not in commands
@@ -128,18 +128,18 @@ def test_commands_have_placeholders_for_an_unknown_release(project: Path, comman
 
 
 def test_build_file_names_the_release_and_namespace(fleet: Path) -> None:
-    assert "helm install eu charts/consul-eu-0.1.0.tgz --namespace mesh-eu" in run_chartgen(fleet, "build").stdout
-    assert "namespace: mesh-eu" in run_chartgen(fleet, "render", "-f", "clusters/eu.yaml").stdout
-    assert "namespace: other" in run_chartgen(fleet, "render", "--chart", "consul-eu", "-n", "other").stdout
+    assert "helm install eu charts/consul-eu-0.1.0.tgz --namespace mesh-eu" in run_chartgen("build", cwd=fleet).stdout
+    assert "namespace: mesh-eu" in run_chartgen("render", "-f", "clusters/eu.yaml", cwd=fleet).stdout
+    assert "namespace: other" in run_chartgen("render", "--chart", "consul-eu", "-n", "other", cwd=fleet).stdout
     assert (
         "helm uninstall eu --namespace mesh-eu"
-        in run_chartgen(fleet, "runbook", "uninstall", "--chart", "consul-eu").stdout
+        in run_chartgen("runbook", "uninstall", "--chart", "consul-eu", cwd=fleet).stdout
     )
 
 
 def test_invalid_namespace_in_the_build_file_is_reported(fleet: Path) -> None:
     (fleet / "chartgen.yaml").write_text(FLEET.replace("mesh-{cluster}", "{cluster}-"))
-    assert "error[bad-target-name]: eu- is not a valid namespace name" in run_chartgen(fleet, "check").stdout
+    assert "error[bad-target-name]: eu- is not a valid namespace name" in run_chartgen("check", cwd=fleet).stdout
 
 
 @pytest.mark.parametrize("new", ["charts/consul-0.1.0.tgz", "values.yaml"])
@@ -148,7 +148,7 @@ def test_diff_uses_the_install_time_values_of_the_release_or_says_so(project: Pa
     late = ("--late", "server.replicas")
     build(project, *late)
     write_manifests(project, [project / "values.yaml", {"server": {"replicas": 5}}], late=["server.replicas"])
-    assert "install-values-not-compared" in run_chartgen(project, "diff", "running.yaml", new, *late).stderr
+    assert "install-values-not-compared" in run_chartgen("diff", "running.yaml", new, *late, cwd=project).stderr
     (project / "release.yaml").write_text("server: {replicas: 5}\n")
     result = run_json(
         project, "diff", "running.yaml", new, *late, "--install-values", "release.yaml", "--fail-on", "any"

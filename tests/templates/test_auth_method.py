@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 
 import chartgen
-from tests import compiled, engine
+from tests.support import engine
+from tests.support.paths import ROOT
 
 METHOD = re.compile(r"([\w-]+)-k8s-(?:component-)?auth-method")
 COMPONENTS = {
@@ -29,7 +30,7 @@ COMPONENTS = {
 NAMED = {"global": {"acls": {"authMethod": {"name": "east"}}}}
 
 
-@pytest.mark.parametrize("values", [COMPONENTS, compiled.ROOT / "examples" / "federation-secondary.yaml"])
+@pytest.mark.parametrize("values", [COMPONENTS, ROOT / "examples" / "federation-secondary.yaml"])
 def test_every_login_uses_the_name(values: dict[str, Any] | Path) -> None:
     default, named = (chartgen.compile([values, more], strict=False).manifests() for more in ({}, NAMED))
     assert METHOD.findall(named) == ["east"] * len(METHOD.findall(default)) != []

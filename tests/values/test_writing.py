@@ -76,8 +76,8 @@ def test_commands_leave_no_partial_file_when_the_disk_is_full(tmp_path, command,
     (tmp_path / "report.html").write_text("the previous report")
     before = read_tree(tmp_path)
     with limit_file_size(50):
-        result = run_chartgen(tmp_path, *command.split())
-    assert result.exit_code == 2
+        result = run_chartgen(*command.split(), cwd=tmp_path)
+    assert result.returncode == 2
     assert f"error: {named}" in result.stderr
     assert read_tree(tmp_path) == before
 
@@ -92,17 +92,19 @@ def test_commands_leave_no_partial_file_when_the_disk_is_full(tmp_path, command,
 )
 def test_output_file_never_replaces_an_input(tmp_path, command):
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
-    result = run_chartgen(tmp_path, *command.split())
-    assert (result.exit_code, "is also an input" in result.stderr) == (2, True)
+    result = run_chartgen(*command.split(), cwd=tmp_path)
+    assert (result.returncode, "is also an input" in result.stderr) == (2, True)
     assert (tmp_path / "values.yaml").read_text() == "server: {replicas: 3}\n"
 
 
 def test_output_file_has_every_part_of_the_result(tmp_path):
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
-    assert run_chartgen(tmp_path, "build", "-f", "values.yaml").exit_code == 0
-    (tmp_path / "running.yaml").write_text(run_chartgen(tmp_path, "render", "-f", "values.yaml", "-n", "mesh").stdout)
+    assert run_chartgen("build", "-f", "values.yaml", cwd=tmp_path).returncode == 0
+    (tmp_path / "running.yaml").write_text(
+        run_chartgen("render", "-f", "values.yaml", "-n", "mesh", cwd=tmp_path).stdout
+    )
     command = ("diff", "running.yaml", "charts/consul-0.1.0.tgz", "-n", "mesh")
-    printed = run_chartgen(tmp_path, *command).stdout
-    run_chartgen(tmp_path, *command, "--output-file", "result.txt")
+    printed = run_chartgen(*command, cwd=tmp_path).stdout
+    run_chartgen(*command, "--output-file", "result.txt", cwd=tmp_path)
     assert "helm upgrade" in printed
     assert (tmp_path / "result.txt").read_text() == printed

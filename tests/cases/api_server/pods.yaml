@@ -1,5 +1,5 @@
 # What a Kubernetes API server refuses of values' parts (refused), and the like that it admits (admitted): each key is a
-# set of values over the same base. tests/test_refused.py asks chartgen, tests/cluster/test_refused.py a real API server.
+# set of values over the same base. tests/manifests/test_api_validation.py asks chartgen, tests/cluster/test_refused.py a real API server.
 toleration-without-key:
   refused: {server: {tolerations: [{value: a}]}}
   admitted: {server: {tolerations: [{operator: Exists}]}}

@@ -1,5 +1,5 @@
 # Patches with which an API server refuses the object, and the like with which it admits it: kind, name, and a merge (or
-# operations) for either. tests/test_patches.py asks chartgen,
+# operations) for either. tests/transforms/test_patching.py asks chartgen,
 # tests/cluster/test_patched.py an API server.
 container-port:
   of: [StatefulSet, server]

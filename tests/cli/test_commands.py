@@ -1,0 +1,33 @@
+"""Command lines as files: what each command says, to whom, and what it leaves behind.
+
+A folder holds `command`, the files that it reads (`dot-gitignore` is one called .gitignore), perhaps `stdin`, and the
+expected `output.txt` (CHARTGEN_UPDATE_CASES=1 rewrites it). The command runs in a copy of the folder.
+"""
+
+import os
+from pathlib import Path
+
+import pytest
+
+from chartgen.cli import commands
+from tests.support.command_cases import told
+from tests.support.paths import TESTS
+
+COMMANDS = sorted((TESTS / "cases" / "commands").iterdir())
+
+
+@pytest.mark.parametrize("folder", COMMANDS, ids=lambda path: path.name)
+def test_what_a_command_says(folder: Path, tmp_path: Path) -> None:
+    said = told(folder, tmp_path / "there")
+    assert "a bug in chartgen" not in said
+    expected = folder / "output.txt"
+    if os.environ.get("CHARTGEN_UPDATE_CASES"):
+        expected.write_text(said, encoding="utf-8")
+    assert said == expected.read_text(encoding="utf-8")
+
+
+def test_each_command_has_cases() -> None:
+    lines = [(folder / "command").read_text(encoding="utf-8").split() for folder in COMMANDS]
+    for name in commands.COMMANDS:
+        assert [name, "--help"] in lines
+        assert any(line[0] == name and "--help" not in line for line in lines), name

@@ -1,0 +1,87 @@
+"""`chartgen diff --changed-since`: what a branch does to all charts of the build file."""
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from tests.support.commands import run_process as run_chartgen
+from tests.support.json_output import shaped
+
+BUILD_FILE = """\
+charts:
+- name: consul-{cluster}
+  values: [base.yaml, "clusters/{cluster}.yaml"]
+"""
+
+
+@pytest.fixture
+def repository(tmp_path: Path) -> Path:
+    """A repository with the charts of six clusters, and changes on top of its one commit."""
+    (tmp_path / "chartgen.yaml").write_text(BUILD_FILE)
+    (tmp_path / "base.yaml").write_text("server: {replicas: 3}\n")
+    (tmp_path / "clusters").mkdir()
+    for name in "abcdef":
+        (tmp_path / "clusters" / f"{name}.yaml").write_text(f"global: {{datacenter: {name}}}\n")
+    identity = ("-c", "user.name=dev", "-c", "user.email=dev@example.com")
+    for command in (("init", "--quiet"), ("add", "."), (*identity, "commit", "--quiet", "--message", "first")):
+        subprocess.run(["git", *command], cwd=tmp_path, check=True)
+    (tmp_path / "base.yaml").write_text("server: {replicas: 5}\n")
+    (tmp_path / "clusters" / "b.yaml").write_text("global: {datacenter: b}\nserver: {storage: 20Gi}\n")
+    (tmp_path / "clusters" / "c.yaml").write_text("server: {replica: 5}\n")
+    (tmp_path / "clusters" / "d.yaml").unlink()
+    (tmp_path / "clusters" / "new.yaml").write_text("{}\n")
+    return tmp_path
+
+
+def test_charts_that_change_in_the_same_way_are_one_row(repository: Path) -> None:
+    done = run_chartgen("diff", "--changed-since", "HEAD", "--fail-on", "refused", cwd=repository)
+    assert done.returncode == 1, done.stderr
+    head, *rows = [line.split("  ") for line in done.stdout.splitlines() if line]
+    assert head[0] == "charts"
+    assert [row[0] for row in rows if row[0]] == [
+        "consul-c",
+        "consul-b",
+        "consul-d",
+        "consul-a, consul-e, consul-f",
+        "consul-new",
+    ]
+    assert "refused" in done.stdout and "server.replicas: 3 → 5" in done.stdout
+
+
+def test_one_comment_for_all(repository: Path) -> None:
+    done = run_chartgen("diff", "--changed-since", "HEAD", "--format", "markdown", cwd=repository)
+    # one chart has errors
+    assert done.returncode == 1, done.stderr
+    assert done.stdout.startswith("### 7 charts change\n")
+    assert "`clusters/c.yaml:1:10`: " in done.stdout
+    assert done.stdout.count("<details><summary>consul-") == 2
+    assert "consul-b at HEAD → consul-b" in done.stdout and str(repository) not in done.stdout
+
+
+def test_the_same_as_data(repository: Path) -> None:
+    done = run_chartgen("diff", "--changed-since", "HEAD", "--format", "json", cwd=repository)
+    charts = {chart["name"]: chart for chart in shaped("diff", done.stdout)["charts"]}
+    assert {name: chart["what"] for name, chart in charts.items()} == {
+        "consul-a": "changed", "consul-b": "changed", "consul-c": "wrong", "consul-d": "removed", "consul-e": "changed",
+        "consul-f": "changed", "consul-new": "new",
+    }  # fmt: skip
+    assert charts["consul-a"]["settings"] == ["server.replicas: 3 → 5"]
+    assert charts["consul-b"]["difference"]["consequence"] == "refused"
+    one = json.loads(
+        run_chartgen(
+            "diff", "--changed-since", "HEAD", "--chart", "consul-a", "--format", "json", cwd=repository
+        ).stdout
+    )
+    assert [chart["name"] for chart in one["charts"]] == ["consul-a"]
+
+
+def test_nothing_changes(repository: Path) -> None:
+    subprocess.run(["git", "stash", "--quiet", "--include-untracked"], cwd=repository, check=True)
+    assert (
+        run_chartgen("diff", "--changed-since", "HEAD", cwd=repository).stdout == "No chart has changed since HEAD.\n"
+    )
+    done = run_chartgen("diff", "--changed-since", "nowhere", cwd=repository)
+    assert done.returncode == 2 and "no revision nowhere" in done.stderr
+    assert run_chartgen("diff", "--changed-since", "HEAD", "old.yaml", "new.yaml", cwd=repository).returncode == 2

@@ -1,0 +1,92 @@
+"""Files that older versions of chartgen wrote work in this one; those of a newer format are refused."""
+
+import hashlib
+import shutil
+from pathlib import Path
+
+import pytest
+
+from chartgen.chart import index, reader
+from chartgen.version import FORMAT
+from tests.support.commands import run_process as run_chartgen
+from tests.support.paths import TESTS
+
+OLD = TESTS / "data" / "0.1.0"
+EAST, WEST = "charts/consul-east-0.1.0.tgz", "charts/consul-west-0.1.0.tgz"
+
+
+@pytest.fixture
+def project(tmp_path: Path) -> Path:
+    return shutil.copytree(OLD, tmp_path / "project")
+
+
+def test_a_build_leaves_released_charts_and_adds_the_next_patch(project: Path) -> None:
+    before = {path: path.read_bytes() for path in (project / "charts").glob("*.tgz")}
+    # the release of Consul that they are for, which has newer images today
+    done = run_chartgen("build", "--consul", "2.0", cwd=project)
+    assert done.returncode == 0, done.stderr
+    assert {path: path.read_bytes() for path in before} == before
+    entries = index.read(project / "charts").entries
+    assert [[entry["version"] for entry in entries[f"consul-{name}"]] for name in ("east", "west")] == [
+        ["0.1.1", "0.1.0"]
+    ] * 2
+
+
+def test_a_build_with_new_values_takes_the_next_version(project: Path) -> None:
+    for name in ("east", "west"):
+        with (project / "clusters" / f"{name}.yaml").open("a") as file:
+            file.write("global: {logLevel: debug}\n")
+    done = run_chartgen("build", cwd=project)
+    assert done.returncode == 0, done.stderr
+    entries = index.read(project / "charts").entries
+    for name in ("consul-east", "consul-west"):
+        new, old = entries[name]
+        assert (old["version"], new["version"] > "0.1.0") == ("0.1.0", True)
+        for entry in (new, old):
+            archive = (project / "charts" / entry["urls"][0]).read_bytes()
+            assert hashlib.sha256(archive).hexdigest() == entry["digest"]
+    # the format of the running objects is still that of the .adopted.yaml file
+    files = reader.files(project / "charts" / str(entries["consul-east"][0]["urls"][0]))
+    assert b"sessionAffinity: None" in files["templates/server-service.yaml"]
+
+
+def test_a_diff_shows_new_values(project: Path) -> None:
+    images = (
+        "--set",
+        "global.image=hashicorp/consul:2.0.3",
+        "--set",
+        "global.imageK8S=hashicorp/consul-k8s-control-plane:2.0.3",
+    )
+    same = run_chartgen("diff", WEST, "clusters/west.yaml", "--consul", "2.0", *images, cwd=project)
+    assert (same.returncode, "StatefulSet" in same.stdout) == (0, False)
+    changed = run_chartgen("diff", WEST, "clusters/west.yaml", "--set", "global.logLevel=debug", cwd=project)
+    assert "StatefulSet" in changed.stdout
+
+
+def test_verify_says_which_version_made_a_chart_and_how_to_run_it(project: Path) -> None:
+    done = run_chartgen("verify", EAST, cwd=project)
+    assert done.returncode == 1
+    assert "error[made-by-another]: chartgen 0.1.0 (commit 3bb8a56) made this chart" in done.stderr
+    assert f"uvx --from SOURCE chartgen verify {EAST}" in done.stderr
+
+
+@pytest.mark.parametrize("file", ["chartgen.yaml", "clusters/east.adopted.yaml"])
+def test_a_newer_format_is_refused(file: str, project: Path) -> None:
+    text = (project / file).read_text()
+    (project / file).write_text(f"format: {FORMAT}\n{text}")
+    assert run_chartgen("build", cwd=project).returncode == 0
+    (project / file).write_text(f"format: {FORMAT + 1}\n{text}")
+    done = run_chartgen("build", cwd=project)
+    assert "error[newer-format]" in done.stderr
+    assert f"found: format {FORMAT + 1}" in done.stderr
+
+
+def test_a_chart_of_a_newer_format_is_refused(tmp_path: Path) -> None:
+    (tmp_path / "values.yaml").write_text("{}\n")
+    assert run_chartgen("build", "-f", "values.yaml", cwd=tmp_path).returncode == 0
+    chart_yaml = tmp_path / "charts/consul/0.1.0/Chart.yaml"
+    text = chart_yaml.read_text()
+    assert f'chartgen/format: "{FORMAT}"' in text
+    chart_yaml.write_text(text.replace(f'format: "{FORMAT}"', f'format: "{FORMAT + 1}"'))
+    done = run_chartgen("diff", "charts/consul/0.1.0", "values.yaml", cwd=tmp_path)
+    assert (done.returncode, "error[newer-format]" in done.stderr) == (2, True)

@@ -1,0 +1,165 @@
+"""Values that are set at the installation: a chart with them installs the same objects as one with the same values compiled in."""
+
+import json
+import subprocess
+import sys
+
+import pytest
+
+import chartgen
+from chartgen.findings import Rejected, dotted
+from chartgen.values import tree
+from tests.support import engine
+from tests.support.paths import ROOT
+from tools import install_time as survey
+
+EXAMPLES = ROOT / "examples"
+SECURE = EXAMPLES / "secure.yaml"
+
+
+def comparable(data):
+    """An object for a comparison: JSON in text as data, no checksums (they follow the values), no nulls."""
+    if isinstance(data, dict):
+        return {
+            key: "" if "checksum" in str(key) else comparable(item) for key, item in data.items() if item is not None
+        }
+    if isinstance(data, list):
+        return [comparable(item) for item in data]
+    if isinstance(data, str) and data[:1] in ("{", "["):
+        try:
+            return comparable(json.loads(data))
+        except ValueError:
+            return data
+    return data
+
+
+def objects(chart, values=None):
+    return {(data["kind"], data["metadata"]["name"]): comparable(data) for data in engine.objects(chart, values=values)}
+
+
+def differences(folder, base, values):
+    """What differs between a chart that gets the values at the installation, and one that has them compiled in."""
+    late = [dotted(path) for path in survey.settings() if tree.has(values, path)]
+    fixed = chartgen.compile([base, values], strict=False).write(folder / "fixed")
+    expected = objects(fixed)
+    found = objects(chartgen.compile(base, late=late).write(folder / "late"), values)
+    return {name: (found.get(name), data) for name, data in expected.items() if found.get(name) != data}
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        {"global": {"datacenter": "dc-two", "image": "example.com/consul:1.22.1"}},
+        {"server": {"replicas": 5, "storage": "50Gi", "storageClass": "fast"}},
+        {"server": {"replicas": 1, "extraConfig": '{"a": "b{{ .Release.Name }}"}', "nodeSelector": "a: b"}},
+        {"global": {"name": "eu", "extraLabels": {"team": "x"}}, "server": {"annotations": 'a: "{{ .Release.Name }}"'}},
+    ],
+)  # fmt: skip
+def test_the_same_objects_as_with_the_values_compiled_in(tmp_path, values):
+    assert differences(tmp_path, SECURE, values) == {}
+
+
+def test_without_other_values_the_chart_is_as_compiled(tmp_path):
+    late = chartgen.compile(SECURE, late=["server.replicas", "global.datacenter", "server.affinity"]).write(
+        tmp_path / "late"
+    )
+    assert objects(late) == objects(chartgen.compile(SECURE).write(tmp_path / "fixed"))
+
+
+@pytest.mark.parametrize(
+    ("late", "message"),
+    [
+        ("connectInject.enabled", "it decides which objects the chart has"),
+        ("server.extraVolumes", "templates/_macros/pod.j2:45 takes its value apart"),
+        ("ui.dashboardURLTemplates.service", "decides whether a key is in the JSON text|has no value at the build"),
+    ],
+)
+def test_what_decides_is_refused(late, message):
+    with pytest.raises(Rejected, match=f"{late} cannot be set at the installation: .*({message})"):
+        chartgen.compile(SECURE, late=[late])
+
+
+@pytest.mark.parametrize(
+    ("late", "message"),
+    [("server.replica", "there is no setting server.replica"), ("server", "server is a section, not a setting")],
+)
+def test_only_settings_can_be_left_open(late, message):
+    with pytest.raises(Rejected, match=message) as rejected:
+        chartgen.compile({}, late=[late])
+    assert "server." in rejected.value.diagnostics[0].hint
+
+
+@pytest.mark.parametrize(
+    ("values", "message"),
+    [
+        ({"server": {"replicas": "five"}}, "/server/replicas"),
+        ({"global": {"datacenter": None}}, "datacenter"),
+        ({"server": None}, "missing property 'server'"),
+        ({"server": {"storage": "11Gi"}}, "server.storage would be"),
+        ({"server": {"replicas": 1e9}}, "/server/replicas"),
+    ],
+)
+def test_helm_refuses_a_value_that_does_not_fit(tmp_path, values, message):
+    chart = chartgen.compile(SECURE, late=["server.replicas", "global.datacenter"]).write(tmp_path / "chart")
+    with pytest.raises(engine.HelmError, match=message):
+        engine.render(chart, values=values)
+
+
+@pytest.mark.parametrize("resources", ["requests: {cpu: 100m}", {"limits": None}], ids=["string", "null"])
+def test_install_time_value_needs_a_map_above_it(resources):
+    with pytest.raises(Rejected, match="is not a map in your values"):
+        chartgen.compile({"server": {"resources": resources}}, late=["server.resources.limits.cpu"])
+
+
+def test_value_behind_an_optional_flag_cannot_become_null(tmp_path):
+    chart = chartgen.compile({}, late=["connectInject.metrics.defaultPrometheusScrapePort"]).write(tmp_path / "chart")
+    with pytest.raises(engine.HelmError, match="defaultPrometheusScrapePort"):
+        engine.render(chart, values={"connectInject": {"metrics": {"defaultPrometheusScrapePort": None}}})
+
+
+def test_the_build_names_the_rules_that_helm_does_not_repeat():
+    notes = [
+        each.message for each in chartgen.compile({}, late=["server.replicas"]).diagnostics if each.weight == "note"
+    ]
+    assert len(notes) == 1
+    assert "server-replicas-even" in notes[0]
+
+
+@pytest.mark.parametrize(("late", "patch", "message"), [
+    ("syncCatalog.k8sPrefix", "{spec: {revisionHistoryLimit: 7}}", "changes nothing at the installation: no object contains it"),
+    ("server.replicas", "{spec: {replicas: 7}}", "changes less at the installation: a patch replaces it in an object"),
+    ("server.replicas", "{spec: {revisionHistoryLimit: 7}}", None),
+])  # fmt: skip
+def test_a_setting_without_effect(tmp_path, late, patch, message):
+    patches = tmp_path / "patches.yaml"
+    patches.write_text(f"patches: [{{kind: StatefulSet, name: server, merge: {patch}}}]\n")
+    (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
+    done = subprocess.run(
+        [sys.executable, "-m", "chartgen", "build", "-f", "values.yaml", "--late", late, "--patches", patches],
+        cwd=tmp_path, capture_output=True, text=True, check=True,
+    )  # fmt: skip
+    warnings = [line for line in done.stderr.splitlines() if line.startswith("warning")]
+    assert warnings == ([f"warning[install-value-without-effect]: {late} {message}"] if message else [])
+
+
+def test_versions_follow_the_settings_that_can_be_set(tmp_path):
+    steps = [
+        ([], "0.1.0"),
+        (["server.replicas"], "0.2.0"),
+        (["server.replicas"], "0.2.0"),
+        (["server.replicas", "server.storageClass"], "0.3.0"),
+        (["server.storageClass"], "1.0.0"),
+    ]
+    for late, version in steps:
+        words = [word for name in late for word in ("--late", name)]
+        done = run("build", "-f", SECURE, "-o", tmp_path, *words)
+        assert f"consul-{version}.tgz" in done, done
+    assert "exactly what its values make with --late server.storageClass" in run(
+        "verify", tmp_path / "consul-1.0.0.tgz"
+    )
+
+
+def run(*words):
+    """What chartgen prints."""
+    command = [sys.executable, "-m", "chartgen", *map(str, words)]
+    return subprocess.run(command, text=True, capture_output=True, check=True).stdout

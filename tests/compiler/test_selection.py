@@ -1,0 +1,70 @@
+"""What is passed over, and what never is. How it is asked for is in tests/cases/commands."""
+
+from pathlib import Path
+
+import pytest
+
+from chartgen import Rejected, rules
+from chartgen.cli import commands, options
+from chartgen.compiler import pipeline
+from chartgen.compiler.options import Options
+from chartgen.compiler.selection import Selection
+from chartgen.findings import Finding
+from chartgen.findings.kinds import OLD_CODES
+from chartgen.values import source
+from chartgen.values.inputs import Read
+from tests.support.paths import TESTS
+
+REJECTED = sorted(path for path in (TESTS / "cases" / "rejected").iterdir() if path.is_dir())
+
+
+def told(folder: Path, options: Options) -> tuple[Finding, ...]:
+    try:
+        read = source.read_file(str(folder / "values.yaml"))
+    except Rejected as rejected:
+        return rejected.diagnostics
+    return pipeline.check(Read((read,)), options).findings
+
+
+@pytest.mark.parametrize("folder", REJECTED, ids=lambda path: path.name)
+def test_whoever_ignores_all_is_told_what_nobody_takes(folder: Path) -> None:
+    """As strict as may be, and all ignored: what is left is what lenient mode refuses, too."""
+    left = told(folder, Options(selection=Selection(ignore=("*",))))
+    assert {finding.weight for finding in left} <= {"refused"}
+    refused = {finding.code for finding in told(folder, Options(strict=False)) if finding.severity == "error"}
+    assert {finding.code for finding in left} == refused
+
+
+@pytest.mark.parametrize("folder", REJECTED[::5], ids=lambda path: path.name)
+def test_select_and_ignore_share_all_between_them(folder: Path) -> None:
+    findings = told(folder, Options())
+    # a note is about what else was found
+    codes = tuple(sorted({one.code for one in findings if one.weight not in ("refused", "note")}))[:1]
+    ours = {(finding.code, finding.path) for finding in told(folder, Options(selection=Selection(select=codes)))}
+    assert {(finding.code, finding.path) for finding in findings if finding.code in codes} <= ours
+    others = told(folder, Options(selection=Selection(ignore=codes)))
+    assert not [finding for finding in others if finding.code in codes and finding.weight != "refused"]
+
+
+def test_codes_by_file() -> None:
+    folder = next(path for path in REJECTED if path.name == "server-replicas-even")
+    name = str(folder / "values.yaml")
+    there = Selection(files=((f"{folder.parent}/*/values.yaml", ("server-*",)),))
+    elsewhere = Selection(files=(("other/*.yaml", ("server-*",)),))
+    assert "server-replicas-even" not in {one.code for one in told(folder, Options(selection=there))}, name
+    assert "server-replicas-even" in {one.code for one in told(folder, Options(selection=elsewhere))}, name
+
+
+def test_every_code_of_older_versions_is_accepted(capsys: pytest.CaptureFixture[str]) -> None:
+    """`--ignore`, `--select` and `explain` take the codes that any version of chartgen listed."""
+    listed = (TESTS / "data/codes.txt").read_text(encoding="utf-8").split()
+    assert sorted({*listed} - {*rules.kinds()}) == sorted(OLD_CODES)
+    assert {*OLD_CODES.values()} <= {*rules.kinds()}
+    assert options.read_build_file(listed, listed).selection.select[: len(listed)] == tuple(listed)
+    capsys.readouterr()
+    for old, new in OLD_CODES.items():
+        assert options.read_build_file((), [old]).selection.ignore == (old, new)
+        assert capsys.readouterr().err == f"note: --ignore: {old} is now {new}\n"
+        assert commands.run(["explain", old]) == 0
+        assert capsys.readouterr().out.startswith(f"{new}\n")
+    assert options.read_build_file(["late-*"]).selection.select == ("late-*", "install-value-decides")

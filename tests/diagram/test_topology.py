@@ -1,0 +1,76 @@
+"""Diagrams of an installation."""
+
+from pathlib import Path
+from typing import Any
+from xml.etree import ElementTree
+
+import pytest
+
+from chartgen import bundle, compile
+from chartgen.diagram.svg import svg
+from chartgen.diagram.topology import installation
+from tests.support import compiled
+from tests.support.paths import ROOT
+
+NAMESPACE = "{http://www.w3.org/2000/svg}"
+
+
+def objects(values: Any) -> list[Any]:
+    return [data for _, data in compile(values, strict=False).objects()]
+
+
+def drawn(*states: Any) -> tuple[set[str], str]:
+    """The titles in a picture, and its description."""
+    picture = ElementTree.fromstring(svg(*(installation(objects(state)) for state in states)))
+    titles = {text.text or "" for text in picture.iter(f"{NAMESPACE}text") if text.get("class") == "title"}
+    described = picture.find(f"{NAMESPACE}desc")
+    assert described is not None
+    return titles, described.text or ""
+
+
+def test_each_line_leads_from_one_box_to_another() -> None:
+    table = bundle.table("picture")
+    assert {line[end] for line in table["lines"] for end in ("from", "to")} <= table["boxes"].keys()
+    places = [tuple(box["at"]) for box in table["boxes"].values()]
+    assert len({*places}) == len(places)
+
+
+def test_what_runs() -> None:
+    titles, text = drawn(
+        {"server": {"replicas": 5}, "global": {"tls": {"enabled": True}}, "syncCatalog": {"enabled": True}}
+    )
+    assert titles == {"Servers", "Injector", "Pods of the mesh", "DNS", "UI", "Catalog sync"}
+    assert "Servers: 5 pods, 10Gi each, TLS." in text
+    assert "Catalog sync to Servers on port 8501, with TLS." in text
+
+
+def test_servers_outside() -> None:
+    hosts = {"enabled": True, "hosts": ["consul.example.com"], "k8sAuthMethodHost": "https://api.example.com"}
+    _, text = drawn({"server": {"enabled": False}, "externalServers": hosts})
+    assert "Servers: outside: consul.example.com, no TLS, no ACLs." in text
+    assert "Injector to Servers on port 8501, 8502." in text
+
+
+def test_agents_whose_servers_are_elsewhere() -> None:
+    _, text = drawn(ROOT / "examples" / "client-cloud-join.yaml")
+    assert "Servers: outside." in text and "Client agents to Servers on port 8300, 8301." in text
+
+
+def test_servers_with_certificates_of_vault() -> None:
+    assert "Servers: 3 pods, 10Gi each, TLS, ACLs." in drawn(ROOT / "examples" / "vault.yaml")[1]
+
+
+def test_what_a_change_adds_and_removes() -> None:
+    before = {"client": {"enabled": True}, "server": {"replicas": 3}}
+    titles, text = drawn(
+        {"server": {"replicas": 5}, "meshGateway": {"enabled": True}, "global": {"tls": {"enabled": True}}}, before
+    )
+    assert {"− Client agents", "± Servers", "+ Mesh gateway", "Injector"} <= titles
+    assert "Servers (changed): 5 pods, 10Gi each, TLS (before: 3 pods, 10Gi each, no TLS, no ACLs)." in text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", compiled.EXAMPLES, ids=lambda path: path.stem)
+def test_each_example_has_a_picture(path: Path) -> None:
+    titles, text = drawn(path)
+    assert titles and all(title in text for title in titles)

@@ -1,0 +1,49 @@
+"""The page and the picture of an installation: what they say, and that they need nothing else."""
+
+import re
+from html.parser import HTMLParser
+from pathlib import Path
+
+from tests.support.commands import run_process as run_chartgen
+
+
+class Loaded(HTMLParser):
+    """What a page loads or runs, and the text in it."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.loaded: list[str] = []
+        self.text = ""
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        given = dict(attrs)
+        if tag in ("script", "link", "img", "iframe") or any(name.startswith("on") for name in given):
+            self.loaded.append(tag)
+
+    def handle_data(self, data: str) -> None:
+        self.text += data
+
+
+def test_a_page_needs_nothing_else_and_text_stays_text(tmp_path: Path) -> None:
+    evil = "<img src=x onerror=alert(1)>"
+    (tmp_path / "values.yaml").write_text(
+        f"server: {{replicas: 3}}\nclient: {{enabled: true, extraLabels: {{note: '{evil}'}}}}\n"
+    )
+    done = run_chartgen("page", "-f", "values.yaml", "--lenient", "--output-file", "consul.html", cwd=tmp_path)
+    assert done.returncode == 0, done.stderr
+    text = (tmp_path / "consul.html").read_text("utf-8")
+    page = Loaded()
+    page.feed(text)
+    assert page.loaded == [] and evil in page.text
+    assert not re.search(r"https?://(?!www\.w3\.org/2000/svg)", text)
+    assert "values.yaml:1" in page.text
+
+
+def test_the_page_of_a_change(tmp_path: Path) -> None:
+    (tmp_path / "old.yaml").write_text("server: {replicas: 3}\n")
+    (tmp_path / "new.yaml").write_text("server: {replicas: 3, storage: 20Gi}\n")
+    done = run_chartgen("page", "-f", "new.yaml", "--from", "old.yaml", cwd=tmp_path)
+    assert done.returncode == 0, done.stderr
+    assert "What the change does" in done.stdout and "The upgrade is refused" in done.stdout
+    alone = run_chartgen("page", "-f", "new.yaml", "--format", "svg", cwd=tmp_path)
+    assert alone.stdout.startswith("<svg") and "± Servers" not in alone.stdout

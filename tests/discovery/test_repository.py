@@ -1,0 +1,229 @@
+"""Which files commands find in folders, and which they write: a repository with the values of many charts."""
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from chartgen.cli import commands
+from tests.support.paths import TESTS
+
+REPOSITORY = TESTS / "cases/gitops"
+# all other files there belong to other charts
+CONSULS = {"apps/consul/values.yaml", "apps/consul/staging/values.yaml", "platform/values.yaml"}
+
+
+@pytest.fixture
+def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    folder = tmp_path / "repository"
+    shutil.copytree(REPOSITORY, folder)
+    monkeypatch.chdir(folder)
+    return folder
+
+
+def contents(folder: Path) -> dict[str, str]:
+    return {path.relative_to(folder).as_posix(): path.read_text() for path in folder.rglob("*") if path.is_file()}
+
+
+def changed(folder: Path, *arguments: str) -> set[str]:
+    """The files that a command changes."""
+    before = contents(folder)
+    commands.run(arguments)
+    after = contents(folder)
+    return {name for name in before.keys() | after.keys() if before.get(name) != after.get(name)}
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [
+        ("fix", CONSULS),
+        ("tidy", {"apps/consul/values.yaml"}),
+        ("migrate --from 0.36.0", {"apps/consul/values.yaml"}),
+    ],
+)
+def test_only_values_for_consul_are_written(repository: Path, command: str, expected: set[str]) -> None:
+    assert changed(repository, *command.split(), ".") == expected
+
+
+def test_findings_are_about_consul_only(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    assert commands.run(["check", "--format", "concise", "."]) == 1
+    told = capsys.readouterr()
+    assert {
+        line.partition(":")[0] for line in told.out.splitlines() if ".yaml:" in line and "[file-skipped]" not in line
+    } == CONSULS
+    # what may be Consul's is named, so that nothing is left out silently
+    assert "apps/argocd/values-small.yaml was not checked: other charts have the same settings" in told.out
+    assert "apps/monitoring/values.yaml was not checked" in told.out
+
+
+def test_beside_values_for_consul_only_settings_of_many_charts_are_consuls(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    for name, text in {
+        "base.yaml": "connectInject:\n  enabled: true\n",
+        "eu/values.yaml": "server:\n  replicas: two\n",
+        "eu/settings.yaml": "apiVersion: v1\nkind: ConfigMap\n",
+    }.items():
+        Path(name).parent.mkdir(exist_ok=True)
+        Path(name).write_text(text)
+    assert commands.run(["check", "."]) == 1
+    assert "eu/values.yaml:2" in capsys.readouterr().out
+    # another chart's values beside them make it uncertain, and what is uncertain is never written
+    assert changed(tmp_path, "fix", ".") == set()
+    Path("vault.yaml").write_text("injector:\n  enabled: true\nserver:\n  ha:\n    enabled: true\n")
+    assert changed(tmp_path, "fix", ".") == set()
+    assert "left out eu/values.yaml" in capsys.readouterr().err
+    assert commands.run(["check", "."]) == 1
+    assert "eu/values.yaml:2" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("folder", ["vault", "argocd", "monitoring"])
+def test_the_folder_itself_says_whose_values_it_has(
+    repository: Path, monkeypatch: pytest.MonkeyPatch, folder: str
+) -> None:
+    monkeypatch.chdir(repository / "apps" / folder)
+    for command in ("fix", "tidy", "migrate"):
+        assert changed(repository, command, ".") == set()
+
+
+def test_named_files_of_other_charts_stay(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """As with a pattern: `chartgen fix */values.yaml`."""
+    others = [
+        "apps/vault/values.yaml",
+        "apps/argocd/values.yaml",
+        "apps/monitoring/production.yaml",
+        "vendor/consul/values.yaml",
+    ]
+    for command in ("fix", "tidy", "migrate"):
+        assert changed(repository, command, *others) == set()
+    assert "vendor/consul/values.yaml stays as it is: it has the defaults of the chart" in capsys.readouterr().err
+
+
+def test_a_named_file_may_have_what_other_charts_have_too(repository: Path) -> None:
+    file = repository / "eu" / "one.yaml"
+    file.parent.mkdir()
+    file.write_text("server:\n  replica: 3\n")
+    assert changed(repository, "fix", "eu") == set()
+    assert changed(repository, "fix", "eu/one.yaml") == {"eu/one.yaml"}
+
+
+def test_files_in_a_build_file_are_certain(repository: Path) -> None:
+    file = repository / "eu" / "one.yaml"
+    file.parent.mkdir()
+    file.write_text("server:\n  replica: 3\n")
+    (repository / "chartgen.yaml").write_text("charts:\n  - name: one\n    values: [eu/one.yaml]\n")
+    assert "eu/one.yaml" in changed(repository, "fix", ".")
+
+
+def test_links_lead_to_files_of_others(repository: Path, tmp_path: Path) -> None:
+    elsewhere = tmp_path / "consul.yaml"
+    elsewhere.write_text("connectInject:\n  enable: true\n")
+    (repository / "apps/consul/link.yaml").symlink_to(elsewhere)
+    commands.run(["fix", "."])
+    assert elsewhere.read_text() == "connectInject:\n  enable: true\n"
+
+
+def test_values_below_a_key_are_edited_in_place(repository: Path) -> None:
+    before = (repository / "platform/values.yaml").read_text()
+    commands.run(["fix", "platform/values.yaml"])
+    assert (repository / "platform/values.yaml").read_text() == before.replace("replica: 3", "replicas: 3")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "global:\n  tls:\n    enabled: true\nconsul:\n  connectInject:\n    enable: true\n",
+        "x-a: &a\n  enable: true\nconsul:\n  connectInject: *a\n",
+        "consul: {connectInject: {enable: true}}\n",
+    ],
+    ids=["global-of-the-parent", "alias", "in-braces"],
+)
+def test_what_cannot_be_edited_in_place_stays(tmp_path: Path, text: str, capsys: pytest.CaptureFixture[str]) -> None:
+    file = tmp_path / "values.yaml"
+    file.write_text(text)
+    assert commands.run(["fix", str(file)]) == 1
+    assert file.read_text() == text
+    assert "the values below consul stay as they are" in capsys.readouterr().err
+
+
+def test_a_default_that_overrides_another_file_stays(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """values-staging.yaml is merged over values.yaml, so its `replicas: 1` means something."""
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "values.yaml").write_text("global:\n  datacenter: eu\nserver:\n  replicas: 5\n")
+    staging = tmp_path / "values-staging.yaml"
+    staging.write_text("server:\n  replicas: 1\n  storage: 10Gi\n")
+    # a hook names only the files that changed
+    for arguments in (["tidy", "values-staging.yaml"], ["tidy", "."]):
+        assert commands.run(arguments) == 0
+        assert staging.read_text() == "server:\n  replicas: 1\n"
+
+
+PLATFORM = """\
+global:
+  imageRegistry: registry.example.com
+  tls:
+    enabled: true
+consul:
+  enabled: true
+  server:
+    storage: Gi
+mesh:
+  connectInject:
+    enable: true
+redis:
+  replica: 3
+"""
+
+
+def test_values_of_a_parent_chart_are_checked_in_place(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "values.yaml").write_text(PLATFORM)
+    for path in (".", "values.yaml"):
+        assert commands.run(["check", "--format", "concise", "--ignore", "rules-wait", path]) == 1
+        told = capsys.readouterr().out.splitlines()
+        assert [line.partition(" ")[0] for line in told] == ["values.yaml:8:14:", "values.yaml:11:5:"]
+    flags = ["--set", "consul.server.storage=10Gi", "--set", "mesh.connectInject.enable=null"]
+    assert (
+        commands.run(["check", "--format", "concise", "--ignore", "rules-wait,unknown-key", *flags, "values.yaml"]) == 0
+    )
+
+
+def test_the_global_of_the_parent_counts(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """Helm passes it on, and it wins over that of the dependency."""
+    file = tmp_path / "values.yaml"
+    text = "consul:\n  global: {datacenter: a}\n  server: {replicas: 3}\n"
+    file.write_text("global:\n  datacenter: a b\n" + text)
+    assert commands.run(["check", "--format", "concise", str(file)]) == 1
+    assert f"{file}:2:15: error[" in capsys.readouterr().out
+
+
+def test_hints_name_the_command_that_ran(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    file = tmp_path / "values.yaml"
+    file.write_text(PLATFORM)
+    for command in ("build", "render", "values"):
+        assert commands.run([command, "-f", str(file)]) == 1
+        told = capsys.readouterr()
+        assert f"| chartgen {command} -f -" in told.out + told.err
+
+
+def test_a_folder_for_consul_tells_whose_values_it_has(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    for name in ("consul/values-dc2.yaml", "apps/values-vault.yaml"):
+        (tmp_path / name).parent.mkdir()
+        (tmp_path / name).write_text('server:\n  replicas: "3"\n')
+    assert changed(tmp_path, "fix", ".") == {"consul/values-dc2.yaml"}
+    assert changed(tmp_path, "fix", "--skip-others", "apps/values-vault.yaml") == set()
+
+
+def test_the_first_file_is_found_also_when_it_is_tidy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """`init` writes nothing that `tidy` removes, and a hook finds the file in any folder."""
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "eu").mkdir()
+    assert commands.run(["init", "eu/values.yaml"]) == 0
+    assert changed(tmp_path, "tidy", "--skip-others", "eu/values.yaml") == set()
+    with (tmp_path / "eu/values.yaml").open("a") as file:
+        file.write('  storageClass: fast\n  affinity: ""\n  bootstrapExpect: "3"\n')
+    assert changed(tmp_path, "fix", "--skip-others", "eu/values.yaml") == {"eu/values.yaml"}

@@ -1,0 +1,55 @@
+"""Finding and replacing the images in objects."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+
+from chartgen import schema
+from chartgen.findings import dotted
+from chartgen.kubernetes import images
+from tests.support import compiled
+
+OWN = {
+    dotted(path): default
+    for path, default in schema.leaves().items()
+    if isinstance(default, str) and re.fullmatch(r"[\w./-]+:\d+(\.\d+)+", default)
+}
+
+
+@pytest.mark.parametrize("example", compiled.EXAMPLES, ids=lambda path: path.stem)
+def test_no_place_is_missed(example: Path) -> None:
+    """Wherever the text of an image stands in an object, a use of it is found, and no other one."""
+    known = set(OWN.values())
+    for _, data in compiled.chart(example).objects("RELEASE", "NAMESPACE", upgrade=True):
+        found = [use.image for use in images.uses(data)]
+        text = json.dumps(data)
+        for image in known:
+            pattern = re.escape(image) + r"(?![\w.-])"
+            assert len(re.findall(pattern, text)) == sum(1 for each in found if each == image), (
+                data["kind"],
+                image,
+            )
+
+
+def test_other_names_take_their_places() -> None:
+    data = {
+        "kind": "Pod",
+        "metadata": {"name": "a"},
+        "spec": {
+            "containers": [
+                {
+                    "name": "a",
+                    "image": "a:1",
+                    "args": ["-b-image=b:1 -c-image c:1", "-d-image", "d:1", "-image=e:1"],
+                }
+            ]
+        },
+    }
+    after = images.replaced(data, lambda use: f"registry.example.com/{use.image}-2")
+    assert [use.image for use in images.uses(after)] == [f"registry.example.com/{name}:1-2" for name in "abcde"]
+    assert after["spec"]["containers"][0]["args"][0] == (
+        "-b-image=registry.example.com/b:1-2 -c-image registry.example.com/c:1-2"
+    )
+    assert images.replaced(data, lambda use: use.image) is data

@@ -1,0 +1,98 @@
+"""NetworkPolicies: those of the chart open what each component needs, and own ones that do not are reported."""
+
+import re
+
+import pytest
+
+import chartgen
+from tests.support import compiled
+from tests.support.patches import built
+from tests.support.paths import ROOT
+
+PAGE = (ROOT / "docs" / "guides" / "network-policies.md").read_text(encoding="utf-8")
+# probes come from the node, which no policy stops
+PROBES = {"gateway-health"}
+OPEN = {"global": {"networkPolicies": {"enabled": True}}}
+POLICY = """objects:
+  - apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: servers}
+    spec:
+      podSelector: {matchLabels: {component: server}}
+      ingress:
+        - ports: [%s]
+"""
+PORTS = ["{port: 8500}", "{port: 8502}", "{port: 8300}", "{port: 8301}", "{port: 8301, protocol: UDP}"]
+CODE = "network-policy-closes-port"
+
+
+def found(text, values=None):
+    """(line, message) of each finding about NetworkPolicies."""
+    return [(each.spans[0].line, each.message) for each in built(text, values).diagnostics if each.code == CODE]
+
+
+def ports(template):
+    for container in template["spec"]["containers"]:
+        for port in container.get("ports") or ():
+            if port.get("name") not in PROBES:
+                yield port["containerPort"], port.get("protocol") or "TCP"
+
+
+@pytest.mark.parametrize("path", compiled.EXAMPLES, ids=lambda path: path.stem)
+def test_each_port_of_a_component_is_open(path):
+    objects = [data for _, data in chartgen.compile([path, OPEN]).objects("mesh", "consul")]
+    open_ports = {
+        data["spec"]["podSelector"]["matchLabels"]["component"]: {
+            (port["port"], port["protocol"]) for rule in data["spec"]["ingress"] for port in rule["ports"]
+        }
+        for data in objects
+        if data["kind"] == "NetworkPolicy"
+    }
+    assert open_ports
+    for data in objects:
+        template = (data.get("spec") or {}).get("template") or {}
+        component = template.get("metadata", {}).get("labels", {}).get("component")
+        if (
+            data["kind"] in ("Deployment", "StatefulSet", "DaemonSet")
+            and template["metadata"]["labels"]["app"] != "prometheus"
+        ):
+            assert set(ports(template)) <= open_ports.get(component, set()), component
+
+
+def test_a_policy_without_the_port_of_proxies():
+    assert found(POLICY % ", ".join(PORTS)) == []
+    [(line, message)] = found(POLICY % ", ".join(PORTS[:1] + PORTS[2:]))
+    assert line == 7
+    assert message in PAGE
+
+
+@pytest.mark.parametrize(
+    "spec",
+    [
+        "{podSelector: {matchLabels: {component: other}}}",
+        "{podSelector: {matchExpressions: [{key: component, operator: NotIn, values: [server, connect-injector]}]}}",
+        "{podSelector: {}, policyTypes: [Egress]}",
+        "{podSelector: {}, ingress: [{}]}",
+        "{podSelector: {}, ingress: [{ports: [{port: 8000, endPort: 9000}, {port: 8301, protocol: UDP}]}]}",
+    ],
+)
+def test_policies_that_close_no_needed_port(spec):
+    head = "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: own}"
+    assert found(f"objects: [{{{head}, spec: {spec}}}]") == []
+
+
+def test_a_policy_that_closes_everything_beside_those_of_the_chart():
+    text = "objects: [{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: own}, spec: {podSelector: {}}}]"
+    assert len(found(text)) == 2
+    assert found(text, OPEN) == []
+
+
+def test_the_table_of_the_page_has_the_ports_of_the_chart():
+    values = {**OPEN, "client": {"enabled": True}, "syncCatalog": {"enabled": True, "metrics": {"enabled": True}},
+              "meshGateway": {"enabled": True}, "terminatingGateways": {"enabled": True}}  # fmt: skip
+    rows = dict(re.findall(r"^\| `([\w-]+)` \| ([^|]*) \|", PAGE, re.M))
+    for _, data in chartgen.compile(values).objects("mesh", "consul"):
+        if data["kind"] == "NetworkPolicy":
+            row = rows[data["spec"]["podSelector"]["matchLabels"]["component"]]
+            numbers = {str(port["port"]) for rule in data["spec"]["ingress"] for port in rule["ports"]}
+            assert numbers <= set(re.findall(r"\d+", row))

@@ -1,0 +1,121 @@
+"""Every object of every example and compiled set is one that a strict Kubernetes takes; what it would not take is shown
+where the user wrote it."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+import yaml12
+
+import chartgen
+from chartgen.compiler import pipeline
+from chartgen.compiler.options import Options
+from chartgen.manifests import strict_schemas
+from chartgen.values import merge
+from tests.support import compiled
+from tests.support.paths import TESTS
+
+VERSIONS = [(1, 29), (1, 33), max(strict_schemas.versions())]
+# kinds of others: OpenShift, Multus, and the policies that Kubernetes dropped in 1.25
+FOREIGN = {"SecurityContextConstraints", "NetworkAttachmentDefinition", "PodMonitor", "PodSecurityPolicy"}
+
+
+@pytest.mark.parametrize("path", [*compiled.EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
+def test_every_object_is_valid(path: Path) -> None:
+    for version in VERSIONS:
+        for file, data in compiled.objects(path):
+            assert strict_schemas.is_defined(data, version) or data["kind"] in FOREIGN, data["kind"]
+            assert list(strict_schemas.violations(data, version)) == [], (file, version)
+
+
+def test_custom_resource_definitions_are_valid() -> None:
+    path = TESTS / "cases" / "compiled" / "api-gateway-tuned.yaml"
+    definitions = [
+        data
+        for data in yaml12.parse_yaml(compiled.chart(path).manifests("mesh", "consul", every_hook=True), multi=True)
+        if data and data["kind"] == "CustomResourceDefinition"
+    ]
+    assert len(definitions) > 25
+    for version in VERSIONS:
+        for data in definitions:
+            assert list(strict_schemas.violations(data, version)) == [], (data["metadata"]["name"], version)
+
+
+# (values, the line that is to blame, what is found there)
+REFUSED = {
+    "a misspelt field": (
+        "server:\n  replicas: 3\n  affinity:\n    nodeAffinitty: {}\n",
+        4,
+        "spec.template.spec.affinity.nodeAffinitty: {}",
+    ),
+    "a missing field": (
+        "server:\n  replicas: 3\n  topologySpreadConstraints: |\n    - maxSkew: 1\n      topologyKey: zone\n",
+        3,
+        'spec.template.spec.topologySpreadConstraints[0].whenUnsatisfiable: {"maxSkew": 1, "topologyKey": "zone"}',
+    ),
+    "text in place of a map": (
+        "meshGateway:\n  enabled: true\n  affinity: nowhere\n",
+        3,
+        'spec.template.spec.affinity: "nowhere"',
+    ),
+    "a number in place of text": (
+        "client:\n  enabled: true\n  nodeSelector:\n    zone: 4\n",
+        4,
+        "spec.template.spec.nodeSelector.zone: 4",
+    ),
+    "a field of a Service": (
+        "dns:\n  additionalSpec: |\n    externalTraficPolicy: Local\n",
+        2,
+        'spec.externalTraficPolicy: "Local"',
+    ),
+}
+
+
+@pytest.mark.parametrize("name", REFUSED)
+def test_what_is_refused_is_shown_where_it_was_written(name: str, tmp_path: Path) -> None:
+    text, line, found = REFUSED[name]
+    file = tmp_path / "values.yaml"
+    file.write_text(text)
+    read = pipeline.read(str(file))
+    chart = pipeline.compile_sources(read, Options(strict=False))
+    findings = strict_schemas.check(chart.documents, (1, 33), merge(read.sources, {}))
+    assert {one.code for one in findings} == {"invalid-object"}
+    assert {(one.spans[0].line, one.found) for one in findings} == {(line, found)}
+
+
+def test_what_only_helm_knows_is_left_unchecked() -> None:
+    chart = chartgen.compile({"server": {"nodeSelector": "{{ if .Release.IsInstall }}a: b{{ end }}"}})
+    assert strict_schemas.check(chart.documents, None, merge((), {})) == []
+
+
+def test_versions_without_schemas() -> None:
+    chart = chartgen.compile({})
+    with pytest.raises(chartgen.Rejected) as caught:
+        strict_schemas.check(chart.documents, (1, 22), merge((), {}))
+    assert [one.code for one in caught.value.diagnostics] == ["kubernetes-schemas-missing"]
+    # a version newer than all known is checked as the newest
+    assert strict_schemas.check(chart.documents, (1, 99), merge((), {})) == []
+
+
+def build(*options: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([sys.executable, "-m", "chartgen", "build", *options], capture_output=True, text=True)
+
+
+def test_build_validates_on_demand(tmp_path: Path) -> None:
+    values = tmp_path / "values.yaml"
+    # a field that the next version but three has
+    values.write_text(
+        "server:\n  extraContainers:\n    - {name: a, image: b, restartPolicy: OnFailure, restartPolicyRules: [{action: Restart}]}\n"
+    )
+    command = ["-f", str(values), "-o", str(tmp_path / "charts"), "--validate", "--kube-version", "1.30"]
+    # told without the schemas, too
+    command += ["--ignore", "refused-by-kubernetes"]
+    refused = build(*command)
+    assert refused.returncode == 1
+    assert "error[invalid-object]: Kubernetes 1.30 refuses the StatefulSet" in refused.stderr
+    assert f"{values}:3:" in refused.stderr
+    assert not (tmp_path / "charts").exists()
+    warned = build(*command, "--lenient")
+    assert warned.returncode == 0
+    assert "warning[invalid-object]: Kubernetes 1.30 refuses the StatefulSet" in warned.stderr

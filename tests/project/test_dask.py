@@ -1,0 +1,215 @@
+"""A fleet that the workers of a Dask scheduler build has the same files as one that is built here, whatever happens."""
+
+import json
+import os
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import time
+from contextlib import ExitStack, contextmanager
+
+import pytest
+
+from chartgen.chart import index
+from chartgen.project import dask as fleet_dask
+from chartgen.version import __version__
+from tests.support import fleets
+from tests.support.commands import run_process as run_chartgen
+from tests.support.directories import written
+from tests.support.paths import ROOT
+
+pytestmark = pytest.mark.slow
+
+# seconds for anything that has to happen
+PATIENCE = 120
+
+
+@contextmanager
+def program(name, *options, folder, code=ROOT):
+    """A program of Dask with the chartgen in the folder `code`; it ends with the block."""
+    with (folder / f"{name}-{time.monotonic_ns()}.log").open("wb") as log:
+        process = subprocess.Popen(
+            [sys.executable, "-m", f"distributed.cli.dask_{name}", "--no-dashboard", *options],
+            cwd=folder, stdout=log, stderr=log, env={**os.environ, "PYTHONPATH": str(code)},
+        )  # fmt: skip
+    try:
+        yield process
+    finally:
+        process.kill()
+        process.wait()
+
+
+class Dask:
+    """A scheduler on this machine, and its workers."""
+
+    def __init__(self, folder):
+        self.folder = folder
+        self.workers = []
+        self._stack = ExitStack()
+        file = folder / "scheduler.json"
+        options = ("--host", "127.0.0.1", "--port", "0", "--scheduler-file", str(file))
+        self._stack.enter_context(program("scheduler", *options, folder=folder))
+        for _ in range(PATIENCE * 10):
+            if file.exists() and file.stat().st_size:
+                break
+            time.sleep(0.1)
+        self.address = json.loads(file.read_text())["address"]
+
+    def start_worker(self, code=ROOT):
+        own = self.folder / f"worker-{len(self.workers)}"
+        options = (self.address, "--nthreads", "1", "--no-nanny", "--local-directory", str(own))
+        self.workers.append(self._stack.enter_context(program("worker", *options, folder=self.folder, code=code)))
+
+    def wait_for_workers(self, count):
+        script = "import sys, distributed; distributed.Client(sys.argv[1]).wait_for_workers(*map(int, sys.argv[2:]))"
+        subprocess.run([sys.executable, "-c", script, self.address, str(count), str(PATIENCE)], check=True)
+
+    def close(self):
+        self._stack.close()
+
+
+@pytest.fixture
+def dask(tmp_path_factory):
+    started = Dask(tmp_path_factory.mktemp("dask"))
+    try:
+        for _ in range(2):
+            started.start_worker()
+        yield started
+    finally:
+        started.close()
+
+
+@pytest.fixture
+def twice(tmp_path):
+    """The same fleet in two folders. Some files have mistakes, and the base is above the folder of the build file."""
+    first, second = tmp_path / "here" / "fleet", tmp_path / "there" / "fleet"
+    first.mkdir(parents=True)
+    fleets.written(first, 40, seed=3, mistakes=0.1)
+    shutil.move(first / "base.yaml", first.parent / "base.yaml")
+    build_file = (first / "chartgen.yaml").read_text()
+    assert "base.yaml" in build_file
+    (first / "chartgen.yaml").write_text(build_file.replace("base.yaml", "../base.yaml"))
+    shutil.copytree(first.parent, second.parent)
+    return first, second
+
+
+@pytest.fixture
+def nobody():
+    """An address at which nobody answers."""
+    with socket.socket() as bound:
+        bound.bind(("127.0.0.1", 0))
+        yield f"tcp://127.0.0.1:{bound.getsockname()[1]}"
+
+
+def build(folder, *options):
+    """The exit code and the output of a build."""
+    done = run_chartgen("build", "--format", "json", *options, cwd=folder)
+    return done.returncode, json.loads(done.stdout)
+
+
+def start_build(folder, address):
+    """A build that has some of its charts, but not all."""
+    process = subprocess.Popen(
+        [sys.executable, "-m", "chartgen", "build", "--quiet", "--scheduler", address],
+        cwd=folder,
+        stderr=subprocess.DEVNULL,
+        # a shell's background job ignores the signal, and so would this one
+        preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
+    )
+    for _ in range(PATIENCE * 20):
+        if list((folder / "charts").glob(".chartgen-*/**/*.tgz")):
+            return process
+        time.sleep(0.05)
+    process.kill()
+    raise AssertionError("no chart was ready, or all of them were at once")
+
+
+def test_workers_build_the_same_charts(dask, twice):
+    here, there = twice
+    assert build(there, "--scheduler", dask.address) == build(here)
+    assert written(there) == written(here)
+    assert len(index.read(here / "charts").entries) > 25
+    # after a change in some files, the next version depends on the published chart
+    for folder in twice:
+        for path in sorted((folder / "clusters").rglob("*.yaml"))[::4]:
+            path.write_text(path.read_text() + "\nsyncCatalog: {logLevel: debug}\n")
+    code, answer = build(there, "--scheduler", dask.address)
+    assert (code, answer) == build(here)
+    assert written(there) == written(here)
+    assert any(chart["step"] for chart in answer["charts"])
+
+
+def test_a_worker_dies_during_the_build(dask, twice):
+    here, there = twice
+    process = start_build(there, dask.address)
+    dask.workers[0].kill()
+    assert process.wait(PATIENCE) == build(here)[0]
+    assert written(there) == written(here)
+
+
+def test_an_interruption_leaves_complete_charts(dask, twice):
+    _, there = twice
+    process = start_build(there, dask.address)
+    process.send_signal(signal.SIGINT)
+    assert process.wait(PATIENCE) == 130
+    for name, (entry, *_) in index.read(there / "charts").entries.items():
+        assert (there / "charts" / f"{name}-{entry['version']}.tgz").is_file()
+    assert not list((there / "charts").glob(".chartgen-*"))
+
+
+def different_version(folder):
+    for name in ("chartgen", "templates", "schema"):
+        shutil.copytree(ROOT / name, folder / name)
+    shutil.copy(ROOT / "LICENSE", folder)
+    version = folder / "chartgen" / "version.py"
+    version.write_text(version.read_text().replace(f'"{__version__}"', '"9.9.9"'))
+
+
+def no_chartgen(folder):
+    # it hides the chartgen that an environment has
+    (folder / "chartgen").mkdir(parents=True)
+    (folder / "chartgen" / "__init__.py").write_text("")
+
+
+@pytest.mark.parametrize(
+    ("install", "found"), [(different_version, "has chartgen 9.9.9 on"), (no_chartgen, "has no chartgen")]
+)
+def test_a_worker_with_a_different_chartgen_is_refused(install, found, tmp_path, twice):
+    _, there = twice
+    install(tmp_path / "code")
+    (tmp_path / "dask").mkdir()
+    dask = Dask(tmp_path / "dask")
+    try:
+        dask.start_worker()
+        dask.start_worker(tmp_path / "code")
+        dask.wait_for_workers(2)
+        done = run_chartgen("build", "--scheduler", dask.address, cwd=there)
+    finally:
+        dask.close()
+    assert (done.returncode, done.stdout) == (2, ""), done.stderr
+    assert found in done.stderr and done.stderr.count("tcp://") == 1
+    assert not list((there / "charts").rglob("*.tgz"))
+
+
+def test_a_worker_that_joins_later_checks_the_versions_itself():
+    with pytest.raises(fleet_dask.OtherProgram, match="Python"):
+        fleet_dask.compile_sent("chartgen 9.9.9 on Python 3.11.0", b"", {})
+
+
+def test_no_scheduler_answers(nobody, twice):
+    here, _ = twice
+    for address in (nobody, "nonsense://"):
+        done = run_chartgen("build", "--scheduler", address, cwd=here)
+        assert done.returncode == 2
+        assert f"no scheduler answers at {address}" in done.stderr
+        assert not (here / "charts").exists() or not list((here / "charts").iterdir())
+
+
+def test_a_scheduler_needs_a_build_file_and_builds(nobody, twice):
+    here, _ = twice
+    done = run_chartgen("build", "-f", "base.yaml", "--scheduler", nobody, cwd=here.parent)
+    assert (done.returncode, "chartgen.yaml" in done.stderr) == (2, True)
+    done = run_chartgen("build", "--check", "--scheduler", nobody, cwd=here)
+    assert (done.returncode, "--check" in done.stderr) == (2, True)

@@ -1,0 +1,179 @@
+"""A fleet has the same findings and the same files as its charts built one by one, whatever happens in between."""
+
+import random
+import threading
+
+import pytest
+
+import chartgen
+from chartgen import Rejected
+from chartgen.chart import index
+from chartgen.compiler import pipeline
+from chartgen.project import fleet, stale
+from chartgen.project.build import Build, Charts
+from chartgen.publishing import version as versions
+from chartgen.values.inputs import Inputs
+from tests.support import fleets
+from tests.support.compiled import SETS
+from tests.support.directories import names, written
+from tests.support.paths import CASES, ROOT
+
+pytestmark = pytest.mark.slow
+
+OBSERVED = [
+    *sorted((ROOT / "examples").glob("*.yaml")),
+    *SETS,
+    *sorted((CASES / "accepted").glob("*.yaml")),
+    *sorted((CASES / "rejected").glob("*/values.yaml")),
+]
+
+
+def charts_of(layers, output, *, folder=True):
+    return Charts(
+        tuple(
+            Build(name=f"chart-{number}", files=files, output=str(output), strict=number % 4 > 0, folder=folder)
+            for number, files in enumerate(layers)
+        )
+    )
+
+
+def one_by_one(builds, output):
+    """Builds each chart by itself, and returns the findings about each."""
+    findings = []
+    for build in builds.builds:
+        try:
+            chart = pipeline.compile_sources(Inputs(build.files).read(), build.options(builds.selection))
+        except Rejected as rejected:
+            findings.append(rejected.diagnostics)
+        else:
+            versions.published(chart, output)
+            findings.append(chart.diagnostics)
+    return findings
+
+
+@pytest.fixture(scope="module")
+def layers(tmp_path_factory):
+    return fleets.written(tmp_path_factory.mktemp("fleet") / "values", 24, seed=5, mistakes=0.2)
+
+
+@pytest.mark.parametrize("workers", [1, 2])
+def test_a_fleet_is_the_same_as_its_charts(workers, layers, tmp_path):
+    together, alone = charts_of(layers, tmp_path / "together"), tmp_path / "alone"
+    made = fleet.build(together, workers=workers)
+    assert [each.findings for each in made] == one_by_one(together, alone)
+    assert written(tmp_path / "together") == written(alone)
+    assert 12 < len([each for each in made if each.summary is not None]) < 24
+    # a second time there is nothing to write
+    again = fleet.build(together, workers=workers)
+    assert not any(each.summary.published.written for each in again if each.summary is not None)
+    assert written(tmp_path / "together") == written(alone)
+    assert [each.findings for each in fleet.check(together, workers=workers)] == [each.findings for each in made]
+
+
+def test_observed_values_in_a_fleet(tmp_path):
+    drawn = random.Random(7).sample(OBSERVED, 40)
+    together, alone = charts_of([(str(path),) for path in drawn], tmp_path / "together"), tmp_path / "alone"
+    made = fleet.build(together, workers=2)
+    assert [each.findings for each in made] == one_by_one(together, alone)
+    assert written(tmp_path / "together") == written(alone)
+
+
+def test_archives_without_folders_are_the_same(layers, tmp_path):
+    some = layers[:6]
+    fleet.build(charts_of(some, tmp_path / "whole"), workers=1)
+    fleet.build(charts_of(some, tmp_path / "packed", folder=False), workers=1)
+    whole = written(tmp_path / "whole")
+    assert written(tmp_path / "packed") == {name: data for name, data in whole.items() if "/" not in name}
+
+
+@pytest.mark.parametrize("workers", [1, 2])
+def test_an_interruption_leaves_complete_charts(workers, layers, tmp_path):
+    count = 0
+
+    def done(build):
+        nonlocal count
+        count += 1
+        if count == 9:
+            raise KeyboardInterrupt
+
+    whole = charts_of(layers, tmp_path)
+    with pytest.raises(KeyboardInterrupt):
+        fleet.build(whole, workers=workers, done=done)
+    published = index.read(tmp_path).entries
+    assert 0 < len(published) <= 9
+    assert names(tmp_path) == {"index.yaml", *published, *(f"{name}-0.1.0.tgz" for name in published)}
+    for build in whole.named(published):
+        fresh = pipeline.compile_sources(Inputs(build.files).read(), build.options(whole.selection))
+        assert written(tmp_path / build.name / "0.1.0") == {path: text.encode() for path, text in fresh.files.items()}
+
+
+def test_a_folder_without_a_chart_stays_and_other_charts_are_written(layers, tmp_path):
+    (tmp_path / "chart-1" / "0.1.0").mkdir(parents=True)
+    (tmp_path / "chart-1" / "0.1.0" / "thesis.tex").write_text("years of work")
+    two = [layer for layer in layers if layer][:1] * 3
+    with pytest.raises(FileExistsError):
+        fleet.build(charts_of(two, tmp_path), workers=1)
+    assert names(tmp_path / "chart-1" / "0.1.0") == {"thesis.tex"}
+    assert set(index.read(tmp_path).entries) == {"chart-0", "chart-2"}
+    assert names(tmp_path) == {
+        "chart-0", "chart-1", "chart-2", "chart-0-0.1.0.tgz", "chart-2-0.1.0.tgz", "index.yaml",
+    }  # fmt: skip
+
+
+def test_a_version_that_appears_during_the_build_is_not_overwritten(layers, tmp_path):
+    def done(build):
+        if build.name == "chart-1":
+            chartgen.compile({"server": {"replicas": 5}}, name="chart-1").publish(tmp_path)
+
+    made = fleet.build(charts_of(layers[:1] * 3, tmp_path), workers=1, done=done)
+    told = [each.summary.version for each in made if each.summary is not None]
+    assert told[0] == told[2] == "0.1.0"
+    assert told[1] != "0.1.0"
+    assert {entry["version"] for entry in index.read(tmp_path).entries["chart-1"]} == {"0.1.0", told[1]}
+
+
+def test_an_unreadable_index_is_reported(layers, tmp_path):
+    (tmp_path / "index.yaml").write_text("entries: 5\n")
+    made = fleet.build(charts_of(layers[:2], tmp_path), workers=1)
+    assert [each.findings[-1].code for each in made] == ["bad-index", "bad-index"]
+
+
+@pytest.fixture
+def thread():
+    """A second thread, next to which no process may be forked."""
+    stop = threading.Event()
+    thread = threading.Thread(target=stop.wait)
+    thread.start()
+    yield thread
+    stop.set()
+    thread.join()
+
+
+def test_builds_next_to_a_thread(layers, tmp_path, thread):
+    fleet.build(charts_of(layers[:18], tmp_path / "spawned"), workers=2)
+    fleet.build(charts_of(layers[:18], tmp_path / "here"), workers=1)
+    assert written(tmp_path / "spawned") == written(tmp_path / "here")
+
+
+@pytest.mark.parametrize("workers", [1, 2])
+def test_stale_charts_are_the_same_as_one_by_one(workers, layers, tmp_path):
+    whole = charts_of(layers, tmp_path)
+    fleet.build(whole._replace(builds=whole.builds[::2]), workers=1)
+    alone = []
+    for build in whole.builds:
+        try:
+            chart = pipeline.compile_sources(Inputs(build.files).read(), build.options(whole.selection))
+            alone.append(stale.compare(chart, build))
+        except Rejected as rejected:
+            alone.append(stale.Compared(build, rejected.diagnostics, rejected=True))
+    assert list(fleet.compared(whole, workers=workers)) == alone
+    kinds = {(each.stale, each.rejected) for each in alone}
+    assert kinds == {(False, False), (True, False), (False, True)}
+
+
+@pytest.mark.parametrize("workers", [1, 2])
+def test_an_index_that_is_a_folder_is_an_error(workers, layers, tmp_path):
+    whole = charts_of(layers, tmp_path)
+    (tmp_path / "index.yaml").mkdir()
+    with pytest.raises(IsADirectoryError):
+        list(fleet.compared(whole, workers=workers))

@@ -1,0 +1,110 @@
+"""Settings for every pod: they reach all pods of all sets of values."""
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import chartgen
+from chartgen import schema
+from chartgen.render import pods
+from chartgen.values import source
+from tests.support import compiled, engine
+from tests.support.checked import checked
+from tests.support.commands import run_process as run_chartgen
+from tests.support.paths import ROOT
+
+SETS = [*compiled.EXAMPLES, *compiled.SETS]
+EXAMPLE = "examples/pods.yaml"
+VARIABLE = {"name": "MARK", "value": "here"}
+TOLERATION = {"key": "mark", "operator": "Exists"}
+FOR_ALL = {
+    "pods": {
+        "defaults": {
+            "nodeSelector": {"mark": "here"},
+            "tolerations": [TOLERATION],
+            "labels": {"mark": "here"},
+            "env": [VARIABLE],
+        }
+    }
+}
+
+
+def templates(node: Any) -> list[dict[str, Any]]:
+    """Each pod template in an object, wherever it is."""
+    if isinstance(node, list):
+        return [found for item in node for found in templates(item)]
+    if not isinstance(node, dict):
+        return []
+    has_containers = isinstance(node.get("spec"), dict) and "containers" in node["spec"]
+    return [node] if has_containers else [found for item in node.values() for found in templates(item)]
+
+
+def pods_of(chart: chartgen.Chart) -> list[tuple[str, dict[str, Any]]]:
+    """(workload, pod template) of each pod that the chart makes, those of all hooks included."""
+    objects = [document for document in chart.documents if document.kind != "CustomResourceDefinition"]
+    return [(pods.workload(document), found) for document in objects for found in templates(document.data)]
+
+
+@pytest.mark.parametrize("path", SETS, ids=lambda path: path.stem)
+def test_all_pods_are_reached(path: Path) -> None:
+    found = pods_of(chartgen.compile([path, FOR_ALL], strict=False))
+    assert len(found) == len(pods_of(compiled.chart(path)))
+    for _, pod in found:
+        assert pod["metadata"]["labels"]["mark"] == "here"
+        assert pod["spec"]["nodeSelector"]["mark"] == "here"
+        assert TOLERATION in pod["spec"]["tolerations"]
+        assert all(VARIABLE in container["env"] for container in compiled.containers(pod))
+
+
+@pytest.mark.parametrize(
+    "text", ["a\"b'c\\d{{e}}$f`g`#h: i", " {{ .Release.Name }} ", "two\nlines\n", "0755", "\u2028"], ids=ascii
+)
+def test_text_arrives_as_it_is(text: str, tmp_path: Path) -> None:
+    given = {"annotations": {"note": text}, "env": [{"name": "TEXT", "value": text}]}
+    chart = chartgen.compile({"pods": {"defaults": given}}).write(tmp_path / "chart")
+    for data in engine.objects(chart):
+        for pod in templates(data):
+            assert pod["metadata"]["annotations"]["note"] == text
+            assert all(given["env"][0] in container["env"] for container in compiled.containers(pod))
+
+
+def test_the_schema_has_all_workloads() -> None:
+    made = {workload for path in SETS for workload, _ in pods_of(compiled.chart(path))}
+    assert made | {pods.DEFAULTS, pods.API_GATEWAY, pods.RESTRICTED} == {
+        *schema.document()["properties"]["pods"]["properties"]
+    }
+
+
+def test_explain_names_the_setting_that_wins() -> None:
+    field = "spec.template.spec.priorityClassName"
+    own = ("--set", "server.priorityClassName=own")
+    for more, wins, loses in (
+        ((), "pods.defaults", "pods.server"),
+        (own, "server.priorityClassName", "pods.defaults"),
+        ((*own, "--set", "pods.server.priorityClassName=mine"), "pods.server.priorityClassName", "pods.defaults"),
+    ):
+        text = run_chartgen("explain", "-f", EXAMPLE, *more, "StatefulSet/consul-server", field, cwd=ROOT).stdout
+        assert wins in text and loses not in text
+
+
+def test_diff_names_the_setting_as_the_cause() -> None:
+    new = f"{EXAMPLE},pods.defaults.priorityClassName=low,pods.server.nodeSelector.disk=hdd"
+    text = run_chartgen("diff", "-v", EXAMPLE, new, cwd=ROOT).stdout
+    assert "disk: ssd → hdd  # pods.server.nodeSelector" in text
+    assert "priorityClassName: system-cluster-critical → low  # pods.defaults.priorityClassName" in text
+
+
+def test_a_map_that_is_open_until_the_installation_is_not_merged(tmp_path: Path) -> None:
+    late = ("--set", "server.nodeSelector.disk=ssd", "--late", "server.nodeSelector")
+    made = run_chartgen("build", "-f", EXAMPLE, *late, "-o", str(tmp_path), cwd=ROOT)
+    assert "bad-pods" in made.stdout + made.stderr
+    assert f"{EXAMPLE}:" in made.stdout + made.stderr
+
+
+@pytest.mark.parametrize("strict", [True, False])
+def test_an_unknown_setting_is_reported(strict: bool) -> None:
+    (one, *_) = checked(
+        [source.from_mapping({"pods": {"defaults": {"nodSelector": {"a": "b"}}}}, "v")], strict=strict
+    ).findings
+    assert (one.code, one.hint) == ("unknown-key", "did you mean pods.defaults.nodeSelector?")

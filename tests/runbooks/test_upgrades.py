@@ -1,0 +1,112 @@
+"""The upgrades in runbooks, run by bash with stand-ins that log their calls."""
+
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from tests.support.commands import run_chartgen
+
+TOKEN = "9f1c2d3e-aaaa-bbbb-cccc-1234567890ab"
+TLS = ("--set", "global.tls.enabled=true")
+UPGRADING = {
+    "resize-storage": (),
+    "enable-tls": (),
+    "enable-acls": (),
+    "rotate-ca": TLS,
+    "rotate-server-certificate": TLS,
+}
+STAND_INS = """
+log() { echo "$*" >> calls; [[ "$*" != $FAILING ]]; }
+chartgen() { log chartgen "$@"; }
+helm() { log helm "$@"; }
+kubectl() { log kubectl "$@"; echo "server true voter"; }
+consul() { kubectl exec consul "$@"; }
+openssl() { :; }
+"""
+
+
+def list_upgrade_steps(directory: Path, name: str, *options: str) -> list[str]:
+    """Return the shell blocks of a runbook that build a chart."""
+    values = ("--set", "server.replicas=1", *UPGRADING[name])
+    result = run_chartgen("runbook", name, *values, *options, "--format", "markdown", cwd=directory)
+    assert result.returncode == 0, result.stderr
+    steps = [block for block in re.findall(r"^```sh\n(.*?)^```", result.stdout, re.M | re.S) if "chartgen" in block]
+    assert steps
+    return steps
+
+
+def run_step(directory: Path, step: str, failing: str = "") -> list[str]:
+    """Run a step in which the calls that match the glob `failing` fail, and return all calls."""
+    log = directory / "calls"
+    log.write_text("")
+    script = f"FAILING='{failing}'{STAND_INS}{step}"
+    subprocess.run(["bash", "-c", script], cwd=directory, capture_output=True, check=False, timeout=30)
+    return log.read_text(errors="replace").splitlines()
+
+
+@pytest.mark.parametrize("name", UPGRADING)
+def test_step_stops_at_a_failed_build_or_upgrade(name: str, tmp_path: Path) -> None:
+    for step in list_upgrade_steps(tmp_path, name):
+        for failing, last in (("chartgen *", "chartgen build"), ("helm *", "--dry-run")):
+            calls = run_step(tmp_path, step, failing)
+            assert last in calls[-1]
+            assert not any(call.startswith(("kubectl delete", "kubectl patch")) for call in calls)
+        if "--timeout 15m &&" in step:
+            assert run_step(tmp_path, step, "helm * --timeout *")[-1].startswith("helm upgrade")
+
+
+@pytest.mark.parametrize("name", UPGRADING)
+def test_each_run_installs_its_own_chart_and_resets_values(name: str, tmp_path: Path) -> None:
+    directories = []
+    for step in list_upgrade_steps(tmp_path, name) * 2:
+        calls = "\n".join(run_step(tmp_path, step))
+        (directory,) = re.findall(r"--output-dir (\S+)", calls)
+        upgrades = re.findall(r"^helm upgrade RELEASE (\S+) --namespace NAMESPACE (\S+)", calls, re.M)
+        assert {*upgrades} == {(f"{directory}/consul-0.1.0.tgz", "--reset-values")}
+        directories.append(directory)
+    assert len({*directories}) == len(directories)
+
+
+@pytest.mark.parametrize("late", ["server.replicas", "server.storage"])
+def test_install_time_values_are_kept_except_for_the_new_size(late: str, tmp_path: Path) -> None:
+    step = list_upgrade_steps(tmp_path, "resize-storage", "--late", late)[-1]
+    build, *calls = run_step(tmp_path, f"SIZE=20Gi\n{step}")
+    assert f"--late {late}" in build
+    _, upgrade = (call for call in calls if call.startswith("helm"))
+    assert "--reset-then-reuse-values" in upgrade
+    assert ("--set server.storage=20Gi" in upgrade) == (late == "server.storage")
+
+
+@pytest.mark.parametrize(("name", "late"), [("enable-tls", "global.tls.verify"), ("enable-acls", "server.extraConfig")])
+def test_install_time_value_that_would_override_a_step_is_rejected(name: str, late: str, tmp_path: Path) -> None:
+    result = run_chartgen("runbook", name, "--late", late, cwd=tmp_path)
+    assert result.returncode == 2
+    assert f"override what the steps set in {late}" in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("arguments", "fix"),
+    [
+        ("enable-acls -f server.yaml", "Kubernetes Secret"),
+        ("enable-tls -f server.yaml", "Kubernetes Secret"),
+        ("enable-tls -f client.yaml --set client.enabled=true", "Kubernetes Secret"),
+        (f"resize-storage --set server.extraEnvironmentVars.CONSUL_HTTP_TOKEN={TOKEN}", "values file"),
+        ("resize-storage --chart east", "values file"),
+        ("resize-storage -f server.yaml", ""),
+        ("uninstall --chart east", ""),
+    ],
+)
+def test_secrets_are_never_printed(arguments: str, fix: str, tmp_path: Path) -> None:
+    for role in ("server", "client"):
+        (tmp_path / f"{role}.yaml").write_text(
+            f"""{role}:\n  extraConfig: '{{"acl": {{"tokens": {{"agent": "{TOKEN}"}}}}}}'\n"""
+        )
+    (tmp_path / "chartgen.yaml").write_text(
+        f"charts:\n- name: east\n  set: {{server.extraEnvironmentVars.CONSUL_HTTP_TOKEN: {TOKEN}}}\n"
+    )
+    result = run_chartgen("runbook", *arguments.split(), cwd=tmp_path)
+    assert result.returncode == (2 if fix else 0), result.stderr
+    assert fix in result.stderr
+    assert TOKEN not in result.stdout + result.stderr

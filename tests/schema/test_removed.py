@@ -1,0 +1,347 @@
+"""Every value that a release had and the current one has not gets an answer."""
+
+from typing import Any
+
+import pytest
+import yaml
+
+from chartgen import compile, schema
+from chartgen import values as merging
+from chartgen.findings import Finding, Fix, Path, dotted, single
+from chartgen.rewrite import fix
+from chartgen.schema import removed
+from chartgen.values import source
+from tests.support import old_values
+from tests.support.checked import checked
+from tests.support.paths import TESTS
+
+ROWS = [line.split("\t") for line in (TESTS / "data/values-history.tsv").read_text().splitlines()[1:]]
+GONE = [(tuple(path.split(".")), last) for path, _, last in ROWS if last != "2.0.3"]
+
+
+def test_every_removed_value_has_an_answer() -> None:
+    assert [path for path, _ in GONE if removed.removed(path) is None] == []
+
+
+def test_entries_name_the_last_release() -> None:
+    last = dict(GONE)
+    assert {one.entry: one.last for one in removed.entries().values()} == {key: last[key] for key in removed.entries()}
+
+
+def test_replacements_exist() -> None:
+    targets = {
+        target
+        for one in removed.entries().values()
+        for target in (one.to, *(path for path, _ in one.also), *one.unless,
+                       *(path for _, news in one.becomes for path, _ in news))
+        if target
+    }  # fmt: skip
+    assert targets - schema.leaves().keys() == set()
+
+
+def test_current_values_are_not_removed() -> None:
+    current = [tuple(path.split(".")) for path, _, last in ROWS if last == "2.0.3"]
+    assert [path for path in current if removed.removed(path)] == []
+
+
+def said(values: dict[str, Any]) -> dict[str, Fix | None]:
+    """The mend for each removed value of these values, by its path."""
+    top = [key for key in values if removed.removed((key,))]
+    paths_ = [(key,) for key in top] or [
+        (key, name) for key, section in values.items() for name in section if removed.removed((key, name))
+    ]
+    effective = merging.effective(values, schema.defaults())
+    return {dotted(one.path): one.mend for path in paths_ for one in single([removed.finding(path, effective)])}
+
+
+def test_a_value_that_only_moved_moves() -> None:
+    assert said({"global": {"bootstrapACLs": True}}) == {
+        "global.bootstrapACLs": Fix("move", ("global", "bootstrapACLs"), ("global", "acls", "manageSystemACLs"))
+    }
+
+
+def test_a_section_that_asks_for_nothing_goes_as_a_whole() -> None:
+    values = {"client": {"snapshotAgent": {"enabled": False, "replicas": 2, "configSecret": {"secretName": None}}}}
+    assert said(values) == {"client.snapshotAgent": Fix("remove", ("client", "snapshotAgent"))}
+
+
+def test_parts_with_answers_of_their_own_are_told_apart() -> None:
+    values = {"connectInject": {"centralConfig": {"enabled": True, "defaultProtocol": "http"}}}
+    assert said(values) == {
+        "connectInject.centralConfig.enabled": Fix("remove", ("connectInject", "centralConfig", "enabled")),
+        "connectInject.centralConfig.defaultProtocol": None,
+    }
+
+
+def test_the_value_decides_what_becomes_of_it() -> None:
+    place = ("meshGateway", "wanAddress", "useNodeIP")
+    source_ = ("meshGateway", "wanAddress", "source")
+    for value, mend in (
+        (False, Fix("remove", place)),
+        (True, Fix("become", place, ((source_, "NodeIP"),))),
+    ):
+        values = {"meshGateway": {"enabled": True, "wanAddress": {"useNodeIP": value}}}
+        assert removed.finding(place, values).mend == mend
+
+
+# What each value that is carried over meant, in today's words: by the notes of the release that removed it. HashiCorp
+# publishes them as the changelogs of consul-helm (until 0.32) and consul-k8s.
+GATEWAY_CLASS = "connectInject.apiGateway.managedGatewayClass"
+SECRET = {"secretName": "a", "secretKey": "b"}
+PEM = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
+MEANT: list[tuple[str, Any, dict[str, Any]]] = [
+    ("apiGateway.managedGatewayClass.serviceType", "NodePort", {f"{GATEWAY_CLASS}.serviceType": "NodePort"}),
+    ("apiGateway.managedGatewayClass.nodeSelector", "a: b", {f"{GATEWAY_CLASS}.nodeSelector": "a: b"}),
+    ("apiGateway.managedGatewayClass.tolerations", "- key: a", {f"{GATEWAY_CLASS}.tolerations": "- key: a"}),
+    ("apiGateway.managedGatewayClass.copyAnnotations.service.annotations", "- a",
+     {f"{GATEWAY_CLASS}.copyAnnotations.service.annotations": "- a"}),
+    ("apiGateway.managedGatewayClass.deployment.maxInstances", 4, {f"{GATEWAY_CLASS}.deployment.maxInstances": 4}),
+    ("connectInject.apiGateway.resources.limits.cpu", "1", {f"{GATEWAY_CLASS}.resources.limits.cpu": "1"}),
+    ("client.snapshotAgent.enabled", True, {"server.snapshotAgent.enabled": True}),
+    ("client.snapshotAgent.interval", "2h", {"server.snapshotAgent.interval": "2h"}),
+    ("client.snapshotAgent.configSecret", SECRET, {"server.snapshotAgent.configSecret": SECRET}),
+    ("client.snapshotAgent.caCert", PEM, {"server.snapshotAgent.caCert": PEM}),
+    ("client.snapshotAgent.resources.limits.cpu", "1", {"server.snapshotAgent.resources.limits.cpu": "1"}),
+    # its port was 443 by default, and is 8501 today
+    ("externalServers.https.address", "a", {"externalServers.hosts": ["a"], "externalServers.httpsPort": 443}),
+    ("externalServers.https.port", 444, {"externalServers.httpsPort": 444}),
+    ("externalServers.https.tlsServerName", "a", {"externalServers.tlsServerName": "a"}),
+    ("externalServers.https.useSystemRoots", True, {"externalServers.useSystemRoots": True}),
+    ("global.adminPartitions.service.type", "ClusterIP", {"server.exposeService.type": "ClusterIP"}),
+    ("global.adminPartitions.service.annotations", "a: b", {"server.exposeService.annotations": "a: b"}),
+    ("global.adminPartitions.service.nodePort.rpc", 30001, {"server.exposeService.nodePort.rpc": 30001}),
+    ("global.bootstrapACLs", True, {"global.acls.manageSystemACLs": True}),
+    ("meshGateway.wanAddress.host", "a",
+     {"meshGateway.wanAddress.static": "a", "meshGateway.wanAddress.source": "Static"}),
+    ("meshGateway.wanAddress.useNodeIP", True, {"meshGateway.wanAddress.source": "NodeIP"}),
+    ("meshGateway.wanAddress.useNodeName", True, {"meshGateway.wanAddress.source": "NodeName"}),
+    ("server.enterpriseLicense", SECRET, {"global.enterpriseLicense": SECRET}),
+]  # fmt: skip
+
+
+def nested(values: dict[str, Any]) -> dict[str, Any]:
+    whole: dict[str, Any] = {}
+    for name, value in values.items():
+        *above, last = name.split(".")
+        node = whole
+        for key in above:
+            node = node.setdefault(key, {})
+        node[last] = value
+    return whole
+
+
+def fixed(values: dict[str, Any]) -> dict[str, Any]:
+    """The values after all fixes for removed ones, without what was on around them."""
+    read = source.from_mapping(values)
+    effective = merging.effective(read.data, schema.defaults())
+    gone = [entry.entry for entry in removed.entries().values() if merging.tree.has(values, entry.entry)]
+    outermost = [path for path in gone if not any(path[: len(other)] == other != path for other in gone)]
+    mends = [one.mend for path in outermost for one in single([removed.finding(path, effective)]) if one.mend]
+    return dict(source.read_text(fix.apply(yaml.safe_dump(values), mends), "v").data)
+
+
+# what has to be set beside an old value for it to count, in the words of that time and in today's
+BESIDE: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
+    "": ({}, {}),
+    "apiGateway": ({"apiGateway.enabled": True}, {}),
+    "client.snapshotAgent": ({"client.snapshotAgent.enabled": True}, {"server.snapshotAgent.enabled": True}),
+    "client.snapshotAgent.enabled": ({}, {}),
+    "externalServers": (
+        {"externalServers.enabled": True, "server.enabled": False, "global.tls.caCert": SECRET,
+         "externalServers.https.address": "b"},
+        {"externalServers.enabled": True, "server.enabled": False, "global.tls.caCert": SECRET,
+         "externalServers.hosts": ["b"], "externalServers.httpsPort": 443},
+    ),
+    "global.adminPartitions": (
+        {"global.adminPartitions.enabled": True, "global.enableConsulNamespaces": True,
+         "global.adminPartitions.service.type": "NodePort"},
+        {"global.adminPartitions.enabled": True, "global.enableConsulNamespaces": True,
+         "server.exposeService.type": "NodePort"},
+    ),
+    "meshGateway": ({"meshGateway.enabled": True}, {"meshGateway.enabled": True}),
+}  # fmt: skip
+MODES: tuple[dict[str, Any], ...] = ({}, {"global.tls.enabled": True, "global.acls.manageSystemACLs": True})
+
+
+def objects(values: dict[str, Any]) -> list[Any]:
+    return list(compile(values).objects())
+
+
+@pytest.mark.parametrize(("name", "value", "meant"), MEANT, ids=[name for name, *_ in MEANT])
+def test_a_fix_installs_what_the_old_value_meant(name: str, value: Any, meant: dict[str, Any]) -> None:
+    """The same objects, without TLS and ACLs and with them; and the value makes a difference to them."""
+    then, today = BESIDE[max(("", *(key for key in BESIDE if f"{name}.".startswith(f"{key}."))), key=len)]
+    counts = False
+    for mode in MODES:
+        mode = {key: item for key, item in mode.items() if key not in meant}
+        after, wanted = fixed(nested({**mode, **then, name: value})), nested({**mode, **today, **meant})
+        assert after == wanted
+        installed = objects(after)
+        assert installed == objects(wanted)
+        counts = counts or installed != objects(nested({**mode, **today}))
+    assert counts
+
+
+def test_each_value_that_is_carried_over_is_compared_with_what_it_meant() -> None:
+    carried = {dotted(one.entry) for one in removed.entries().values() if one.to or one.becomes}
+    assert [name for name in carried if not any(f"{old}.".startswith(f"{name}.") for old, *_ in MEANT)] == []
+
+
+# all that removed values belong to, with TLS and ACLs
+AROUND = {
+    "global.tls.enabled": True, "global.acls.manageSystemACLs": True, "global.adminPartitions.enabled": True,
+    "meshGateway.enabled": True, "externalServers.enabled": True,
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("name", [dotted(one.entry) for one in removed.entries().values() if not one.to])
+def test_what_nothing_takes_over_only_goes(name: str) -> None:
+    """Today's chart reads none of it, so that no object changes."""
+    around = nested(AROUND)
+    for value in ("x", True, False):
+        values = nested({**AROUND, name: value})
+        assert fixed(values) in (around, values) or any(old == name for old, *_ in MEANT)
+
+
+@pytest.mark.parametrize(
+    "values",
+    [
+        # the switch was off by default, and may be on in another file
+        {"client.snapshotAgent.interval": "2h"},
+        {"apiGateway.managedGatewayClass.serviceType": "NodePort"},
+        # no server pods to run in
+        {"client.snapshotAgent.enabled": True, "server.enabled": False},
+        {"client.snapshotAgent.enabled": True, "global.enabled": False},
+        # two answers to one question
+        {"meshGateway.enabled": True, "meshGateway.wanAddress.useNodeIP": True, "meshGateway.wanAddress.host": "a"},
+        # the default was false, and is true today
+        {"global.enableConsulNamespaces": True, "apiGateway.consulNamespaces.mirroringK8S": False},
+        # gateways without a Service, which there are none of today
+        {"meshGateway.enabled": True, "meshGateway.service.enabled": False},
+        # a mirror, from which today's image has to come, too
+        {"global.imageEnvoy": "registry.example.com/envoy:v1.20.0"},
+    ],
+)  # fmt: skip
+def test_what_is_not_certain_is_left_to_people(values: dict[str, Any]) -> None:
+    assert fixed(nested(values)) == nested(values)
+
+
+# what is on only if a file says so, and an old setting of it that does something then
+OFF_BY_DEFAULT = {
+    entry.needs: entry.entry
+    for entry in removed.entries().values()
+    if entry.needs and not entry.drop and not merging.tree.at(schema.defaults(), entry.needs)
+}
+
+
+@pytest.mark.parametrize(("switch", "old"), OFF_BY_DEFAULT.items(), ids=map(dotted, OFF_BY_DEFAULT))
+def test_old_settings_go_only_where_the_files_switch_off_what_they_belong_to(switch: Path, old: Path) -> None:
+    wanted = {dotted(old): {"unknown": "x"}}
+    alone, off = nested(wanted), nested({dotted(switch): False})
+    after, done, left = fix.fixed(yaml.safe_dump(alone), "v")
+    assert (source.read_text(after, "v").data, done) == (alone, [])
+    assert [(one.path[: len(old)], one.mend) for one in left] in ([(old, None)], [(old[:1], None)])
+    assert fix.fixed(yaml.safe_dump(alone), "v", others=[])[0].strip() in ("", "{}")
+    both = yaml.safe_dump(nested({**wanted, dotted(switch): False}))
+    assert source.read_text(fix.fixed(both, "v")[0], "v").data == off
+
+
+def test_what_another_setting_makes_matter_is_left_to_people() -> None:
+    """Without the injector nothing runs the controllers that were asked for."""
+    assert said({"controller": {"enabled": True}}) == {"controller": Fix("remove", ("controller",))}
+    values = {"controller": {"enabled": True}, "connectInject": {"enabled": False}}
+    assert said(values) == {"controller.enabled": None}
+
+
+def test_each_answer_says_what_to_do() -> None:
+    """In words, or by the path that takes over."""
+    assert [dotted(one.entry) for one in removed.entries().values() if not one.why] == []
+    assert [dotted(one.entry) for one in removed.entries().values() if bool(one.today) == bool(one.to)] == []
+
+
+def test_a_file_with_every_removed_value_is_migrated_or_answered() -> None:
+    """Each of them is carried over, taken out or told; a second run finds nothing more to do."""
+    leaves = [path for path, _ in GONE if not any(other[: len(path)] == path != other for other, _ in GONE)]
+    values: dict[str, Any] = {}
+    for path in leaves:
+        node = values
+        for key in path[:-1]:
+            node = node.setdefault(key, {})
+        node[path[-1]] = "x"
+    after, done, left = fix.migrate(yaml.dump(values))
+    told = {one.path for one in single((*done, *left)) if one.code.startswith("removed-")}
+    assert [path for path in leaves if not any(path[: len(place)] == place for place in told)] == []
+    assert {one.path for one in single(left) if one.code.startswith("removed-")} == {
+        path for path in told if path not in {one.path for one in done}
+    }
+    assert fix.migrate(after)[:2] == (after, [])
+
+
+@pytest.mark.parametrize("release", old_values.RELEASES)
+def test_a_full_copy_of_an_old_release_is_told_in_three_findings_at_most(release: str) -> None:
+    """With its images; and nothing that asked for nothing is an error, unless the official chart refuses it too."""
+    text = yaml.safe_dump(old_values.full_copy(release), sort_keys=False)
+    found = told_of(text)
+    # each image with holes has a finding of its own
+    assert 0 < len([one for one in found if one.code != "known-hole"]) <= 3
+    errors = [one for one in found if one.severity == "error"]
+    refused = {
+        "removed-server-license-key",
+        "removed-api-gateway-stanza",
+        "control-plane-without-commands",
+        "incompatible-image",
+    }
+    assert {one.code for one in errors} <= refused
+    # and a fix leaves what is about images alone
+    after, _, left = fix.fixed(text, "values.yaml", since="2.0.0")
+    assert [one.code for one in left if one.code.startswith("removed-")] == []
+    assert told_of(after) == left
+
+
+@pytest.mark.parametrize("release", old_values.RELEASES)
+def test_an_old_file_that_used_it_all_is_told_in_three_findings_at_most(release: str) -> None:
+    values = old_values.in_use(release)
+    text = yaml.safe_dump(values, sort_keys=False)
+    about = [one for one in told_of(text) if one.code.startswith("removed-") or "image" in one.code]
+    assert 0 < len(about) <= 3
+    gone = [path for path, first, last in old_values.ROWS if old_values.held(values, path) and last != "2.0.3"]
+    told = [one.path for one in single(about)]
+    assert [path for path in gone if not any(_along(tuple(path.split(".")), one) for one in told)] == []
+
+
+def _along(one: Path, other: Path) -> bool:
+    return all(left == right for left, right in zip(one, other, strict=False))
+
+
+def told_of(text: str) -> tuple[Finding, ...]:
+    found = checked([source.read_text(text, "values.yaml")]).findings
+    return tuple(one for one in found if one.code != "rules-wait")
+
+
+def test_a_single_dead_line_is_a_warning_that_a_fix_removes() -> None:
+    text = "connectInject:\n  healthChecks:\n    enabled: true\nserver:\n  replicas: 3\n"
+    assert [(one.code, one.severity) for one in told_of(text)] == [("removed-value", "warning")]
+    assert fix.fixed(text, "values.yaml")[0] == "server:\n  replicas: 3\n"
+
+
+def test_a_value_that_its_replacement_has_can_go() -> None:
+    [one] = checked(
+        [source.from_mapping({"global": {"bootstrapACLs": False, "acls": {"manageSystemACLs": False}}})]
+    ).findings
+    assert one.hint == "remove it: global.acls.manageSystemACLs has the same value"
+
+
+def test_a_removed_value_that_asked_for_something_is_an_error() -> None:
+    for text in (
+        "global:\n  imageEnvoy: registry.example.com/envoy:v1.20.0\n",
+        "global:\n  cloud:\n    enabled: true\n",
+        "connectInject:\n  certs:\n    secretName: webhook\n",
+    ):
+        assert [(one.code, one.severity) for one in told_of(text)] == [("removed-value", "error")]
+
+
+def test_changed_defaults_are_nothing_to_other_files() -> None:
+    """Neither an Argo CD Application nor the values of another chart rely on them."""
+    for text in ("apiVersion: argoproj.io/v1alpha1\nkind: Application\n", "master: {}\nreplica: {}\nsentinel: {}\n"):
+        (finding,) = fix.migrate(text)[2]
+        assert finding.code in ("object-as-values", "values-of-another-chart")

@@ -1,0 +1,27 @@
+"""A chart that has an answer to certain values, like an official chart, for the tests of `tools.official`."""
+
+import json
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any
+
+from tests.support import engine
+
+Answer = tuple[Mapping[str, Any], Iterable[Mapping[str, Any]] | None]
+
+
+def write(folder: Path, about: Mapping[str, Any], defaults: Mapping[str, Any], answers: Iterable[Answer]) -> Path:
+    """Writes the chart. Each answer has values and their objects; the chart refuses all others, and values with None."""
+    (folder / "templates").mkdir(parents=True)
+    (folder / "answers").mkdir()
+    (folder / "Chart.yaml").write_text(json.dumps({"apiVersion": "v2", "name": "consul", **about}))
+    (folder / "values.yaml").write_text(json.dumps(defaults))
+    template = folder / "templates" / "answers.yaml"
+    template.write_text("{{ toJson .Values | sha256sum }}")
+    for values, objects in answers:
+        if objects is not None:
+            key = engine.render(folder, values=dict(values))["templates/answers.yaml"]
+            text = "\n---\n".join(json.dumps(each) for each in objects)
+            (folder / "answers" / f"{key}.yaml").write_text(text)
+    template.write_text('{{ required "no" (.Files.Get (printf "answers/%s.yaml" (toJson .Values | sha256sum))) }}')
+    return folder

@@ -1,0 +1,19 @@
+"""The values in tests/cases/api_server, which the API server rejects."""
+
+from typing import Any
+
+import yaml12
+
+from tests.support.paths import TESTS
+
+FOLDER = TESTS / "cases" / "api_server"
+CASES: dict[str, dict[str, Any]] = {
+    name: case
+    for file in sorted(FOLDER.glob("*.yaml"))
+    for name, case in yaml12.parse_yaml(file.read_text(encoding="utf-8")).items()
+}
+# the rest of what is on in all of them
+BASE = {
+    "global": {"tls": {"enabled": True}, "acls": {"manageSystemACLs": True}},
+    "connectInject": {"disruptionBudget": {"enabled": True}},
+}

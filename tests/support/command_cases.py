@@ -1,0 +1,39 @@
+"""Run the command cases in tests/cases/commands."""
+
+import re
+import shlex
+import shutil
+from pathlib import Path
+
+from tests.support.commands import run_process as run_chartgen
+
+# in text and in JSON; each new rule may be among them, so test_explain.py asks for them
+_RULES = re.compile(r'^(  rules +).*(?:\n {13}.*)*|^( +"rules": )\[\n(?s:.*?)\n +\]', re.MULTILINE)
+
+
+def told(folder: Path, there: Path) -> str:
+    """All that the command of a case says and writes when it runs in the folder `there`."""
+    shutil.copytree(folder, there, ignore=shutil.ignore_patterns("command", "stdin", "output.txt"))
+    for file in there.glob("dot-*"):
+        file.rename(there / f".{file.name.removeprefix('dot-')}")
+    before = {path: path.read_bytes() for path in there.rglob("*") if path.is_file()}
+    line = (folder / "command").read_text(encoding="utf-8").strip()
+    stdin = folder / "stdin"
+    done = run_chartgen(*shlex.split(line), cwd=there, stdin=stdin.read_bytes() if stdin.exists() else "")
+    written = [
+        path.relative_to(there).as_posix()
+        for path in sorted(there.rglob("*"))
+        if path.is_file() and before.get(path) != path.read_bytes()
+    ]
+    # a chart's files are tested elsewhere
+    written = list(dict.fromkeys("/".join(name.split("/")[:3]) for name in written))
+    parts = [done.stdout]
+    if done.stderr:
+        parts.append(f"--- standard error\n{done.stderr}")
+    if written:
+        parts.append("--- files written\n" + "".join(f"{name}\n" for name in written))
+    said = "".join([*parts, f"exit {done.returncode}\n"])
+    if line.startswith("explain"):
+        said = _RULES.sub(lambda found: f"{found[1] or found[2]}<the rules that read it>", said)
+    # a chart's digest is another one whenever a template is
+    return re.sub(r"(sha256[ :])[0-9a-f]{64}\b", r"\1<digest>", said)

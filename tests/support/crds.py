@@ -1,0 +1,45 @@
+"""The bundled CRDs and their sample manifests."""
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from chartgen.schema import consul_versions
+from tests.support.paths import TESTS
+from tools import crd_expansion
+from tools.crd_notation import Definition, load
+
+RELEASES = list(consul_versions.all_releases())
+RESOURCES = TESTS / "crds"
+SOURCES = crd_expansion.sources()
+
+
+class Shipped(NamedTuple):
+    """A definition, the first release of Consul that has it, and the name of its field lists."""
+
+    release: str
+    source: str
+    definition: Definition
+
+
+def shipped() -> Iterator[Shipped]:
+    seen: list[Definition] = []
+    for release in RELEASES:
+        for source in SOURCES:
+            new = [one for one in load(source, release) if one not in seen]
+            seen += new
+            yield from (Shipped(release, source.stem, one) for one in new)
+
+
+ALL = list(shipped())
+
+
+def manifests(file: str, shipped: Shipped) -> list[str]:
+    """The manifests for a definition; `# since 2.1` above one keeps it from definitions of older releases."""
+    texts = (RESOURCES / shipped.source / file).read_text("utf-8").split("---\n")
+    since = [re.match(r"# since (\S+)\n", text) for text in texts]
+    return [
+        text
+        for text, found in zip(texts, since, strict=True)
+        if not found or RELEASES.index(found[1]) <= RELEASES.index(shipped.release)
+    ]

@@ -1,0 +1,28 @@
+"""Compare the diagnostics of the language server with the findings of `check`."""
+
+from lsprotocol import types as lsp
+
+from chartgen.compiler import pipeline
+from chartgen.compiler.options import Options
+from chartgen.lsp import diagnostics
+from chartgen.values import source
+from chartgen.values.inputs import Read
+
+
+def checked(text: str, name: str = "values.yaml") -> list[tuple[str, int, str]]:
+    """(code, line, message) of what `check` finds in a text."""
+    found = pipeline.check(Read((source.read_text(text, name),)), Options()).findings
+    return sorted((one.code, one.spans[0].line if one.spans else 1, diagnostics.message(one)) for one in found)
+
+
+def told(diagnostics: list[lsp.Diagnostic]) -> list[tuple[str, int, str]]:
+    """The same of what the server told, without the hints, which are no findings."""
+    return sorted(
+        (str(one.code), one.range.start.line + 1, one.message)
+        for one in diagnostics
+        if one.severity != lsp.DiagnosticSeverity.Hint
+    )
+
+
+STROKES = ["\n", " ", "  ", ":", ": ", "-", "- ", '"', "'", "{", "}", "[", "]", "|", "|\n", "#", "&a ", "*a", "!", "%", "@", "`", ",", "\t",
+           "x", "é", "😀", "?", "? ", "---", "...", "\n- ", "\n\n", "key", "<<: "]  # fmt: skip

@@ -1,0 +1,7 @@
+"""Directories of the repository."""
+
+from pathlib import Path
+
+ROOT = Path(__file__).parents[2]
+TESTS = ROOT / "tests"
+CASES = TESTS / "cases"

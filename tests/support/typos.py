@@ -1,0 +1,19 @@
+"""Generate typos."""
+
+import random
+import string
+
+KINDS = ("deletion", "insertion", "substitution", "transposition")
+
+
+def misspelt(word: str, kind: str, pick: random.Random) -> str:
+    """The word with one letter wrong."""
+    place = pick.randrange(len(word))
+    if kind == "deletion":
+        return word[:place] + word[place + 1 :]
+    if kind == "insertion":
+        return word[:place] + pick.choice(string.ascii_lowercase) + word[place:]
+    if kind == "substitution":
+        return word[:place] + pick.choice(string.ascii_lowercase) + word[place + 1 :]
+    place = min(place, len(word) - 2)
+    return word[:place] + word[place + 1] + word[place] + word[place + 2 :]

@@ -1,0 +1,126 @@
+"""The report about an official chart names each difference, and nothing else."""
+
+import copy
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from chartgen import compile, schema
+from chartgen.schema import consul_versions
+from chartgen.values import tree
+from tests.support import answering_chart
+from tools.official import defaults as settings
+from tools.official import report
+from tools.official.objects import NAMESPACE, RELEASE, Official, results
+from tools.official.trials import DEFAULTS, Trial, all_trials, compiled, is_own
+
+IMAGES = {
+    "image": "hashicorp/consul:2.2.0",
+    "imageK8S": "hashicorp/consul-k8s-control-plane:2.2.0",
+    "imageConsulDataplane": "hashicorp/consul-dataplane:2.2.0",
+}
+NUMBER = consul_versions.current().version
+VERSIONS = [
+    *(f"- `global.{key}` is `{image}`, here `{NUMBER}` (`schema/_releases.yaml`)" for key, image in IMAGES.items()),
+    "- it asks for Kubernetes `>=1.32.0-0`; here 1.32 to 1.37 are supported",
+]
+SETTINGS = ("ui.service.type", "server.priorityClassName", "dns.type", "ui.ingress.hosts")
+
+
+def defaults() -> dict[str, Any]:
+    """What an official chart of today's release would have as its values.yaml."""
+    found = copy.deepcopy(dict(schema.defaults()))
+    for path in schema.leaves():
+        if is_own(path):
+            found = tree.removed(found, path)
+    return tree.replaced(found, ("global",), {**found["global"], **IMAGES})
+
+
+def tried() -> list[Trial]:
+    chosen = {trial.name: trial for trial in all_trials() if trial.name in (DEFAULTS, *SETTINGS)}
+    return [
+        *chosen.values(),
+        Trial("gateway.yaml", {"meshGateway": {"enabled": True}, "connectInject": {"enabled": False}}),
+    ]
+
+
+def written(folder: Path, values: dict[str, Any], change: Any = None) -> Official:
+    """An official chart with these defaults. `change` alters the objects of a trial, or returns None to refuse its values."""
+    answers = []
+    for trial in tried():
+        given, chart = compiled(trial, IMAGES, consul_versions.current().name)
+        made = chart if chart is not None else compile({}, strict=False)
+        objects: Any = (
+            [copy.deepcopy(data) for _, data in made.objects(RELEASE, NAMESPACE)] if chart or change else None
+        )
+        answers.append((given, change(trial.name, objects) if change else objects))
+    about = {"version": "2.2.0", "appVersion": "2.2.0", "kubeVersion": ">=1.32.0-0"}
+    return Official(str(answering_chart.write(folder, about, values, answers)))
+
+
+def reported(folder: Path, official: Official) -> str:
+    release = consul_versions.current().name
+    found = results(str(folder), release, tried())
+    return report.page(official, release, settings.different(official.values, release), found)
+
+
+def named(objects: list[dict[str, Any]], title: str) -> dict[str, Any]:
+    (found,) = (each for each in objects if f"{each['kind']}/{each['metadata']['name']}" == title)
+    return found
+
+
+def test_the_same_chart_has_no_differences(tmp_path: Path) -> None:
+    text = reported(tmp_path / "chart", written(tmp_path / "chart", defaults()))
+    assert [line for line in text.splitlines() if line.startswith("- ")] == VERSIONS
+
+
+def test_each_difference_is_named(tmp_path: Path) -> None:
+    values = tree.removed(defaults(), ("ui", "dashboardURLTemplates"))
+    values = tree.replaced(values, ("server", "newSwitch"), True)
+    values = tree.replaced(values, ("connectInject", "replicas"), 3)
+
+    def change(trial: str, objects: list[dict[str, Any]]) -> list[dict[str, Any]] | None:
+        if trial == "dns.type":
+            return None
+        named(objects, "Service/consul-consul-ui")["spec"]["ports"][0]["port"] = 81
+        objects.remove(named(objects, "Service/consul-consul-dns"))
+        objects.append({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "consul-consul-new"}})
+        if trial == "server.priorityClassName":
+            named(objects, "StatefulSet/consul-consul-server")["spec"]["template"]["spec"]["hostIPC"] = True
+        definition = named(objects, "CustomResourceDefinition/meshes.consul.hashicorp.com")
+        definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["extra"] = {"type": "string"}
+        return objects
+
+    text = reported(tmp_path / "chart", written(tmp_path / "chart", values, change))
+    assert [line for line in text.splitlines() if line.startswith(("- ", "newSwitch"))] == [
+        "- `connectInject.replicas` has the default `3`, here `1`",
+        "- `server.newSwitch` is new, with the default `true`",
+        '- `ui.dashboardURLTemplates` is gone; its default here is `{"service": ""}`',
+        "newSwitch:",
+        "- `dns-service.yaml`: Service/consul-consul-dns: only here",
+        "- `templates/answers.yaml`: ConfigMap/consul-consul-new: only in the official chart",
+        "- `ui-service.yaml`: Service/consul-consul-ui: `spec.ports[http].port` is `81`, here `80`",
+        "- `server-statefulset.yaml`: StatefulSet/consul-consul-server: `spec.template.spec.hostIPC` is `true`, here not set, "
+        "with server.priorityClassName",
+        "- gateway.yaml",
+        "- dns.type",
+        *VERSIONS,
+        "- CustomResourceDefinition/meshes.consul.hashicorp.com: "
+        '`spec.versions[v1alpha1].schema.openAPIV3Schema.properties.extra` is `{"type": "string"}`, here not set',
+    ]
+
+
+def test_what_a_setting_needs_is_found() -> None:
+    """Most settings are of something that is off by default, or need a second one."""
+    trials = [trial for trial in all_trials() if trial.name in ("ui.ingress.hosts", "syncCatalog.k8sTag")]
+    for trial in trials:
+        given, chart = compiled(trial, {}, consul_versions.current().name)
+        assert chart is not None and tree.at(given, (*trial.setting[:-1], "enabled")) is True
+
+
+@pytest.mark.parametrize(("version", "release"), [("2.2.0", "2.1"), ("2.0.4", "2.0"), ("1.18.3", "1.21")])
+def test_with_which_release_a_chart_is_compared(version: str, release: str) -> None:
+    from tools.official.trials import nearest
+
+    assert nearest(version) == release

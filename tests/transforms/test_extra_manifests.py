@@ -1,0 +1,180 @@
+"""Objects that users add to the chart: `objects` in a file of patches."""
+
+import pytest
+import yaml
+
+import chartgen
+from chartgen.publishing import rebuild
+from chartgen.transforms.images import Renaming
+from tests.support.commands import run_process as run_chartgen
+from tests.support.patches import built, codes, installed
+from tests.support.paths import ROOT
+
+EXAMPLES = ROOT / "examples"
+SNAPSHOTS = EXAMPLES / "patches" / "objects.yaml"
+CRON_JOB = "apiVersion: batch/v1\n    kind: CronJob\n    metadata: {name: a}\n    spec:"
+BANNER = "objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: banner}, data: {text: hello}}]"
+
+
+def test_the_rest_of_the_chart_stays_the_same(tmp_path):
+    before = installed(chartgen.compile({}), tmp_path / "a")
+    after = installed(built(SNAPSHOTS.read_text()), tmp_path / "b")
+    added = {key: after.pop(key) for key in after.keys() - before.keys()}
+    assert after == before
+    assert set(added) == {("CronJob", "mesh-consul-snapshot"), ("PersistentVolumeClaim", "mesh-consul-snapshots")}
+    pod = added["CronJob", "mesh-consul-snapshot"]["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+    assert pod["volumes"][0]["persistentVolumeClaim"] == {"claimName": "mesh-consul-snapshots"}
+    assert pod["containers"][0]["env"][0]["value"] == "http://mesh-consul-server:8500"
+
+
+def test_braces_are_data(tmp_path):
+    text = "objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: '{{ .Values.x }} {{ .Release.Name }}'}}]"
+    assert installed(built(text), tmp_path)["ConfigMap", "a"]["data"] == {"a": "{{ .Values.x }} mesh"}
+
+
+def test_objects_are_in_the_order_of_helm():
+    kinds = [data["kind"] for data in yaml.safe_load_all(built(SNAPSHOTS.read_text()).manifests()) if data]
+    assert kinds.index("PersistentVolumeClaim") < kinds.index("StatefulSet") < kinds.index("CronJob")
+
+
+def test_the_chart_contains_the_file_and_can_be_verified(tmp_path):
+    chart = built(SNAPSHOTS.read_text(), images=Renaming("registry.example.com"))
+    made = chart.publish(tmp_path)
+    assert (made.folder / "patches" / "1.yaml").read_text() == SNAPSHOTS.read_text()
+    assert "| CronJob | RELEASE-consul-snapshot |" in (made.folder / "README.md").read_text()
+    assert "registry.example.com/hashicorp/consul:" in (made.folder / "templates" / "objects.yaml").read_text()
+    assert rebuild.verified(str(made.archive)).findings == ()
+
+
+def test_objects_are_there_with_install_time_values(tmp_path):
+    chart = built(SNAPSHOTS.read_text(), late=("server.replicas", "global.name"))
+    assert ("CronJob", "mesh-consul-snapshot") in installed(chart, tmp_path)
+
+
+def test_patches_change_added_objects():
+    text = BANNER + "\npatches: [{kind: ConfigMap, name: banner, merge: {data: {text: bye}}}]"
+    assert {"text": "bye"} in [data.get("data") for _, data in built(text).objects()]
+
+
+def test_names_of_a_chart_with_a_fixed_name():
+    """The values give the names, and the user's file has the Helm expression for them."""
+    assert built(SNAPSHOTS.read_text(), {"global": {"name": "consul"}})
+    config = """objects:
+  - apiVersion: v1
+    kind: ConfigMap
+    metadata: {name: '{{ include "consul.fullname" . }}-server-config'}
+"""
+    assert codes(config, {"global": {"name": "consul"}}) == [("object-twice", 4)]
+    patch = """patches:
+  - kind: StatefulSet
+    name: server
+    merge: {spec: {template: {spec: {volumes: [{name: a, configMap: {name: '{{ include "consul.fullname" . }}-server-config'}}]}}}}
+"""
+    assert built(patch, {"global": {"name": "consul"}})
+
+
+def pods(account):
+    """The spec of a workload whose pods have this ServiceAccount."""
+    pod = f"spec: {{serviceAccountName: {account}, containers: [{{name: a, image: 'a:1'}}]}}"
+    return f"spec: {{selector: {{matchLabels: {{a: b}}}}, template: {{metadata: {{labels: {{a: b}}}}, {pod}}}}}"
+
+
+@pytest.mark.parametrize(
+    ("entry", "found"),
+    [
+        ("text", ("bad-object", 3)),
+        ("kind: ConfigMap\n    metadata: {name: a}", ("bad-object", 3)),
+        ("apiVersion: v1\n    kind: ConfigMap", ("bad-object", 3)),
+        ("apiVersion: v1\n    kind: ConfigMap\n    metadata: {name: no}", ("bad-object", 5)),
+        ("apiVersion: v1\n    kind: ConfigMap\n    metadata: {name: a, uid: b}", ("bad-object", 5)),
+        ("apiVersion: v1\n    kind: ConfigMap\n    metadata: {name: a, labels: [b]}", ("bad-object", 5)),
+        ("apiVersion: v1\n    kind: List\n    items: []", ("bad-object", 4)),
+        ("apiVersion: v1\n    kind: Configmap\n    metadata: {name: a}", ("bad-object", 4)),
+        ("apiVersion: v1\n    kind: Secret\n    metadata: {name: a}\n    data: {b: hello}", ("refused-by-kubernetes", 6)),
+        (f"{CRON_JOB}\n      schedule: 0 3 * *\n      jobTemplate: {{}}", ("refused-by-kubernetes", 7)),
+        (f"{CRON_JOB}\n      schedule: '@daily'\n      jobTemplate: {{{pods('default')}}}", ("refused-by-kubernetes", 8)),
+        ("apiVersion: v1\n    kind: ConfigMap\n    metadata: {name: A}", ("refused-by-kubernetes", 5)),
+        ("apiVersion: v1\n    kind: ConfigMap\n    metadata: {name: a}\n    data:\n      b: 1", ("refused-by-kubernetes", 7)),
+        ("apiVersion: apps/v1\n    kind: Deployment\n    metadata: {name: a}\n    spec: b", ("refused-by-kubernetes", 6)),
+        ("apiVersion: networking.k8s.io/v1\n    kind: Ingress\n    metadata: {name: a}", ("refused-by-kubernetes", 3)),
+        ("apiVersion: apps/v1\n    kind: Deployment\n    metadata: {name: a}\n    "
+         + pods("'{{ .Release.Name }}-consul-a'"), ("dangling-reference", 6)),
+        ("apiVersion: v1\n    kind: ConfigMap\n    metadata:\n      name: '{{ .Release.Name }}-consul-server-config'",
+         ("object-twice", 6)),
+        ("apiVersion: consul.hashicorp.com/v1alpha1\n    kind: Mesh\n    metadata: {name: mesh}",
+         ("object-before-definition", 4)),
+    ],
+)  # fmt: skip
+def test_wrong_objects_are_reported_with_their_line(entry, found):
+    assert found in codes(f"# a comment\nobjects:\n  - {entry}\n")
+
+
+@pytest.mark.parametrize(
+    ("kind", "spec"), [("Job", "%s"), ("CronJob", "{schedule: '@daily', jobTemplate: {spec: %s}}")]
+)
+def test_the_pods_of_each_kind_need_what_they_refer_to(kind, spec):
+    container = "{name: a, image: 'a:1', envFrom: [{configMapRef: {name: '{{ .Release.Name }}-consul-a'}}]}"
+    job = f"{{template: {{spec: {{restartPolicy: Never, containers: [{container}]}}}}}}"
+    text = f"objects:\n  - apiVersion: batch/v1\n    kind: {kind}\n    metadata: {{name: a}}\n    spec: {spec % job}\n"
+    assert [*codes(text)] == [("dangling-reference", 5)]
+
+
+@pytest.mark.parametrize(
+    ("api_version", "kind", "expected"),
+    [
+        ("batch/v1", "CronJobs", "CronJob"),
+        ("batch/v1", "CornJob", "CronJob"),
+        ("batch/v1", "CronJob.", "CronJob"),
+        ("batch/v1", "\uff23\uff52\uff4f\uff4e\uff2a\uff4f\uff42", "CronJob"),  # letters of full width
+        ("batch/v1", "Schedule", "CronJob, Job"),
+        ("v1", "Deployment", "apiVersion: apps/v1"),
+        ("v1", "Configmap", "ConfigMap"),
+        ("batch/v2", "Job", "batch/v1"),
+        ("app/v1", "Deployment", "apps/v1"),
+        ("rbac.authorisation.k8s.io/v1", "Role", "rbac.authorization.k8s.io/v1"),
+    ],
+)
+def test_a_kind_that_kubernetes_does_not_have(api_version, kind, expected):
+    with pytest.raises(chartgen.Rejected) as caught:
+        built(f"objects: [{{apiVersion: {api_version}, kind: {kind}, metadata: {{name: a}}}}]")
+    assert [(each.code, each.expected) for each in caught.value.diagnostics] == [("bad-object", expected)]
+
+
+@pytest.mark.parametrize(
+    "entry",
+    [
+        "{apiVersion: monitoring.coreos.com/v1, kind: Servicemonitor, metadata: {name: a}}",
+        "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchLabels: {a: b}}}}",
+        "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}}",
+        f"{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: a}}, {pods('of-the-cluster')}}}",
+        "{apiVersion: serving.knative.dev/v1, kind: Service, metadata: {name: a}, spec: {template: {}}}",
+        "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}, spec: {selector: {matchLabels: {a: b}}}}",
+        f"{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: a}}, {pods('default')}}}",
+    ],
+)
+def test_other_objects_of_a_cluster_are_accepted(entry):
+    assert built(f"objects: [{entry}]").diagnostics == chartgen.compile({}).diagnostics
+
+
+def test_every_command_lists_them(tmp_path):
+    (tmp_path / "objects.yaml").write_text(SNAPSHOTS.read_text())
+    (tmp_path / "values.yaml").write_text("{}\n")
+    assert run_chartgen("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
+    with_objects = ("--patches", "objects.yaml")
+    assert (
+        "CronJob/consul-consul-snapshot"
+        in run_chartgen("diff", "charts/consul-0.1.0.tgz", "values.yaml", *with_objects, cwd=tmp_path).stdout
+    )
+    assert (
+        "CronJob/RELEASE-consul-snapshot"
+        in run_chartgen("images", "-f", "values.yaml", *with_objects, cwd=tmp_path).stdout
+    )
+    assert "kind: CronJob" in run_chartgen("render", "-f", "values.yaml", *with_objects, cwd=tmp_path).stdout
+    explained = run_chartgen("explain", *with_objects, "CronJob/snapshot", "spec.schedule", cwd=tmp_path).stdout
+    assert "objects.yaml:18" in explained
+
+
+def test_a_hook_with_a_wrong_weight():
+    hook = "annotations: {helm.sh/hook: post-install, helm.sh/hook-weight: first}"
+    text = f"objects: [{{apiVersion: v1, kind: ConfigMap, metadata: {{name: banner, {hook}}}}}]"
+    assert "name: banner" in built(text).manifests()

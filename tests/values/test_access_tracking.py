@@ -1,0 +1,184 @@
+"""Values know who reads them; what follows: rules that wait, documents that are kept, the way back from an object."""
+
+from typing import Any
+
+import pytest
+from hypothesis import HealthCheck, given, settings
+from hypothesis import strategies as st
+
+from chartgen import Rejected, explain, render, schema
+from chartgen.compiler import pipeline
+from chartgen.compiler.options import Options
+from chartgen.render import Rendered
+from chartgen.render.template_cache import TemplateCache
+from chartgen.schema import fast_validator
+from chartgen.schema.facts import _WITH_RESOURCES, Facts
+from chartgen.values import source
+from chartgen.values.access_tracking import SetAside, touches, view
+from tests.support.checked import checked
+
+SECTIONS = {"a": {"b": {}}}
+
+
+def values(given: dict[str, Any]) -> Rendered:
+    found = checked([source.from_mapping(given)], strict=False)
+    return render.render(found.view, found.facts)
+
+
+def test_a_value_is_noted_and_the_section_on_the_way_is_not() -> None:
+    seen = view({"a": {"b": {"c": 1, "d": [2]}}}, SECTIONS)
+    assert seen.reads.of(lambda: seen["a"]["b"]["c"]) == (1, {("a", "b", "c")})
+    assert seen.reads.of(lambda: seen["a"]["b"]["d"][0]) == (2, {("a", "b", "d")})
+    # that there is none is an answer, too
+    assert seen.reads.of(lambda: seen["a"].get("x")) == (None, {("a", "x")})
+    assert seen.reads.of(lambda: list(seen["a"]["b"]))[1] == {("a", "b")}
+
+
+def test_a_fact_counts_for_whoever_asks() -> None:
+    known = Facts(schema.view(schema.complete(schema.defaults())))
+    first = known.values.reads.of(lambda: known.tls_init)[1]
+    assert ("global", "tls", "enabled") in first
+    assert known.values.reads.of(lambda: known.tls_init)[1] == first
+
+
+def test_what_is_wrong_stands_aside() -> None:
+    seen = view({"a": {"b": {"c": 1, "d": 2}, "e": 3}}, SECTIONS, {("a", "b", "c", 0), ("a", "x")})
+    assert seen["a"]["b"]["d"] == 2
+    for read in (lambda: seen["a"]["b"]["c"], lambda: seen["a"]["x"]):
+        with pytest.raises(SetAside):
+            read()
+    # who goes through all there is gets what can be trusted
+    assert dict(seen["a"]["b"]) == {"d": 2}
+
+
+@pytest.mark.parametrize(
+    ("text", "found", "waiting"),
+    [
+        # a typo hides no contradiction
+        ("server: {replicas: 2, replica: 3}\nui: {enbled: true}\nglobal: {peering: {enabled: true}}\n",
+         {"unknown-key", "peering-without-mesh-gateway", "peering-without-tls"}, set()),
+        # what was meant to be set is not judged by its default
+        ("server: {bootstrapExpect: 3, replcias: 3}\n", {"unknown-key"}, {"bootstrap-expect-above-replicas"}),
+        ("server: {bootstrapExpect: 3}\n", {"bootstrap-expect-above-replicas"}, set()),
+        ("server: 3\nglobal: {peering: {enabled: true}}\n",
+         {"section-not-a-map", "peering-without-tls"}, {"server-replicas-even"}),
+    ],
+)  # fmt: skip
+def test_one_mistake_hides_no_other(text: str, found: set[str], waiting: set[str]) -> None:
+    result = checked([source.read_text(text, "values.yaml")])
+    told = {one.code for one in result.findings}
+    assert found <= told
+    assert not waiting & told
+    assert not waiting & result.reads.keys()
+    assert "rules-wait" in told or not waiting
+
+
+def test_what_waits_is_told_in_one_line() -> None:
+    (note,) = [
+        one for one in checked([source.from_mapping({"server": {"replicas": "x"}})]).findings if one.severity == "note"
+    ]
+    assert note.message == "the rules that read server.replicas wait until it is right"
+    assert not note.spans
+
+
+CHANGES = st.sampled_from(
+    [
+        ("server", "replicas", 5),
+        ("ui", "enabled", False),
+        ("client", "enabled", True),
+        ("global", "datacenter", "dc7"),
+        ("global", "logLevel", "debug"),
+        ("syncCatalog", "enabled", True),
+        ("connectInject", "logLevel", "warn"),
+        ("global", "name", "other"),
+        ("dns", "enabled", False),
+        ("server", "affinity", None),
+        ("server", "extraConfig", '{"log_level": "TRACE"}'),
+    ]
+)
+
+
+@settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@given(st.lists(st.lists(CHANGES, max_size=4), min_size=2, max_size=4))
+def test_cached_results_are_those_of_a_new_rendering(runs: list[list[tuple[str, str, Any]]]) -> None:
+    for run in runs:
+        given: dict[str, Any] = {}
+        for section, key, value in run:
+            given.setdefault(section, {})[key] = value
+        with_cache = values(given)
+        with pytest.MonkeyPatch.context() as patched:
+            patched.setattr(render, "_CACHE", TemplateCache())
+            without = values(given)
+        assert [(one.template, one.data, one.reads) for one in with_cache.documents] == [
+            (one.template, one.data, one.reads) for one in without.documents
+        ]
+        assert with_cache.texts == without.texts
+
+
+def test_documents_whose_values_have_not_changed_are_reused() -> None:
+    before, after = values({}), values({"server": {"replicas": 3}})
+    kept = {one.template for one in after.documents if any(one is other for other in before.documents)}
+    assert "server-statefulset.yaml" not in kept
+    assert {"ui-service.yaml", "connect-inject-deployment.yaml"} <= kept
+    changed = ("server", "replicas")
+    assert {one.template for one in before.documents if any(touches(read, changed) for read in one.reads)}.isdisjoint(
+        kept
+    )
+
+
+def test_resources_are_looked_for_where_the_schema_lets_them_stand() -> None:
+    whole = schema.shape()
+    part = {"name": "a", "resources": {"limits": {"cpu": 1}}}
+    held: set[str] = set()
+
+    def walk(shape: Any, below: Any) -> None:
+        for key, inner in shape["properties"].items():
+            if key in below:
+                walk(inner, below[key])
+            elif key == "resources" or any(
+                fast_validator.fits(value, inner, whole["$defs"])
+                for value in (part, [part], {"resources": {}}, {"server": {"resources": {}}})
+            ):
+                held.add(key)
+
+    walk(whole, schema.sections())
+    held -= {path.rpartition(".")[2] for path in schema.not_built()}
+    # the rest is configuration of other programs
+    assert {key for key in held if not key.endswith("Config")} == _WITH_RESOURCES
+
+
+@pytest.mark.parametrize(
+    ("what", "field", "lines"),
+    [
+        ("StatefulSet/consul-server", "", ["server.replicas  3  values.yaml:1"]),
+        ("statefulset/RELEASE-consul-server", "spec.replicas", ["server.replicas  3     values.yaml:1", "global.enabled"]),
+        ("Service/RELEASE-consul-ui", "spec.ports[0].port", ["ui.service.port.http"]),
+    ],
+)  # fmt: skip
+def test_the_way_back(what: str, field: str, lines: list[str]) -> None:
+    result = checked([source.read_text("server: {replicas: 3}\n", "values.yaml")], strict=False)
+    told = explain.answer(what, result, field)
+    assert [line for line in lines if line not in told] == []
+
+
+@pytest.mark.parametrize(
+    ("what", "field", "code"),
+    [
+        ("StatefulSet/nothing", "", "unknown-object"),
+        ("Deployment/consul-server", "", "unknown-object"),
+        ("StatefulSet/consul-server", "spec.nothing", "unknown-field"),
+        ("server.replicas", "spec", "unknown-object"),
+    ],
+)
+def test_what_is_not_there(what: str, field: str, code: str) -> None:
+    with pytest.raises(Rejected) as rejected:
+        explain.answer(what, checked([]), field)
+    assert [one.code for one in rejected.value.diagnostics] == [code]
+
+
+def test_options_are_one_thing() -> None:
+    """What was read once is compiled under any options."""
+    read = pipeline.read({"server": {"replicas": 3}, "nothing": 1})
+    assert pipeline.compile_sources(read, Options(strict=False, version="2.0.0")).version == "2.0.0"
+    with pytest.raises(Rejected):
+        pipeline.compile_sources(read, Options())

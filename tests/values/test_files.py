@@ -1,0 +1,57 @@
+"""How pipes are read."""
+
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.support.commands import run_process as run_chartgen
+
+
+@pytest.mark.parametrize(
+    ("line", "pipe"),
+    [
+        ("diff base.yaml FILE", "<(cat base.yaml)"),
+        ("diff base.yaml FILE", "named"),
+        ("diff -f FILE base.yaml above.yaml", "/dev/stdin"),
+        ("check -f FILE above.yaml base.yaml", "<(cat base.yaml)"),
+    ],
+)
+def test_a_pipe_is_read_as_the_file_that_it_carries(line: str, pipe: str, tmp_path: Path) -> None:
+    (tmp_path / "base.yaml").write_text("global: {tls: {enabled: true}}\n")
+    (tmp_path / "above.yaml").write_text("global: {logLevel: debug}\n")
+    before = "cat base.yaml |" if pipe == "/dev/stdin" else ""
+    if pipe == "named":
+        before = "mkfifo named; (cat base.yaml > named &);"
+
+    def told(before: str, file: str) -> str:
+        command = f"{before} {sys.executable} -m chartgen {line.replace('FILE', file)}"
+        done = subprocess.run(["bash", "-c", command], cwd=tmp_path, capture_output=True, text=True, timeout=60)
+        return re.sub(r"/dev/fd/\d+", file, done.stdout + done.stderr).replace(file, "FILE")
+
+    assert told(before, pipe) == told("", "./base.yaml")
+
+
+@pytest.mark.parametrize(("piped", "warns"), [("# nothing\n---\nnull\n", True), ("{}", False)])
+def test_a_pipe_without_values_is_reported(piped: str, warns: bool) -> None:
+    """As from a yq that finds nothing: the defaults are taken, with a warning."""
+    done = run_chartgen("check", "-", stdin=piped)
+    assert (done.returncode, "warning[no-values]" in done.stdout) == (0, warns)
+
+
+@pytest.mark.parametrize(
+    ("there", "hint"),
+    [
+        ("values.yaml", "name a file of values with -f"),
+        ("chartgen.yml", "rename chartgen.yml"),
+        ("deploy/chartgen.yaml", "a chartgen.yaml in deploy"),
+    ],
+)
+def test_no_values_are_reported_with_what_was_meant(there: str, hint: str, tmp_path: Path) -> None:
+    (tmp_path / there).parent.mkdir(exist_ok=True)
+    (tmp_path / there).write_text("")
+    done = run_chartgen("images", "-q", cwd=tmp_path)
+    assert done.returncode == 0
+    assert "warning[no-values]" in done.stderr and hint in done.stderr
