@@ -1,22 +1,22 @@
-# for https://pre-commit.com: docs/guides/ci.md says how to use them, tests/distribution/test_pre_commit.py has it run them
+# Hooks for https://pre-commit.com; see docs/guides/ci.md.
 - id: chartgen-check
   name: chartgen check
-  description: Checks Consul Helm values - names, types, contradictions, what a cluster would refuse.
+  description: Validate Consul Helm values and the objects that they produce.
   entry: chartgen check --skip-others
   language: python
   types: [yaml]
-  # many charts have files of this name: --skip-others finds out which are for Consul
+  # other charts use these file names too; --skip-others skips the files that are not Consul's
   files: &values (^|/)(consul-)?values[^/]*\.ya?ml$
 - id: chartgen-fix
   name: chartgen fix
-  description: Fixes mistakes in Consul Helm values that have only one solution.
+  description: Fix mistakes in Consul Helm values that have an unambiguous fix.
   entry: chartgen fix --skip-others
   language: python
   types: [yaml]
   files: *values
 - id: chartgen-tidy
   name: chartgen tidy
-  description: Removes Consul Helm values that repeat the default.
+  description: Remove Consul Helm values that match the defaults.
   entry: chartgen tidy --skip-others
   language: python
   types: [yaml]

@@ -1,28 +1,34 @@
 name: chartgen
-description: Checks Consul Helm values, marks findings on the lines of a pull request, and comments what a change does
+description: Validate Consul Helm values, annotate findings in a pull request, and comment on the impact of a change
 inputs:
   files:
-    description: Values files, or directories to search, one per line. By default, the whole repository, including the charts of chartgen.yaml
+    description: >-
+      Values files or directories to search, one per line. Defaults to the whole repository, including the charts in
+      chartgen.yaml
     default: ""
   arguments:
-    description: More arguments of `chartgen check`, such as `-f base.yaml --kube-version 1.33`. The comment uses the same values and flags
+    description: >-
+      Extra arguments for `chartgen check`, such as `-f base.yaml --kube-version 1.33`. The comment uses the same values
+      and flags
     default: ""
   fail-on:
-    description: What fails the job, `error`, `warning` or `never`. Empty means `findings.failOn` of chartgen.yaml
+    description: >-
+      The lowest severity that fails the job: `error`, `warning` or `never`. If empty, `findings.failOn` in
+      chartgen.yaml applies
     default: error
   sarif:
-    description: A file to write the findings to as SARIF, for github/codeql-action/upload-sarif
+    description: The path of a SARIF report to write, for github/codeql-action/upload-sarif
     default: ""
   diff:
     description: >-
-      A values file; in a pull request, what its change does to the cluster becomes a comment. Without one, the comment is about all
-      charts of chartgen.yaml
+      The values file whose impact on the cluster is posted as a pull request comment. Defaults to all charts in
+      chartgen.yaml
     default: ""
   diff-arguments:
-    description: More arguments for `chartgen diff`, such as `--namespace consul --fail-on loses-data`
+    description: Extra arguments for `chartgen diff`, such as `--namespace consul --fail-on loses-data`
     default: ""
   token:
-    description: What the comment is written with; it needs `pull-requests` to be `write`
+    description: "The token used to post the comment. Requires the `pull-requests: write` permission"
     default: ${{ github.token }}
 runs:
   using: composite
@@ -44,8 +50,8 @@ runs:
       run: |
         "$RUNNER_TEMP/chartgen/bin/chartgen" ci github-check \
           --files="$FILES" --arguments="$ARGUMENTS" --fail-on="$FAIL_ON" --sarif="$SARIF"
-    - name: Say what the change does
-      # also after a failed check, so that no outdated comment stays
+    - name: Comment on the impact of the change
+      # also run after a failed check, to replace an outdated comment
       if: ${{ !cancelled() && github.event_name == 'pull_request' }}
       shell: bash
       env:

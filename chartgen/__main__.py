@@ -83,7 +83,7 @@ def _run(arguments: Sequence[str]) -> int:
         _discard(sys.stdout)
         prefix = f"{error.filename}: " if error.filename is not None else ""
         is_file = error.errno in (errno.EEXIST, errno.ENOTDIR)
-        _print_error(f"error: {prefix}{'a file is in the place of a folder' if is_file else error.strerror or error}")
+        _print_error(f"error: {prefix}{'expected a directory, found a file' if is_file else error.strerror or error}")
         return UNUSABLE
     except MemoryError:
         _print_error("error: out of memory")
@@ -98,12 +98,12 @@ def _report_bug(error: Exception, arguments: Sequence[str]) -> None:
     from chartgen.secrets.redact import redact_text
 
     command = shlex.join(["chartgen", *map(redact_text, arguments)])
-    _print_error(f"error: a bug in chartgen {__version__}: {type(error).__name__}: {redact_text(str(error))}")
-    _print_error(f"  please report it with this command and its values files: {command}")
+    _print_error(f"error: this is a bug in chartgen {__version__}: {type(error).__name__}: {redact_text(str(error))}")
+    _print_error(f"  please report it, with your values files and this command: {command}")
     if os.environ.get("CHARTGEN_TRACEBACK"):
         sys.excepthook(type(error), error, error.__traceback__)
     else:
-        _print_error("  set CHARTGEN_TRACEBACK=1 to see where it happened")
+        _print_error("  set CHARTGEN_TRACEBACK=1 to see the traceback")
 
 
 def _print_error(text: str) -> None:

@@ -30,14 +30,15 @@ def compile(
 ) -> Chart:
     """Compile values into a chart. Raise `Rejected` with every finding if there are errors.
 
-    `values` is a mapping, a file path, or a list of them in which later entries win. `given` is its name in chartgen 0.1.
-    `consul` is the Consul version, such as `"2.0"`; by default that of pinned images, or the newest. With `strict=False`,
-    unknown keys and doubtful values are warnings (`Chart.diagnostics`). A baseline beside the last file is applied.
+    `values` is a mapping, a file path, or a list of them in which later entries win. `given` is its name in chartgen
+    0.1. `consul` is the Consul version, such as `"2.0"`; it defaults to that of pinned images, or the latest. With
+    `strict=False`, unknown keys and doubtful values are warnings (`Chart.diagnostics`). A baseline next to the last
+    file is applied.
     """
     if values is None:
         values = given
     if values is None:
-        raise TypeError("compile() needs values: a mapping, a file's path, or a list of them")
+        raise TypeError("compile() requires values: a mapping, a file path, or a list of them")
     layers = [values] if isinstance(values, (Mapping, str, os.PathLike)) else list(values)
     files = tuple(os.fspath(layer) for layer in layers if not isinstance(layer, Mapping))
     ends_with_file = bool(layers) and not isinstance(layers[-1], Mapping)

@@ -1,34 +1,34 @@
-# What `chartgen.yaml` holds: `make generate` makes schema/chartgen.schema.json of it, which chartgen and editors read.
-# A key of a chart is a field of a build: chartgen/project/build.py has the table.
-title: The build file of chartgen
-description: Which charts a repository has, of which values each is made, and which findings count.
+# The schema of `chartgen.yaml`. `make generate` compiles it to schema/chartgen.schema.json for chartgen and editors.
+# Each key of a chart is a field of `Build` in chartgen/project/build.py.
+title: chartgen build file
+description: The charts in a repository, their values files, and the findings to report.
 type: object
 additionalProperties: false
 patternProperties:
   ^x-:
-    description: A place of yours, for YAML anchors; nobody reads it.
+    description: An extension key for YAML anchors. chartgen ignores it.
 properties:
   charts:
-    description: The charts of this repository. `chartgen build` and `chartgen check` without files go through them.
+    description: The charts in this repository. `chartgen build` and `chartgen check` use them when given no values.
     type: [array, "null"]
     items:
       description: >-
-        A chart; or many, where the paths of its values have variables: one for each file that the layer with all of them
-        finds.
+        A chart. If its values paths contain variables, the entry expands to one chart per file that matches the path
+        with all of the variables.
       type: object
       additionalProperties: false
       required: [name]
       properties:
         name:
           description: >-
-            What the chart is called, such as `consul-{cluster}` with a variable of the values' paths. No two charts in one
-            folder have the same name.
+            The chart name. It can use path variables, as in `consul-{cluster}`, and must be unique within an output
+            directory.
           type: string
           minLength: 1
         values: &values
           description: >-
-            Files of values, the last winning. `{cluster}` in a path stands for a part of a name and makes a chart of each
-            file that is found; `*`, `?`, `[a-z]` and `**` find files that are all merged, in the order of their names.
+            Values files; later files take precedence. A variable such as `{cluster}` matches part of a name and creates
+            one chart per matching file. Files that match `*`, `?`, `[a-z]` or `**` are all merged, sorted by name.
           type: [array, "null"]
           items:
             anyOf:
@@ -39,101 +39,101 @@ properties:
                 required: [file]
                 properties:
                   file:
-                    description: The path, as it would stand here by itself.
+                    description: The path or pattern of the values file.
                     type: string
                     minLength: 1
                   optional:
-                    description: Whether a chart is made without it where it is not there.
+                    description: Whether to build the chart without this file if it does not exist.
                     type: boolean
                     default: false
         set: &set
           description: >-
-            Values over those of all files. A key may be a path with dots (`server.replicas`), and a text may hold the
-            variables of the values' paths.
+            Values that override all values files. Keys can be dotted paths (`server.replicas`), and strings can use
+            path variables.
           type: [object, "null"]
         consul: &consul
           description: >-
-            The Consul version that the chart is for, such as "2.0", in quotes. Defaults to the version of pinned images,
-            then to that of the chart's previous version, then to the newest.
+            The Consul version to build the chart for, as a quoted string such as "2.0". Defaults to the version of
+            pinned images, then to the previous chart's Consul version, then to the latest.
           type: [string, "null"]
           pattern: ^[0-9]+\.[0-9]+$
-          patternErrorMessage: 'Expected a release such as "2.1"; `chartgen version` lists them'
+          patternErrorMessage: 'Expected a Consul version such as "2.1"; run `chartgen version` to list them'
         release: &release
           description: >-
-            The name of the Helm release, such as `consul` or `consul-{cluster}`. Rendered objects and printed commands use
-            it; the chart itself installs under any name.
+            The name of the Helm release, such as `consul` or `consul-{cluster}`. Rendered objects and printed commands
+            use it; the chart itself installs under any name.
           type: [string, "null"]
           pattern: ^([-.a-z0-9]|\{[^{}]+\})+$
           patternErrorMessage: "Expected lowercase letters, digits, hyphens, dots and path variables"
         namespace: &namespace
           description: >-
-            The namespace of the Helm release, such as `consul` or `mesh-{cluster}`. Rendered objects and printed commands
-            use it; the chart itself installs in any namespace.
+            The namespace of the Helm release, such as `consul` or `mesh-{cluster}`. Rendered objects and printed
+            commands use it; the chart itself installs in any namespace.
           type: [string, "null"]
           pattern: ^([-a-z0-9]|\{[^{}]+\})+$
           patternErrorMessage: "Expected lowercase letters, digits, hyphens and path variables"
         kubeVersion: &kubeVersion
-          description: The Kubernetes version of the clusters, such as "1.33"; in quotes, as 1.30 would be 1.3.
+          description: The cluster's Kubernetes version, such as "1.33". Quote it, or YAML reads 1.30 as 1.3.
           type: [string, "null"]
           pattern: ^v?[0-9]+\.[0-9]+([.+-].*)?$
-          patternErrorMessage: 'Expected a version of Kubernetes, such as "1.33" or "v1.33.4"'
+          patternErrorMessage: 'Expected a Kubernetes version such as "1.33" or "v1.33.4"'
         strict: &strict
-          description: Whether an unknown key or an odd shape is an error; lenient mode takes what the official chart takes.
+          description: Whether unknown keys and wrong types, which the official chart accepts, are errors or warnings.
           type: boolean
           default: true
         validate: &validate
-          description: Whether every object is checked against the strict schemas of the Kubernetes version.
+          description: Whether to validate every object against the strict schemas for the Kubernetes version.
           type: boolean
           default: false
         late: &late
           description: >-
-            Settings that users can still change when they install the chart, such as server.replicas. The others are fixed.
+            Install-time values, such as server.replicas, which Helm can still set. All other values are baked in.
           type: [array, "null"]
           items:
             type: string
         version: &version
           description: >-
-            The chart's version: `auto` for the next one, which depends on what has changed, or a semantic version.
+            The chart version: a semantic version, or `auto` to bump the version according to what changed.
           type: string
           pattern: ^(auto|v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-[0-9A-Za-z.-]+)?(\+[0-9A-Za-z.-]+)?)$
-          patternErrorMessage: "Expected auto, or such as 1.4.0 or 2.0.0-rc.1"
+          patternErrorMessage: "Expected auto, or a semantic version such as 1.4.0 or 2.0.0-rc.1"
           default: auto
         output: &output
-          description: The folder that the chart is published in.
+          description: The output directory for the chart.
           type: string
           minLength: 1
           default: charts
         folder: &folder
           description: >-
-            Where the chart's folder is written, beside its archive. `version` is NAME/VERSION. `name` is NAME, which each
-            build replaces, so that a pull request shows only the lines that change. `none` writes only the archive, which is
-            faster and enough for Helm. `true` means `version`, `false` means `none`.
+            Where to write the unpacked chart, next to its archive. `version` writes NAME/VERSION. `name` writes NAME,
+            which each build replaces, so a pull request shows only the changed lines. `none` writes only the archive,
+            which is faster and is all that Helm needs. `true` means `version`, and `false` means `none`.
           type: [string, boolean]
           enum: [version, name, none, true, false]
           default: version
         registry: &registry
           description: >-
-            The OCI registry that the chart is pushed to, such as `oci://registry.example.com/charts`. The version `auto`
-            follows the newest one there.
+            The OCI registry to push the chart to, such as `oci://registry.example.com/charts`. With `version: auto`,
+            the next version is based on the latest one in the registry.
           type: [string, "null"]
           pattern: ^oci://
-          patternErrorMessage: "Expected an address that begins with oci://"
+          patternErrorMessage: "Expected a URL that starts with oci://"
         mirror: &mirror
-          description: The registry that all images are taken from, such as registry.example.com/mirror.
+          description: The registry to pull all images from, such as registry.example.com/mirror.
           type: [string, "null"]
           minLength: 1
         digests: &digests
-          description: A file of images and their digests, which they get.
+          description: A file that lists the digests to pin images to.
           type: [string, "null"]
           minLength: 1
         patches: &patches
-          description: Files that patch the chart's objects or add some, applied one after the other.
+          description: Files that patch the chart's objects or add manifests, applied in order.
           type: [array, "null"]
           items:
             type: string
             minLength: 1
         signKey: &signKey
-          description: The key that the chart is signed with when it is pushed, for Artifact Hub to show.
+          description: The key that signs the chart when it is pushed. Artifact Hub displays it.
           type: [object, "null"]
           required: [fingerprint, url]
           additionalProperties: false
@@ -142,20 +142,20 @@ properties:
               description: The key's fingerprint, as `gpg --list-keys` prints it.
               type: string
               pattern: ^[0-9A-F]{40}$
-              patternErrorMessage: "Expected the 40 digits of a fingerprint, A to F as capitals"
+              patternErrorMessage: "Expected a fingerprint of 40 uppercase hex digits"
             url:
-              description: Where the public key is found.
+              description: The URL of the public key.
               type: string
               pattern: ^https?://
-              patternErrorMessage: "Expected an address that begins with https://"
+              patternErrorMessage: "Expected a URL that starts with https://"
         baseline: &baseline
           description: >-
-            A file with the manifests of the release that runs, as `helm get manifest` prints them: objects that mean the
-            same are spelt as they are there. Without it, what is kept beside the last file of values counts.
+            A file with the running release's manifests, from `helm get manifest`. Equivalent objects keep the
+            formatting they have in that file. Defaults to the baseline saved next to the last values file.
           type: [string, "null"]
           minLength: 1
         maintainers: &maintainers
-          description: Who maintains the chart.
+          description: The chart's maintainers.
           type: [array, "null"]
           items:
             type: object
@@ -167,31 +167,30 @@ properties:
                 type: string
                 minLength: 1
               email:
-                description: The address for mail. Artifact Hub only shows maintainers who have one.
+                description: The email address. Artifact Hub only shows maintainers who have one.
                 type: string
                 minLength: 1
               url:
-                description: A page about the maintainer.
+                description: The URL of the maintainer's home page.
                 type: string
                 minLength: 1
         home: &home
-          description: The address of the page about the chart.
+          description: The URL of the chart's home page.
           type: [string, "null"]
           minLength: 1
         sources: &sources
-          description: Addresses of what the chart is made from, such as the repository with the values.
+          description: The chart's source URLs, such as the repository with the values.
           type: [array, "null"]
           items:
             type: string
             minLength: 1
         icon: &icon
-          description: The address of an SVG or PNG image.
+          description: The URL of the chart's icon (SVG or PNG).
           type: [string, "null"]
           minLength: 1
   defaults:
     description: >-
-      What holds for each chart that does not say it itself. `values` and `set` are layers: those here lie below each
-      chart's own.
+      Defaults for every chart. `values` and `set` are not replaced: each chart's own are merged over them.
     type: [object, "null"]
     additionalProperties: false
     properties:
@@ -218,32 +217,32 @@ properties:
       sources: *sources
       icon: *icon
   format:
-    description: The format of this file. Versions of chartgen that only read older formats refuse the file.
+    description: The format version of this file. Versions of chartgen that only support older formats reject the file.
     type: integer
     minimum: 1
     default: 1
   findings:
-    description: Which findings count. The command line adds to it, and comments in the values do.
+    description: Which findings to report. Command-line options and ignore comments in values files also apply.
     type: [object, "null"]
     additionalProperties: false
     properties:
       select:
-        description: "Codes of findings: only these count. `*` stands for any part of one."
+        description: "Report only these finding codes. `*` is a wildcard."
         type: [array, "null"]
         items:
           type: string
       ignore:
-        description: Codes of findings that do not count. What nobody takes cannot be ignored.
+        description: Finding codes to ignore. Errors for input that cannot be installed cannot be ignored.
         type: [array, "null"]
         items:
           type: string
       failOn:
-        description: The least severe finding that makes a command fail.
+        description: The lowest severity that makes a command fail.
         type: [string, "null"]
         enum: [error, warning, never, null]
         default: error
       files:
-        description: "Codes that do not count in some files: patterns of their paths, such as `legacy/*.yaml`."
+        description: "Finding codes to ignore in specific files, keyed by a path pattern such as `legacy/*.yaml`."
         type: [object, "null"]
         additionalProperties:
           type: array

@@ -1,7 +1,6 @@
-{{/* Named templates for values that are set when this chart is installed. They write a value exactly as it is written when it is
-compiled into a chart. */}}
+{{/* Named templates for install-time values. They format a value exactly as the compiler does. */}}
 
-{{/* A value as JSON, which is also YAML, without the keys whose value is null. Go does not escape characters that YAML refuses or folds. */}}
+{{/* A value as JSON, which is also YAML, without null keys. Escapes the characters that YAML rejects or folds. */}}
 {{- define "consul.yaml" -}}
 {{- $copy := dict "v" . | toJson | fromJson -}}
 {{- include "consul.dropNulls" $copy -}}
@@ -14,7 +13,7 @@ compiled into a chart. */}}
 {{- if ne $value "null" }}{{ include "consul.yaml" (index . 0) }}: {{ $value }}{{ end -}}
 {{- end }}
 
-{{/* A value as text. A number is the same text whether it is from --set, --set-json or a file. */}}
+{{/* A value as a string. A number is formatted the same whether it comes from --set, --set-json or a file. */}}
 {{- define "consul.text" -}}
 {{- $value := index . 0 -}}
 {{- if kindIs "string" $value }}{{ $value }}{{ else if not (kindIs "invalid" $value) }}{{ (dict "v" $value | toJson | fromJson).v }}{{ end -}}
@@ -39,7 +38,7 @@ compiled into a chart. */}}
 {{- include "consul.yaml" $annotations -}}
 {{- end }}
 
-{{/* Text as one argument of a shell command. */}}
+{{/* A string quoted as one shell argument. */}}
 {{- define "consul.sh" -}}
 {{- if regexMatch "[\\x00-\\x1f\\x7f-\\x9f\\x{2028}\\x{2029}\\x{feff}]" . }}
 {{- fail (printf "a control character or line break in %q cannot be passed to a shell command" .) }}
@@ -47,18 +46,18 @@ compiled into a chart. */}}
 {{- if regexMatch "^[A-Za-z0-9_@%+=:,./-]+$" . }}{{ . }}{{ else }}'{{ replace "'" "'\\''" . }}'{{ end -}}
 {{- end }}
 
-{{/* The same in a script without globbing, where * needs no quotes. */}}
+{{/* Like consul.sh, for a script with globbing disabled, where * needs no quotes. */}}
 {{- define "consul.shNoglob" -}}
 {{- if regexMatch "^[A-Za-z0-9_@%+=:,./*-]+$" . }}{{ . }}{{ else }}{{ include "consul.sh" . }}{{ end -}}
 {{- end }}
 
-{{/* The same for text in which the shell expands $NAME and ${NAME}, and nothing else. */}}
+{{/* Like consul.sh, but the shell expands $NAME and ${NAME}, and nothing else. */}}
 {{- define "consul.shExpand" -}}
 {{- $_ := include "consul.sh" . -}}
 "{{ regexReplaceAll "\\$([^{A-Za-z_]|\\{[^A-Za-z_]|\\{?$)" (regexReplaceAll "([\\\\\"`])" . "\\${1}") "\\$$${1}" }}"
 {{- end }}
 
-{{/* The same, with quotes only where they are needed. */}}
+{{/* Like consul.shExpand, with quotes only where they are needed. */}}
 {{- define "consul.shBare" -}}
 {{- $rest := regexReplaceAll "\\$\\{[A-Za-z_][A-Za-z0-9_]*\\}" . "" -}}
 {{- if regexMatch "^[A-Za-z0-9_@%+=:,./-]*$" $rest }}{{ . }}{{ else }}{{ include "consul.shExpand" . }}{{ end -}}
@@ -70,13 +69,13 @@ compiled into a chart. */}}
 {{- range $number, $item := index . 0 }}{{ if $number }}{{ "\n" }}{{ end }}{{ $before }}{{ include $quote (include "consul.text" (list $item)) }}{{ $after }}{{ end -}}
 {{- end }}
 
-{{/* A map or list, which may be text with templates: (list $ VALUE "map"). The result is {"v": it}, or {} if it is empty. */}}
+{{/* A map or list, or a templated string of one: (list $ VALUE "map"). Returns {"v": VALUE}, or {} if empty. */}}
 {{- define "consul.structure" -}}
 {{- $value := index . 1 -}}
 {{- if kindIs "string" $value }}
 {{- $text := tpl $value (index . 0) }}
 {{- $error := "" }}
-{{- /* Helm puts an error where the result would be */}}
+{{- /* Helm returns a parse error in place of the result */}}
 {{- if eq (index . 2) "list" }}
 {{- $value = fromYamlArray $text }}
 {{- $error = append $value "" | first }}
@@ -85,13 +84,13 @@ compiled into a chart. */}}
 {{- $error = get $value "Error" }}
 {{- end }}
 {{- if and (kindIs "string" $error) (contains "unmarshal" $error) }}
-{{- fail (printf "this text must be a %s in YAML: %s" (index . 2) $text) }}
+{{- fail (printf "expected a string that contains a YAML %s, found: %s" (index . 2) $text) }}
 {{- end }}
 {{- end }}
 {{- if $value }}{{ dict "v" $value | toRawJson }}{{ else }}{}{{ end -}}
 {{- end }}
 
-{{/* The text of a configuration file, which may have templates. */}}
+{{/* The content of a configuration file, which may contain templates. */}}
 {{- define "consul.config" -}}
 {{- $value := index . 1 -}}
 {{- if kindIs "string" $value }}{{ tpl $value (index . 0) | trimAll "\" \n" }}{{ else }}{{ toRawJson $value }}{{ end -}}

@@ -1,5 +1,6 @@
-# What every chart says of itself in its Chart.yaml, beside its name, version and icon (icon.svg). Users write the maintainers and sources. The annotations are
-# Artifact Hub's ("Helm annotations" of its documentation); it reads YAML in the texts of some.
+# The Chart.yaml fields that all charts share. The build adds the name, version and icon (icon.svg), and users supply the
+# maintainers and sources. The annotations are for Artifact Hub ("Helm annotations"), which parses some of them as YAML.
+# chartgen recognizes its oldest charts by this description.
 description: Consul on Kubernetes, compiled from values by chartgen
 kubeVersion: ">=1.22.0-0"
 keywords: [consul, service-discovery, service-mesh]

@@ -28,17 +28,17 @@ def make_folder(path: Path) -> None:
     except FileExistsError:
         if not path.is_symlink() or path.exists():
             raise
-        problem = f"is a link to {path.readlink()}, which does not exist"
+        problem = f"is a symlink to {path.readlink()}, which does not exist"
         raise FileNotFoundError(errno.ENOENT, problem, str(path)) from None
 
 
-def write_files(files: Mapping[str, str], folder: Path) -> None:
+def write_files(files: Mapping[str, str], directory: Path) -> None:
     """Write files to a new directory, by their relative paths."""
     for parent in {name.rpartition("/")[0] for name in files}:
-        (folder / parent).mkdir(parents=True, exist_ok=True)
+        (directory / parent).mkdir(parents=True, exist_ok=True)
     for name, text in files.items():
         # a chart has over a hundred files, and creating a Path takes a third as long as writing a file
-        with open(f"{folder}/{name}", "wb") as file:  # noqa: PTH123
+        with open(f"{directory}/{name}", "wb") as file:  # noqa: PTH123
             file.write(text.encode())
 
 
@@ -85,14 +85,14 @@ def replaced(target: Path, new: Path, old: Path) -> Iterator[None]:
 
 
 @contextmanager
-def locked(folder: Path) -> Iterator[None]:
+def locked(directory: Path) -> Iterator[None]:
     """Hold an exclusive lock on a directory for the block, waiting for other processes to release it.
 
     The lock is on the directory itself, so that no file is left behind. Windows and some file systems do not support
     that and get a lock file.
     """
     if sys.platform != "win32":
-        handle = os.open(folder, os.O_RDONLY)
+        handle = os.open(directory, os.O_RDONLY)
         try:
             try:
                 fcntl.flock(handle, fcntl.LOCK_EX)
@@ -107,7 +107,7 @@ def locked(folder: Path) -> Iterator[None]:
     # imported lazily: it imports asyncio, which takes longer than writing a chart
     import filelock
 
-    with filelock.FileLock(folder / ".chartgen.lock"):
+    with filelock.FileLock(directory / ".chartgen.lock"):
         yield
 
 

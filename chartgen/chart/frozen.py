@@ -23,8 +23,8 @@ from chartgen.validation import install_time
 from chartgen.values import tree
 from chartgen.values.access_tracking import touches
 
-_FIXED = "The values are fixed: to change one, compile the chart again. README.md has the command."
-_PARTLY_FIXED = "Settings with a type can be changed when the chart is installed; to change others, compile it again."
+_FIXED = "Values are baked into this chart. To change one, build a new version; see README.md."
+_PARTLY_FIXED = "Keys with a type can be set at install time. To change any other value, build a new version."
 # stands for an install-time value in frozen.json
 _ANY = "any"
 
@@ -34,7 +34,7 @@ InstallValues: TypeAlias = Mapping[Path, Sequence[Mapping[str, Any]]]
 def values_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
     """Return the content of `values.yaml`."""
     exceptions = f", except {', '.join(map(dotted, install_values))}" if install_values else ""
-    header = f"# Fixed when this chart was compiled{exceptions}: to change one, compile again.\n"
+    header = f"# Values are baked into this chart{exceptions}. To change one, build a new version.\n"
     return header + block_yaml(without_nulls(values))
 
 

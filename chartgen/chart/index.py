@@ -82,12 +82,12 @@ def parse(content: bytes, path: str | Path) -> Index:
     try:
         text = content.decode("utf-8")
     except UnicodeDecodeError:
-        raise _make_index_error(path, "the text", "UTF-8") from None
+        raise _make_index_error(path, "the file", "UTF-8") from None
     try:
         data = source.read_text(text, str(path), max_nodes=_MAX_NODES).data
     except Rejected as rejected:
         raise Rejected(
-            [*rejected.diagnostics, *_make_index_error(path, "the text", "a map with entries").diagnostics]
+            [*rejected.diagnostics, *_make_index_error(path, "the file", "a map with entries").diagnostics]
         ) from None
     charts = data.pop("entries", None) or {}
     if not isinstance(charts, dict):
@@ -132,7 +132,7 @@ def epoch() -> int | None:
         datetime.fromtimestamp(int(seconds), UTC)
     except (ValueError, OverflowError, OSError):
         expected = "seconds since 1970, such as 1767225600"
-        reject("bad-epoch", f"{EPOCH} is not a time", EPOCH, found=seconds, expected=expected)
+        reject("bad-epoch", f"{EPOCH} is not a valid Unix timestamp", EPOCH, found=seconds, expected=expected)
     return int(seconds)
 
 
@@ -163,9 +163,9 @@ def _sort_keys(data: Mapping[str, Any]) -> dict[str, Any]:
 def _make_index_error(path: str | Path, location: str, expected: str) -> Rejected:
     finding = Finding(
         "bad-index",
-        f"{path} is not an index of charts: {location} has the wrong form",
+        f"{path} is not a valid chart repository index: {location} is malformed",
         spans=(Span(str(path), 0, 0),),
         expected=expected,
-        hint="`helm repo index FOLDER` makes a new index from the archives in a folder",
+        hint="regenerate the index from the archives with `helm repo index DIRECTORY`",
     )
     return Rejected([finding])

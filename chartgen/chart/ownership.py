@@ -51,7 +51,7 @@ def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Itera
     if foreign := _find_foreign_files(directory, archives):
         _reject(
             directory,
-            f"contains files that were added or edited after the build: {_format_names(foreign)}. Move or delete those files "
+            f"contains files that were added or edited after the build: {_format_names(foreign)}. Move or delete them "
             "and build again; to keep a change, put it in your values or in a --patches file",
         )
 

@@ -148,7 +148,7 @@ def _place_chart(
         if (entry := old_index.entry(chart.entry["name"], chart.entry["version"])) is not None:
             _check_digest(entry, digest, root)
         if archive.is_dir():
-            raise FileExistsError(errno.EISDIR, "is a folder, where the archive has to go", str(archive))
+            raise FileExistsError(errno.EISDIR, "is a directory, so the archive cannot be written there", str(archive))
         if entry is None:
             ownership.check_archive(archive)
         with ExitStack() as chart_rollback:
@@ -181,11 +181,11 @@ def _check_digest(entry: index.Entry, digest: str, root: Path) -> None:
         return
     reject(
         "version-published",
-        f"{entry['name']} {entry['version']} is released with different content",
+        f"{entry['name']} {entry['version']} is already published with different content",
         str(root / index.FILE),
         found=f"sha256 {digest}",
         expected=f"sha256 {entry.get('digest')}",
-        hint="build without --version, which takes the next version, or choose a version that is not released",
+        hint="omit --version to use the next version, or choose an unpublished version",
     )
 
 
@@ -203,20 +203,23 @@ def _is_complete(chart: Content, root: Path, *, folder: Folder) -> bool:
     )
 
 
-def _check_destination(folder: Path, root: Path, inputs: Sequence[str]) -> None:
-    """Raise FileExistsError if writing the directory `folder` would destroy or alter anything but a compiled chart."""
-    if folder.parent != root:
-        if (folder.parent / "Chart.yaml").is_file():
-            ownership.check_directory(folder.parent)
-            problem = "is a chart from a build with --folder name: add this option again, or delete the folder (its archive stays)"
-            raise FileExistsError(errno.ENOTEMPTY, problem, str(folder.parent))
-        ownership.check_directory(folder, inputs, [root / f"{folder.parent.name}-{folder.name}.tgz"])
+def _check_destination(directory: Path, root: Path, inputs: Sequence[str]) -> None:
+    """Raise FileExistsError if writing `directory` would destroy or alter anything but a compiled chart."""
+    if directory.parent != root:
+        if (directory.parent / "Chart.yaml").is_file():
+            ownership.check_directory(directory.parent)
+            problem = (
+                "is a chart that was built with --folder name. Pass that option again, or delete the directory "
+                "(its archive is kept)"
+            )
+            raise FileExistsError(errno.ENOTEMPTY, problem, str(directory.parent))
+        ownership.check_directory(directory, inputs, [root / f"{directory.parent.name}-{directory.name}.tgz"])
         return
-    versions = [*folder.iterdir()] if folder.is_dir() and not folder.is_symlink() else []
-    archives = [root / f"{folder.name}-{version.name}.tgz" for version in versions]
+    versions = [*directory.iterdir()] if directory.is_dir() and not directory.is_symlink() else []
+    archives = [root / f"{directory.name}-{version.name}.tgz" for version in versions]
     if versions and all(archive.is_file() for archive in archives):
         # the switch to --folder name removes the directories of earlier versions; their archives stay
         for version, archive in zip(versions, archives, strict=True):
             ownership.check_directory(version, inputs, [archive])
     else:
-        ownership.check_directory(folder, inputs, root.glob(f"{folder.name}-*.tgz"))
+        ownership.check_directory(directory, inputs, root.glob(f"{directory.name}-*.tgz"))

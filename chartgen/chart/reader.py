@@ -23,7 +23,7 @@ def files(path: Path) -> dict[str, bytes]:
         # check first, because a directory without a chart may be as large as a home directory
         contents = in_folder(path)
     if "Chart.yaml" not in contents:
-        hint = "a chart has a Chart.yaml; in a folder of charts, name one of them"
+        hint = "a chart must contain Chart.yaml; for a directory of charts, specify one of the charts"
         reject("no-chart", f"{path} is not a chart", str(path), hint=hint)
     return contents
 
@@ -47,14 +47,14 @@ def _read_archive(path: Path) -> dict[str, bytes]:
             for member in archive:
                 remaining -= member.size
                 if remaining < 0:
-                    reject("no-chart", f"{path} is too large for a chart when unpacked", str(path))
+                    reject("no-chart", f"{path} is too large to be a chart when unpacked", str(path))
                 file = archive.extractfile(member) if member.isfile() else None
                 if file is not None:
                     # the top-level directory of an archive is the chart itself
                     contents[member.name.removeprefix("./").partition("/")[2]] = file.read()
             _check_end(archive)
     except (tarfile.TarError, EOFError, OSError, zlib.error) as error:
-        reject("no-chart", f"{path} is not an archive of a chart: {error}", str(path))
+        reject("no-chart", f"{path} is not a valid chart archive: {error}", str(path))
     return contents
 
 

@@ -32,32 +32,31 @@ def text(
         for path, formatted in _diff_from_defaults(values, schema.defaults(), ())
     )
     values_table = (
-        f"| setting | value |\n|---|---|\n{value_rows}"
-        if value_rows
-        else "All settings are the defaults of the official chart.\n"
+        f"| key | value |\n|---|---|\n{value_rows}" if value_rows else "All values are the official chart's defaults.\n"
     )
     return (
         f"# {chart_yaml['name']} {chart_yaml['version']}\n\n"
         f"Consul {chart_yaml['appVersion']} for Kubernetes {chart_yaml['kubeVersion']}, "
         "compiled by chartgen.\n\n"
         f"    helm install consul ./{archive} --namespace consul --create-namespace\n\n"
-        "It installs under any release name and in any namespace, also as a dependency of another chart, with or without an\n"
-        "alias.\n\n"
+        "You can install the chart under any release name and in any namespace, or use it as a dependency of another\n"
+        "chart, with or without an alias.\n\n"
         f"{_format_diagram_section(diagram)}"
         f"{_format_install_values_section(values, sorted(install_values))}"
         "## Change a value\n\n"
-        f"The {'other ' if install_values else ''}values are fixed: Helm refuses to change or remove them. To change one, compile the chart again. Put the archive\n"
-        "into a folder `charts`, unpack it beside that folder, edit `values.yaml`, and build:\n\n"
+        f"{'All other values' if install_values else 'Values'} are baked into the chart, and Helm rejects any attempt "
+        "to change or remove them.\nTo change one, build a new version: put the archive in a directory named `charts`, "
+        "unpack it next to that\ndirectory, edit `values.yaml`, and build:\n\n"
         f"    tar -xzf charts/{archive}\n"
         f"    {build_command}\n\n"
-        "The new chart is in `charts`, with the next version, for `helm upgrade`.\n\n"
-        f"## Settings that differ from the defaults\n\n{values_table}\n"
+        "The new chart version is written to `charts`, ready for `helm upgrade`.\n\n"
+        f"## Values that differ from the defaults\n\n{values_table}\n"
         f"## Objects\n\n| kind | name |\n|---|---|\n{rows}"
     )
 
 
 def _format_diagram_section(diagram: str) -> str:
-    return f"## What runs\n\n```mermaid\n{diagram}```\n\n" if diagram else ""
+    return f"## Architecture\n\n```mermaid\n{diagram}```\n\n" if diagram else ""
 
 
 def _format_install_values_section(values: Mapping[str, Any], install_values: Sequence[Path]) -> str:
@@ -68,8 +67,8 @@ def _format_install_values_section(values: Mapping[str, Any], install_values: Se
         for path in install_values
     )
     return (
-        "## Values that you can set at the installation\n\n"
-        f"Set them with `--set`, or in a file of values:\n\n| setting | default |\n|---|---|\n{rows}\n"
+        "## Install-time values\n\n"
+        f"Set these with `--set` or in a values file:\n\n| key | default |\n|---|---|\n{rows}\n"
     )
 
 

@@ -20,10 +20,10 @@ _MAX_RELEASE_LENGTH = 53
 _GUARD = """\
 {{- $name := include "consul.fullname" . }}
 {{- if gt (len $name) @FULLNAME@ }}
-{{- $most := sub @FULLNAME@ (add1 (len (include "consul.name" .))) }}
-{{- fail (printf "the release's name %s is too long: this chart takes at most %d characters, as a @KIND@ is called %s@ENDING@" .Release.Name $most $name) }}
+{{- $limit := sub @FULLNAME@ (add1 (len (include "consul.name" .))) }}
+{{- fail (printf "release name %s is too long: this chart allows at most %d characters, because it has a @KIND@ named %s@ENDING@" .Release.Name $limit $name) }}
 {{- else if contains "." $name }}
-{{- fail (printf "the release's name %s has a dot, and names of Services, which begin with it, have none" .Release.Name) }}
+{{- fail (printf "release name %s contains a dot, which is not allowed in the Service names derived from it" .Release.Name) }}
 {{- end }}
 """
 

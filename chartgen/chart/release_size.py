@@ -40,14 +40,14 @@ def findings(chart: Chart, merged: Merged) -> Iterator[Finding]:
         path = ()
     yield Finding(
         "release-too-large",
-        f"Helm would keep this release in a Secret of {size} bytes, {percent} % of what a Secret holds",
+        f"Helm will store this release in a Secret of {size} bytes, {percent}% of the size limit",
         "harmful" if percent > 100 else "unwise",
         path,
         values.value_spans_of(path, merged.sources),
         expected=f"at most {MOST} bytes",
-        hint="objects of the baseline are in it twice; build without --baseline, and pods restart"
+        hint="baseline objects are stored twice; build without --baseline, which will restart pods"
         if is_due_to_baseline
-        else "keep long text in a ConfigMap or Secret of your own, and mount it",
+        else "move large content to your own ConfigMap or Secret, and mount it",
     )
 
 

@@ -1,4 +1,4 @@
-"""The command `build`."""
+"""The `build` command."""
 
 import re
 import tempfile
@@ -54,7 +54,9 @@ def _parse_maintainers(
     for text in arguments:
         name, email = (part.strip(' "<>') for part in text.partition("<")[::2])
         if not name:
-            raise click.BadParameter(f"{text} has no name; expected such as 'Platform team <platform@example.com>'")
+            raise click.BadParameter(
+                f"{text!r} has no name; expected a value such as 'Platform team <platform@example.com>'"
+            )
         maintainers.append({"name": name, "email": email} if email else {"name": name})
     return tuple(maintainers)
 
@@ -67,9 +69,11 @@ def _parse_sign_key(
         return None
     fingerprint, url = arguments[0].replace(" ", "").upper(), arguments[1]
     if not re.fullmatch("[0-9A-F]{40}", fingerprint):
-        raise click.BadParameter(f"{arguments[0]} is not a fingerprint: 40 digits, as `gpg --list-keys` prints them.")
+        raise click.BadParameter(
+            f"{arguments[0]} is not a key fingerprint; expected 40 hex digits, as in `gpg --list-keys`"
+        )
     if not url.startswith(("https://", "http://")):
-        raise click.BadParameter(f"{url} is not the address of a public key: it starts with https://.")
+        raise click.BadParameter(f"{url} is not a public key URL; it must start with https://")
     return {"fingerprint": fingerprint, "url": url}
 
 
@@ -78,57 +82,57 @@ def _parse_sign_key(
 @common.adjust_options
 @click.option(
     "-o", "--output-dir", default="charts", show_default=True, type=click.Path(),
-    help="The folder for charts.",
+    help="The output directory.",
 )  # fmt: skip
 @click.option(
     "--folder", type=click.Choice(("version", "name", "none")), default="version", show_default=True,
-    help="Where the chart's folder is: NAME/VERSION; NAME, which each build replaces, so that git shows what has changed; or "
-    "nowhere, for only the archive.",
+    help="Where to write the unpacked chart: NAME/VERSION (version); NAME, replaced by each build so that git shows "
+    "the changes (name); or nowhere, leaving only the archive (none).",
 )  # fmt: skip
-@click.option("--name", default="consul", show_default=True, callback=common.chart_name, help="The chart's name.")
+@click.option("--name", default="consul", show_default=True, callback=common.chart_name, help="The chart name.")
 @click.option(
     "--version", default=versions.AUTO, show_default=True, metavar="VERSION",
-    help="The chart's semantic version. `auto` is 0.1.0 for a new chart, and then the next version, which depends on what has "
-    "changed.",
+    help="The chart version. `auto` starts at 0.1.0, then bumps the version according to what changed.",
 )  # fmt: skip
 @click.option(
     "--bump", type=click.Choice(("major", "minor", "patch", "prerelease")),
-    help="Make the next version by this step, whatever has changed.",
+    help="Force this version bump, regardless of what changed.",
 )  # fmt: skip
 @click.option(
     "--registry", metavar="oci://…",
-    help="Make the next version after the newest one in this OCI registry, to which you push the chart.",
+    help="Base the next version on the latest one in this OCI registry.",
 )  # fmt: skip
 @common.PLAIN_HTTP
 @click.option(
     "--validate", is_flag=True,
-    help="Also check every object against the strict schemas of --kube-version, or of the newest version.",
+    help="Also validate every object against the strict schemas for --kube-version, or for the latest Kubernetes.",
 )  # fmt: skip
-@click.option("--check", is_flag=True, help="Write nothing, and fail if a build would write something.")
+@click.option("--check", is_flag=True, help="Write nothing; fail if the built charts are out of date.")
 @click.option(
     "--baseline", metavar="FILE|CHART", type=click.Path(),
-    help="Keep the formatting of this running release: its manifests (- for the output of `helm get manifest`) or its chart.",
+    help="Preserve the formatting of a running release, given as its chart or its manifests (- reads the output of "
+    "`helm get manifest` from standard input).",
 )  # fmt: skip
 @common.target_options
 @click.option(
     "--scheduler", metavar="ADDRESS",
-    help="Build the charts of chartgen.yaml on the workers of this Dask scheduler, such as tcp://10.0.0.1:8786.",
+    help="Build the charts in chartgen.yaml on this Dask scheduler's workers, such as tcp://10.0.0.1:8786.",
 )  # fmt: skip
 @chart_options
 @click.option(
     "--sign-key", nargs=2, metavar="FINGERPRINT URL", callback=_parse_sign_key,
-    help="Write into the chart which key signs it, and the address of the public key.",
+    help="Record the signing key's fingerprint and the public key's URL in the chart.",
 )  # fmt: skip
 @click.option(
     "--maintainer", "maintainers", multiple=True, metavar="'NAME <EMAIL>'", callback=_parse_maintainers,
-    help="Who maintains the chart; repeat it for more.",
+    help="A chart maintainer. Can be repeated.",
 )  # fmt: skip
-@click.option("--home", metavar="URL", help="The page about the chart.")
+@click.option("--home", metavar="URL", help="The chart's home page.")
 @click.option(
     "--source", "sources", multiple=True, metavar="URL",
-    help="What the chart is made from, such as the repository with the values; repeat it for more.",
+    help="A source URL for the chart, such as the repository with the values. Can be repeated.",
 )  # fmt: skip
-@click.option("--icon", metavar="URL", help="The chart's icon, an SVG or PNG image.")
+@click.option("--icon", metavar="URL", help="The URL of the chart's icon (SVG or PNG).")
 @common.compile_options
 @common.IGNORE
 @common.FAIL_ON
@@ -149,17 +153,18 @@ def build(
 ) -> int:
     """Compile values into a chart.
 
-    Writes the folder OUTPUT_DIR/NAME/VERSION/ (see --folder), the archive OUTPUT_DIR/NAME-VERSION.tgz and an entry in OUTPUT_DIR/index.yaml.
-    The same values always make the same files, byte for byte. Nothing is written if the values are rejected, or if the chart has
-    not changed. An existing version is never overwritten with different content.
+    Writes the chart directory OUTPUT_DIR/NAME/VERSION/ (see --folder), the archive OUTPUT_DIR/NAME-VERSION.tgz and an
+    entry in OUTPUT_DIR/index.yaml. The same values always produce the same files, byte for byte. Nothing is written if
+    the values are rejected or the chart is unchanged. A published version is never overwritten with different content.
 
-    Without --consul, the chart stays on the Consul version of its pinned images or its previous version. A change of Consul version
-    is a major version. --release and --namespace appear only in printed commands.
+    Without --consul, the chart keeps the Consul version of its pinned images or its previous version. Changing the
+    Consul version bumps the major chart version. --release and --namespace only affect printed commands.
 
-    With --baseline, the chart keeps the formatting of a running release, so that `helm upgrade` changes only what has a different
-    meaning, and restarts no other pod. VALUES.adopted.yaml beside the values stores this formatting.
+    With --baseline, the chart preserves the formatting of a running release, so `helm upgrade` does not restart pods
+    for formatting-only differences. The baseline is saved as VALUES.adopted.yaml next to the values file.
 
-    Without values, it builds the charts that chartgen.yaml lists, or those of --chart. If one is rejected, the others are built.
+    Without values, builds the charts in chartgen.yaml, or only those selected with --chart. A rejected chart does not
+    stop the other builds.
 
     \b
       chartgen build -f values.yaml
@@ -177,13 +182,13 @@ def build(
     requested = Build(files=inputs.files, output=output_dir, **fields, **compiling._asdict())
     _reject_conflicting_options(requested, extra)
     if output_dir in ("json", "yaml"):
-        output.info(f"charts go to the folder {output_dir}; --format chooses the format of the result")
+        output.info(f"writing charts to a directory named {output_dir}; to choose the output format, use --format")
     build_file = common.read_build_file(ignore=ignore)
     fail_level = fail_on or build_file.fail_on
     if names_charts(build_file, inputs, choice):
         return _build_charts(build_file, choice, adjustments, requested, extra, output, fail_level)
     if extra.scheduler is not None:
-        raise click.UsageError(f"--scheduler builds the charts of {FILE}, not named values.")
+        raise click.UsageError(f"--scheduler only builds the charts in {FILE}; it cannot be used with -f or --set.")
     reject_defaults_as_next_version(inputs, requested.output, requested.name)
     warn_about_unused_values(inputs, output)
     try:
@@ -207,17 +212,17 @@ def _reject_conflicting_options(requested: Build, extra: Extra) -> None:
     """Raise UsageError for mutually exclusive options."""
     has_version = requested.version != versions.AUTO
     for is_conflict, message in (
-        (extra.bump and has_version, "--bump makes the next version, --version names one: use one of them."),
+        (extra.bump and has_version, "--bump and --version cannot be used together."),
         (
             requested.registry and has_version,
-            "--registry finds the next version, --version names one: use one of them.",
+            "--registry cannot be used with --version, because it determines the next version.",
         ),
         (
             extra.check and requested.registry,
-            "--check compares with the charts in the output folder, not with a registry.",
+            "--check cannot be used with --registry; it only compares charts in the output directory.",
         ),
-        (extra.check and extra.bump, "--bump always makes a new version, and --check writes nothing."),
-        (extra.check and extra.scheduler, "--check compares charts here, and --scheduler builds them elsewhere."),
+        (extra.check and extra.bump, "--check cannot be used with --bump, which always creates a new version."),
+        (extra.check and extra.scheduler, "--check cannot be used with --scheduler; it compares charts locally."),
     ):
         if is_conflict:
             raise click.UsageError(message)
@@ -233,12 +238,12 @@ def _build_charts(
     fail_on: str,
 ) -> int:
     if requested.baseline is not None:
-        raise click.UsageError(f"--baseline needs named values; {FILE} has a key `baseline` for each chart.")
+        raise click.UsageError(f"--baseline requires -f. In {FILE}, set the `baseline` key of each chart instead.")
     # imported lazily: a single-chart build does not need it
     from chartgen.cli import charts
 
     if is_given("name"):
-        raise click.UsageError("--name needs named values; --chart chooses a chart.")
+        raise click.UsageError(f"--name requires -f or --set. To select a chart from {FILE}, use --chart.")
     # report invalid files once rather than for each chart
     adjustments.read()
     chosen_charts = chosen(build_file, choice, output)
@@ -265,7 +270,7 @@ def _add_baseline(requested: Build, alterations: Alterations | None) -> Alterati
     if requested.baseline is None:
         return baseline_file.with_baseline(requested.files, alterations)
     if baseline_file.path_for(requested.files) is None:
-        raise click.UsageError("--baseline stores the baseline beside a file of values; name one with -f.")
+        raise click.UsageError("--baseline requires a values file, next to which the baseline is saved. Pass -f FILE.")
     from chartgen.compiler import baseline
     from chartgen.diff import charts as other_charts
 
@@ -276,15 +281,15 @@ def _add_baseline(requested: Build, alterations: Alterations | None) -> Alterati
 
 
 @contextmanager
-def _pull_newest(asked: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]:
+def _pull_newest(build: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]:
     """Pull the newest charts from the registry, if any, into a temporary directory that lasts for the block."""
-    if asked.registry is None:
+    if build.registry is None:
         yield ()
         return
     from chartgen.project import pulls
 
     with tempfile.TemporaryDirectory() as directory:
-        (result,) = pulls.newest([asked], directory, plain_http=plain_http)
+        (result,) = pulls.newest([build], directory, plain_http=plain_http)
         if isinstance(result, Rejected):
             raise result
         yield result
@@ -304,7 +309,7 @@ def _write_chart(
     findings = with_lines(decision.findings(selection), requested.files)
     if fail_on == "warning" and exit_code(findings, "warning"):
         output.refuse(findings)
-        output.info("nothing is written, because of --fail-on warning")
+        output.info("nothing was written because of --fail-on warning")
         return FINDINGS
     if output.format != "json":
         output.warn(findings)
@@ -329,11 +334,11 @@ def _format_summary(outcome: Outcome, output: Output) -> str:
     decision, published = outcome.decision, outcome.published
     name = f"{decision.chart.name} {decision.chart.version}"
     if not published.written:
-        return f"{name} exists with this content; nothing is written\n"
+        return f"{name} is up to date; nothing was written\n"
     if decision.unchanged:
         name += ", unchanged"
     elif decision.previous and decision.step:
-        name += f", a {decision.step} version after {decision.previous}"
+        name += f", a {decision.step} bump from {decision.previous}"
         name += f": {decision.reason}" if decision.reason else ""
     objects = decision.chart.listed()
     rows = [(f"{entry['kind']}/{entry['name']}", entry["file"]) for entry in objects]
@@ -344,7 +349,7 @@ def _format_summary(outcome: Outcome, output: Output) -> str:
 def _describe_baseline(kept: KeptBaseline | None, file: str | None) -> str:
     """Return a paragraph about the objects that keep the baseline's formatting."""
     if kept is None:
-        return "" if file is None else "\nno object needs the baseline\n"
-    objects = "1 object is" if kept.total == 1 else f"{kept.total} objects are"
-    suffix = f", which {file} stores" if file is not None else ""
-    return f"\n{objects} as in the baseline, release {kept.release} in namespace {kept.namespace}{suffix}\n"
+        return "" if file is None else "\nno objects need the baseline's formatting\n"
+    objects = "1 object keeps" if kept.total == 1 else f"{kept.total} objects keep"
+    suffix = f" (baseline saved in {file})" if file is not None else ""
+    return f"\n{objects} the formatting of release {kept.release} in namespace {kept.namespace}{suffix}\n"

@@ -1,4 +1,4 @@
-"""Selects charts from `chartgen.yaml` and applies command-line options to them."""
+"""Select charts from `chartgen.yaml` and apply command-line options to them."""
 
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -33,12 +33,12 @@ _OVERRIDING_OPTIONS = (
 )  # fmt: skip
 
 
-def chosen(found: BuildFile, choice: Choice, output: Output) -> Charts:
+def chosen(build_file: BuildFile, choice: Choice, output: Output) -> Charts:
     """Return the charts that the command line selects, with its options overriding those in chartgen.yaml.
 
-    `found` is the loaded chartgen.yaml. Raise BadParameter if a chart or revision does not exist.
+    Raise BadParameter if a chart or revision does not exist.
     """
-    all_charts = list_charts(found)
+    all_charts = list_charts(build_file)
     selected = select_charts(all_charts, choice.charts)
     if choice.changed_since is not None:
         selected = _select_changed(selected, all_charts, choice.changed_since, output)
@@ -87,7 +87,7 @@ def select_charts(all_charts: Charts, names: tuple[str, ...]) -> Charts:
         if not all_charts.named([name]) and not any_error(all_charts.findings):
             suggestion = suggest.closest(name, sorted({build.name for build in all_charts.builds}))
             hint = f"; did you mean {suggestion}?" if suggestion else ""
-            raise click.BadParameter(f"{project.FILE} has no chart {name}{hint}", param_hint="--chart")
+            raise click.BadParameter(f"{project.FILE} has no chart named {name}{hint}", param_hint="--chart")
     return all_charts._replace(builds=all_charts.named(names))
 
 
@@ -105,7 +105,7 @@ def open_revision(since: str) -> tuple["Revision", list[Finding]]:
         revision = Revision(base.commit)
     except git.GitError as error:
         raise click.BadParameter(str(error), param_hint="--changed-since") from None
-    message = f"the clone has no merge base of {since} and HEAD; comparing with {since} itself"
+    message = f"cannot find the merge base of {since} and HEAD in this clone; comparing with {since} directly"
     return revision, [Finding("no-merge-base", message)] if base.is_fallback else []
 
 
@@ -125,22 +125,24 @@ def _select_changed(selected: Charts, all_charts: Charts, since: str, output: Ou
     return selected._replace(builds=builds)
 
 
-def single(found: BuildFile, name: str, inputs: Inputs, adjustments: common.Adjustments, output: Output) -> Build:
+def single(build_file: BuildFile, name: str, inputs: Inputs, adjustments: common.Adjustments, output: Output) -> Build:
     """Return the one chart of chartgen.yaml that matches `name`.
 
     Raise UsageError if values or adjustments are also given, or unless exactly one chart matches. Raise `Rejected` if
     chartgen.yaml is invalid.
     """
     if adjustments != common.Adjustments():
-        raise click.UsageError(f"--mirror, --digests and --patches of a chart in {project.FILE} belong into that file.")
+        raise click.UsageError(
+            f"--mirror, --digests and --patches cannot be used with --chart; set them in {project.FILE}."
+        )
     choice = Choice((name,))
-    names_charts(found, inputs, choice)
-    charts = chosen(found, choice, output)
+    names_charts(build_file, inputs, choice)
+    charts = chosen(build_file, choice, output)
     if not charts.builds:
         raise Rejected(charts.findings)
     if len(charts.builds) > 1:
         names = ", ".join(build.name for build in charts.builds)
-        raise click.BadParameter(f"{name} matches several charts: {names}", param_hint="--chart")
+        raise click.BadParameter(f"{name} matches multiple charts: {names}", param_hint="--chart")
     return TargetFinder().add_previous_version(charts.builds[0])
 
 

@@ -25,7 +25,9 @@ def _parse_shard(_: click.Context, __: click.Parameter, value: str | None) -> tu
         return None
     match = re.fullmatch(r"([0-9]{1,6})/([0-9]{1,6})", value)
     if match is None or not 1 <= int(match[1]) <= int(match[2]):
-        raise click.BadParameter(f"{value} is not a part of a whole; expected such as 2/4, the second of four")
+        raise click.BadParameter(
+            f"{value} is not a valid shard; expected I/N, such as 2/4 for the second of four shards"
+        )
     return int(match[1]), int(match[2])
 
 
@@ -42,33 +44,33 @@ def chart_options(command: Command) -> Command:
         grouped(choice=Choice)(command),
         click.option(
             "--chart", "charts", multiple=True, metavar="NAME",
-            help="Only this chart of chartgen.yaml; a glob such as 'consul-eu-*'; repeat it for more.",
+            help="Select charts from chartgen.yaml by name or glob, such as 'consul-eu-*'. Can be repeated.",
             shell_complete=_complete_chart,
         ),
         click.option(
             "--changed-since", metavar="REV",
-            help="Only charts of chartgen.yaml that have changed since this git revision.",
+            help="Select only the charts in chartgen.yaml that changed since this git revision.",
         ),
         click.option(
             "--shard", callback=_parse_shard, metavar="I/N",
-            help="Only the I-th of N parts of the charts, such as 2/4, for workers that share them.",
+            help="Select shard I of N, such as 2/4, to split the charts across parallel jobs.",
         ),
     )  # fmt: skip
 
 
 # selects one chart instead of values
 SINGLE_CHART = click.option(
-    "--chart", "chart_name", metavar="NAME", help="The values and options of this chart of chartgen.yaml.",
+    "--chart", "chart_name", metavar="NAME", help="Use the values and options of this chart in chartgen.yaml.",
     shell_complete=_complete_chart,
 )  # fmt: skip
 COMPARED_CHARTS = click.option(
     "--chart", "chart_names", multiple=True, metavar="NAME", shell_complete=_complete_chart,
-    help="A chart of chartgen.yaml: compares its newest version in the output folder with what a build makes now. Given twice, "
-    "compares two charts.",
+    help="Compare the latest published version of this chart in chartgen.yaml with a fresh build. Pass it twice to "
+    "compare two charts.",
 )  # fmt: skip
 
 
-def names_charts(found: BuildFile, inputs: Inputs, choice: Choice, *, files: bool = False) -> bool:
+def names_charts(build_file: BuildFile, inputs: Inputs, choice: Choice, *, files: bool = False) -> bool:
     """Return whether the command applies to charts of chartgen.yaml rather than to values (`inputs` or other `files`).
 
     Raise UsageError if charts are selected together with values, or although chartgen.yaml lists none.
@@ -76,10 +78,12 @@ def names_charts(found: BuildFile, inputs: Inputs, choice: Choice, *, files: boo
     has_values = files or inputs != Inputs()
     if choice != Choice():
         if has_values:
-            raise click.UsageError(f"Charts of {project.FILE} have their own values: name either files or charts.")
-        if not found.has_charts:
-            reason = "lists no charts" if project.there() else "is not in this folder"
             raise click.UsageError(
-                f"--chart, --changed-since and --shard choose charts of {project.FILE}, which {reason}."
+                f"Cannot combine values with charts from {project.FILE}, which have their own values."
             )
-    return found.has_charts and not has_values
+        if not build_file.has_charts:
+            reason = "lists no charts" if project.there() else "is not in the current directory"
+            raise click.UsageError(
+                f"--chart, --changed-since and --shard select charts from {project.FILE}, which {reason}."
+            )
+    return build_file.has_charts and not has_values

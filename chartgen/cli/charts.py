@@ -88,18 +88,18 @@ def _build(
     built: list[Build] = []
     with _show_progress(len(charts.builds), "building", output) as advance:
 
-        def done(build: Build) -> None:
+        def record_progress(build: Build) -> None:
             built.append(build)
             advance()
 
         try:
             return fleet.build(
-                charts, step=step, fail_on=fail_on, scheduler=scheduler, plain_http=plain_http, done=done
+                charts, step=step, fail_on=fail_on, scheduler=scheduler, plain_http=plain_http, done=record_progress
             )
         except fleet.NoScheduler as error:
             raise click.BadParameter(str(error), param_hint="--scheduler") from None
         except KeyboardInterrupt:
-            output.info(f"{len(built)} of {len(charts.builds)} charts were built; none is incomplete")
+            output.info(f"built {len(built)} of {len(charts.builds)} charts; no chart was partially written")
             raise
 
 
@@ -113,15 +113,15 @@ def compare(charts: Charts, output: Output, fail_on: str) -> int:
     return show_stale(comparisons, _require_charts(charts), output, fail_on)
 
 
-def show_stale(compared: Iterable[Compared], more: Sequence[Finding], output: Output, fail_on: str) -> int:
+def show_stale(comparisons: Iterable[Compared], other_findings: Sequence[Finding], output: Output, fail_on: str) -> int:
     """Print which charts are stale, and return the exit code."""
-    charts = [*compared]
+    charts = [*comparisons]
     stale = [chart.build.name for chart in charts if chart.stale]
     rejected = [chart.build.name for chart in charts if chart.rejected]
-    hint = f"`{typed(changed={'--check': None})}` writes it"
+    hint = f"to update it, run `{typed(changed={'--check': None})}`"
     findings = [
         finding._replace(hint=hint) if finding.code == "chart-stale" else finding
-        for finding in with_lines((*more, *fleet.merged_findings(charts)), [FILE])
+        for finding in with_lines((*other_findings, *fleet.merged_findings(charts)), [FILE])
     ]
     if output.format == "json":
         output.data(findings, stale=stale, rejected=rejected)
@@ -138,7 +138,7 @@ def show_stale(compared: Iterable[Compared], more: Sequence[Finding], output: Ou
 def _format_row(chart: Summary) -> tuple[str, str, str]:
     if not chart.published.written:
         return chart.name, chart.version, "unchanged"
-    step = f", {chart.step} after {chart.previous}" if chart.previous and chart.step else ""
+    step = f", {chart.step} bump from {chart.previous}" if chart.previous and chart.step else ""
     # the reason for a major version is what an upgrade would break
     reason = f"; {chart.reason}" if chart.step == "major" and chart.reason else ""
     return chart.name, chart.version + step, f"{len(chart.objects)} objects in {chart.published.place}{reason}"

@@ -1,4 +1,4 @@
-"""The command `check`."""
+"""The `check` command."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -32,7 +32,7 @@ from chartgen.values.inputs import Inputs
 @common.IGNORE
 @common.FAIL_ON
 @common.SKIP_OTHERS
-@click.option("--exit-zero", is_flag=True, help="The same as --fail-on never.")
+@click.option("--exit-zero", is_flag=True, help="Same as --fail-on never.")
 @common.output_options(FORMATS, to_file=True, findings=True)
 @click.argument("paths", nargs=-1, metavar="[FILE]...", type=click.Path())
 def check(
@@ -47,14 +47,14 @@ def check(
     skip_others: bool,
     paths: Sequence[str],
 ) -> int:
-    """Validate values: names, types, contradictions.
+    """Validate values: keys, types and conflicts.
 
-    Each FILE is checked on its own. The files of -f are merged, and each FILE is merged over them. In a directory, it checks the
-    charts of each chartgen.yaml, and every other file with values for Consul that git does not ignore. Exits with 1 if there are
-    errors, and with 2 if there is nothing to check.
+    Each FILE is checked separately, merged over any -f files. Given a directory, checks the charts in each
+    chartgen.yaml and every other Consul values file that git does not ignore. Exits with 1 if there are errors, and
+    with 2 if there is nothing to check.
 
-    Without values, it checks the charts that chartgen.yaml lists, or those of --chart. A finding about a file that several
-    charts share is reported once.
+    Without values, checks the charts in chartgen.yaml, or only those selected with --chart. A finding in a file that
+    several charts share is reported once.
 
     \b
       chartgen check values.yaml
@@ -75,7 +75,7 @@ def check(
             return charts.check(build_file, choice, output, fail_level)
         if not paths and inputs == Inputs():
             raise click.UsageError(
-                "Name a file of values, a folder, or - for standard input; or list charts in chartgen.yaml."
+                "Specify a values file, a directory, or - for standard input; or list charts in chartgen.yaml."
             )
         files, findings = paths, list[Finding]()
         if skip_others or any(path and Path(path).is_dir() for path in paths):
@@ -111,7 +111,10 @@ def _check_inputs(inputs: Inputs, options: Options, output: Output) -> list[Find
         loaded = inputs.read()
         is_empty = not inputs.flags and not loaded.findings and all(map(is_empty_pipe, inputs.files))
     if is_empty:
-        name, hint = display_name(inputs.files[0]), "check the command before the pipe; for the defaults, pass `{}`"
+        name, hint = (
+            display_name(inputs.files[0]),
+            "check the command that feeds the pipe; to use the defaults, pass `{}`",
+        )
         return [Finding("nothing-checked", f"{name} is empty", spans=(Span(name, 0, 0),), hint=hint)]
     findings = [
         finding for part in parent_values.separated(loaded) for finding in pipeline.check(part, options).findings

@@ -42,8 +42,8 @@ def search(
     # a hook passes the files of all charts, and most commits touch none of Consul's
     is_hook = skip_others and not any(Path(path).is_dir() for path in paths)
     if not files and not layers and not is_hook:
-        message = f"found no values for Consul in {', '.join(paths)}"
-        hint = f"pass the values file itself, or list it in {project.FILE}; -v shows why each file was skipped"
+        message = f"no Consul values found in {', '.join(paths)}"
+        hint = f"pass the values file directly, or list it in {project.FILE}; -v shows why each file was skipped"
         findings.append(Finding("nothing-checked", message, hint=hint))
     return files, findings
 

@@ -1,4 +1,4 @@
-"""The command `ci`, which the GitHub action and the GitLab job call.
+"""The `ci` command, which the GitHub action and the GitLab job call.
 
 It only translates their inputs into command lines for `check` and `diff`, and fetches the commit to compare with.
 `github` publishes the comment.
@@ -39,16 +39,18 @@ def _split_words(_: click.Context, __: click.Parameter, text: str) -> list[str]:
 
 
 _words_option = partial(click.option, default="", metavar="TEXT", callback=_split_words)
-_ARGUMENTS = _words_option("--arguments", help="More arguments for `chartgen check`; `diff` gets those that it shares.")
-_DIFF_ARGUMENTS = _words_option("--diff-arguments", help="More arguments for `chartgen diff`.")
+_ARGUMENTS = _words_option(
+    "--arguments", help="Extra arguments for `chartgen check`. Shared options also apply to `diff`."
+)
+_DIFF_ARGUMENTS = _words_option("--diff-arguments", help="Extra arguments for `chartgen diff`.")
 _DIFF = click.option(
     "--diff",
     "values",
     default="",
     metavar="FILE",
-    help="The values file to compare.  [default: the charts of chartgen.yaml]",
+    help="The values file to compare.  [default: the charts in chartgen.yaml]",
 )
-_FAIL_ON = click.option("--fail-on", default="", metavar="LEVEL", help="As for `chartgen check`.")
+_FAIL_ON = click.option("--fail-on", default="", metavar="LEVEL", help="Same as --fail-on of `chartgen check`.")
 
 
 @click.group()
@@ -68,7 +70,7 @@ def ci() -> None:
 @_FAIL_ON
 @click.option("--sarif", default="", metavar="FILE", help="Also write the findings to this file, as SARIF.")
 def check_on_github(files: str, arguments: list[str], fail_on: str, sarif: str) -> int:
-    """Check values, and annotate the lines of the findings."""
+    """Validate values and annotate the lines that have findings."""
     paths = [line.strip() for line in files.splitlines() if line.strip()]
     arguments = [*arguments, "--", *paths] if paths else arguments
     if sarif:
@@ -80,10 +82,12 @@ def check_on_github(files: str, arguments: list[str], fail_on: str, sarif: str) 
 @_DIFF
 @_ARGUMENTS
 @_DIFF_ARGUMENTS
-@click.option("--number", required=True, metavar="NUMBER", help="The number of the pull request.")
+@click.option("--number", required=True, metavar="NUMBER", help="The pull request number.")
 @click.option("--base", required=True, metavar="COMMIT", help="The base commit of the pull request.")
 @click.option("--head", default="", metavar="COMMIT", help="The head commit of the pull request.")
-@click.option("--head-repository", default="", metavar="OWNER/NAME", help="The repository that has the head commit.")
+@click.option(
+    "--head-repository", default="", metavar="OWNER/NAME", help="The repository that contains the head commit."
+)
 def comment_on_github(
     values: str,
     arguments: list[str],
@@ -93,7 +97,7 @@ def comment_on_github(
     head: str,
     head_repository: str,
 ) -> int:
-    """Write what a pull request changes into the job summary and a comment."""
+    """Post a pull request's impact to the job summary and as a comment."""
     code, text = _run_diff(values, arguments, diff_arguments, partial(github.fetch_base, base, head))
     if not text:
         return code
@@ -103,7 +107,7 @@ def comment_on_github(
     except github.ApiError as error:
         is_failure = bool(values) and github.can_have_write_access(head_repository)
         github.annotate(
-            "error" if is_failure else "notice", f"no comment was written; the job summary has its text. {error}"
+            "error" if is_failure else "notice", f"could not post the comment; see the job summary instead. {error}"
         )
         return code or (FINDINGS if is_failure else FINE)
     return code
@@ -170,10 +174,12 @@ def _run_diff(
             options = (f"--changed-since={fetch_base()}", "--format=markdown", f"--output-file={file}")
             code = commands.run(["diff", *arguments, *options, *(["--", values] if values else [])])
         except git.GitError as error:
-            print(f"error: cannot fetch the commit to compare with: {error}", file=sys.stderr)
+            print(f"error: cannot fetch the base commit: {error}", file=sys.stderr)
             code = UNUSABLE
-        # a comment about an earlier push must not stay
-        failure = comment.format_failure([Finding("cannot-compare", "`chartgen diff` failed; the job log says why")])
+        # replace any comment about an earlier push
+        failure = comment.format_failure(
+            [Finding("cannot-compare", "`chartgen diff` failed; see the job log for details")]
+        )
         text = file.read_text(encoding="utf-8", errors="replace") if file.is_file() else failure
     return code if is_requested else FINE, text
 

@@ -15,15 +15,15 @@ from chartgen.secrets.redact import redact_text
 # the parameter names in each help group; ungrouped options are listed first
 GROUPS = {
     "Values": ("files", "set", "set_string", "set_json", "set_file", "set_literal", "late", "consul"),
-    "Changes of objects": ("mirror", "digests", "patches"),
+    "Post-render transforms": ("mirror", "digests", "patches"),
     "Chart": (
         "output_dir", "folder", "name", "version", "bump", "registry", "plain_http", "sign_key", "maintainers", "home",
         "sources", "icon",
     ),
     "Running release": ("baseline", "release", "namespace"),
-    "Charts of chartgen.yaml": ("charts", "chart_name", "chart_names", "changed_since", "shard", "scheduler"),
+    "Charts in chartgen.yaml": ("charts", "chart_name", "chart_names", "changed_since", "shard", "scheduler"),
     "Checks": ("kube_version", "strict", "validate", "select", "ignore", "fail_on", "exit_zero", "check"),
-    "Output": ("format", "file", "quiet", "verbose", "colour", "help"),
+    "Output": ("format", "file", "quiet", "verbose", "color", "help"),
 }  # fmt: skip
 # a command with at most this many parameters lists its options without groups
 _MAX_UNGROUPED_OPTIONS = 8
@@ -42,7 +42,7 @@ class Command(click.Command):
         ctx.allow_extra_args = takes_files
         extra = super().parse_args(ctx, args)
         if extra and takes_files and not ctx.resilient_parsing:
-            ctx.fail(f"Unexpected argument {extra[0]!r}. Name values files with -f.")
+            ctx.fail(f"Unexpected argument {extra[0]!r}. Pass values files with -f.")
         return extra
 
     def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:

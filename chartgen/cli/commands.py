@@ -4,7 +4,7 @@ import io
 import os
 from collections.abc import Sequence
 from importlib import import_module
-from typing import Any
+from typing import Any, NamedTuple
 
 import click
 
@@ -13,32 +13,53 @@ from chartgen.cli.exit_codes import UNUSABLE
 from chartgen.secrets.redact import redact_words
 from chartgen.version import __version__
 
-# `module:function` for each command, relative to `chartgen.cli`
-COMMANDS = {
-    "build": "build:build",
-    "check": "check:check",
-    "ci": "ci:ci",
-    "completion": "shells:completion",
-    "diff": "diff:diff",
-    "explain": "explain:explain",
-    "fix": "edit:fix",
-    "help": "help:print_help",
-    "images": "images:images",
-    "index": "publish:index",
-    "init": "init:init",
-    "lsp": "lsp:lsp",
-    "migrate": "edit:migrate",
-    "page": "page:page",
-    "push": "publish:push",
-    "render": "render:render",
-    "rules": "explain:rules",
-    "runbook": "runbook:runbook",
-    "schema": "init:print_schema",
-    "tidy": "edit:tidy",
-    "values": "values:values",
-    "verify": "publish:verify",
-    "version": "help:print_version",
+
+class LazyCommand(NamedTuple):
+    """A command's `module:function`, relative to `chartgen.cli`, and its line in `chartgen --help`."""
+
+    location: str
+    summary: str
+
+
+# the commands by task, in the order of `chartgen --help`
+_SECTIONS = {
+    "Write values": {
+        "init": LazyCommand("init:init", "Create a values file"),
+        "check": LazyCommand("check:check", "Validate values"),
+        "fix": LazyCommand("edit:fix", "Fix mistakes in values files"),
+        "tidy": LazyCommand("edit:tidy", "Remove values that match the defaults"),
+        "migrate": LazyCommand("edit:migrate", "Update values written for an older chart version"),
+    },
+    "Inspect values and charts": {
+        "explain": LazyCommand("explain:explain", "Explain a value, an object or a finding"),
+        "values": LazyCommand("values:values", "Print the effective values"),
+        "render": LazyCommand("render:render", "Print plain manifests"),
+        "images": LazyCommand("images:images", "List container images"),
+        "page": LazyCommand("page:page", "Generate an HTML report"),
+        "rules": LazyCommand("explain:rules", "List the finding codes"),
+    },
+    "Build and publish charts": {
+        "build": LazyCommand("build:build", "Compile values into a chart"),
+        "verify": LazyCommand("publish:verify", "Verify a chart by rebuilding it"),
+        "push": LazyCommand("publish:push", "Push charts to an OCI registry"),
+        "index": LazyCommand("publish:index", "Merge chart repository indexes"),
+    },
+    "Upgrade and operate": {
+        "diff": LazyCommand("diff:diff", "Preview the impact of an upgrade"),
+        "runbook": LazyCommand("runbook:runbook", "Print the steps of an operational procedure"),
+    },
+    "Integrate with editors, shells and CI": {
+        "lsp": LazyCommand("lsp:lsp", "Run the language server"),
+        "schema": LazyCommand("init:print_schema", "Print a JSON Schema"),
+        "completion": LazyCommand("shells:completion", "Print a shell completion script"),
+        "ci": LazyCommand("ci:ci", "Run a step of the GitHub action or GitLab job"),
+    },
+    "Get help": {
+        "help": LazyCommand("help:print_help", "Show help for a command"),
+        "version": LazyCommand("help:print_version", "Show the chartgen version and supported Consul versions"),
+    },
 }
+COMMANDS = {name: command for section in _SECTIONS.values() for name, command in section.items()}
 
 
 class LazyGroup(click.Group):
@@ -52,9 +73,15 @@ class LazyGroup(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:
         if cmd_name not in COMMANDS:
             return None
-        module, _, function = COMMANDS[cmd_name].partition(":")
+        module, _, function = COMMANDS[cmd_name].location.partition(":")
         command: click.Command = getattr(import_module(f"chartgen.cli.{module}"), function)
         return command
+
+    def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        width = max(map(len, COMMANDS))
+        for title, section in _SECTIONS.items():
+            with formatter.section(title):
+                formatter.write_dl([(name.ljust(width), command.summary) for name, command in section.items()])
 
     def resolve_command(
         self, ctx: click.Context, args: list[str]
@@ -71,13 +98,13 @@ class LazyGroup(click.Group):
 @click.group(cls=LazyGroup, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100})
 @click.version_option(__version__, "-V", "--version", prog_name="chartgen", message="%(prog)s %(version)s")
 def cli() -> None:
-    """Compiles Consul Helm values into charts: validated, frozen, reproducible.
+    """Compile Consul Helm values into validated, immutable, reproducible charts.
 
     \b
-      chartgen init values.yaml          a values file to start from
-      chartgen check values.yaml         is it right?
-      chartgen explain server.replicas   what is this setting?
-      chartgen build -f values.yaml      make the chart
+      chartgen init values.yaml          Create a values file
+      chartgen check values.yaml         Validate it
+      chartgen explain server.replicas   Look up a value
+      chartgen build -f values.yaml      Build the chart
       helm install consul charts/consul-0.1.0.tgz
     """
 

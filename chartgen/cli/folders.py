@@ -1,4 +1,4 @@
-"""Finds Consul values files in directories."""
+"""Find Consul values files in directories."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
@@ -52,7 +52,7 @@ def values_files(
             else:
                 results.append(Found([path]))
         elif is_compiled(Path(path)):
-            output.info(f"skipped {path}: a chart that chartgen compiled")
+            output.info(f"skipped {path}: a compiled chart")
         else:
             results.append(_search_directory(Path(path), output, to_write=to_write, plausible=plausible))
     return Found(
@@ -67,18 +67,18 @@ def _filter_file(path: str, listed: Collection[Path], output: Output, *, to_writ
     file = Path(path)
     verdict, reason, _ = _classify_file(file, Path(), listed, chosen=True, plausible=plausible)
     if to_write and file.is_symlink():
-        verdict, reason = "none", f"a link to {file.readlink()}"
+        verdict, reason = "none", f"symlink to {file.readlink()}"
     if verdict == "ours":
         return Found([path])
     if plausible and verdict == "uncertain":
         return Found(skipped=[_report_skipped(file, reason)])
-    output.info(f"left out {file.as_posix()}: {reason}")
+    output.info(f"skipped {file.as_posix()}: {reason}")
     return Found()
 
 
 def _report_skipped(file: Path, reason: str) -> Finding:
     name = file.as_posix()
-    hint = f"if it has values for Consul, pass the file itself or list it in {project.FILE}"
+    hint = f"if it contains Consul values, pass the file directly or list it in {project.FILE}"
     return Finding("file-skipped", f"{name} was not checked: {reason}", spans=(Span(name, 0, 0),), hint=hint)
 
 
@@ -98,11 +98,11 @@ def _search_directory(directory: Path, output: Output, *, to_write: bool, plausi
         output.detail(f"skipped {file.as_posix()}: {owners[file].reason}")
     if uncertain and not plausible:
         for file in uncertain:
-            output.info(f"left out {file.as_posix()}: {owners[file].reason}")
-        output.info("If a file that is left out has values for Consul, name the file itself.")
+            output.info(f"skipped {file.as_posix()}: {owners[file].reason}")
+        output.info("If one of these files contains Consul values, pass it directly.")
     noun, others = ("file" if len(consul_files) == 1 else "files"), ("other" if len(skipped) == 1 else "others")
     suffix = "" if output.verbose or not skipped else " (-v lists them)"
-    output.info(f"{directory}: {len(consul_files)} {noun} with values, skipped {len(skipped)} {others}{suffix}")
+    output.info(f"{directory}: {len(consul_files)} values {noun}, skipped {len(skipped)} {others}{suffix}")
     notes = [_report_skipped(file, owners[file].reason) for file in uncertain]
     return Found(consul_files, notes, [file for file in owners if file.name == project.FILE])
 
@@ -116,7 +116,7 @@ def _classify_files(directory: Path, *, to_write: bool, plausible: bool) -> dict
     regular_files = {file.resolve() for file in walked if not file.is_symlink()}
     listed = _collect_listed_files([Path(), *(file.parent for file in walked if file.name == project.FILE)])
     return {
-        file: Owner("none", f"a link to {file.readlink()}")
+        file: Owner("none", f"symlink to {file.readlink()}")
         if file.is_symlink() and (to_write or file.resolve() in regular_files)
         else _classify_file(file, directory, listed, plausible=plausible)
         for file in walked
@@ -154,9 +154,9 @@ def _walk(directory: Path, ignored: Sequence[_IgnoreFile]) -> Iterator[Path]:
             yield entry
 
 
-def is_compiled(folder: Path) -> bool:
+def is_compiled(directory: Path) -> bool:
     """Return whether a directory is a chart that chartgen compiled, whose values are only a copy."""
-    file = folder / "Chart.yaml"
+    file = directory / "Chart.yaml"
     return file.is_file() and reader.is_ours(file.read_text(encoding="utf-8", errors="replace"))
 
 
@@ -189,14 +189,14 @@ def _is_ignored(entry: Path, is_directory: bool, ignored: Sequence[_IgnoreFile])
 
 
 def _classify_file(
-    file: Path, top: Path, listed: Collection[Path], *, chosen: bool = False, plausible: bool = False
+    file: Path, root: Path, listed: Collection[Path], *, chosen: bool = False, plausible: bool = False
 ) -> Owner:
     """Determine whose values a file holds.
 
     A file that cannot be parsed is classified by the keys in its text. One that cannot be read counts as Consul's.
     """
     if baseline_file.is_baseline_file(file.name):
-        return Owner("none", "a baseline")
+        return Owner("none", "a baseline file")
     try:
         text = files.read(str(file)).decode(errors="replace")
     except Rejected:
@@ -206,14 +206,14 @@ def _classify_file(
         data = source.read_text(text, file.name).data
     except Rejected as rejected:
         error_code, data = rejected.diagnostics[0].code, classify.outline(text)
-    ownership = classify.of_file(file, data, top, text=text, listed=file.resolve() in listed, chosen=chosen)
-    if plausible and ownership.verdict == "uncertain" and classify.is_plausible(file, data, top):
+    ownership = classify.of_file(file, data, root, text=text, listed=file.resolve() in listed, chosen=chosen)
+    if plausible and ownership.verdict == "uncertain" and classify.is_plausible(file, data, root):
         return Owner("ours")
     if plausible and ownership.verdict == "other":
         # one unknown key beside known ones may be a mistake in values for Consul
-        is_near_miss = classify.of_file(file, data, top, text=text, chosen=True).verdict != "other"
-        if is_near_miss and not classify.has_other_chart_nearby(file, top):
+        is_near_miss = classify.of_file(file, data, root, text=text, chosen=True).verdict != "other"
+        if is_near_miss and not classify.has_other_chart_nearby(file, root):
             return Owner("uncertain", ownership.reason)
     if error_code and ownership.verdict in ("other", "none"):
-        return Owner("none", f"cannot be read as values ({error_code})")
+        return Owner("none", f"cannot be parsed as values ({error_code})")
     return ownership

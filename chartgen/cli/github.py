@@ -80,6 +80,6 @@ def _call_api(*arguments: str) -> str:
     except FileNotFoundError:
         raise ApiError("The GitHub CLI (gh) is not installed.") from None
     if result.returncode:
-        hint = " The token needs the permission `pull-requests: write`." if "HTTP 403" in result.stderr else ""
+        hint = " The token needs the `pull-requests: write` permission." if "HTTP 403" in result.stderr else ""
         raise ApiError(f"{result.stderr.strip()}{hint}")
     return result.stdout

@@ -1,4 +1,4 @@
-"""The commands `help` and `version`."""
+"""The `help` and `version` commands."""
 
 from collections.abc import Sequence
 
@@ -23,7 +23,7 @@ def _complete_command(ctx: click.Context, _: click.Parameter, incomplete: str) -
 @click.argument("command", nargs=-1, metavar="[COMMAND]...", shell_complete=_complete_command)
 @click.pass_context
 def print_help(ctx: click.Context, command: Sequence[str]) -> int:
-    """Print the help of a command.
+    """Show help for a command.
 
     \b
       chartgen help build
@@ -34,7 +34,7 @@ def print_help(ctx: click.Context, command: Sequence[str]) -> int:
         group = context.command
         if not isinstance(group, click.Group):
             path = context.command_path.partition(" ")[2]
-            raise click.UsageError(f"{path} has no commands of its own.")
+            raise click.UsageError(f"{path} has no subcommands.")
         # raises UsageError with a suggestion for an unknown name
         _, subcommand, _ = group.resolve_command(context, [name])
         assert subcommand is not None
@@ -45,9 +45,7 @@ def print_help(ctx: click.Context, command: Sequence[str]) -> int:
 
 @command("version")
 def print_version() -> int:
-    """Print the versions of chartgen and Consul.
-
-    It also lists the releases of Consul that charts can be made for.
+    """Show the chartgen version and supported Consul versions.
 
     \b
       chartgen version
@@ -58,9 +56,9 @@ def print_version() -> int:
     for release in reversed(consul_versions.all_releases().values()):
         oldest, newest = release.kubernetes
         Output().write(
-            f"--consul {release.name}  images of {release.version}, Kubernetes {oldest} to {newest}"
+            f"--consul {release.name}  images {release.version}, Kubernetes {oldest} to {newest}"
             + (" (default)\n" if release == consul_versions.newest() else "\n")
         )
     end_of_life = " and ".join(bundle.table("versions")["end_of_life"])
-    Output().write(f"\nConsul {end_of_life} are at their end of life: nobody closes holes in them any more.\n")
+    Output().write(f"\nConsul {end_of_life} have reached end of life and no longer receive security fixes.\n")
     return 0

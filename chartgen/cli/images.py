@@ -1,4 +1,4 @@
-"""The command `images`."""
+"""The `images` command."""
 
 from collections.abc import Iterable, Sequence
 from typing import Any
@@ -28,9 +28,9 @@ from chartgen.values.files import display_name, is_empty_pipe
 def images(given: OneChart, output: Output, kube_version: str | None, strict: bool, chart: str | None) -> int:
     """List the container images that a chart runs.
 
-    It also lists where each image is named: in pods, and in what makes programs start pods, such as flags, variables, annotations
-    and configuration. The images are those of values (-f, --set) or of CHART: a folder, an archive, a file of manifests, or - for
-    manifests on standard input. `cyclonedx` is a bill of materials for scanners.
+    Also shows where each image is referenced: in pod specs, and in the flags, environment variables, annotations and
+    configuration of controllers that create pods. Takes values (-f, --set) or CHART: a chart directory, an archive, a
+    manifest file, or - for manifests on standard input. --format cyclonedx prints an SBOM for vulnerability scanners.
 
     \b
       chartgen images -f values.yaml
@@ -41,45 +41,45 @@ def images(given: OneChart, output: Output, kube_version: str | None, strict: bo
     """
     target = Target("RELEASE", "NAMESPACE")
     if given.chart_name is not None and chart is not None:
-        raise click.UsageError("Name either a chart of chartgen.yaml with --chart, or CHART.")
+        raise click.UsageError("--chart and the CHART argument cannot be used together.")
     loaded, options = given.read(output, expected=chart is None, strict=strict, kube_version=kube_version)
     if chart is None:
         state = comparison.of_values(options.name, loaded, options, target)
     else:
         if is_empty_pipe(chart):
             # a scanner must not get the default images in place of those that run
-            hint = "check the command before the pipe; for the defaults, pass `{}`"
+            hint = "check the command that feeds the pipe; to use the defaults, pass `{}`"
             raise Rejected([Finding("nothing-checked", f"{display_name(chart)} is empty", hint=hint)])
         state = comparison.single(chart, given.inputs, options, target)
     _print_images(state, chart_images.images(state.objects), output)
     return 0
 
 
-def _print_images(state: State, found: Sequence[Image], output: Output) -> None:
+def _print_images(state: State, used_images: Sequence[Image], output: Output) -> None:
     # for values, validation has already reported floating tags
     findings = state.findings
     if state.kind != "values":
-        findings = (*findings, *_check_floating_tags(state.name, found))
+        findings = (*findings, *_check_floating_tags(state.name, used_images))
     if output.format == "json":
-        output.data(findings, images=[_data(image) for image in found])
+        output.data(findings, images=[_data(image) for image in used_images])
         return
     output.warn(findings)
     if output.format == "cyclonedx":
-        output.write(_format_sbom(state, found))
+        output.write(_format_sbom(state, used_images))
     elif output.quiet:
-        output.write("".join(f"{image.name}\n" for image in found))
+        output.write("".join(f"{image.name}\n" for image in used_images))
     else:
-        output.write("".join(map(_text, found)))
+        output.write("".join(map(_text, used_images)))
 
 
-def _format_sbom(state: State, found: Sequence[Image]) -> str:
+def _format_sbom(state: State, used_images: Sequence[Image]) -> str:
     try:
         from chartgen.chart import sbom
     except ModuleNotFoundError as error:
         if error.name not in ("cyclonedx", "packageurl"):
             raise
-        raise click.UsageError(f"A bill of materials needs the extra sbom; {optional_deps.install('sbom')}") from None
-    return sbom.cyclonedx(found, state.chart or state.name, state.version)
+        raise click.UsageError(f"--format cyclonedx requires the sbom extra; {optional_deps.install('sbom')}") from None
+    return sbom.cyclonedx(used_images, state.chart or state.name, state.version)
 
 
 def _text(image: Image) -> str:
@@ -109,17 +109,17 @@ def _data(image: Image) -> dict[str, Any]:
     }
 
 
-def _check_floating_tags(name: str, found: Iterable[Image]) -> Sequence[Finding]:
+def _check_floating_tags(name: str, used_images: Iterable[Image]) -> Sequence[Finding]:
     """Return a warning for each image with a floating tag, which changes when a new image is pushed."""
     return [
         Finding(
             "image-without-version",
-            f"{image.name} changes whenever its registry gets a new image of this name",
+            f"{image.name} has a floating tag, so the image can change without a chart upgrade",
             "unwise",
             spans=(Span(name, 0, 0),),
             found=f"{image.uses[0].object}, {image.uses[0].by}",
-            hint="name a whole version, or a digest",
+            hint="pin a full version or a digest",
         )
-        for image in found
+        for image in used_images
         if image.floating
     ]

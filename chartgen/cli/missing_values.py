@@ -1,4 +1,4 @@
-"""Warns when a command uses the defaults although the current directory has a values file."""
+"""Warn when a command uses the defaults although the current directory has a values file."""
 
 import re
 from pathlib import Path

@@ -61,16 +61,17 @@ def _use_consul_version(context: click.Context, _: click.Parameter, release: str
 
 
 CONSUL = click.option(
-    "--consul", metavar=f"[{'|'.join(consul_versions.all_releases())}]", expose_value=False, callback=_use_consul_version,
-    shell_complete=lambda _, __, typed: [name for name in consul_versions.all_releases() if name.startswith(typed)],
-    help="The Consul version that the chart is for.  "
-    f"[default: from chartgen.yaml, the input or the chart's previous version, otherwise {consul_versions.newest().name}]",
+    "--consul", metavar=f"[{'|'.join(consul_versions.all_releases())}]", expose_value=False,
+    callback=_use_consul_version,
+    shell_complete=lambda _, __, prefix: [name for name in consul_versions.all_releases() if name.startswith(prefix)],
+    help="The Consul version to build the chart for.  [default: from chartgen.yaml, the input or the chart's previous "
+    f"version, otherwise {consul_versions.newest().name}]",
 )  # fmt: skip
 
 
-def separated(_: click.Context, __: click.Parameter, given: tuple[str, ...]) -> tuple[str, ...]:
+def separated(_: click.Context, __: click.Parameter, arguments: tuple[str, ...]) -> tuple[str, ...]:
     """Split an option's arguments at commas, as Helm's -f does. The path of an existing file is not split."""
-    return tuple(part for text in given for part in ([text] if Path(text).exists() else text.split(",")))
+    return tuple(part for text in arguments for part in ([text] if Path(text).exists() else text.split(",")))
 
 
 def values_options(command: Command) -> Command:
@@ -85,13 +86,13 @@ def values_options(command: Command) -> Command:
         with_inputs,
         click.option(
             "-f", "--values", "files", multiple=True, metavar="FILE", type=click.Path(), callback=separated,
-            help="A file of values; repeat it and the last wins; `-` is standard input.",
+            help="A values file, or - for standard input. Can be repeated; later files take precedence.",
         ),
-        _make_set_option("set", "KEY=VALUE", "One value, in Helm's --set syntax."),
-        _make_set_option("set-string", "KEY=VALUE", "The same, always as text."),
-        _make_set_option("set-json", "KEY=JSON", "The same, as JSON."),
-        _make_set_option("set-file", "KEY=FILE", "The text of a file as a value."),
-        _make_set_option("set-literal", "KEY=TEXT", "Text in which nothing is special."),
+        _make_set_option("set", "KEY=VALUE", "Set a value, using Helm's --set syntax."),
+        _make_set_option("set-string", "KEY=VALUE", "Set a string value."),
+        _make_set_option("set-json", "KEY=JSON", "Set a JSON value."),
+        _make_set_option("set-file", "KEY=FILE", "Set a value to the contents of a file."),
+        _make_set_option("set-literal", "KEY=TEXT", "Set a literal string value, with no escaping."),
         CONSUL,
     )  # fmt: skip
 
@@ -141,15 +142,15 @@ def output_options(
             click.option("-q", "--quiet", is_flag=True, help="Print only findings."),
             click.option("-v", "--verbose", is_flag=True, help="Print more details."),
             click.option(
-                "--color", "colour", type=click.Choice(("auto", "always", "never")), default="auto",
-                show_default=True, help="Whether to print in colour.",
+                "--color", "color", type=click.Choice(("auto", "always", "never")), default="auto",
+                show_default=True, help="When to use colored output.",
             ),
         ]  # fmt: skip
         if to_file:
             help_text = "Write the result to FILE."
             options.insert(0, click.option("--output-file", "file", metavar="FILE", type=click.Path(), help=help_text))
         if formats:
-            choices, help_text = click.Choice(formats), "The format of the result."
+            choices, help_text = click.Choice(formats), "The output format."
             options.insert(
                 0, click.option("--format", type=choices, default=formats[0], show_default=True, help=help_text)
             )
@@ -160,19 +161,19 @@ def output_options(
 
 STRICT = click.option(
     "--strict/--lenient", default=True, show_default=True,
-    help="Lenient accepts what the official chart accepts: unknown keys and wrong types only warn.",
+    help="With --lenient, unknown keys and wrong types are warnings, since the official chart accepts them.",
 )  # fmt: skip
 LATE = click.option(
-    "--late", multiple=True, metavar="SETTING", shell_complete=_complete_setting, callback=separated,
-    help="A setting, such as server.replicas, that users can still change at the installation; repeat it for more.",
+    "--late", multiple=True, metavar="KEY", shell_complete=_complete_setting, callback=separated,
+    help="Make a key, such as server.replicas, an install-time value that Helm can still set. Can be repeated.",
 )  # fmt: skip
 KUBE_VERSION = click.option("--kube-version", metavar="VERSION", help="The cluster's Kubernetes version, such as 1.30.")
 FAIL_ON = click.option(
     "--fail-on", type=click.Choice(project.FAIL_ON),
-    help="The least severe finding that makes the command fail.  [default: error]",
+    help="The lowest severity that makes the command fail.  [default: error]",
 )  # fmt: skip
 SKIP_OTHERS = click.option(
-    "--skip-others", is_flag=True, help="Skip each FILE that is for another chart, or may be. Hooks need this."
+    "--skip-others", is_flag=True, help="Skip each FILE that may belong to another chart. Intended for git hooks."
 )
 
 
@@ -219,21 +220,21 @@ def adjust_options(command: Command) -> Command:
         grouped(adjustments=Adjustments)(command),
         click.option(
             "--mirror", metavar="REGISTRY",
-            help="Take all images from this registry, such as registry.example.com/mirror.",
+            help="Pull all images from this registry, such as registry.example.com/mirror.",
         ),
         click.option(
             "--digests", metavar="FILE", type=click.Path(),
-            help="A file that lists images and their digests; the chart uses these digests.",
+            help="Pin images to the digests listed in this file.",
         ),
         click.option(
             "--patches", multiple=True, metavar="FILE", type=click.Path(),
-            help="A file that patches the chart's objects or adds some; repeat it for more.",
+            help="A file that patches the chart's objects or adds manifests. Can be repeated.",
         ),
     )  # fmt: skip
 
 
 PLAIN_HTTP = click.option(
-    "--plain-http", is_flag=True, help="Connect without TLS: others in the network can read and change everything."
+    "--plain-http", is_flag=True, help="Connect without TLS. Anyone on the network can read and modify the traffic."
 )
 
 
@@ -242,7 +243,7 @@ def _make_name_validator(rule: NameRule) -> Callable[..., str | None]:
 
     def validate(_: click.Context, __: click.Parameter, name: str | None) -> str | None:
         if name is not None and not rule.allows(name):
-            raise click.BadParameter(f"a {rule.subject}'s name has {rule.expected}")
+            raise click.BadParameter(f"a {rule.subject} name must consist of {rule.expected}")
         return name
 
     return validate
@@ -281,13 +282,13 @@ def _complete_code(_: click.Context, __: click.Parameter, incomplete: str) -> li
     return [f"{before}{comma}{code}" for code in rules.kinds() if code.startswith(prefix)]
 
 
-_CODES = "codes separated by commas; `*` matches any part of a code."
+_CODES = "comma-separated finding codes, where `*` is a wildcard."
 SELECT = click.option(
     "--select", multiple=True, metavar="CODES", help=f"Report only these findings: {_CODES}",
     shell_complete=_complete_code,
 )  # fmt: skip
 IGNORE = click.option(
-    "--ignore", multiple=True, metavar="CODES", help=f"Do not report these findings: {_CODES}",
+    "--ignore", multiple=True, metavar="CODES", help=f"Ignore these findings: {_CODES}",
     shell_complete=_complete_code,
 )  # fmt: skip
 
@@ -313,8 +314,8 @@ def _parse_codes(arguments: Iterable[str], option: str) -> tuple[str, ...]:
         old_codes = matching(OLD_CODES, code)
         if not old_codes:
             suggestion = suggest.closest(code, known_codes)
-            hint = f"did you mean {suggestion}?" if suggestion else "`chartgen rules` lists them."
-            raise click.BadParameter(f"there is no finding {code}; {hint}", param_hint=option)
+            hint = f"did you mean {suggestion}?" if suggestion else "run `chartgen rules` to list the codes."
+            raise click.BadParameter(f"unknown finding code {code}; {hint}", param_hint=option)
         codes += [OLD_CODES[old_code] for old_code in old_codes]
         renames = ", ".join(f"{old_code} is now {OLD_CODES[old_code]}" for old_code in old_codes)
         click.echo(f"note: {option}: {renames}", err=True)

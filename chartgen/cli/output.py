@@ -21,7 +21,7 @@ class Output(NamedTuple):
     file: str | None = None
     quiet: bool = False
     verbose: bool = False
-    colour: str = "auto"
+    color: str = "auto"
     # collects the parts of the result inside `saving_result`
     parts: list[str] | None = None
 
@@ -89,27 +89,27 @@ class Output(NamedTuple):
 
     def wants_colour(self) -> bool:
         """Return whether to write the result in color."""
-        return self.file is None and terminal.wants_colour(sys.stdout, self.colour)
+        return self.file is None and terminal.wants_colour(sys.stdout, self.color)
 
     def columns(self) -> int:
         """Return the width of the terminal."""
         return terminal.columns(sys.stdout)
 
     def _text(self, findings: Sequence[Finding], stream: TextIO | None) -> str:
-        colour = stream is not None and terminal.wants_colour(stream, self.colour)
-        return text.written(redact_findings(findings), colour=colour, width=terminal.columns(stream))
+        use_color = stream is not None and terminal.wants_colour(stream, self.color)
+        return text.written(redact_findings(findings), colour=use_color, width=terminal.columns(stream))
 
 
-def table(head: Sequence[str], rows: Sequence[Sequence[str]], width: int = 0) -> str:
+def table(header: Sequence[str], rows: Sequence[Sequence[str]], width: int = 0) -> str:
     """Format rows as aligned columns under a header. Lines are truncated to `width` if it is given.
 
     Column N is padded to at most 64 / N characters. Longer cells are not truncated.
     """
     rows = [[visible(cell) for cell in row] for row in rows]
-    columns = list(zip(head, *rows, strict=True))[:-1]
+    columns = list(zip(header, *rows, strict=True))[:-1]
     widths = [max(len(cells[0]), min(max(map(len, cells)), 64 // number)) for number, cells in enumerate(columns, 1)]
     lines = []
-    for row in (head, *rows):
+    for row in (header, *rows):
         line = "  ".join(
             [*(f"{cell:<{column_width}}" for cell, column_width in zip(row, widths, strict=False)), row[-1]]
         ).rstrip()

@@ -1,4 +1,4 @@
-"""The commands `push`, `verify` and `index`, which operate on built charts."""
+"""The `push`, `verify` and `index` commands, which operate on built charts."""
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
@@ -22,19 +22,19 @@ from chartgen.values.inputs import Inputs
 
 @command()
 @PLAIN_HTTP
-@click.option("--sign", is_flag=True, help="Sign the archive first, into a .prov file beside it.")
-@click.option("--key", metavar="NAME", help="The name of the key to sign with, or a part of it.")
-@click.option("--keyring", metavar="FILE", type=click.Path(), help="The file that contains the secret key.")
+@click.option("--sign", is_flag=True, help="Sign the archive first, writing a .prov file next to it.")
+@click.option("--key", metavar="NAME", help="The name, or part of the name, of the signing key.")
+@click.option("--keyring", metavar="FILE", type=click.Path(), help="The keyring that contains the secret key.")
 @click.option(
-    "--passphrase-file", metavar="FILE", type=click.Path(), help="A file with the key's passphrase in its first line."
+    "--passphrase-file", metavar="FILE", type=click.Path(), help="A file whose first line is the key's passphrase."
 )
 @chart_options
 @output_options(("text", "json"))
-@click.argument("named", metavar="[CHART... REGISTRY]", nargs=-1, type=click.Path())
+@click.argument("arguments", metavar="[CHART... REGISTRY]", nargs=-1, type=click.Path())
 def push(
     output: Output,
     choice: Choice,
-    named: Sequence[str],
+    arguments: Sequence[str],
     plain_http: bool,
     sign: bool,
     key: str | None,
@@ -43,10 +43,10 @@ def push(
 ) -> int:
     """Push charts to an OCI registry.
 
-    It uses Helm's engine, the extra `helm`, and the logins of `helm registry login` and `docker login`. It never
-    overwrites a version that has different content in the registry. A .prov file beside an archive is pushed with it.
+    Requires the `helm` extra, and uses the credentials from `helm registry login` or `docker login`. Never overwrites a
+    version that has different content in the registry. A .prov file next to an archive is pushed with it.
 
-    Without a chart, it pushes the newest versions of all charts in chartgen.yaml that have a registry there.
+    Without CHART, pushes the latest version of each chart in chartgen.yaml that has a `registry`.
 
     \b
       chartgen push charts/consul-0.1.0.tgz oci://registry.example.com/charts
@@ -55,23 +55,23 @@ def push(
       chartgen push
     """
     if sign and not (key and keyring):
-        raise click.UsageError("--sign needs --key and --keyring.")
+        raise click.UsageError("--sign requires --key and --keyring.")
     if not sign and (key or keyring or passphrase_file):
-        raise click.UsageError("--key, --keyring and --passphrase-file belong to --sign.")
+        raise click.UsageError("--key, --keyring and --passphrase-file require --sign.")
     signing_key = Key(key, keyring, passphrase_file) if key and keyring else None
-    if not named or choice != Choice():
+    if not arguments or choice != Choice():
         build_file = read_build_file()
-        if names_charts(build_file, Inputs(), choice, files=bool(named)):
+        if names_charts(build_file, Inputs(), choice, files=bool(arguments)):
             charts = chosen(build_file, choice, output)
             uploads = {
                 build.name: partial(_push_build, build, signing_key, plain_http)
                 for build in charts.builds
                 if build.registry
             }
-            return _push_all(uploads, output, charts.findings, without=len(charts.builds) - len(uploads))
-    *archives, remote = named or ("",)
+            return _push_all(uploads, output, charts.findings, without_registry=len(charts.builds) - len(uploads))
+    *archives, remote = arguments or ("",)
     if not archives:
-        raise click.UsageError("Name a chart and a registry: `chartgen push CHART oci://HOST/NAME`")
+        raise click.UsageError("Specify a chart and a registry:\n\n  chartgen push CHART oci://HOST/NAME")
     if len(archives) > 1:
         push_one = partial(registry.push, remote=remote, plain_http=plain_http, key=signing_key)
         return _push_all({archive: partial(push_one, archive) for archive in archives}, output)
@@ -79,7 +79,7 @@ def push(
     if output.format == "json":
         output.data((), pushed=_data(pushed))
     elif not output.quiet:
-        result = "is pushed" if pushed.written else "exists with this content; nothing is pushed"
+        result = "was pushed" if pushed.written else "is up to date; nothing was pushed"
         output.write(
             f"{pushed.reference} {result}\n  archive   sha256:{pushed.digest}\n  manifest  {pushed.manifest}\n"
         )
@@ -92,9 +92,9 @@ def _push_all(
     uploads: Mapping[str, Callable[[], Pushed]],
     output: Output,
     initial_findings: Sequence[Finding] = (),
-    without: int = 0,
+    without_registry: int = 0,
 ) -> int:
-    """Push several charts, continuing after a rejected one. `without` is the number of charts with no registry."""
+    """Push several charts, continuing after a rejected one. `without_registry` counts those that were skipped."""
     findings = [*initial_findings]
     pushed: dict[str, Pushed] = {}
     rejected = []
@@ -117,7 +117,7 @@ def _push_all(
         output.write(table(("chart", "reference", "manifest"), rows) + "\n\n")
     written = sum(result.written for result in pushed.values())
     counts = {"pushed": written, "unchanged": len(pushed) - written, "rejected": len(rejected)}
-    output.info(summary({**counts, "without a registry": without}, rejected))
+    output.info(summary({**counts, "without a registry": without_registry}, rejected))
     return exit_code(findings)
 
 
@@ -128,7 +128,7 @@ def _push_build(build: Build, key: Key | None, plain_http: bool) -> Pushed:
         return registry.push(archive, str(build.registry), plain_http=plain_http, key=key)
     except Rejected as error:
         command = f"chartgen build --chart {build.name}{' --plain-http' if plain_http else ''}"
-        hints = {"version-published": f"`{command}` makes the next version after the newest one there; then push again"}
+        hints = {"version-published": f"build the next version with `{command}`, then push again"}
         findings = [
             finding._replace(charts=(build.name,), hint=hints.get(finding.code, finding.hint))
             for finding in error.diagnostics
@@ -144,10 +144,10 @@ def _data(pushed: Pushed) -> dict[str, Any]:
 @output_options(("text", "json"))
 @click.argument("chart", type=click.Path())
 def verify(output: Output, chart: str) -> int:
-    """Build a chart again from the values in it, and compare.
+    """Verify a chart by rebuilding it from its own values.
 
-    CHART is an archive or a chart's folder. It contains its values, the flags and the version of chartgen. Each file that differs
-    from the new build is reported. Exits with 1 if there is one.
+    CHART is an archive or a chart directory, which records its values, build flags and chartgen version. Reports each
+    file that differs from the rebuilt chart, and exits with 1 if any does.
 
     \b
       chartgen verify charts/consul-0.1.0.tgz
@@ -161,13 +161,13 @@ def verify(output: Output, chart: str) -> int:
         output.refuse(verification.findings)
     elif not output.quiet:
         flags = f" with {' '.join(verification.flags)}" if verification.flags else ""
-        output.write(f"{verification.name} {verification.version} is exactly what its values make{flags}\n")
+        output.write(f"{verification.name} {verification.version} matches a rebuild from its values{flags}\n")
     return exit_code(verification.findings)
 
 
 @click.group()
 def index() -> None:
-    """Work on the index of a folder of charts.
+    """Manage the index of a chart repository.
 
     \b
       chartgen index merge shard-1 shard-2
@@ -177,22 +177,22 @@ def index() -> None:
 @index.command("merge")
 @click.option(
     "-o", "--output-dir", default="charts", show_default=True, type=click.Path(),
-    help="The folder to copy the charts to.",
+    help="The directory to copy the charts to.",
 )  # fmt: skip
 @output_options(("text", "json"))
-@click.argument("folders", nargs=-1, required=True, metavar="FOLDER...", type=click.Path())
-def merge_indexes(output: Output, output_dir: str, folders: Sequence[str]) -> int:
-    """Copy the charts of several folders into one.
+@click.argument("directories", nargs=-1, required=True, metavar="DIRECTORY...", type=click.Path())
+def merge_indexes(output: Output, output_dir: str, directories: Sequence[str]) -> int:
+    """Merge several output directories into one.
 
-    Each FOLDER contains charts that were built, for example by a worker with --shard. All archives, folders and entries of
-    index.yaml are copied, or none: it refuses a version that has different content in two folders.
+    Each DIRECTORY contains built charts, such as the output of one --shard job. Copies all archives, chart directories
+    and index.yaml entries. If a chart version has different content in two directories, nothing is copied.
 
     \b
       chartgen build --shard 1/2 -o shard-1
       chartgen build --shard 2/2 -o shard-2
       chartgen index merge shard-1 shard-2 -o charts
     """
-    merged = merge.merge(folders, output_dir)
+    merged = merge.merge(directories, output_dir)
     added = [(str(entry["name"]), str(entry["version"])) for entry in merged.added]
     if output.format == "json":
         rows = [{"name": name, "version": version} for name, version in added]
@@ -201,5 +201,5 @@ def merge_indexes(output: Output, output_dir: str, folders: Sequence[str]) -> in
     if added and not output.quiet:
         output.write(table(("chart", "version"), added) + "\n")
     count = sum(len(versions) for versions in merged.index.entries.values())
-    output.info(f"{len(added)} added to {output_dir}/{INDEX}, which now has {count}")
+    output.info(f"added {len(added)} to {output_dir}/{INDEX} ({count} in total)")
     return FINE

@@ -1,4 +1,4 @@
-"""The command `render`."""
+"""The `render` command."""
 
 import errno
 from collections.abc import Sequence
@@ -22,14 +22,14 @@ from chartgen.values.writing import write_file
 @target_options
 @click.option("--upgrade", is_flag=True, help="Render as `helm upgrade` would, instead of `helm install`.")
 @click.option(
-    "--every-hook", is_flag=True, help="Include the hooks of deletion and tests, which kubectl must not apply."
+    "--every-hook", is_flag=True, help="Include delete and test hooks, which must not be applied with kubectl."
 )
 @click.option(
     "-s", "--show-only", multiple=True, metavar="TEMPLATE",
-    help="Only this file of the chart, such as templates/server-service.yaml; repeat it for more.",
+    help="Render only this template, such as templates/server-service.yaml. Can be repeated.",
 )  # fmt: skip
 @click.option(
-    "--output-dir", metavar="FOLDER", type=click.Path(), help="Write files into this folder instead of printing them."
+    "--output-dir", metavar="DIRECTORY", type=click.Path(), help="Write files to this directory instead of printing."
 )
 @output_options(())
 def render(
@@ -42,10 +42,10 @@ def render(
     show_only: Sequence[str],
     output_dir: str | None,
 ) -> int:
-    """Print plain manifests, for review and kubectl.
+    """Print plain manifests for review or kubectl.
 
-    They are in the order in which Helm creates the objects. Hooks that an installation does not run are left out. Unless a flag
-    or chartgen.yaml specifies them, the release is `consul` and the namespace is `default`.
+    Objects appear in Helm's install order. Hooks that do not run during an install are omitted. The release name
+    defaults to `consul` and the namespace to `default`, unless a flag or chartgen.yaml specifies them.
 
     \b
       chartgen render -f values.yaml --release consul --namespace consul | kubectl apply -f -
@@ -60,7 +60,7 @@ def render(
     name_limit = chart.release_name
     if name_limit is not None and not name_limit.fits(release):
         raise click.BadParameter(
-            f"a release of this chart has a name of at most {name_limit.most} characters, without dots, because the chart has a "
+            f"the release name must have at most {name_limit.most} characters and no dots, because the chart has a "
             f"{name_limit.kind} named {release}-…{name_limit.ending}",
             param_hint="--release",
         )
@@ -77,7 +77,7 @@ def render(
     output.write("".join(f"wrote {path}\n" for path in written))
     leftovers = sorted({path.as_posix() for path in directory.rglob("*.yaml")} - {*written})
     if leftovers and not show_only:
-        output.info(f"not from these values: {', '.join(leftovers)}")
+        output.info(f"leftover files that these values did not produce: {', '.join(leftovers)}")
     return 0
 
 

@@ -1,4 +1,4 @@
-"""The command `completion` and the shell completion classes. The scripts are in `completion/`."""
+"""The `completion` command and the shell completion classes. The scripts are in `completion/`."""
 
 import os
 import sys
@@ -77,9 +77,9 @@ def register() -> None:
 @click.argument("shell", type=click.Choice(tuple(SHELLS)))
 @click.pass_context
 def completion(ctx: click.Context, shell: str) -> int:
-    """Print the script that makes a shell complete command lines.
+    """Print a shell completion script.
 
-    It completes commands and options, settings after --set and explain, and the values of options that have only a few.
+    Completes commands, options, option choices, and keys after --set and explain.
 
     \b
       chartgen completion bash >> ~/.bashrc

@@ -1,4 +1,4 @@
-"""Prints which target a command used, and the commands for it."""
+"""Print which target a command used, and the next command to run."""
 
 from collections.abc import Mapping
 from pathlib import Path
@@ -34,7 +34,7 @@ def report_fleet_targets(targets: Mapping[str, Target], output: Output) -> None:
             names_by_text.setdefault(text, []).append(name)
     for text, names in names_by_text.items():
         suffix = f" and {len(names) - _MAX_NAMES} more" if len(names) > _MAX_NAMES else ""
-        output.info(f"target of {', '.join(names[:_MAX_NAMES])}{suffix}: {text}")
+        output.info(f"target for {', '.join(names[:_MAX_NAMES])}{suffix}: {text}")
 
 
 def print_next_step(step: NextStep, archive: str | Path, output: Output, comment: str = "") -> None:

@@ -1,4 +1,4 @@
-"""The command `values`."""
+"""The `values` command."""
 
 import click
 
@@ -20,8 +20,8 @@ from chartgen.values.inputs import Inputs
 @command()
 @one_chart_options
 @STRICT
-@click.option("--provenance", is_flag=True, help="Print for each value which file and line, flag or default sets it.")
-@click.option("--changed", is_flag=True, help="Only values that differ from the default.")
+@click.option("--provenance", is_flag=True, help="Show which file and line, flag or default sets each value.")
+@click.option("--changed", is_flag=True, help="Show only values that differ from the defaults.")
 @click.option("--show-secrets", is_flag=True, help="Print secrets instead of their length.")
 @output_options(("text", "json"), to_file=True)
 def values(given: OneChart, output: Output, strict: bool, provenance: bool, changed: bool, show_secrets: bool) -> int:
@@ -34,7 +34,7 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
       chartgen values --chart consul-production --changed
     """
     if given.chart_name is None and given.inputs == Inputs() and (files := values_here()):
-        output.info(f"These are the defaults. With your values: {typed(more=('-f', files[0]))}")
+        output.info(f"These are the defaults. To use your values, run:\n\n  {typed(more=('-f', files[0]))}\n")
     loaded, options = given.read(output, strict=strict)
     result = pipeline.check(loaded, options)
     if any_error(result.findings):
@@ -60,7 +60,7 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
     output.warn(result.findings)
     if provenance:
         cells = [(row["path"], scalar.shortened(row["value"]), row["setBy"]) for row in rows]
-        output.write(table(("value", "is", "set by"), cells) + "\n")
+        output.write(table(("key", "value", "set by"), cells) + "\n")
     else:
         output.write(block_yaml(shown) if shown else "{}\n")
     return 0

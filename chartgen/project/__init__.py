@@ -38,9 +38,9 @@ def read(path: str = FILE) -> BuildFile:
     return of(files.read(path), path)
 
 
-def of(text: bytes, name: str = FILE) -> BuildFile:
+def of(content: bytes, name: str = FILE) -> BuildFile:
     """Parse and validate the content of the build file `name`. Raise `Rejected` with all of its errors."""
-    source = reader.read(text, name)
+    source = reader.read(content, name)
     section = source.data.get("findings") or {}
     select, ignore = (tuple(section.get(key) or ()) for key in ("select", "ignore"))
     files = tuple((pattern, tuple(codes)) for pattern, codes in (section.get("files") or {}).items())

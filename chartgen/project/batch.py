@@ -66,10 +66,10 @@ class Portion(NamedTuple):
         if not isinstance(pulled, Rejected):
             return ()
         is_known = build.name in self.published(build.output).entries
-        is_for_others = any(finding.code == "needs-helm-engine" for finding in pulled.diagnostics)
-        if is_known or is_for_others:
+        is_push_only = any(finding.code == "needs-helm-engine" for finding in pulled.diagnostics)
+        if is_known or is_push_only:
             weight: Weight = "unwise"
-            hint = f"the version follows the charts in {build.output}"
+            hint = f"the next version is based on the charts in {build.output}"
         else:
             weight = "refused"
             hint = f"to build {FIRST} without the registry, add --version {FIRST}"

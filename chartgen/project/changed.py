@@ -31,7 +31,7 @@ class Changes(NamedTuple):
     old_errors: Sequence[Finding]
 
 
-def find_changes(now: Charts, revision: Revision) -> Changes:
+def find_changes(charts: Charts, revision: Revision) -> Changes:
     """Compare the inputs of all charts with their inputs at a revision.
 
     The inputs are the merged values, the chart's keys in `chartgen.yaml` and the selection of findings. Moving a value
@@ -41,8 +41,8 @@ def find_changes(now: Charts, revision: Revision) -> Changes:
     directory = revision.directory
     old_charts = _read_old_charts(revision)
     has_moved = revision.directory != directory
-    all_differ = has_moved or (now.selection, now.fail_on) != (old_charts.selection, old_charts.fail_on)
-    pairs, removed = _pair_by_name(now.builds, old_charts.builds)
+    all_differ = has_moved or (charts.selection, charts.fail_on) != (old_charts.selection, old_charts.fail_on)
+    pairs, removed = _pair_by_name(charts.builds, old_charts.builds)
     files, old_files = ValuesFiles(Disk()), ValuesFiles(revision)
     changed = [pair for pair in pairs if all_differ or not _has_same_inputs(pair.new, files, pair.old, old_files)]
     if removed and not has_moved:

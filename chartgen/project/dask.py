@@ -46,43 +46,43 @@ def connect(address: str) -> Client:
     try:
         client = Client(address, timeout=_PATIENCE, set_as_default=False)
     except (OSError, ValueError, TypeError) as error:
-        raise ConnectionError(f"no scheduler answers at {address}: {error}") from None
+        raise ConnectionError(f"cannot connect to a scheduler at {address}: {error}") from None
     try:
         client.wait_for_workers(1, timeout=_PATIENCE)
         responses = client.run(program, on_error="return")
     except TimeoutError:
         client.close()
-        raise ConnectionError(f"the scheduler at {address} has no worker") from None
+        raise ConnectionError(f"the scheduler at {address} has no workers") from None
     # a worker that has been lost in the meantime yields an OSError
     incompatible = {
-        worker: response if isinstance(response, str) else "no chartgen that fits"
+        worker: response if isinstance(response, str) else "no compatible chartgen"
         for worker, response in sorted(responses.items())
         if response != program() and not isinstance(response, OSError)
     }
     if incompatible:
         client.close()
         details = ", ".join(f"{worker} has {response}" for worker, response in incompatible.items())
-        raise ConnectionError(f"all workers need {program()}: {details}")
+        raise ConnectionError(f"all workers must run {program()}: {details}")
     return client
 
 
-def run(portions: Sequence[Portion], client: Client) -> Generator[Result, None, None]:
+def run(batches: Sequence[Portion], client: Client) -> Generator[Result, None, None]:
     """Compile the batches on the workers and yield each build's result in order. Close the client afterward."""
     executor = client.get_executor(pure=False)
 
-    def submit(some: Portion) -> Future[bytes]:
-        files = _files(some)
+    def submit(work: Portion) -> Future[bytes]:
+        files = _files(work)
         if files is not None:
-            remote_future: Future[bytes] = executor.submit(compile_sent, program(), pickle.dumps(some), files)
+            remote_future: Future[bytes] = executor.submit(compile_sent, program(), pickle.dumps(work), files)
             return remote_future
         local_future: Future[bytes] = Future()
-        local_future.set_result(pickle.dumps(batch.for_each(batch.compile_build, some)))
+        local_future.set_result(pickle.dumps(batch.for_each(batch.compile_build, work)))
         return local_future
 
     try:
         max_pending = _BATCHES_PER_THREAD * max(1, sum(client.nthreads().values()))
-        for some, future in pool.in_order(submit, portions, max_pending):
-            yield from _receive_results(some, future)
+        for work, future in pool.in_order(submit, batches, max_pending):
+            yield from _receive_results(work, future)
     finally:
         executor.shutdown(wait=False)
         client.close()
@@ -117,7 +117,7 @@ def _iter_input_paths(build: Build, batch: Portion) -> Iterator[str]:
         yield from (str(Path(build.output, url)) for url in entry["urls"])
 
 
-def compile_sent(expected_versions: str, some: bytes, files: Mapping[str, bytes]) -> bytes:
+def compile_sent(expected_versions: str, pickled_batch: bytes, files: Mapping[str, bytes]) -> bytes:
     """Compile a pickled `Portion` on a worker and return the pickled results.
 
     This uses a subprocess, because paths are relative to the build file and a process has only one working directory.
@@ -134,7 +134,7 @@ def compile_sent(expected_versions: str, some: bytes, files: Mapping[str, bytes]
             (directory / path).write_bytes(content)
         # -P keeps Python from importing modules from the project directory
         command = [sys.executable, "-P", "-c", f"from {batch.__name__} import main; main()"]
-        process = subprocess.run(command, input=some, capture_output=True, check=False, cwd=directory)
+        process = subprocess.run(command, input=pickled_batch, capture_output=True, check=False, cwd=directory)
     if process.returncode:
         error = process.stderr.decode(errors="replace").strip()
         raise ChildProcessError(error[-_MAX_ERROR_LENGTH:] or f"exit code {process.returncode}")
@@ -149,7 +149,7 @@ def _receive_results(batch: Portion, future: Future[bytes]) -> list[Result]:
     except OtherProgram as other:
         finding = Finding(
             "other-worker",
-            "a worker of the scheduler could compile a different chart, so it compiled none",
+            "a worker runs a different chartgen or Python version, so it did not compile the chart",
             found=str(other),
             expected=program(),
         )
@@ -157,7 +157,7 @@ def _receive_results(batch: Portion, future: Future[bytes]) -> list[Result]:
         # the other charts are still built
         finding = Finding(
             "worker-failed",
-            "no worker of the scheduler could build this",
+            "no worker could build this chart",
             found=f"{type(error).__name__}: {error}"[:_MAX_ERROR_LENGTH],
         )
     return [Result(build, (finding,)) for build in batch.builds]

@@ -94,9 +94,9 @@ class _Entry:
             self.findings,
             "no-deciding-layer",
             with_variables[0].path,
-            "no path in this chart's `values` has all variables, so it is unclear which charts there are",
+            "cannot determine the charts: no path in `values` contains all of the variables",
             found=", ".join(placeholders),
-            expected=f"a path with all of them, such as {'/'.join(placeholders)}.yaml",
+            expected=f"a path with all variables, such as {'/'.join(placeholders)}.yaml",
         )
         return []
 
@@ -108,8 +108,8 @@ class _Entry:
                 continue
             bindings[variables] = None
             if patterns.is_ambiguous(layer.pattern, path):
-                message = f"the variables have more than one possible value in {path}"
-                hint = "separate them with / or with a character that is in no name"
+                message = f"{path} matches the path variables in more than one way"
+                hint = "separate the variables with / or with a character that none of their values contains"
                 self._report(self.findings, "ambiguous-path", layer.path, message, hint=hint)
         if not bindings and not layer.optional:
             self._report_missing(self.findings, layer, layer.pattern)
@@ -122,7 +122,7 @@ class _Entry:
 
     def _report_missing(self, findings: list[Finding], layer: _Layer, pattern: str) -> None:
         optional = f"{{file: {_quote_for_flow_style(layer.pattern)}, optional: true}}"
-        hint = f"paths are relative to the folder of {FILE}; for an optional file, write {optional}"
+        hint = f"paths are relative to the directory of {FILE}; for an optional file, write {optional}"
         self._report(findings, "values-missing", layer.path, f"no file matches {pattern}", hint=hint)
 
     def _report_unknown_variables(self) -> None:
@@ -138,14 +138,14 @@ class _Entry:
 
     def _report_unknown_variable(self, name: str, path: Path) -> None:
         suggestion = suggest.closest(name, self.variable_names)
-        literal_braces_hint = "if the braces belong to the text, set the value in a file of values"
+        literal_braces_hint = "for literal braces, set the value in a values file instead"
         self._report(
             self.findings,
             "unknown-variable",
             path,
-            f"no path in this chart's `values` has the variable {name}",
+            f"unknown variable {name}: no path in this chart's `values` defines it",
             found=f"{{{name}}}",
-            expected=", ".join(f"{{{known}}}" for known in self.variable_names) or "a text without variables",
+            expected=", ".join(f"{{{known}}}" for known in self.variable_names) or "a string without variables",
             hint=f"did you mean {{{suggestion}}}?" if suggestion else literal_braces_hint,
         )
 
@@ -235,7 +235,9 @@ def _load_set_values(
         for duplicate in _merge(data, tree.replaced({}, paths[key], patterns.filled_in(value, variables))):
             span, message = build_file.spans[(*set_path, key)], f"{'.'.join(duplicate)} is set twice"
             findings.append(
-                Finding("duplicate-key", message, path=(*set_path, key), spans=(span,), hint="keep one of the two")
+                Finding(
+                    "duplicate-key", message, path=(*set_path, key), spans=(span,), hint="remove one of the duplicates"
+                )
             )
     key_spans = remap_spans(build_file.spans)
     # `server` shares the location of `server.replicas`
@@ -264,10 +266,10 @@ def _report_duplicate_names(builds: Iterable[Build]) -> Iterator[Build]:
         if first is build:
             yield build
             continue
-        origin = f" of {build.files[-1]}" if build.files else ""
+        origin = f" from {build.files[-1]}" if build.files else ""
         finding = Finding(
             "chart-twice",
-            f"two charts in {build.output} have the name {build.name}",
+            f"duplicate chart name {build.name} in {build.output}",
             spans=tuple(dict.fromkeys(span for span in (build.span, first.span) if span is not None)),
             found=build.name + origin,
         )

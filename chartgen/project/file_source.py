@@ -25,20 +25,20 @@ class Tree(Protocol):
 
 
 class Disk:
-    """The files on disk. Paths are relative to `folder`."""
+    """The files on disk. Paths are relative to `directory`."""
 
-    def __init__(self, folder: str = "") -> None:
-        self.folder = folder
+    def __init__(self, directory: str = "") -> None:
+        self.directory = directory
 
     def matching(self, pattern: str) -> Iterable[str]:
-        names = glob.glob(pattern, root_dir=self.folder or None, recursive=True)
+        names = glob.glob(pattern, root_dir=self.directory or None, recursive=True)
         return sorted(name.replace(os.sep, "/") for name in names if self.has(name))
 
     def has(self, path: str) -> bool:
-        return os.path.isfile(os.path.join(self.folder, path))
+        return os.path.isfile(os.path.join(self.directory, path))
 
     def read(self, path: str) -> bytes:
-        return files.read(os.path.join(self.folder, path))
+        return files.read(os.path.join(self.directory, path))
 
 
 class CachedTree:

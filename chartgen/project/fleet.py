@@ -1,6 +1,6 @@
 """Check or build all charts of a build file.
 
-The builds are split into batches. `portion` compiles one batch, `pool` distributes batches to local processes, and
+The builds are split into batches. `batch` compiles one batch, `pool` distributes batches to local processes, and
 `dask` distributes them to other machines. Only the main process moves charts into their output directories.
 """
 
@@ -138,7 +138,7 @@ def _filter_indexes(
 def _run(
     function: Callable[[Build, Portion, ValuesFiles], T], batches: Sequence[Portion], workers: int | None
 ) -> Generator[T, None, None]:
-    """Call a function of the `portion` module for each build and yield the results in order."""
+    """Call a function of the `batch` module for each build and yield the results in order."""
     # `build --check` of one chart imports this module, but starts no processes
     from chartgen.project import pool
 
@@ -154,7 +154,7 @@ def _compile_builds(
     try:
         from chartgen.project import dask
     except ImportError:
-        raise NoScheduler(f"it needs Dask; {optional_deps.install('dask')}") from None
+        raise NoScheduler(f"Dask is not installed; {optional_deps.install('dask')}") from None
     try:
         # remote workers cannot write to local staging directories
         return dask.run(

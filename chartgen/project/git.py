@@ -53,7 +53,7 @@ def resolve_commit(revision: str) -> str:
     try:
         return read_line("rev-parse", "--verify", "--end-of-options", f"{revision}^{{commit}}")
     except GitError:
-        raise GitError(f"git has no revision {revision} here; in a shallow clone, fetch it first") from None
+        raise GitError(f"git revision {revision} not found; in a shallow clone, fetch it first") from None
 
 
 def list_parents(commit: str) -> list[str]:

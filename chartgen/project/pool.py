@@ -43,7 +43,7 @@ def run(function: Callable[[T], R], batches: Sequence[T], processes: int) -> Gen
         ):
             yield future.result()
     except BrokenProcessPool:
-        raise ChildProcessError("a process that compiles charts ended before its work was done") from None
+        raise ChildProcessError("a worker process exited unexpectedly while compiling charts") from None
     finally:
         pool.shutdown(cancel_futures=True)
 

@@ -26,8 +26,8 @@ _PATIENCE = 5
 _MAX_CONCURRENT_PULLS = 8
 
 
-def newest(builds: Sequence[Build], folder: str, *, plain_http: bool) -> list[Pulled]:
-    """Pull the newest charts from each build's registry into `folder`, and return one result per build.
+def newest(builds: Sequence[Build], directory: str, *, plain_http: bool) -> list[Pulled]:
+    """Pull the newest charts from each build's registry into `directory`, and return one result per build.
 
     The result is empty for a build that has no registry, has a fixed version, or has errors in its entry.
     """
@@ -40,7 +40,7 @@ def newest(builds: Sequence[Build], folder: str, *, plain_http: bool) -> list[Pu
     if requested:
         context = pool.context()
         receiver, sender = context.Pipe(duplex=False)
-        arguments = ([(position, builds[position]) for position in requested], folder, plain_http, sender)
+        arguments = ([(position, builds[position]) for position in requested], directory, plain_http, sender)
         process = context.Process(target=_pull_all, args=arguments, daemon=True)
         process.start()
         # close the parent's copy, so that the child's exit raises EOFError
@@ -54,7 +54,7 @@ def newest(builds: Sequence[Build], folder: str, *, plain_http: bool) -> list[Pu
                     raise result
                 results[position] = result
         except EOFError:
-            raise ChildProcessError("the process that asks registries ended before its work was done") from None
+            raise ChildProcessError("the process that queries registries exited unexpectedly") from None
         finally:
             process.kill()
             process.join()
@@ -92,9 +92,9 @@ def _create_timeout_error(build: Build) -> Rejected:
     host = str(build.registry).removeprefix(registry.SCHEME).partition("/")[0]
     finding = Finding(
         "registry-unreachable",
-        f"{host} does not answer",
+        f"{host} is not responding",
         spans=(Span(str(build.registry), 0, 0),),
-        found=f"no answer within {_PATIENCE} seconds",
-        hint=f"is there a registry at {host}?",
+        found=f"no response within {_PATIENCE} seconds",
+        hint=f"check that a registry is running at {host}",
     )
     return Rejected([finding])

@@ -16,10 +16,10 @@ from chartgen.version import check_format
 _VARIABLE_IN_FLOW_LIST = r"\[[^\]]*\{[A-Za-z]"
 
 
-def read(text: bytes, name: str) -> Source:
+def read(content: bytes, name: str) -> Source:
     """Parse a build file. Raise `Rejected` on syntax errors, schema violations, or a format that is too new."""
     try:
-        build_file = source.read_text(text, name)
+        build_file = source.read_text(content, name)
     except Rejected as rejected:
         raise Rejected([_add_quoting_hint(finding) for finding in rejected.diagnostics]) from None
     check_format(build_file.data.get("format"), name, build_file.value_spans.get(("format",)))
@@ -31,7 +31,7 @@ def read(text: bytes, name: str) -> Source:
 def _add_quoting_hint(finding: Finding) -> Finding:
     """Add a hint to a syntax error that an unquoted variable in a flow-style list caused."""
     if finding.code == "yaml-syntax" and any(re.search(_VARIABLE_IN_FLOW_LIST, span.text) for span in finding.spans):
-        return finding._replace(hint="in a list in brackets, put a text with { in quotes")
+        return finding._replace(hint="quote any string that contains { inside a [...] list")
     return finding
 
 
@@ -49,9 +49,9 @@ def _report_unknown_key(path: Path, properties: Mapping[str, Any], _: Any) -> Fi
     suggestion = suggest.closest(key, sorted(properties))
     return Finding(
         "unknown-key",
-        f"there is no key {dotted(path)}",
+        f"unknown key {dotted(path)}",
         path=path,
         found=key,
         expected=f"a key of {dotted(parent)}" if parent else "a section",
-        hint=f"did you mean {suggestion}?" if suggestion else "known here: " + ", ".join(properties),
+        hint=f"did you mean {suggestion}?" if suggestion else "valid keys: " + ", ".join(properties),
     )

@@ -56,7 +56,7 @@ class Revision:
     def read(self, path: str) -> bytes:
         entry = self._entries.get(self._resolve(path))
         if entry is None:
-            reject("file-not-found", f"there was no file {path} in this revision", path)
+            reject("file-not-found", f"{path} does not exist in this revision", path)
         if not entry.object_id:
             reject("unreadable-file", f"{path} is in a submodule whose commit at this revision was not fetched", path)
         return _read_blob(entry)

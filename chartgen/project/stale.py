@@ -19,12 +19,12 @@ class Compared(NamedTuple):
     rejected: bool = False
 
 
-def compare(chart: Chart, build: Build, folder_index: Index | None = None) -> Compared:
-    """Compare a chart with the one in its output directory. Pass `folder_index` if the index is already loaded.
+def compare(chart: Chart, build: Build, output_index: Index | None = None) -> Compared:
+    """Compare a chart with the one in its output directory. Pass `output_index` if the index is already loaded.
 
     Raise `Rejected` in the same cases as `versions.decided`.
     """
-    reason = _explain_staleness(chart, build, folder_index or published.released(Path(build.output)))
+    reason = _explain_staleness(chart, build, output_index or published.released(Path(build.output)))
     if not reason:
         return Compared(build, chart.diagnostics)
     finding = Finding(
@@ -35,24 +35,24 @@ def compare(chart: Chart, build: Build, folder_index: Index | None = None) -> Co
     return Compared(build, (*chart.diagnostics, finding), stale=True)
 
 
-def _explain_staleness(chart: Chart, build: Build, folder_index: Index) -> str:
+def _explain_staleness(chart: Chart, build: Build, output_index: Index) -> str:
     """Return why the chart in the output directory is stale, or "" if it is up to date."""
     root = Path(build.output)
-    decision = versions.decided(chart, root, build.version, folder_index=folder_index)
+    decision = versions.decided(chart, root, build.version, folder_index=output_index)
     if decision.released is not None:
         return ""
     expected = decision.chart
-    entry = folder_index.entry(expected.name, expected.version)
+    entry = output_index.entry(expected.name, expected.version)
     if entry is None:
-        after = f", {decision.step} after {decision.previous}," if decision.previous and decision.step else ""
-        return f"{expected.version}{after} does not exist yet"
+        after = f", a {decision.step} bump from {decision.previous}," if decision.previous and decision.step else ""
+        return f"version {expected.version}{after} has not been built yet"
     directory, archive = publish.places(expected.chart_yaml, root, build.folder)
     # with `folder: name`, git may track only the chart directory, so the archives may be from another branch
     if build.folder != "name":
         if not archive.is_file():
             return f"{archive} is missing"
         if archive.read_bytes() != expected.archive():
-            return f"{archive} differs from what the values make now"
+            return f"{archive} does not match the current values"
     if build.folder in ("none", False):
         return ""
     written = reader.in_folder(directory)
@@ -60,7 +60,7 @@ def _explain_staleness(chart: Chart, build: Build, folder_index: Index) -> str:
         if name not in written:
             return f"{directory / name} is missing"
         if name not in expected.files:
-            return f"{directory / name} does not belong to the chart"
+            return f"{directory / name} is not part of the chart"
         if written[name] != expected.files[name].encode():
-            return f"{directory / name} differs from what the values make now"
+            return f"{directory / name} does not match the current values"
     return ""

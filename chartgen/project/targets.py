@@ -33,8 +33,8 @@ class TargetFinder:
 
     def inspect_files(self, *file_lists: Sequence[str]) -> list[Candidate]:
         """Return the candidates for values files given on the command line, as one list of files per state."""
-        of_charts_first = sorted(file_lists, key=lambda files: not self._find_builds(files))
-        return [*map(self.inspect_build_file, of_charts_first), *map(self._inspect_previous_version, file_lists)]
+        charts_first = sorted(file_lists, key=lambda files: not self._find_builds(files))
+        return [*map(self.inspect_build_file, charts_first), *map(self._inspect_previous_version, file_lists)]
 
     def inspect_build_file(self, files: Sequence[str]) -> Candidate:
         """Return the target that all charts using the last file agree on, or `defaults` if no chart uses it."""

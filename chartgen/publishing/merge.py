@@ -20,7 +20,7 @@ class Merged:
     added: tuple[Entry, ...]
 
 
-def merge(folders: Sequence[str], into: str) -> Merged:
+def merge(directories: Sequence[str], into: str) -> Merged:
     """Copy the charts of several directories into `into`. Identical charts are copied once.
 
     Before writing anything, raise `Rejected` with all errors: a directory without an index, an archive that is missing
@@ -34,7 +34,7 @@ def merge(folders: Sequence[str], into: str) -> Merged:
         for entries in released(root).entries.values()
         for entry in entries
     }
-    for directory in map(Path, folders):
+    for directory in map(Path, directories):
         if directory.resolve() == root.resolve():
             continue
         try:
@@ -71,9 +71,9 @@ def _entries(directory: Path) -> list[Entry]:
     if not (directory / index.FILE).is_file():
         reject(
             "bad-index",
-            f"there is no {index.FILE} in {directory}",
+            f"{directory} has no {index.FILE}",
             str(directory),
-            hint="name folders into which `chartgen build` wrote charts",
+            hint="pass output directories of `chartgen build`",
         )
     return [entry for entries in index.read(directory).entries.values() for entry in entries]
 
@@ -111,9 +111,9 @@ def _validate_archive(entry: Entry, directory: Path) -> Iterator[Finding]:
 def _report_conflict(entry: Entry, directory: Path, first: Entry, first_directory: Path) -> Finding:
     return Finding(
         "version-published",
-        f"{entry['name']} {entry['version']} has different content in two folders",
+        f"{entry['name']} {entry['version']} has different content in two directories",
         spans=(Span(str(directory / index.FILE), 0, 0), Span(str(first_directory / index.FILE), 0, 0)),
         found=f"sha256 {entry.get('digest')}",
         expected=f"sha256 {first.get('digest')}",
-        hint="build each chart in one job only: give all jobs the same commit and each its own --shard",
+        hint="build each chart in only one job: run all jobs on the same commit, each with its own --shard",
     )

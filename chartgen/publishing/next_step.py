@@ -31,7 +31,7 @@ class NextStep(NamedTuple):
             return f"helm upgrade {target.printed_release} {chart} --namespace {target.printed_namespace}{reset}"
         get_manifest = f"helm get manifest {target.printed_release} --namespace {target.printed_namespace}"
         values = f" {format_install_values_flag(target)}" if self.has_install_values else ""
-        trailing_comment = "   # says what the upgrade does" if comment else ""
+        trailing_comment = "   # preview the upgrade" if comment else ""
         # the manifests tell `diff` the release name and namespace, but they are empty if the release does not exist
         release = (
             f" --release {target.release}" if target.is_known("release") and target.release != _PROPOSED_NAME else ""

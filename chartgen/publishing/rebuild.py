@@ -46,7 +46,7 @@ def verified(path: str) -> Verified:
     if not isinstance(annotations, dict) or metadata.COMPILER not in annotations:
         reject(
             "not-compiled",
-            f"{path} does not say which chartgen compiled it",
+            f"{path} does not record which chartgen version compiled it",
             path,
             expected=f"the annotations {metadata.COMPILER} and {metadata.INPUTS} in its Chart.yaml",
         )
@@ -70,7 +70,7 @@ def verified(path: str) -> Verified:
     if findings and is_intact:
         _reject_other_compiler(other_build, path)
     if not findings and Path(path).is_file() and Path(path).read_bytes() != chart.archive():
-        findings = [_report_difference(path, "the archive has the right files, but another tool packed it")]
+        findings = [_report_difference(path, "the archive's files match, but it was packaged by another tool")]
     inputs = chart.chart_yaml["annotations"][metadata.INPUTS]
     return Verified(chart.name, chart.version, inputs, tuple(findings), chart.flags)
 
@@ -85,7 +85,7 @@ def _find_altered_files(path: str, files: Mapping[str, bytes]) -> list[Finding]:
         if name not in files or name not in recorded:
             findings.append(_report_missing_or_extra(path, name, files))
         elif checksums.hash_content(files[name]) != recorded[name]:
-            findings.append(_report_difference(f"{path}/{name}", f"{name} was changed after the chart was built"))
+            findings.append(_report_difference(f"{path}/{name}", f"{name} was modified after the chart was built"))
     return findings
 
 
@@ -102,7 +102,7 @@ def _reject_other_compiler(compiler: str, path: str) -> NoReturn:
     verify = f"chartgen verify {shlex.quote(path)}"
     reject(
         "made-by-another",
-        f"{compiler} made this chart, and only that compiler can verify it",
+        f"this chart was built by {compiler}, and only that compiler can verify it",
         path,
         found=compiler,
         expected=f"this build of chartgen {__version__}",
@@ -141,13 +141,13 @@ def _compare_files(path: str, files: Mapping[str, bytes], expected: Mapping[str,
 
 def _report_missing_or_extra(path: str, name: str, files: Mapping[str, bytes]) -> Finding:
     return _report_difference(
-        f"{path}/{name}", f"{name} does not belong to the chart" if name in files else f"{name} is missing"
+        f"{path}/{name}", f"{name} is not part of the chart" if name in files else f"{name} is missing"
     )
 
 
-def _report_changed_lines(path: str, name: str, found: bytes, expected: bytes) -> Finding:
+def _report_changed_lines(path: str, name: str, actual: bytes, expected: bytes) -> Finding:
     """Return a finding with the first differing line and the number of lines that differ."""
-    old, new = (data.decode("utf-8", errors="replace").splitlines() for data in (found, expected))
+    old, new = (data.decode("utf-8", errors="replace").splitlines() for data in (actual, expected))
     matcher = difflib.SequenceMatcher(None, old, new, autojunk=False)
     blocks = [block for block in matcher.get_opcodes() if block[0] != "equal"]
     if not blocks:
@@ -157,7 +157,7 @@ def _report_changed_lines(path: str, name: str, found: bytes, expected: bytes) -
     line = old[first] if first < len(old) else ""
     return Finding(
         "chart-differs",
-        f"{name} differs in {count} {'line' if count == 1 else 'lines'} from what the chart's values make",
+        f"{name} differs from the rebuilt chart in {count} {'line' if count == 1 else 'lines'}",
         spans=(Span(f"{path}/{name}", first + 1, 1, len(line) + 1, line),),
         found=_format_first_line(old[first:last]),
         expected=_format_first_line(new[start:end]),
@@ -165,7 +165,7 @@ def _report_changed_lines(path: str, name: str, found: bytes, expected: bytes) -
 
 
 def _format_first_line(lines: list[str]) -> str:
-    return shortened(lines[0].strip(), _MAX_LINE_LENGTH) if lines else "no line here"
+    return shortened(lines[0].strip(), _MAX_LINE_LENGTH) if lines else "no line"
 
 
 def _report_difference(location: str, message: str) -> Finding:

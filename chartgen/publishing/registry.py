@@ -73,7 +73,7 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: Key | None
     engine = load_engine(remote)
     for path in (key.keyring, key.passphrase_file) if key else ():
         if path is not None and not Path(path).is_file():
-            reject("file-not-found", f"there is no file {path}", path)
+            reject("file-not-found", f"file not found: {path}", path)
     reference = f"{remote}/{name}"
     # a tag cannot contain a plus sign: Helm replaces it
     tagged = f"{reference}:{version.replace('+', '_')}"
@@ -91,11 +91,11 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: Key | None
             ):
                 reject(
                     "version-published",
-                    f"{tagged} exists with different content",
+                    f"{tagged} already exists with different content",
                     archive,
                     found=f"sha256 {digest}",
                     expected=f"sha256 {remote_digest}",
-                    hint="build the next version, with the options of the last build, and push it: "
+                    hint="build the next version with the same options as the last build, then push it: "
                     f"`{_build_command(chart_yaml, remote, plain_http)}`",
                 )
             if key is not None:
@@ -126,8 +126,8 @@ def _build_command(chart_yaml: Mapping[str, Any], remote: str, plain_http: bool)
     )
 
 
-def pull_newest(remote: str, name: str, folder: str, *, root: str, plain_http: bool = False) -> tuple[Entry, ...]:
-    """Pull the newest version of a chart into `folder`, and also the newest stable version if that is a prerelease.
+def pull_newest(remote: str, name: str, directory: str, *, root: str, plain_http: bool = False) -> tuple[Entry, ...]:
+    """Pull the newest version of a chart into `directory`, and also the newest stable version if that is a prerelease.
 
     Return their index entries, with URLs relative to `root`, or none if the registry does not have the chart. Raise
     `Rejected` if the registry cannot be read.
@@ -138,12 +138,12 @@ def pull_newest(remote: str, name: str, folder: str, *, root: str, plain_http: b
         versions = _versions(engine, client, reference)
         stable_versions = [version for version in versions if index.parsed(version).prerelease is None]
         for version in dict.fromkeys((*versions[:1], *stable_versions[:1])):
-            client.pull(reference, version=version, destination=folder, plain_http=plain_http)
+            client.pull(reference, version=version, destination=directory, plain_http=plain_http)
     return tuple(
         index.entry(
             _read_chart_yaml(str(path)), hashlib.sha256(path.read_bytes()).hexdigest(), os.path.relpath(path, root)
         )
-        for path in Path(folder).glob("*.tgz")
+        for path in Path(directory).glob("*.tgz")
     )
 
 
@@ -157,13 +157,13 @@ def _versions(engine: Any, client: Any, reference: str) -> list[str]:
         raise
 
 
-def built(folder: str, name: str, version: str = AUTO) -> str:
+def built(directory: str, name: str, version: str = AUTO) -> str:
     """Return the path of a chart's archive in an output directory. Raise `Rejected` if the chart is not listed.
 
     The version `auto` selects the newest one.
     """
     # ignore charts that other branches left behind
-    charts = published.listed(Path(folder))
+    charts = published.listed(Path(directory))
     if version == AUTO:
         entry = next(iter(charts.entries.get(name, ())), None)
     else:
@@ -172,11 +172,11 @@ def built(folder: str, name: str, version: str = AUTO) -> str:
         label = name if version == AUTO else f"{name} {version}"
         reject(
             "not-built",
-            f"{label} is not in {folder}",
-            f"{folder}/{index.FILE}",
-            hint=f"`chartgen build --chart {name}` writes it",
+            f"{label} has not been built in {directory}",
+            f"{directory}/{index.FILE}",
+            hint=f"run `chartgen build --chart {name}` first",
         )
-    return str(Path(folder) / f"{name}-{entry['version']}.tgz")
+    return str(Path(directory) / f"{name}-{entry['version']}.tgz")
 
 
 def _address(remote: str) -> str:
@@ -184,15 +184,15 @@ def _address(remote: str) -> str:
     scheme, _, rest = remote.partition("://")
     host, _, repository = rest.rstrip("/").partition("/")
     if f"{scheme}://" != SCHEME or not _HOST.fullmatch(host) or not _REPOSITORY.fullmatch(repository):
-        reject("bad-registry", f"{remote} is not an address in a registry", remote)
+        reject("bad-registry", f"{remote} is not a valid OCI registry URL", remote)
     return f"{SCHEME}{host}/{repository}"
 
 
 def _read_chart_yaml(archive: str) -> Mapping[str, Any]:
     """Parse an archive's Chart.yaml. Raise `Rejected` unless it has a valid name and version."""
     if Path(archive).is_dir():
-        hint = "name the .tgz, which `chartgen build` writes beside it"
-        reject("no-chart", f"{archive} is a folder, but only archives can be pushed", archive, hint=hint)
+        hint = "pass the .tgz archive that `chartgen build` writes to the output directory"
+        reject("no-chart", f"{archive} is a directory, but only archives can be pushed", archive, hint=hint)
     chart_yaml: Mapping[str, Any] = source.read_text(
         reader.files(Path(archive))["Chart.yaml"], f"{archive}/Chart.yaml"
     ).data
@@ -200,7 +200,7 @@ def _read_chart_yaml(archive: str) -> Mapping[str, Any]:
     if not isinstance(name, str) or not isinstance(version, str) or index.parsed_if_any(version) is None:
         reject(
             "no-chart",
-            "the chart has no valid name and version",
+            "the chart's name or version is missing or invalid",
             f"{archive}/Chart.yaml",
             found=f"name {name}, version {version}",
             expected="a name, and a semantic version such as 1.4.0",
@@ -226,7 +226,7 @@ def _validate_provenance(provenance_file: Path, digest: str) -> None:
             "signature-of-another",
             f"{provenance_file} is the signature of a different archive",
             str(provenance_file),
-            expected=f"sha256 {digest} in it",
+            expected=f"a signature for sha256 {digest}",
             hint="sign the archive again with --sign, or delete the file",
         )
 
@@ -263,7 +263,7 @@ def _sign(engine: Any, archive: str, copy: Path, key: Key) -> None:
     try:
         engine.sign(str(copy), key=key.name, keyring=key.keyring, passphrase_file=key.passphrase_file)
     except engine.HelmError as error:
-        reject("cannot-be-signed", f"{archive} cannot be signed: {_format_error(error)}", key.keyring, found=key.name)
+        reject("cannot-be-signed", f"cannot sign {archive}: {_format_error(error)}", key.keyring, found=key.name)
 
 
 def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | None, key: Key | None) -> None:
@@ -271,7 +271,7 @@ def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | Non
     if provenance_file is None:
         reject(
             "signature-missing",
-            f"{archive} names a key that signs it, but is not signed",
+            f"{archive} declares a signing key but is not signed",
             archive,
             found=f"{metadata.SIGN_KEY} with the fingerprint {fingerprint}",
             expected=f"a signature in {archive}.prov",
@@ -280,7 +280,7 @@ def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | Non
     if key is not None and not _is_signed_by(provenance_file.read_text(encoding="utf-8"), fingerprint):
         reject(
             "signature-of-another",
-            f"{archive} names a different key",
+            f"{archive} declares a different signing key",
             key.keyring,
             found=key.name,
             expected=f"the key with the fingerprint {fingerprint}",
@@ -323,28 +323,28 @@ def _translate_errors(engine: Any, remote: str, plain_http: bool, *, pushing: bo
 def _explain_error(text: str, remote: str, plain_http: bool, pushing: bool) -> tuple[str, str, str]:
     """Return the finding code, message and hint for an error message from Helm's engine."""
     host = remote.removeprefix(SCHEME).partition("/")[0]
-    login = f"`helm registry login {host}`, or `docker login {host}`"
+    login = f"`helm registry login {host}` or `docker login {host}`"
     if any(fragment in text for fragment in _AUTH_ERRORS):
         # reading worked before, so only the permission to push is missing
         if pushing or "status code 403" in text:
-            message = f"{host} does not let this login push to {remote}"
-            return "registry-denied", message, f"log in with an account that may push: {login}"
+            message = f"{host} denied push access to {remote}"
+            return "registry-denied", message, f"log in with an account that has push access: {login}"
         lacks_credentials = any(fragment in text for fragment in _NO_CREDENTIALS_ERRORS)
-        message = f"{host} requires a login" if lacks_credentials else f"{host} refuses the stored login"
-        return "registry-login", message, login
+        message = f"{host} requires a login" if lacks_credentials else f"{host} rejected the stored credentials"
+        return "registry-login", message, f"run {login}"
     if any(fragment in text for fragment in _CONNECTION_ERRORS):
-        hint = f"is there a registry at {host}?"
+        hint = f"check that a registry is running at {host}"
         if "HTTP response to HTTPS" in text:
             hint = f"{host} does not use TLS; if that is intended, add --plain-http"
         elif "x509: " in text or "tls: " in text:
-            hint = "SSL_CERT_FILE may name a file with trusted certificates"
-        return "registry-unreachable", f"{host} cannot be reached as a registry", hint
+            hint = "to trust a private CA, set SSL_CERT_FILE to its certificate file"
+        return "registry-unreachable", f"cannot connect to the registry at {host}", hint
     if plain_http and "status code 400" in text:
-        return "registry-refuses", f"{host} refuses plain HTTP", "leave out --plain-http if it uses TLS"
+        return "registry-refuses", f"{host} rejects plain HTTP", "omit --plain-http if the registry uses TLS"
     if pushing and ("not found" in text or "status code 404" in text):
-        hint = "some registries require that you create a repository before the first push"
+        hint = "some registries require you to create the repository before the first push"
         return "registry-refuses", f"{host} has no such repository", hint
-    return "registry-refuses", f"{host} refuses the chart", ""
+    return "registry-refuses", f"{host} rejected the chart", ""
 
 
 def load_engine(remote: str = "") -> Any:
@@ -354,7 +354,7 @@ def load_engine(remote: str = "") -> Any:
     except ImportError:
         reject(
             "needs-helm-engine",
-            "a registry needs the Helm engine, which is not installed",
+            "registry access requires the Helm engine, which is not installed",
             remote,
             hint=optional_deps.install("helm"),
         )

@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
 from semver import Version
 
 from chartgen.chart import Chart, index, metadata, publish, reader
-from chartgen.chart import published as released
 from chartgen.chart.archive import tgz
 from chartgen.chart.index import Entry, Index
 from chartgen.chart.models import Changes, Content, Folder, Published
+from chartgen.chart.published import digest, released
 from chartgen.compiler.selection import Selection, Selector
 from chartgen.findings import Finding, Rejected
 from chartgen.findings.hints import run
@@ -32,8 +32,8 @@ STEPS: tuple[Step, ...] = ("major", "minor", "patch", "prerelease")
 AUTO, FIRST = "auto", "0.1.0"
 # files of a chart that do not change what it installs; the last two are in charts of chartgen 0.1
 _DESCRIPTIVE_FILES = (
-    "Chart.yaml", "README.md", "LICENSE", ".helmignore", "values.schema.json", "frozen.json", "templates/zzz-frozen.yaml",
-    "templates/NOTES.txt", "SHA256SUMS", "global.json", "templates/frozen.yaml",
+    "Chart.yaml", "README.md", "LICENSE", ".helmignore", "values.schema.json", "frozen.json",
+    "templates/zzz-frozen.yaml", "templates/NOTES.txt", "SHA256SUMS", "global.json", "templates/frozen.yaml",
 )  # fmt: skip
 # attempts to publish, since concurrent builds may take the chosen version first
 _MAX_ATTEMPTS = 20
@@ -131,7 +131,7 @@ def published(
             if requested != AUTO or not is_taken or attempt == _MAX_ATTEMPTS - 1:
                 raise
             decision = None
-    raise AssertionError("the last try returns or raises")
+    raise AssertionError("the last attempt returns or raises")
 
 
 def decided(
@@ -147,7 +147,7 @@ def decided(
     `pulled` are the newest charts in a registry (`registry.pull_newest`), which the version `auto` also follows.
     """
     root = Path(directory)
-    folder_index = released.released(root) if folder_index is None else folder_index
+    folder_index = released(root) if folder_index is None else folder_index
     decision = _choose_version(chart, root, requested, step, folder_index, pulled)
     versions = {entry["version"] for entry in (*folder_index.entries.get(chart.name, ()), *pulled)}
     warnings, next_step = _choose_next_step(decision.chart, root, is_first=versions <= {decision.chart.version})
@@ -172,41 +172,41 @@ def _choose_next_step(chart: Chart, root: Path, *, is_first: bool) -> tuple[tupl
         return (), step._replace(action="upgrade") if impact.is_simple else step
     warning = Finding(
         "harmful-upgrade",
-        f"release {baseline.release} cannot simply be upgraded to this chart: {impact.harm}",
+        f"upgrading release {baseline.release} directly to this chart is unsafe: {impact.harm}",
         weight="unwise",
         hint=run(step.command(root / f"{chart.name}-{chart.version}.tgz", comment=False)).but(
-            " says what to do before the upgrade"
+            " shows the steps to take before upgrading"
         ),
     )
     return (warning,), step
 
 
 def _choose_version(
-    chart: Chart, root: Path, requested: str, step: Step | None, folder_index: Index, pulled: Sequence[Entry]
+    chart: Chart, root: Path, requested: str, step: Step | None, output_index: Index, pulled: Sequence[Entry]
 ) -> Decision:
     if requested == AUTO:
         # a chart that was never pushed may have the version of a different one in the registry
         taken = any(
-            (own := folder_index.entry(chart.name, entry["version"])) is not None
+            (own := output_index.entry(chart.name, entry["version"])) is not None
             and own.get("digest") != entry["digest"]
             for entry in pulled
         )
-        return _choose_auto_version(chart, root, folder_index.with_entries(pulled), step, taken=taken)
+        return _choose_auto_version(chart, root, output_index.with_entries(pulled), step, taken=taken)
     version = _parse_semver(requested)
-    entry = folder_index.entry(chart.name, version)
+    entry = output_index.entry(chart.name, version)
     if entry is not None:
         return Decision(_apply_published_metadata(chart, entry))
-    earlier = compared_with(folder_index, chart.name, version)
+    earlier = compared_with(output_index, chart.name, version)
     if not earlier:
         return Decision(chart._replace(version=version))
-    since = _compare_with_published(chart, root, earlier[0])
-    changed = chart._replace(version=version, changes=since.listed())
-    return Decision(changed, earlier[0]["version"], warnings=_list_warnings(since, earlier[0], version))
+    changes = _compare_with_published(chart, root, earlier[0])
+    changed = chart._replace(version=version, changes=changes.listed())
+    return Decision(changed, earlier[0]["version"], warnings=_list_warnings(changes, earlier[0], version))
 
 
-def compared_with(folder_index: Index, name: str, requested: str = AUTO) -> list[Entry]:
+def compared_with(output_index: Index, name: str, requested: str = AUTO) -> list[Entry]:
     """Return the index entries of the charts that `decided` may compare a new chart with."""
-    entries = [entry for entry in folder_index.entries.get(name, ()) if index.parsed_if_any(entry["version"])]
+    entries = [entry for entry in output_index.entries.get(name, ()) if index.parsed_if_any(entry["version"])]
     if requested == AUTO:
         stable = [entry for entry in entries if index.parsed(entry["version"]).prerelease is None]
         return [*entries[:1], *stable[:1]]
@@ -214,42 +214,42 @@ def compared_with(folder_index: Index, name: str, requested: str = AUTO) -> list
     return [entry for entry in entries if upper_bound is not None and index.parsed(entry["version"]) < upper_bound][:1]
 
 
-def _choose_auto_version(chart: Chart, root: Path, folder_index: Index, step: Step | None, *, taken: bool) -> Decision:
+def _choose_auto_version(chart: Chart, root: Path, output_index: Index, step: Step | None, *, taken: bool) -> Decision:
     """Choose the next version, or the newest if the chart is unchanged and that version is not `taken`."""
-    entries = [entry for entry in folder_index.entries.get(chart.name, ()) if index.parsed_if_any(entry["version"])]
+    entries = [entry for entry in output_index.entries.get(chart.name, ()) if index.parsed_if_any(entry["version"])]
     if not entries:
         return Decision(chart._replace(version=_choose_first_version(step)), step=step)
     newest = entries[0]
     as_newest = _apply_published_metadata(chart, newest)
     if step is None and not taken and as_newest.digest == newest.get("digest"):
         return Decision(as_newest, newest["version"], unchanged=True)
-    since = _compare_with_published(chart, root, newest)
-    bump = step or since.step
+    changes = _compare_with_published(chart, root, newest)
+    bump = step or changes.step
     if bump is None and not taken:
         content = _read_published_content(root, newest)
         if _strip_descriptive_files(content.files) == _strip_descriptive_files(as_newest.files):
             return Decision(as_newest, newest["version"], unchanged=True, released=content)
     bump = bump or "patch"
     next_version = str(_bump_version(entries, bump, step, chart, root))
-    changed = chart._replace(version=next_version, changes=since.listed())
+    changed = chart._replace(version=next_version, changes=changes.listed())
     return Decision(
         changed,
         newest["version"],
         bump,
-        "" if step else since.reason,
-        warnings=_list_warnings(since, newest, next_version),
+        "" if step else changes.reason,
+        warnings=_list_warnings(changes, newest, next_version),
     )
 
 
-def _list_warnings(since: "Since", previous: Entry, version: str) -> tuple[Finding, ...]:
+def _list_warnings(changes: "Since", previous: Entry, version: str) -> tuple[Finding, ...]:
     """Return the warnings about the previous chart, plus one if --version or --bump hides a Consul version change."""
     old, new = index.parsed(previous["version"]), index.parsed(version)
     # all prereleases of 2.0.0 belong to one major version, which is not published yet
     is_major = new.major > old.major or (old.prerelease is not None and (old.minor, old.patch) == (0, 0))
-    if since.consul_change is None or is_major:
-        return since.warnings
-    message = f"{since.consul_change} needs a major chart version, but {version} follows {previous['version']}"
-    return (*since.warnings, Finding("consul-change-not-major", message))
+    if changes.consul_change is None or is_major:
+        return changes.warnings
+    message = f"{changes.consul_change} requires a major chart version, but {version} follows {previous['version']}"
+    return (*changes.warnings, Finding("consul-change-not-major", message))
 
 
 def _choose_first_version(step: Step | None) -> str:
@@ -258,7 +258,7 @@ def _choose_first_version(step: Step | None) -> str:
     return str(Version(0).next_version(step, "rc"))
 
 
-def _bump_version(entries: list[Entry], weight: Step, step: Step | None, chart: Chart, root: Path) -> Version:
+def _bump_version(entries: list[Entry], bump: Step, step: Step | None, chart: Chart, root: Path) -> Version:
     """Return the version after the newest one.
 
     A prerelease stays one unless `step` is given. Its base version rises if the changes since the last stable version
@@ -266,12 +266,12 @@ def _bump_version(entries: list[Entry], weight: Step, step: Step | None, chart: 
     """
     newest = index.parsed(entries[0]["version"])
     if step is not None or newest.prerelease is None:
-        return newest.next_version(weight, "rc")
+        return newest.next_version(bump, "rc")
     last_stable = next((entry for entry in entries if index.parsed(entry["version"]).prerelease is None), None)
     if last_stable is None:
         return newest.bump_prerelease()
-    since = _compare_with_published(chart, root, last_stable)
-    needed = index.parsed(last_stable["version"]).next_version(since.step or "patch")
+    changes = _compare_with_published(chart, root, last_stable)
+    needed = index.parsed(last_stable["version"]).next_version(changes.step or "patch")
     return newest.bump_prerelease() if newest.finalize_version() >= needed else needed.replace(prerelease="rc.1")
 
 
@@ -280,7 +280,9 @@ def _parse_semver(text: str) -> str:
     if version := index.parsed_if_any(text):
         return str(version)
     expected = "auto, or a version such as 1.4.0 or 2.0.0-rc.1"
-    return reject("bad-version", "a chart needs a semantic version", "--version", found=text, expected=expected)
+    return reject(
+        "bad-version", "the chart version must be a semantic version", "--version", found=text, expected=expected
+    )
 
 
 def _find_published_chart(root: Path, entry: Entry) -> Path:
@@ -296,13 +298,13 @@ def _find_published_chart(root: Path, entry: Entry) -> Path:
     renamed = [root / url.rpartition("/")[2] for url in urls]
     for path in (*archives, root / name / version, root / name, *renamed):
         is_chart = path.is_file() or (path / "Chart.yaml").is_file()
-        if is_chart and released.digest(name, path) == entry.get("digest"):
+        if is_chart and digest(name, path) == entry.get("digest"):
             return path
     if archives:
         return archives[0]
     return reject(
         "previous-missing",
-        f"{name} {version} is released, but its archive is not here to compare with",
+        f"cannot compare with {name} {version}: it is published, but its archive is missing",
         str(root / f"{name}-{version}.tgz"),
     )
 

@@ -47,15 +47,15 @@ class Since(NamedTuple):
         if self.consul_change:
             return str(self.consul_change)
         if self.closed:
-            return f"{', '.join(self.closed)} can no longer be set at the installation"
+            return f"{', '.join(self.closed)} can no longer be set at install time"
         return reason(self.changes) if self.changes is not None else "the previous chart cannot be compared"
 
     def listed(self) -> Changes:
         """Return the changes as changelog entries for Artifact Hub."""
         return (
             *((("changed", str(self.consul_change)),) if self.consul_change else ()),
-            *(("removed", f"{name} can no longer be set at the installation") for name in self.closed),
-            *(("added", f"{name} can be set at the installation") for name in self.opened),
+            *(("removed", f"{name} can no longer be set at install time") for name in self.closed),
+            *(("added", f"{name} can be set at install time") for name in self.opened),
             *_list_changes(self.changes),
         )
 
@@ -81,7 +81,7 @@ def compared(chart: Chart, path: str, entry: Entry) -> Since:
     return Since(differences, warnings, opened, closed, find_consul_change(differences, old, new_state))
 
 
-def _check_same_cluster(chart: Chart, released: Entry, old_values: Mapping[str, Any] | None) -> tuple[Finding, ...]:
+def _check_same_cluster(chart: Chart, previous: Entry, old_values: Mapping[str, Any] | None) -> tuple[Finding, ...]:
     """Return a warning if the datacenter has changed, which suggests that the chart is for a different cluster.
 
     The names of values files are no evidence: users rename them, and scripts write them to temporary directories.
@@ -91,7 +91,8 @@ def _check_same_cluster(chart: Chart, released: Entry, old_values: Mapping[str, 
         return ()
     finding = Finding(
         "different-cluster",
-        f"{chart.name} {released['version']} seems to be for a different cluster: the datacenter is {new} instead of {old}",
+        f"{chart.name} {previous['version']} appears to be for a different cluster: "
+        f"the datacenter changed from {old} to {new}",
         spans=tuple(Span(name, 0, 0) for name in chart.values_files[-1:]),
     )
     return (finding,)
@@ -110,9 +111,9 @@ def _describe_change(change: Change) -> str:
     if change.what != "changed" or not fields:
         return change.title
     if change.weight == "spelling" and all("checksum" in str(field.path[-1]) for field in fields):
-        return f"{change.title}: its pods restart with the new configuration"
+        return f"{change.title}: pods restart to pick up the new configuration"
     if change.weight == "spelling":
-        return f"{change.title} has a different format and the same meaning"
+        return f"{change.title}: formatting changes only"
     parts = [_describe_field(change, field.path, field.old, field.new) for field in fields[:_MAX_FIELDS]]
     more = f" and {len(fields) - _MAX_FIELDS} more" if len(fields) > _MAX_FIELDS else ""
     return f"{change.title}: {', '.join(parts)}{more}"

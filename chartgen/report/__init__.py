@@ -1,1 +1,1 @@
-"""Writes findings as text. Each format has its own module, and `formats` lists them."""
+"""Format findings as reports. Each format has its own module, and `formats` lists them."""

@@ -1,4 +1,4 @@
-"""Findings as single lines, as compilers write them: for grep, quickfix lists and long logs."""
+"""Format findings one per line, as compilers do, for grep, quickfix lists and long logs."""
 
 from collections.abc import Sequence
 

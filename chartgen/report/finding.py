@@ -1,4 +1,4 @@
-"""What several report formats share: the order of findings, a finding as one sentence, its line in a file."""
+"""Helpers that report formats share: sorting findings, one-line summaries and file locations."""
 
 from collections.abc import Iterable, Sequence
 from pathlib import Path
@@ -39,7 +39,7 @@ def parts(finding: Finding) -> list[tuple[str, str]]:
         for part in serious_parts[:_MAX_PARTS]
     ]
     omitted = len(serious_parts) - _MAX_PARTS
-    return [*rows, (f"{omitted} more", "the JSON report has them")] if omitted > 0 else rows
+    return [*rows, (f"{omitted} more", "see --format json")] if omitted > 0 else rows
 
 
 def charts(finding: Finding) -> list[tuple[str, str]]:

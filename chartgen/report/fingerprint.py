@@ -1,4 +1,4 @@
-"""Ids by which platforms recognize a finding in a later report."""
+"""Compute the fingerprints that CI platforms use to match a finding across reports."""
 
 import hashlib
 from collections import Counter

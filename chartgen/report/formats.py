@@ -1,4 +1,4 @@
-"""The report formats. Each is a module of this package with a function `written`, which is imported when it is needed."""
+"""The report formats. Each is a lazily imported module of this package with a function `written`."""
 
 from collections.abc import Sequence
 from importlib import import_module

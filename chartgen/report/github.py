@@ -1,4 +1,4 @@
-"""Findings as GitHub workflow commands, which appear as annotations on the changed lines."""
+"""Format findings as GitHub workflow commands, which appear as annotations on the changed lines."""
 
 from collections.abc import Sequence
 

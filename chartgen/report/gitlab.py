@@ -1,4 +1,4 @@
-"""Findings as a GitLab Code Quality report, which merge requests show at the changed lines."""
+"""Format findings as a GitLab Code Quality report, which merge requests show at the changed lines."""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,4 @@
-"""Findings for programs, in the shape of schema/report.schema.json."""
+"""Format findings as JSON, as specified by schema/report.schema.json."""
 
 import json
 import re

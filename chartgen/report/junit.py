@@ -1,4 +1,4 @@
-"""Findings as JUnit XML, which every CI system shows."""
+"""Format findings as JUnit XML, which most CI systems can display."""
 
 import re
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""Findings in the format of reviewdog, which posts them as review comments."""
+"""Format findings as rdjson, which reviewdog posts as review comments."""
 
 from collections.abc import Sequence
 from typing import Any

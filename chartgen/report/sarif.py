@@ -1,4 +1,4 @@
-"""Findings as SARIF 2.1.0, for GitHub's code scanning and similar tools."""
+"""Format findings as SARIF 2.1.0, for GitHub code scanning and similar tools."""
 
 import os
 from collections.abc import Sequence

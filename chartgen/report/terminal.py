@@ -1,4 +1,4 @@
-"""Colours for a terminal, and how many columns it has."""
+"""Detect a terminal's color support and width."""
 
 import os
 from collections.abc import Callable
@@ -8,9 +8,9 @@ from typing import Any
 Paint = Callable[[str, str], str]
 
 
-def painter(colour: bool) -> Paint:
-    """Return a function that colors a string, or leaves it unchanged if `colour` is false."""
-    return lambda text, code: f"\x1b[{code}m{text}\x1b[0m" if colour else text
+def painter(use_color: bool) -> Paint:
+    """Return a function that colors a string, or leaves it unchanged if `use_color` is false."""
+    return lambda text, code: f"\x1b[{code}m{text}\x1b[0m" if use_color else text
 
 
 def wants_colour(stream: Any, when: str = "auto") -> bool:

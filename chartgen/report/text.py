@@ -1,4 +1,4 @@
-"""Findings for people: each with its source line, the place underlined, and a count at the end."""
+"""Format findings for a terminal: each with its underlined source line, and a count at the end."""
 
 import unicodedata
 from collections.abc import Sequence

@@ -1,7 +1,7 @@
 """The target of a command: the Consul version, Helm release name, namespace and install-time values.
 
-Each place that knows something about the target contributes a `Candidate`, and `resolve_target` picks the best one for each part.
-`inputs` derives candidates from values and manifests, and `text` describes the result.
+Each input that says something about the target contributes a `Candidate`, and `resolve_target` picks the best one for
+each part. `inputs` derives candidates from values and manifests, and `text` describes the result.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -30,9 +30,9 @@ class Origin(Enum):
 
 
 class Candidate(NamedTuple):
-    """What one place knows about the target; a part that it does not know is None.
+    """What one input specifies about the target. Unspecified parts are None.
 
-    `location` names the place for users, such as a file, an image or a chart version.
+    `location` identifies the input for users, such as a file, an image or a chart version.
     """
 
     origin: Origin
@@ -47,8 +47,8 @@ class Candidate(NamedTuple):
 class Target:
     """The Helm release that a chart is compiled, rendered or compared for.
 
-    `sources` has the candidate that supplied each part. A part without a source was passed to the constructor, and counts as
-    stated. `install_values` is None if the release's install-time values are unknown.
+    `sources` has the candidate that supplied each part. A part without a source was passed to the constructor, and
+    counts as stated. `install_values` is None if the release's install-time values are unknown.
     """
 
     release: str = "consul"
@@ -71,7 +71,7 @@ class Target:
         return self.get_origin(part) is not Origin.DEFAULT
 
     def with_consul_of(self, other: "Target") -> "Target":
-        """Return this Helm release with the Consul version of another target. The two sides of an upgrade differ in it."""
+        """Return a copy with another target's Consul version, in which the two sides of an upgrade can differ."""
         source = other.sources.get("consul", Candidate(Origin.FLAG))
         return replace(self, consul=other.consul, sources={**self.sources, "consul": source})
 
@@ -81,12 +81,12 @@ class Target:
 
     @property
     def printed_release(self) -> str:
-        """The release name for a printed command: a placeholder if it is unknown. No real release has an uppercase name."""
+        """The release name for printed commands, or an uppercase placeholder if it is unknown."""
         return self.release if self.is_known("release") else "RELEASE"
 
     @property
     def printed_namespace(self) -> str:
-        """The namespace for a printed command: a placeholder if it is unknown. No real namespace has an uppercase name."""
+        """The namespace for printed commands, or an uppercase placeholder if it is unknown."""
         return self.namespace if self.is_known("namespace") else "NAMESPACE"
 
 

@@ -1,4 +1,4 @@
-"""What values and manifests reveal about their target."""
+"""Infer target candidates from values and manifests."""
 
 import re
 from collections import Counter
@@ -21,7 +21,8 @@ _LAST_OFFSET_MINOR, _CONTROL_PLANE_OFFSET = 9, 13
 def inspect_values(values: Mapping[str, Any]) -> Candidate:
     """Return the Consul version that the pinned server and control plane images select.
 
-    They select none if they disagree, or if the values need a newer version. Clients and dataplanes do not count, as they lag behind during an upgrade.
+    They select none if they disagree, or if the values need a newer version. Client and dataplane images are ignored,
+    because they lag behind during an upgrade.
     """
     server = tree.at(values, ("server", "image")) or tree.at(values, ("global", "image"))
     pinned = [image for image in (server, tree.at(values, ("global", "imageK8S"))) if isinstance(image, str)]
@@ -70,7 +71,7 @@ def find_control_plane_version(objects: Iterable[Mapping[str, Any]]) -> str | No
 
 
 def parse_consul_version(image: str) -> str | None:
-    """Return the Consul version, such as `1.21`, that a Consul or control plane image belongs to; None for other images."""
+    """Return the Consul version, such as `1.21`, of a Consul or control plane image; None for other images."""
     kinds = bundle.table("versions")["images"]
     name, match = image_name.short(image).removesuffix("-fips"), _MINOR_VERSION.match(image_name.tag(image))
     if match is None:

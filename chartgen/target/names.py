@@ -7,7 +7,7 @@ _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
 
 
 class NameRule(NamedTuple):
-    """What the name of a `subject` looks like."""
+    """The naming constraints for a `subject`: a chart, release or namespace."""
 
     subject: str
     max_length: int = 63
@@ -16,8 +16,8 @@ class NameRule(NamedTuple):
 
     @property
     def expected(self) -> str:
-        """The rule in words."""
-        return f"at most {self.max_length} lower-case letters, {self.characters}"
+        """A description of the constraints, for error messages."""
+        return f"at most {self.max_length} lowercase letters, {self.characters}"
 
     def allows(self, name: str) -> bool:
         """Return whether a name is valid."""

@@ -1,4 +1,4 @@
-"""Keeps the default release name and namespace out of commands for objects that were rendered with them."""
+"""Replace a defaulted release name and namespace with placeholders in printed commands."""
 
 from collections.abc import Mapping
 from typing import Any, NamedTuple
@@ -8,7 +8,7 @@ from chartgen.target import Target
 
 
 class Placeholders(NamedTuple):
-    """Writes placeholders for the unknown parts of a target. Without a target, names stay as they are.
+    """A formatter that substitutes placeholders for the unknown parts of a target. Without one, names are kept.
 
     `values` decide whether object names start with the release name.
     """

@@ -1,4 +1,4 @@
-"""Tells users which target a command used, and why."""
+"""Describe which target a command used, and why."""
 
 from collections.abc import Iterable
 from typing import Any

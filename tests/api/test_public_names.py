@@ -41,7 +41,7 @@ def test_values_can_be_passed_by_name() -> None:
     by_place = chartgen.compile(VALUES).archive()
     # the name in chartgen 0.1 was `given`
     assert chartgen.compile(values=VALUES).archive() == chartgen.compile(given=VALUES).archive() == by_place
-    with pytest.raises(TypeError, match="needs values"):
+    with pytest.raises(TypeError, match="requires values"):
         chartgen.compile()
 
 

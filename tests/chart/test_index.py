@@ -7,7 +7,7 @@ import pytest
 
 import chartgen
 from chartgen.chart import index
-from chartgen.chart import published as released
+from chartgen.chart.published import released
 from chartgen.values import source
 from tests.support import engine
 from tests.support.commands import run_process as run_chartgen
@@ -74,7 +74,7 @@ def test_what_is_no_index_is_told_and_left(text: str, tmp_path: Path) -> None:
 def test_an_empty_file_counts_as_no_index(tmp_path: Path) -> None:
     published(tmp_path, "0.1.0")
     (tmp_path / "index.yaml").write_text("")
-    assert released.released(tmp_path).entry("consul", "0.1.0") is not None
+    assert released(tmp_path).entry("consul", "0.1.0") is not None
 
 
 def test_a_folder_of_very_many_versions(tmp_path: Path) -> None:

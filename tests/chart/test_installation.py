@@ -146,15 +146,15 @@ def test_helm_lists_each_changed_value(change: Callable[[Any], Any], tmp_path: P
 @pytest.mark.parametrize(
     ("values", "line"),
     [
-        ({"server": {"replicas": 5}}, "server.replicas would be 5 and is 3 in the chart"),
-        ({"server": {"replicas": None}}, "server.replicas would be null and is 3 in the chart"),
-        ({"server": None}, "server would be null and has settings in the chart"),
-        ({"global": None}, "global would be null and has settings in the chart"),
-        ({"servers": {"replicas": 5}}, 'servers would be {"replicas":5} and is not in the chart'),
-        ({"global": {"tls": {"enable": True}}}, "global.tls.enable would be true and is not in the chart"),
+        ({"server": {"replicas": 5}}, "server.replicas is set to 5 but is 3 in the chart"),
+        ({"server": {"replicas": None}}, "server.replicas is set to null but is 3 in the chart"),
+        ({"server": None}, "server is set to null but is a map in the chart"),
+        ({"global": None}, "global is set to null but is a map in the chart"),
+        ({"servers": {"replicas": 5}}, 'servers is set to {"replicas":5} but is not in the chart'),
+        ({"global": {"tls": {"enable": True}}}, "global.tls.enable is set to true but is not in the chart"),
         # not that the name is too long
-        ({"fullnameOverride": "x" * 70}, f'fullnameOverride would be "{"x" * 70}" and is not in the chart'),
-        ({"enabled": False}, "enabled would be false and is true in the chart"),
+        ({"fullnameOverride": "x" * 70}, f'fullnameOverride is set to "{"x" * 70}" but is not in the chart'),
+        ({"enabled": False}, "enabled is set to false but is true in the chart"),
     ],
     ids=str,
 )
@@ -162,7 +162,7 @@ def test_helm_says_that_values_are_frozen(values: dict[str, Any], line: str, tmp
     chart = compiled.chart(ROOT / "examples/secure.yaml")
     text = refusal(chart.write(tmp_path / "consul"), values)
     assert f"\n  {line}\n" in text
-    assert "the values of consul are fixed" in text and "README.md has the command" in text
+    assert "the values of consul are baked into the chart" in text and "see the chart's README.md" in text
 
 
 def test_helm_takes_the_chart_s_own_values(tmp_path: Path) -> None:

@@ -45,7 +45,7 @@ def test_the_build_file_says_who_makes_a_chart(tmp_path: Path) -> None:
     assert about["home"] == "https://wiki.example.com/consul"
     assert about["icon"] == "https://example.com/icon.svg"
     assert run_chartgen("verify", str(folder), cwd=tmp_path).returncode == 0
-    with pytest.raises(helm_python.HelmError, match=r"It is made from https://git\.example\.com/eu"):
+    with pytest.raises(helm_python.HelmError, match=r"Chart source: https://git\.example\.com/eu"):
         engine.render(folder, values={"server": {"replicas": 5}})
 
 
@@ -101,7 +101,7 @@ def test_the_readme_has_the_command_that_builds_the_chart_again(tmp_path: Path) 
     with tarfile.open(tmp_path / "charts/ours-0.1.0.tgz") as archive:
         archive.extractall(tmp_path, filter="data")
     again = run_chartgen(*shlex.split(command), cwd=tmp_path)
-    assert again.returncode == 0 and "ours 0.1.0 exists with this content" in again.stdout, again.stdout + again.stderr
+    assert again.returncode == 0 and "ours 0.1.0 is up to date" in again.stdout, again.stdout + again.stderr
     values = tmp_path / "ours/values.yaml"
     values.write_text(values.read_text(encoding="utf-8").replace("logLevel: info", "logLevel: warn"), encoding="utf-8")
     changed = run_chartgen(*shlex.split(command), cwd=tmp_path)

@@ -46,12 +46,12 @@ def test_the_longest_fits_and_one_more_does_not(name: str, tmp_path: Path) -> No
     assert any(text.endswith(chart.release_name.ending) for text in too_long(chart, "r" * (most + 1)))
     folder = chart.write(tmp_path / "consul")
     assert engine.render(folder, release="r" * most)
-    with pytest.raises(helm_python.HelmError, match=f"takes at most {most} characters"):
+    with pytest.raises(helm_python.HelmError, match=f"allows at most {most} characters"):
         engine.render(folder, release="r" * (most + 1))
 
 
 def test_dots(tmp_path: Path) -> None:
-    with pytest.raises(helm_python.HelmError, match="has a dot"):
+    with pytest.raises(helm_python.HelmError, match="contains a dot"):
         engine.render(chartgen.compile({}).write(tmp_path / "consul"), release="my.consul")
 
 

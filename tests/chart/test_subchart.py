@@ -143,11 +143,11 @@ def test_what_a_parent_shares_is_none_of_the_chart_s_business(tmp_path: Path) ->
     [
         (
             {"imagePullSecrets": [{"name": "registry"}]},
-            'global.imagePullSecrets would be [{"name":"registry"}] and is [] in the chart',
+            'global.imagePullSecrets is set to [{"name":"registry"}] but is [] in the chart',
         ),
-        ({"tls": {"enabled": True}}, "global.tls.enabled would be true and is false in the chart"),
-        ({"tls": True}, "global.tls would be true and has settings in the chart"),
-        ({"extraLabels": {"a": "b"}}, 'global.extraLabels would be {"a":"b"} and is {} in the chart'),
+        ({"tls": {"enabled": True}}, "global.tls.enabled is set to true but is false in the chart"),
+        ({"tls": True}, "global.tls is set to true but is a map in the chart"),
+        ({"extraLabels": {"a": "b"}}, 'global.extraLabels is set to {"a":"b"} but is {} in the chart'),
     ],
     ids=str,
 )
@@ -158,16 +158,16 @@ def test_what_a_parent_shares_and_is_frozen_is_refused_in_words(
     with pytest.raises(helm_python.HelmError) as refused:
         made(folder)
     assert told in str(refused.value)
-    assert "values of east are fixed" in str(refused.value)
-    assert "Remove them from the values of the parent chart, which passes its `global`" in str(refused.value)
+    assert "values of east are baked into the chart" in str(refused.value)
+    assert "Remove these keys from the values of the parent chart, which passes `global`" in str(refused.value)
 
 
 @pytest.mark.parametrize(
     ("values", "told"),
     [
-        ({"server": {"replicas": 5}}, "server.replicas would be 5 and is 1 in the chart"),
-        ({"server": {"replicas": None}}, "server.replicas would be null and is 1 in the chart"),
-        ({"servers": {"replicas": 5}}, 'servers would be {"replicas":5} and is not in the chart'),
+        ({"server": {"replicas": 5}}, "server.replicas is set to 5 but is 1 in the chart"),
+        ({"server": {"replicas": None}}, "server.replicas is set to null but is 1 in the chart"),
+        ({"servers": {"replicas": 5}}, 'servers is set to {"replicas":5} but is not in the chart'),
     ],
     ids=str,
 )
@@ -175,4 +175,4 @@ def test_a_parent_changes_nothing_else(values: dict[str, Any], told: str, tmp_pa
     folder = umbrella(tmp_path / "platform", TWO[:1], {}, chartgen.compile(SERVERS))
     with pytest.raises(helm_python.HelmError) as refused:
         made(folder, values={"east": values})
-    assert told in str(refused.value) and "values of east are fixed" in str(refused.value)
+    assert told in str(refused.value) and "values of east are baked into the chart" in str(refused.value)

@@ -83,5 +83,5 @@ def test_nothing_changes(repository: Path) -> None:
         run_chartgen("diff", "--changed-since", "HEAD", cwd=repository).stdout == "No chart has changed since HEAD.\n"
     )
     done = run_chartgen("diff", "--changed-since", "nowhere", cwd=repository)
-    assert done.returncode == 2 and "no revision nowhere" in done.stderr
+    assert done.returncode == 2 and "revision nowhere not found" in done.stderr
     assert run_chartgen("diff", "--changed-since", "HEAD", "old.yaml", "new.yaml", cwd=repository).returncode == 2

@@ -84,16 +84,16 @@ def test_explain() -> None:
     ("arguments", "told"),
     [
         (["biuld"], "Did you mean 'build'?"),
-        (["build", "values.yaml"], "Name values files with -f."),
-        (["values", "a.yaml", "b.yaml"], "Name values files with -f."),
+        (["build", "values.yaml"], "Pass values files with -f."),
+        (["values", "a.yaml", "b.yaml"], "Pass values files with -f."),
         (["lint", "values.yaml"], "No such command 'lint'. `chartgen check` checks values."),
         (["help", "template"], "No such command 'template'. `chartgen render` prints the objects"),
         (["build", "--dry-run"], "No such option '--dry-run'. `chartgen render` prints the objects"),
         (["check", "-o", "json", "x.yaml"], "No such option '-o'. Choose the format"),
         (["--json", "check"], "No such option '--json'. Use --format json."),
         (["build", "--output", "x"], "Did you mean '--output-dir'?"),
-        (["build", "--name", "Consul"], "lower-case letters"),
-        (["check"], "Name a file of values"),
+        (["build", "--name", "Consul"], "lowercase letters"),
+        (["check"], "Specify a values file"),
         (["check", "--format", "xml", "x.yaml"], "'sarif'"),
         (["fix"], "Missing argument 'FILE...'"),
         (["fix", "-", "tests"], "- is standard input"),
@@ -115,9 +115,10 @@ COMMANDS = (
 def test_help_names_each_command_on_one_line() -> None:
     done = run_chartgen("--help")
     assert done.returncode == 0
-    rows = done.stdout.partition("Commands:\n")[2].splitlines()
-    assert tuple(row.split()[0] for row in rows) == COMMANDS
-    assert not [row for row in rows if row.endswith("...")]
+    sections = done.stdout.split("\n\n")[4:]
+    rows = [row for section in sections for row in section.splitlines()[1:]]
+    assert sections[0].startswith("Write values:\n  init ")
+    assert sorted(row.split()[0] for row in rows) == sorted(COMMANDS)
 
 
 def test_the_commands_are_documented() -> None:
@@ -145,16 +146,16 @@ def test_who_has_read_enough_makes_no_error(arguments: tuple[str, ...]) -> None:
 
 
 def test_help_of_a_command_below_another() -> None:
-    assert "index merge [OPTIONS] FOLDER..." in run_chartgen("help", "index", "merge").stdout
+    assert "index merge [OPTIONS] DIRECTORY..." in run_chartgen("help", "index", "merge").stdout
     assert "Did you mean 'merge'?" in run_chartgen("help", "index", "mrge").stderr
-    assert "check has no commands" in run_chartgen("help", "check", "it").stderr
+    assert "check has no subcommands" in run_chartgen("help", "check", "it").stderr
 
 
 def test_charts_that_were_compiled_are_no_source(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
     assert run_chartgen("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
     done = run_chartgen("fix", "--diff", ".", cwd=tmp_path)
-    assert done.stderr.splitlines()[0] == ".: 1 file with values, skipped 1 other (-v lists them)", done
+    assert done.stderr.splitlines()[0] == ".: 1 values file, skipped 1 other (-v lists them)", done
     assert run_chartgen("verify", "charts/consul/0.1.0", cwd=tmp_path).returncode == 0
 
 

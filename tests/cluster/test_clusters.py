@@ -61,7 +61,7 @@ def test_an_upgrade_keeps_the_values_of_the_installation(cluster, tmp_path):
     path = f"/apis/apps/v1/namespaces/{namespace}/statefulsets/consul-consul-server"
     try:
         cluster.helm.install("consul", old, namespace, "--set", "server.replicas=3", wait=False)
-        with pytest.raises(Failed, match="leave out --reuse-values"):
+        with pytest.raises(Failed, match="omit --reuse-values"):
             cluster.helm.upgrade("consul", new, namespace, "--reuse-values", wait=False)
         for options in ((), ("--reset-then-reuse-values",)):
             cluster.helm.upgrade("consul", new, namespace, *options, wait=False)

@@ -66,7 +66,7 @@ def test_a_diff_shows_new_values(project: Path) -> None:
 def test_verify_says_which_version_made_a_chart_and_how_to_run_it(project: Path) -> None:
     done = run_chartgen("verify", EAST, cwd=project)
     assert done.returncode == 1
-    assert "error[made-by-another]: chartgen 0.1.0 (commit 3bb8a56) made this chart" in done.stderr
+    assert "error[made-by-another]: this chart was built by chartgen 0.1.0 (commit 3bb8a56)" in done.stderr
     assert f"uvx --from SOURCE chartgen verify {EAST}" in done.stderr
 
 

@@ -47,7 +47,7 @@ def test_this_version_differs_from_every_released_one():
 def test_verify_names_the_compiler_and_claims_no_difference(project):
     result = run_chartgen("verify", EAST, cwd=project)
     assert result.returncode == 1
-    assert f"error[made-by-another]: {RELEASES[project.name]} made this chart" in result.stderr
+    assert f"error[made-by-another]: this chart was built by {RELEASES[project.name]}" in result.stderr
     assert "chart-differs" not in result.stdout + result.stderr
 
 

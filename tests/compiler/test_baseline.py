@@ -246,7 +246,7 @@ def test_a_folder_that_is_no_chart(folder: Path) -> None:
 
 def test_a_wrong_command_line(folder: Path) -> None:
     for options, words in (
-        (("-f", "-", "--baseline", "running.yaml"), "beside a file"),
+        (("-f", "-", "--baseline", "running.yaml"), "requires a values file"),
         (("-f", "values.yaml", "--release", "Mesh_"), "--release"),
         (("-f", "values.yaml", "--baseline", "running.yaml", "--namespace", "No_"), "--namespace"),
     ):

@@ -154,7 +154,7 @@ def test_versions_follow_the_settings_that_can_be_set(tmp_path):
         words = [word for name in late for word in ("--late", name)]
         done = run("build", "-f", SECURE, "-o", tmp_path, *words)
         assert f"consul-{version}.tgz" in done, done
-    assert "exactly what its values make with --late server.storageClass" in run(
+    assert "matches a rebuild from its values with --late server.storageClass" in run(
         "verify", tmp_path / "consul-1.0.0.tgz"
     )
 

@@ -73,7 +73,7 @@ def test_beside_values_for_consul_only_settings_of_many_charts_are_consuls(
     assert changed(tmp_path, "fix", ".") == set()
     Path("vault.yaml").write_text("injector:\n  enabled: true\nserver:\n  ha:\n    enabled: true\n")
     assert changed(tmp_path, "fix", ".") == set()
-    assert "left out eu/values.yaml" in capsys.readouterr().err
+    assert "skipped eu/values.yaml" in capsys.readouterr().err
     assert commands.run(["check", "."]) == 1
     assert "eu/values.yaml:2" in capsys.readouterr().out
 

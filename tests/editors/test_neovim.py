@@ -60,4 +60,4 @@ def test_keys_are_completed(said: dict[str, Any]) -> None:
 
 
 def test_the_build_file_has_findings(said: dict[str, Any]) -> None:
-    assert said["build_file"] == [[1, 0, "there is no key findngs"]]
+    assert said["build_file"] == [[1, 0, "unknown key findngs"]]

@@ -81,7 +81,7 @@ BEFORE = {
 # what stands for something of the reader's
 MEANT = {
     "[FILE]": "first.yaml", "FILE...": "values.yaml", "FILE": "values.yaml", "OLD": "values.yaml", "NEW": "values.yaml",
-    "CHART": "charts/consul-0.1.0.tgz", "FOLDER...": "charts", "PATH": "server.replicas", "SETTING": "server.replicas",
+    "CHART": "charts/consul-0.1.0.tgz", "DIRECTORY...": "charts", "PATH": "server.replicas", "SETTING": "server.replicas",
     "CODE": "unknown-key", "TASK": "uninstall", "COMMAND": "check", "SHELL": "bash",
     "NAMESPACE": "consul", "RELEASE": "consul", "NAME": "consul", "CHART_VERSION": "1.6.3", "STEP": "--help",
 }  # fmt: skip

@@ -107,7 +107,7 @@ def test_how_near_a_release_is_to_its_bound(count: int, severities: list[str]) -
     found = verdict({"global": {"trustedCAs": certificates(count)}}).findings
     told = [one for one in found if one.code == "release-too-large"]
     assert [one.severity for one in told] == severities
-    assert all("% of what a Secret holds" in one.message for one in told)
+    assert all("% of the size limit" in one.message for one in told)
 
 
 def test_a_release_near_its_bound_can_be_ignored() -> None:

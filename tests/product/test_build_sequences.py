@@ -26,7 +26,7 @@ def test_a_second_cluster_gets_a_warning(tmp_path):
     (tmp_path / "production.yaml").write_text(PRODUCTION)
     assert build(tmp_path, "-f", "staging.yaml")["version"] == "0.1.0"
     done = run_chartgen("build", "-f", "production.yaml", cwd=tmp_path)
-    assert "the datacenter is production instead of staging" in done.stderr
+    assert "the datacenter changed from staging to production" in done.stderr
     assert "--name" in done.stderr and "chartgen.yaml" in done.stderr
     assert "helm upgrade" not in done.stdout
     assert run_chartgen("verify", "charts/consul-1.0.0.tgz", cwd=tmp_path).returncode == 0
@@ -123,7 +123,7 @@ def test_state_without_a_file_gives_a_warning(tmp_path):
 def test_a_stale_chart_is_built_with_the_command_in_its_hint(tmp_path):
     (tmp_path / "values.yaml").write_text(STAGING)
     check = ("build", "-f", "values.yaml", "--set", "server.logLevel=debug", "-o", "out", "--check")
-    (typed,) = re.findall("`chartgen (.*)` writes it", run_chartgen(*check, cwd=tmp_path).stderr)
+    (typed,) = re.findall("run `chartgen (.*)`", run_chartgen(*check, cwd=tmp_path).stderr)
     assert run_chartgen(*typed.split(), cwd=tmp_path).returncode == 0
     assert run_chartgen(*check, cwd=tmp_path).returncode == 0
 
@@ -199,7 +199,7 @@ def test_git_shows_only_the_lines_that_change(tmp_path):
     (tmp_path / "values.yaml").write_text(STAGING + "connectInject: {replicas: 3}\n")
     assert run_chartgen("build", "--check", cwd=tmp_path).returncode == 1
     done = run_chartgen("build", cwd=tmp_path)
-    assert "consul  0.1.1, patch after 0.1.0" in done.stdout
+    assert "consul  0.1.1, patch bump from 0.1.0" in done.stdout
     changed = [line.split("\t") for line in git(tmp_path, "diff", "--numstat", "--", "charts").splitlines()]
     changed.remove([str(len(changed) - 1)] * 2 + ["charts/consul/SHA256SUMS"])
     assert len(changed) <= 8 and sum(int(added) for added, _, _ in changed) <= 30, changed

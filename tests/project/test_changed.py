@@ -145,10 +145,10 @@ def test_a_revision_finds_what_the_disk_does(repository: Path) -> None:
 
 
 def test_what_is_no_revision(repository: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:  # fmt: skip
-    with pytest.raises(GitError, match="no revision never"):
+    with pytest.raises(GitError, match="revision never not found"):
         Revision("never")
     done = run_chartgen("check", "--changed-since", "--output=x", cwd=Path())
-    assert (done.returncode, "no revision" in done.stderr) == (2, True)
+    assert (done.returncode, "not found" in done.stderr) == (2, True)
     monkeypatch.chdir(tmp_path_factory.mktemp("none"))
     with pytest.raises(GitError):
         Revision("HEAD")

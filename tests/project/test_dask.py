@@ -174,7 +174,7 @@ def no_chartgen(folder):
 
 
 @pytest.mark.parametrize(
-    ("install", "found"), [(different_version, "has chartgen 9.9.9 on"), (no_chartgen, "has no chartgen")]
+    ("install", "found"), [(different_version, "has chartgen 9.9.9 on"), (no_chartgen, "has no compatible chartgen")]
 )
 def test_a_worker_with_a_different_chartgen_is_refused(install, found, tmp_path, twice):
     _, there = twice
@@ -203,7 +203,7 @@ def test_no_scheduler_answers(nobody, twice):
     for address in (nobody, "nonsense://"):
         done = run_chartgen("build", "--scheduler", address, cwd=here)
         assert done.returncode == 2
-        assert f"no scheduler answers at {address}" in done.stderr
+        assert f"cannot connect to a scheduler at {address}" in done.stderr
         assert not (here / "charts").exists() or not list((here / "charts").iterdir())
 
 

@@ -30,7 +30,7 @@ def end_at_7(number):
 
 
 def test_a_process_that_ends_too_early_is_reported():
-    with pytest.raises(ChildProcessError, match="before its work was done"):
+    with pytest.raises(ChildProcessError, match="exited unexpectedly"):
         list(pool.run(end_at_7, range(40), 2))
 
 

@@ -125,5 +125,5 @@ def test_a_bad_login_is_refused(tmp_path: Path, hiding: Hiding) -> None:
     with pytest.raises(Rejected) as rejected:
         push(tmp_path, hiding)
     (told,) = rejected.value.diagnostics
-    assert told.code == "registry-login" and "refuses the stored login" in told.message
+    assert told.code == "registry-login" and "rejected the stored credentials" in told.message
     assert hiding.repositories == set()

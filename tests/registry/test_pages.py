@@ -50,9 +50,14 @@ def test_the_workflow_for_github(tmp_path):
             machine = Machine(
                 tmp_path / f"job-{len(said)}", registry, values, GITHUB_REPOSITORY="Team/Cluster", **environment
             )
-            said.append(re.findall(r"/team/cluster/consul:(\S+) (is pushed|exists)", machine.run(step["run"])))
+            said.append(re.findall(r"/team/cluster/consul:(\S+) (was pushed|is up to date)", machine.run(step["run"])))
         newest = machine.run("helm show chart oci://ghcr.io/team/cluster/consul")
-    assert said == [[("0.1.0", "is pushed")], [("0.1.0", "exists")], [("0.1.1", "is pushed")], [("1.0.0", "is pushed")]]
+    assert said == [
+        [("0.1.0", "was pushed")],
+        [("0.1.0", "is up to date")],
+        [("0.1.1", "was pushed")],
+        [("1.0.0", "was pushed")],
+    ]
     assert "\nversion: 1.0.0\n" in newest
 
 

@@ -75,7 +75,7 @@ def test_several_charts_at_once(desk: Desk, registry: Registry) -> None:
     archives = [str(desk.build(version)) for version in ("0.1.0", "0.1.1")]
     to = (f"oci://{registry.host}/charts", "--plain-http")
     done = desk.chartgen("push", archives[0], "missing.tgz", archives[1], *to)
-    assert done.returncode == 2 and "there is no file missing.tgz" in done.stderr
+    assert done.returncode == 2 and "file not found: missing.tgz" in done.stderr
     assert "3 charts: 2 pushed, 1 rejected" in done.stdout + done.stderr
     again = desk.chartgen("push", *archives, *to)
     assert "2 charts: 2 unchanged" in again.stdout + again.stderr
@@ -184,7 +184,7 @@ class TestLogins:
         write(desk.helm_logins, login)
         told = desk.push(desk.build(), closed)
         assert [finding["code"] for finding in told["diagnostics"]] == ["registry-login"]
-        assert "refuses the stored login" in told["diagnostics"][0]["message"]
+        assert "rejected the stored credentials" in told["diagnostics"][0]["message"]
 
     def test_as_helm_writes_it(self, desk: Desk, closed: Registry) -> None:
         told = desk.helm(HELMS[0], "registry", "login", closed.host, "--plain-http", "-u", USER, "-p", PASSWORD)

@@ -176,7 +176,7 @@ def test_chart_has_secrets_only_in_its_content(run: Run) -> None:
     with pytest.raises(engine.HelmError) as error:
         engine.render(Path("charts/consul"), values=changed)
     assert_no_canary(str(error.value))
-    assert 'global.gossipEncryption.secretName would be "gossip"' in str(error.value)
+    assert 'global.gossipEncryption.secretName is set to "gossip"' in str(error.value)
 
 
 def test_build_removes_secrets_from_older_index_entries(run: Run) -> None:
