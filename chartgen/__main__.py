@@ -9,12 +9,12 @@ import gc
 import io
 import os
 import shlex
-import signal
 import sys
 from collections.abc import Sequence
 from typing import Any, NoReturn
 
-from chartgen.cli.exit_codes import BUG, INTERRUPTED, TERMINATED, UNUSABLE
+from chartgen.cli import signals
+from chartgen.cli.exit_codes import BUG, INTERRUPTED, UNUSABLE
 from chartgen.version import __version__
 
 
@@ -40,8 +40,7 @@ def main(arguments: Sequence[str] | None = None) -> NoReturn:
     # a run is short and nearly all objects live until the end, so garbage collection would free little
     gc.set_threshold(200_000)
     _open_streams()
-    # SystemExit runs the code that removes unfinished files
-    signal.signal(signal.SIGTERM, _terminate)
+    signals.install_handlers()
     code = _run(sys.argv[1:] if arguments is None else list(arguments))
     # the final garbage collection at exit skips frozen objects
     gc.freeze()
@@ -61,19 +60,16 @@ def _open_streams() -> None:
     sys.stdout.reconfigure(encoding="utf-8", errors="surrogateescape")  # type: ignore[union-attr]
 
 
-def _terminate(*_: Any) -> NoReturn:
-    sys.exit(TERMINATED)
-
-
 def _run(arguments: Sequence[str]) -> int:
     """Run a command line, print any error, and return the exit code."""
     try:
-        # imported here so that Ctrl-C during the import is handled
-        from chartgen.cli import commands
-        from chartgen.values.files import pipes_read_once
+        with signals.unwrap_interrupts():
+            # imported here so that Ctrl-C during the import is handled
+            from chartgen.cli import commands
+            from chartgen.values.files import pipes_read_once
 
-        with pipes_read_once():
-            code = commands.run(arguments)
+            with pipes_read_once():
+                code = commands.run(arguments)
         sys.stdout.flush()
         return code
     except KeyboardInterrupt:

@@ -1,0 +1,54 @@
+"""Turn SIGTERM into an exception, and keep Python from discarding it or a KeyboardInterrupt."""
+
+import signal
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from types import FrameType
+from typing import Any, NoReturn
+
+from chartgen.cli.exit_codes import TERMINATED
+
+
+class Terminated(SystemExit):
+    """The process received SIGTERM. Unwinding the stack removes unfinished files."""
+
+
+def install_handlers() -> None:
+    """Raise `Terminated` on SIGTERM, and make sure that SIGTERM and SIGINT always stop the program."""
+    sys.unraisablehook = _resend_discarded_signal
+    signal.signal(signal.SIGTERM, _terminate)
+
+
+@contextmanager
+def unwrap_interrupts() -> Iterator[None]:
+    """Restore a signal's exception that Python 3.11 wrapped because it arrived while a class was being created."""
+    try:
+        yield
+    except RuntimeError as error:
+        if isinstance(error.__cause__, Terminated | KeyboardInterrupt):
+            raise error.__cause__ from None
+        raise
+
+
+def _terminate(*_: Any) -> NoReturn:
+    raise Terminated(TERMINATED)
+
+
+def _resend_discarded_signal(unraisable: "sys.UnraisableHookArgs") -> None:
+    """Raise a signal again if its handler ran where Python ignores exceptions.
+
+    That happens in finalizers and weakref callbacks, and every import runs such a callback. Exceptions in this hook are
+    ignored too, so a profile function sends the signal at the first call or return after the hook.
+    """
+    if not isinstance(unraisable.exc_value, Terminated | KeyboardInterrupt):
+        sys.__unraisablehook__(unraisable)
+        return
+    number = signal.SIGTERM if isinstance(unraisable.exc_value, Terminated) else signal.SIGINT
+
+    def resend(frame: FrameType, *_: Any) -> None:
+        if frame.f_code is not _resend_discarded_signal.__code__:
+            sys.setprofile(None)
+            signal.raise_signal(number)
+
+    sys.setprofile(resend)
