@@ -9,12 +9,17 @@ from chartgen.cli.missing_values import values_here
 from chartgen.cli.options import STRICT, output_options
 from chartgen.cli.output import Output, table
 from chartgen.compiler import pipeline
-from chartgen.findings import Rejected, any_error, dotted
+from chartgen.findings import Finding, Rejected, any_error, dotted
 from chartgen.render import scalar
 from chartgen.render.yaml_writer import block_yaml
 from chartgen.secrets.redact import redact
 from chartgen.values import origins, tree
 from chartgen.values.inputs import Inputs
+from chartgen.values.writing import is_stream
+
+# No YAML token starts with @. A failing exit code would not be enough, because Helm still runs at the end of a pipe.
+_REDACTED_HEADER = "@ Secrets are redacted. This line is invalid YAML, so that Helm cannot install these values.\n"
+_SHOW_SECRETS_HINT = "pass --show-secrets to print the secrets, or write the values to a file with --output-file"
 
 
 @command()
@@ -27,11 +32,15 @@ from chartgen.values.inputs import Inputs
 def values(given: OneChart, output: Output, strict: bool, provenance: bool, changed: bool, show_secrets: bool) -> int:
     """Print the effective values: yours merged over the defaults.
 
+    Secrets are redacted unless you pass --show-secrets or write the values to --output-file. So that a redacted secret
+    is never installed, redacted YAML starts with a line that Helm rejects, and --format json fails.
+
     \b
       chartgen values -f values.yaml --set client.enabled=true
       chartgen values -f values.yaml --changed
       chartgen values -f base.yaml -f production.yaml --provenance
       chartgen values --chart consul-production --changed
+      chartgen values --chart consul-production --output-file merged.yaml
     """
     if given.chart_name is None and given.inputs == Inputs() and (files := values_here()):
         output.info(f"These are the defaults. To use your values, run:\n\n  {typed(more=('-f', files[0]))}\n")
@@ -41,10 +50,16 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
         raise Rejected(result.findings)
     with options.resolve_target(loaded.sources).use_consul():
         defaults = schema.defaults()
-    effective = result.merged.effective if show_secrets else redact(result.merged.effective)
-    if effective != result.merged.effective:
-        output.info("Secrets are replaced with their length. To print them, pass --show-secrets.")
+    is_table = provenance and output.format == "text"
+    # standard output often ends up in a log, but a values file is useless without its secrets
+    is_values_file = output.file is not None and not is_stream(output.file) and not is_table
+    actual = result.merged.effective
+    effective = actual if show_secrets or is_values_file else redact(actual)
+    is_redacted = effective != actual
     shown = tree.different(effective, defaults) if changed else effective
+    if is_redacted and output.format == "json":
+        message = "the values contain secrets, and redacting them would produce JSON that is unsafe to install"
+        raise Rejected([*result.findings, Finding("redacted-value", message, hint=_SHOW_SECRETS_HINT)])
     rows = []
     if provenance:
         # a path is listed if it or one of its parent maps is shown
@@ -58,9 +73,11 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
         output.data(result.findings, values=shown, **({"origins": rows} if provenance else {}))
         return 0
     output.warn(result.findings)
+    if is_redacted:
+        output.info("warning: secrets are redacted; to print them, pass --show-secrets")
     if provenance:
         cells = [(row["path"], scalar.shortened(row["value"]), row["setBy"]) for row in rows]
         output.write(table(("key", "value", "set by"), cells) + "\n")
     else:
-        output.write(block_yaml(shown) if shown else "{}\n")
+        output.write((_REDACTED_HEADER if is_redacted else "") + (block_yaml(shown) if shown else "{}\n"))
     return 0

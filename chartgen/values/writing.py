@@ -16,7 +16,7 @@ _CANNOT_RENAME = (errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY)
 def write_file(path: str | os.PathLike[str], content: bytes) -> None:
     """Create or replace a file, keeping its owner, its mode and any links to it. Raise OSError with the file's name."""
     with naming(path):
-        if _is_stream(path):
+        if is_stream(path):
             with Path(path).open("wb") as stream:
                 stream.write(content)
             return
@@ -34,7 +34,7 @@ def write_file(path: str | os.PathLike[str], content: bytes) -> None:
             _overwrite_in_place(Path(path), content)
 
 
-def _is_stream(path: str | os.PathLike[str]) -> bool:
+def is_stream(path: str | os.PathLike[str]) -> bool:
     """Return whether a path is a pipe, a device or an open descriptor such as /dev/stdout."""
     if Path(path).absolute().as_posix().startswith(("/dev/std", "/dev/fd/", "/proc/")):
         return True

@@ -131,7 +131,7 @@ def assert_no_canary(text: str) -> None:
         *(f"diff old.yaml new.yaml,{FLAG} {how}" for how in ("-v", "--object *", "--format json", "--format markdown")),
         f"page {NEW} --output-file report.html",
         f"values -f new.yaml --set {FLAG}",
-        f"values -f new.yaml --set {FLAG} --provenance --format json",
+        f"values -f new.yaml --set {FLAG} --provenance",
         f"explain server {NEW}",
         f"explain pods.client.env {NEW} --format json",
         f"explain StatefulSet/consul-server {NEW} --format json",
@@ -277,6 +277,7 @@ def test_edit_keeps_secrets_in_the_file_only(run: Run, command: str) -> None:
 
 
 def test_redacted_values_cannot_be_built(run: Run) -> None:
-    run("values -f new.yaml --changed --output-file redacted.yaml")
+    assert_no_canary(run(f"values -f new.yaml --set {FLAG} --provenance --format json", exit_code=1))
+    Path("redacted.yaml").write_text(run("values -f new.yaml --changed").partition("\n")[2].partition("\nwarning[")[0])
     assert "error[redacted-value]" in run("check redacted.yaml", exit_code=1)
     assert "Zq7token-new" in run("values -f new.yaml --show-secrets")
