@@ -176,7 +176,7 @@ class OneChart(NamedTuple):
 
 
 def one_chart_options(command: common.Command) -> common.Command:
-    """Add the options that specify one chart's values. The command receives them as `given`."""
+    """Add the options that specify one chart's values. The command receives them as `chart_input`."""
     return common.with_options(
-        common.grouped(given=OneChart)(command), common.values_options, SINGLE_CHART, common.adjust_options
+        common.grouped(chart_input=OneChart)(command), common.values_options, SINGLE_CHART, common.adjust_options
     )

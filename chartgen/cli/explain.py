@@ -23,7 +23,7 @@ _MAX_WIDTH = 120
 @output_options(("text", "json"))
 @click.argument("what", metavar="[PATH|CODE|OBJECT]", default="", shell_complete=lambda _, __, typed: topics(typed))
 @click.argument("field", metavar="[FIELD]", default="")
-def explain(given: OneChart, output: Output, what: str, field: str) -> int:
+def explain(chart_input: OneChart, output: Output, what: str, field: str) -> int:
     """Explain a setting, a section, a finding's code or an object.
 
     Without PATH, it lists the sections; for a part of a path, the settings that contain it.
@@ -40,7 +40,7 @@ def explain(given: OneChart, output: Output, what: str, field: str) -> int:
       chartgen explain -f values.yaml StatefulSet/consul-server spec.replicas
       chartgen explain --chart consul-production server.replicas
     """
-    loaded, options = given.read(output)
+    loaded, options = chart_input.read(output)
     # invalid values can be explained too
     checked = pipeline.check(loaded, options._replace(strict=False, selection=Selection()))
     with options.resolve_target(loaded.sources).use_consul():

@@ -25,7 +25,7 @@ from chartgen.values.files import display_name, is_empty_pipe
 @STRICT
 @output_options(("text", "json", "cyclonedx"), to_file=True)
 @click.argument("chart", required=False, type=click.Path(allow_dash=True))
-def images(given: OneChart, output: Output, kube_version: str | None, strict: bool, chart: str | None) -> int:
+def images(chart_input: OneChart, output: Output, kube_version: str | None, strict: bool, chart: str | None) -> int:
     """List the container images that a chart runs.
 
     Also shows where each image is referenced: in pod specs, and in the flags, environment variables, annotations and
@@ -40,9 +40,9 @@ def images(given: OneChart, output: Output, kube_version: str | None, strict: bo
       chartgen images --chart consul-production
     """
     target = Target("RELEASE", "NAMESPACE")
-    if given.chart_name is not None and chart is not None:
+    if chart_input.chart_name is not None and chart is not None:
         raise click.UsageError("--chart and the CHART argument cannot be used together.")
-    loaded, options = given.read(output, expected=chart is None, strict=strict, kube_version=kube_version)
+    loaded, options = chart_input.read(output, expected=chart is None, strict=strict, kube_version=kube_version)
     if chart is None:
         state = comparison.of_values(options.name, loaded, options, target)
     else:
@@ -50,7 +50,7 @@ def images(given: OneChart, output: Output, kube_version: str | None, strict: bo
             # a scanner must not get the default images in place of those that run
             hint = "check the command that feeds the pipe; to use the defaults, pass `{}`"
             raise Rejected([Finding("nothing-checked", f"{display_name(chart)} is empty", hint=hint)])
-        state = comparison.single(chart, given.inputs, options, target)
+        state = comparison.single(chart, chart_input.inputs, options, target)
     _print_images(state, chart_images.images(state.objects), output)
     return 0
 

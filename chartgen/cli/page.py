@@ -26,7 +26,7 @@ from chartgen.target import Candidate
 )  # fmt: skip
 @output_options(("html", "svg"), to_file=True)
 def page(
-    given: OneChart,
+    chart_input: OneChart,
     output: Output,
     compiling: Compiling,
     target_flags: Candidate,
@@ -43,13 +43,15 @@ def page(
       chartgen page -f values.yaml --from old.yaml --output-file change.html
       chartgen page -f values.yaml --format svg --output-file consul.svg
     """
-    loaded, options = given.read(output, expected=True, ignore=ignore, **compiling._asdict())
+    loaded, options = chart_input.read(output, expected=True, ignore=ignore, **compiling._asdict())
     options = options.with_candidates(target_flags, *(comparison.inspect(old) if old is not None else ()))
     target = options.resolve_target(loaded.sources)
-    name = given.chart_name or ", ".join(given.inputs.files) or options.name
+    name = chart_input.chart_name or ", ".join(chart_input.inputs.files) or options.name
     new = comparison.of_values(name, loaded, options, target)
     old_state = (
-        None if old is None else comparison.single(old, given.inputs._replace(files=(), flags=()), options, target)
+        None
+        if old is None
+        else comparison.single(old, chart_input.inputs._replace(files=(), flags=()), options, target)
     )
     if output.format == "svg":
         old_installation = topology.installation(old_state.objects) if old_state is not None else None

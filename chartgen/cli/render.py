@@ -33,7 +33,7 @@ from chartgen.values.writing import write_file
 )
 @output_options(())
 def render(
-    given: OneChart,
+    chart_input: OneChart,
     output: Output,
     compiling: Compiling,
     target_flags: Candidate,
@@ -54,7 +54,7 @@ def render(
       chartgen render -f values.yaml --upgrade | kubectl diff -f -
       chartgen render --chart consul-production
     """
-    loaded, options = given.read(output, expected=True, **compiling._asdict())
+    loaded, options = chart_input.read(output, expected=True, **compiling._asdict())
     chart = pipeline.compile_sources(loaded, options.with_candidates(target_flags))
     release, namespace = chart.target.release, chart.target.namespace
     name_limit = chart.release_name

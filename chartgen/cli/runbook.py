@@ -30,7 +30,7 @@ _MAX_WIDTH = 120
     "task", metavar="[TASK]", default="",
     shell_complete=lambda _, __, typed: [name for name in runbooks.all_names() if name.startswith(typed)],
 )  # fmt: skip
-def runbook(given: OneChart, output: Output, target_flags: Candidate, late: tuple[str, ...], task: str) -> int:
+def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late: tuple[str, ...], task: str) -> int:
     """Print the steps of a task on a running release.
 
     The steps are commands for these values, with all names in them. Each says how to see that it worked, what can go wrong, and
@@ -47,11 +47,11 @@ def runbook(given: OneChart, output: Output, target_flags: Candidate, late: tupl
         suggestion = suggest.closest(task, names)
         hint = f"did you mean {suggestion}?" if suggestion else f"there are {', '.join(names)}"
         raise click.BadParameter(f"there is no run-book {task}; {hint}", param_hint="TASK")
-    if task and given.chart_name is None:
-        warn_about_unused_values(given.inputs, output)
-    loaded, options = given.read(output)
+    if task and chart_input.chart_name is None:
+        warn_about_unused_values(chart_input.inputs, output)
+    loaded, options = chart_input.read(output)
     options = options._replace(late=(*options.late, *late))
-    baseline = baseline_file.with_baseline(given.inputs.files, options.alterations)
+    baseline = baseline_file.with_baseline(chart_input.inputs.files, options.alterations)
     target = options._replace(alterations=baseline).with_candidates(target_flags).resolve_target(loaded.sources)
     checked = pipeline.check(loaded, options)
     if any_error(checked.findings):
@@ -61,7 +61,7 @@ def runbook(given: OneChart, output: Output, target_flags: Candidate, late: tupl
         if any_error(checked.findings) or any(finding.about == "other file" for finding in errors):
             raise Rejected(errors)
         output.warn(checked.findings)
-    build_options = _list_build_arguments(given, options._replace(consul=target.consul), output)
+    build_options = _list_build_arguments(chart_input, options._replace(consul=target.consul), output)
     if target.is_known("consul") and "--consul" not in build_options:
         # the steps build into an empty directory, where no previous version keeps the Consul version
         build_options += ["--consul", target.consul]

@@ -29,7 +29,9 @@ _SHOW_SECRETS_HINT = "pass --show-secrets to print the secrets, or write the val
 @click.option("--changed", is_flag=True, help="Show only values that differ from the defaults.")
 @click.option("--show-secrets", is_flag=True, help="Print secrets instead of their length.")
 @output_options(("text", "json"), to_file=True)
-def values(given: OneChart, output: Output, strict: bool, provenance: bool, changed: bool, show_secrets: bool) -> int:
+def values(
+    chart_input: OneChart, output: Output, strict: bool, provenance: bool, changed: bool, show_secrets: bool
+) -> int:
     """Print the effective values: yours merged over the defaults.
 
     Secrets are redacted unless you pass --show-secrets or write the values to --output-file. So that a redacted secret
@@ -42,9 +44,9 @@ def values(given: OneChart, output: Output, strict: bool, provenance: bool, chan
       chartgen values --chart consul-production --changed
       chartgen values --chart consul-production --output-file merged.yaml
     """
-    if given.chart_name is None and given.inputs == Inputs() and (files := values_here()):
+    if chart_input.chart_name is None and chart_input.inputs == Inputs() and (files := values_here()):
         output.info(f"These are the defaults. To use your values, run:\n\n  {typed(more=('-f', files[0]))}\n")
-    loaded, options = given.read(output, strict=strict)
+    loaded, options = chart_input.read(output, strict=strict)
     result = pipeline.check(loaded, options)
     if any_error(result.findings):
         raise Rejected(result.findings)
