@@ -25,14 +25,14 @@ class _PipeSafeStream(io.TextIOWrapper):
         try:
             return super().write(text)
         except BrokenPipeError:
-            _discard(self)
+            _redirect_to_null(self)
             return len(text)
 
     def flush(self) -> None:
         try:
             super().flush()
         except BrokenPipeError:
-            _discard(self)
+            _redirect_to_null(self)
 
 
 def main(arguments: Sequence[str] | None = None) -> NoReturn:
@@ -76,7 +76,7 @@ def _run(arguments: Sequence[str]) -> int:
         _print_error("interrupted")
         return INTERRUPTED
     except OSError as error:
-        _discard(sys.stdout)
+        _redirect_to_null(sys.stdout)
         prefix = f"{error.filename}: " if error.filename is not None else ""
         is_file = error.errno in (errno.EEXIST, errno.ENOTDIR)
         _print_error(f"error: {prefix}{'expected a directory, found a file' if is_file else error.strerror or error}")
@@ -106,10 +106,10 @@ def _print_error(text: str) -> None:
     try:
         print(text, file=sys.stderr)
     except OSError:
-        _discard(sys.stderr)
+        _redirect_to_null(sys.stderr)
 
 
-def _discard(stream: Any) -> None:
+def _redirect_to_null(stream: Any) -> None:
     """Redirect an unwritable stream to the null device, so that Python's flush at exit does not fail again."""
     os.dup2(os.open(os.devnull, os.O_WRONLY), stream.fileno())
 

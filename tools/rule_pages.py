@@ -57,7 +57,7 @@ def _load_expected_report(case: Path) -> str:
     if report.is_file():
         return report.read_text(encoding="utf-8")
     values = source.read_text((case / "values.yaml").read_bytes(), "values.yaml")
-    return text_report.written(pipeline.check(Read((values,)), Options()).findings)
+    return text_report.format_findings(pipeline.check(Read((values,)), Options()).findings)
 
 
 def _report_single_rule(code: str, file: Path) -> str:
@@ -67,7 +67,7 @@ def _report_single_rule(code: str, file: Path) -> str:
     findings = rules.run(code, checked.view, checked.facts, [values])
     if not findings:
         raise ValueError(f"{file} does not break the rule {code}")
-    return text_report.written(findings).rstrip()
+    return text_report.format_findings(findings).rstrip()
 
 
 def reads() -> dict[str, list[str]]:

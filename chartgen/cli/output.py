@@ -65,7 +65,7 @@ class Output(NamedTuple):
     def report(self, findings: Sequence[Finding]) -> None:
         """Write findings as the result. In text format, no findings means an empty file or no output."""
         if self.format != "text":
-            self.write(formats.written(self.format, findings))
+            self.write(formats.format_findings(self.format, findings))
         elif findings or self.file is not None:
             self.write(self._text(findings, None if self.file else sys.stdout))
 
@@ -85,7 +85,7 @@ class Output(NamedTuple):
 
     def data(self, findings: Sequence[Finding], **result: Any) -> None:
         """Write the result and the findings as JSON."""
-        self.write(json.written(redact_findings(findings), **result))
+        self.write(json.format_findings(redact_findings(findings), **result))
 
     def wants_colour(self) -> bool:
         """Return whether to write the result in color."""
@@ -97,7 +97,7 @@ class Output(NamedTuple):
 
     def _text(self, findings: Sequence[Finding], stream: TextIO | None) -> str:
         use_color = stream is not None and terminal.wants_colour(stream, self.color)
-        return text.written(redact_findings(findings), colour=use_color, width=terminal.columns(stream))
+        return text.format_findings(redact_findings(findings), use_color=use_color, width=terminal.columns(stream))
 
 
 def table(header: Sequence[str], rows: Sequence[Sequence[str]], width: int = 0) -> str:

@@ -25,7 +25,7 @@ from chartgen.values import files as user_files
 from chartgen.version import __version__
 
 # seconds to wait for the scheduler to respond, and again for its first worker
-_PATIENCE = 20
+_TIMEOUT_SECONDS = 20
 # batches in flight per worker thread
 _BATCHES_PER_THREAD = 2
 # maximum length of a worker's error message in a finding
@@ -44,11 +44,11 @@ def program() -> str:
 def connect(address: str) -> Client:
     """Connect to a scheduler. Raise `ConnectionError` if it is unreachable, or has no or incompatible workers."""
     try:
-        client = Client(address, timeout=_PATIENCE, set_as_default=False)
+        client = Client(address, timeout=_TIMEOUT_SECONDS, set_as_default=False)
     except (OSError, ValueError, TypeError) as error:
         raise ConnectionError(f"cannot connect to a scheduler at {address}: {error}") from None
     try:
-        client.wait_for_workers(1, timeout=_PATIENCE)
+        client.wait_for_workers(1, timeout=_TIMEOUT_SECONDS)
         responses = client.run(program, on_error="return")
     except TimeoutError:
         client.close()

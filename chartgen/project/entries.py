@@ -117,7 +117,7 @@ class _Entry:
 
     def _find_values_files(self, pattern: str) -> list[str]:
         """Return the values files that a glob matches, excluding baseline files (`*.adopted.yaml`)."""
-        matching = self.tree.matching(pattern)
+        matching = self.tree.find_matches(pattern)
         return [normal(path) for path in matching if not baseline_file.is_baseline_file(path)]
 
     def _report_missing(self, findings: list[Finding], layer: _Layer, pattern: str) -> None:

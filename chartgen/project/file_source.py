@@ -14,7 +14,7 @@ from chartgen.values.source import Source
 class Tree(Protocol):
     """Files on disk or in a revision. Paths are relative to the build file's directory and use forward slashes."""
 
-    def matching(self, pattern: str) -> Iterable[str]:
+    def find_matches(self, pattern: str) -> Iterable[str]:
         """Return the sorted paths of the files that match a glob."""
 
     def has(self, path: str) -> bool:
@@ -30,7 +30,7 @@ class Disk:
     def __init__(self, directory: str = "") -> None:
         self.directory = directory
 
-    def matching(self, pattern: str) -> Iterable[str]:
+    def find_matches(self, pattern: str) -> Iterable[str]:
         names = glob.glob(pattern, root_dir=self.directory or None, recursive=True)
         return sorted(name.replace(os.sep, "/") for name in names if self.has(name))
 
@@ -45,7 +45,7 @@ class CachedTree:
     """A tree that caches which files exist, because many charts ask for the same ones."""
 
     def __init__(self, tree: Tree) -> None:
-        self.matching, self.has, self.read = cache(tree.matching), cache(tree.has), tree.read
+        self.find_matches, self.has, self.read = cache(tree.find_matches), cache(tree.has), tree.read
 
 
 class ValuesFiles:

@@ -21,7 +21,7 @@ from chartgen.publishing.version import AUTO
 # the newest versions of a chart in a registry, or the error from pulling them
 Pulled: TypeAlias = tuple[Entry, ...] | Rejected
 # seconds without a result after which the remaining pulls are abandoned
-_PATIENCE = 5
+_TIMEOUT_SECONDS = 5
 # concurrent pulls per registry
 _MAX_CONCURRENT_PULLS = 8
 
@@ -48,7 +48,7 @@ def newest(builds: Sequence[Build], directory: str, *, plain_http: bool) -> list
         try:
             # wait for "ready" without a timeout: a busy machine may be slow to start the process
             receiver.recv()
-            while len(results) < len(requested) and receiver.poll(_PATIENCE):
+            while len(results) < len(requested) and receiver.poll(_TIMEOUT_SECONDS):
                 position, result = receiver.recv()
                 if not isinstance(result, (tuple, Rejected)):
                     raise result
@@ -94,7 +94,7 @@ def _create_timeout_error(build: Build) -> Rejected:
         "registry-unreachable",
         f"{host} is not responding",
         spans=(Span(str(build.registry), 0, 0),),
-        found=f"no response within {_PATIENCE} seconds",
+        found=f"no response within {_TIMEOUT_SECONDS} seconds",
         hint=f"check that a registry is running at {host}",
     )
     return Rejected([finding])

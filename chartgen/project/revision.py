@@ -43,7 +43,7 @@ class Revision:
         self._children: dict[str, set[str]] = {}
         self._add_commit(self.commit, ".")
 
-    def matching(self, pattern: str) -> Iterable[str]:
+    def find_matches(self, pattern: str) -> Iterable[str]:
         normalized = normal(pattern)
         *directories, _ = normalized.split("/")
         start = [*takewhile(lambda name: not patterns.is_glob(name), directories)]

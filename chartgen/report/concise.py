@@ -7,7 +7,7 @@ from chartgen.report.finding import by_place, sentence
 from chartgen.values.user_text import visible
 
 
-def written(findings: Sequence[Finding]) -> str:
+def format_findings(findings: Sequence[Finding]) -> str:
     """Format each finding as `file:line:column: severity[code] message; found: …; expected: …; hint: …`."""
     lines = []
     for finding in by_place(findings):

@@ -7,7 +7,7 @@ from chartgen.report.finding import by_place, is_file, relative, sentence
 from chartgen.values.user_text import visible
 
 
-def written(findings: Sequence[Finding]) -> str:
+def format_findings(findings: Sequence[Finding]) -> str:
     """Format each finding as a workflow command."""
 
     def escape_data(value: str) -> str:

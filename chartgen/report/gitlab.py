@@ -11,7 +11,7 @@ from chartgen.report.json import as_text
 _SEVERITIES = {"error": "critical", "warning": "minor", "note": "info"}
 
 
-def written(findings: Sequence[Finding]) -> str:
+def format_findings(findings: Sequence[Finding]) -> str:
     """Format findings as a JSON array. GitLab requires a file and line for each entry."""
     ordered = by_place(findings)
     entries = [

@@ -12,7 +12,7 @@ from chartgen.version import __version__
 VERSION = 1
 
 
-def written(findings: Sequence[Finding], **results: Any) -> str:
+def format_findings(findings: Sequence[Finding], **results: Any) -> str:
     """Format the JSON report: the findings, the error and warning counts, and the command's other `results`."""
     report = {
         "version": VERSION,

@@ -7,7 +7,7 @@ from chartgen.findings import Finding
 from chartgen.report.finding import by_place, sentence
 
 
-def written(findings: Sequence[Finding]) -> str:
+def format_findings(findings: Sequence[Finding]) -> str:
     """Format each error as a failed test case, and every other finding as a passed test case with output."""
     # imported lazily because it loads an HTTP client
     from xml.sax.saxutils import escape, quoteattr

@@ -11,7 +11,7 @@ from chartgen.secrets.policy import MASK
 _SEVERITIES = {"error": "ERROR", "warning": "WARNING", "note": "INFO"}
 
 
-def written(findings: Sequence[Finding]) -> str:
+def format_findings(findings: Sequence[Finding]) -> str:
     """Format findings as a DiagnosticResult (reviewdog's proto/rdf)."""
     diagnostics = [_build_diagnostic(finding) for finding in by_place(findings)]
     return as_text({"source": {"name": "chartgen"}, "diagnostics": diagnostics})

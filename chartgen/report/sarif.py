@@ -14,7 +14,7 @@ from chartgen.report.json import as_text
 from chartgen.version import __version__
 
 
-def written(findings: Sequence[Finding]) -> str:
+def format_findings(findings: Sequence[Finding]) -> str:
     """Format findings as a SARIF log of one run. Every result has a file location, or GitHub would reject the log."""
     ordered = by_place(findings)
     codes = sorted({finding.code for finding in ordered})

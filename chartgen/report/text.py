@@ -13,11 +13,11 @@ from chartgen.values.user_text import visible
 _COLORS = {"error": "31;1", "warning": "33;1", "note": "36;1"}
 
 
-def written(findings: Sequence[Finding], *, colour: bool = False, width: int = 120) -> str:
+def format_findings(findings: Sequence[Finding], *, use_color: bool = False, width: int = 120) -> str:
     """Format findings for a terminal with `width` columns."""
     if not findings:
         return ""
-    paint = painter(colour)
+    paint = painter(use_color)
     blocks = ["\n".join(_format_finding(finding, width, paint)) for finding in by_place(findings)]
     return "\n\n".join([*blocks, count(findings)]) + "\n"
 

@@ -22,7 +22,7 @@ RELEASE, NAMESPACE = "consul", "verdict"
 PAIRS = HERE / "pairs.jsonl"
 _APPLY = "application/apply-patch+yaml"
 _OURS = "fieldManager=helm&force=true"
-_PATIENCE = 60
+_TIMEOUT_SECONDS = 60
 
 
 @dataclass(frozen=True)
@@ -155,7 +155,7 @@ def remove(api: Api, data: Mapping[str, Any]) -> None:
         return
     path = api.paths(dict(data), NAMESPACE)[1]
     api.request(path, "DELETE", {"propagationPolicy": "Background", "gracePeriodSeconds": 0})
-    for _ in range(_PATIENCE * 20):
+    for _ in range(_TIMEOUT_SECONDS * 20):
         if not api.get(path):
             return
         time.sleep(0.05)
@@ -186,7 +186,7 @@ def rolls(api: Api, change: Change) -> bool:
 def _revisions(api: Api, data: Mapping[str, Any]) -> set[str]:
     """The names of a workload's revisions, once its controller has seen its newest state and is done with it."""
     path = api.paths(dict(data), NAMESPACE)[1]
-    for _ in range(_PATIENCE * 10):
+    for _ in range(_TIMEOUT_SECONDS * 10):
         live = api.get(path)
         if live.get("status", {}).get("observedGeneration") == live["metadata"]["generation"]:
             owned = _owned_revisions(api, live)

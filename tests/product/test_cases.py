@@ -35,9 +35,9 @@ def findings(folder: Path) -> str:
     text = (folder / "values.yaml").read_bytes()
     try:
         read = source.read_text(text, "values.yaml")
-        return text_report.written(checked([read]).findings)
+        return text_report.format_findings(checked([read]).findings)
     except Rejected as rejected:
-        return text_report.written(rejected.diagnostics)
+        return text_report.format_findings(rejected.diagnostics)
 
 
 @pytest.mark.parametrize("folder", REJECTED, ids=lambda path: path.name)
@@ -95,7 +95,7 @@ def test_migration(folder: Path) -> None:
     """
     since = CHART_VERSIONS.get(folder.name)
     after, done, left = fix.migrate(fix.read(str(folder / "values.yaml")), "values.yaml", since=since)
-    told = "".join(f"done: {one.message}; {one.hint}\n" for one in done) + "\n" + text_report.written(left)
+    told = "".join(f"done: {one.message}; {one.hint}\n" for one in done) + "\n" + text_report.format_findings(left)
     for name, text in (("migrated.yaml", after), ("report.txt", told)):
         if UPDATE:
             (folder / name).write_text(text, encoding="utf-8")

@@ -141,7 +141,7 @@ def test_links_are_followed(repository: Path) -> None:
 
 def test_a_revision_finds_what_the_disk_does(repository: Path) -> None:
     for pattern in ("*.yaml", "**/*.yaml", "clusters/*/[!b]*.yaml", "shared/**", "clusters/eu", "../*.yaml"):
-        assert list(Revision("HEAD").matching(pattern)) == list(Disk().matching(pattern)), pattern
+        assert list(Revision("HEAD").find_matches(pattern)) == list(Disk().find_matches(pattern)), pattern
 
 
 def test_what_is_no_revision(repository: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:  # fmt: skip

@@ -108,9 +108,9 @@ def test_what_stands_in_a_name_is_no_pattern() -> None:
 
 def test_what_all_charts_ask_of_the_files_is_asked_once(monkeypatch: pytest.MonkeyPatch) -> None:
     asked: list[str] = []
-    has, matching = Disk.has, Disk.matching
+    has, matching = Disk.has, Disk.find_matches
     monkeypatch.setattr(Disk, "has", lambda tree, path: asked.append(path) or has(tree, path))
-    monkeypatch.setattr(Disk, "matching", lambda tree, glob: asked.append(f"glob {glob}") or matching(tree, glob))
+    monkeypatch.setattr(Disk, "find_matches", lambda tree, glob: asked.append(f"glob {glob}") or matching(tree, glob))
     builds = listed(
         "charts:\n  - name: c-{x}\n    values: [base.yaml, shared/*.yaml, 'of/{x}.yaml']\n",
         base="", shared__a="", shared__b="", of__1="", of__2="", of__3="",
@@ -273,7 +273,7 @@ def test_patterns(pattern: str, path: str, found: bool) -> None:
     assert patterns.matches(pattern, path) is found
     Path(path).parent.mkdir(parents=True, exist_ok=True)
     Path(path).write_text("{}")
-    assert (path in Disk().matching(patterns.as_glob(pattern))) is found
+    assert (path in Disk().find_matches(patterns.as_glob(pattern))) is found
 
 
 def test_the_example_checks_without_a_finding(monkeypatch: pytest.MonkeyPatch) -> None:

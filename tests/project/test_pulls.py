@@ -113,7 +113,7 @@ def test_a_silent_registry_costs_one_build_a_few_seconds(silent: str, tmp_path: 
 
 
 def test_a_silent_registry_does_not_hide_another(silent: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(pulls, "_PATIENCE", 15)
+    monkeypatch.setattr(pulls, "_TIMEOUT_SECONDS", 15)
     with registry({}) as empty:
         made = build(tmp_path, *[silent] * 10, empty)
     assert findings(made) == [[("registry-unreachable", "error")]] * 10 + [[]]

@@ -28,8 +28,8 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
 @pytest.mark.parametrize("pattern", ["*/*.yaml", "**/base.yaml", "common/*", "main/sibling/base.yaml", "cycle/*"])
 def test_links_and_submodules_match_as_on_disk(repository: str, pattern: str) -> None:
     revision, disk = Revision(repository), Disk()
-    assert {path: revision.read(path) for path in revision.matching(pattern)} == {
-        path: disk.read(path) for path in disk.matching(pattern)
+    assert {path: revision.read(path) for path in revision.find_matches(pattern)} == {
+        path: disk.read(path) for path in disk.find_matches(pattern)
     }
 
 

@@ -24,7 +24,7 @@ USER, PASSWORD = "chartgen", "secret"
 # of PASSWORD, as `htpasswd -B` makes them
 _HASH = "$2b$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW"
 # what does not come up fails the run instead of hanging it
-_PATIENCE = 60
+_TIMEOUT_SECONDS = 60
 
 
 @dataclass(frozen=True)
@@ -179,7 +179,7 @@ def _free_port() -> int:
 
 
 def _wait(process: subprocess.Popen[bytes], port: int, log: Path) -> None:
-    for _ in range(_PATIENCE * 10):
+    for _ in range(_TIMEOUT_SECONDS * 10):
         if process.poll() is not None:
             break
         with socket.socket() as asked:

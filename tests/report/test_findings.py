@@ -83,7 +83,7 @@ def width(text: str) -> int:
 
 @pytest.mark.parametrize("form", formats.FORMATS)
 def test_each_format_names_all_findings(form: str) -> None:
-    text = formats.written(form, findings())
+    text = formats.format_findings(form, findings())
     assert [finding.code for finding in findings() if finding.code not in text] == []
 
 
@@ -95,7 +95,7 @@ def test_there_is_enough_to_report() -> None:
 def test_json_follows_its_schema() -> None:
     wanted = json.loads((bundled_paths.SCHEMA / "report.schema.json").read_text(encoding="utf-8"))
     jsonschema.Draft7Validator.check_schema(wanted)
-    data = json.loads(report.json.written(findings()))
+    data = json.loads(report.json.format_findings(findings()))
     assert [error.message for error in jsonschema.Draft7Validator(wanted).iter_errors(data)] == []
     assert data["version"] == report.json.VERSION == wanted["properties"]["version"]["const"]
     notes = sum(one["severity"] == "note" for one in data["diagnostics"])
@@ -113,7 +113,7 @@ def test_sarif_follows_the_standard() -> None:
     wanted = json.loads((TESTS / "data" / "sarif-2.1.0.schema.json").read_text(encoding="utf-8"))
     flag = Finding("bad-set-syntax", "no", path=("server",), spans=(Span("--set server", 1, 1),))
     everything = [*findings(), flag, Finding("unknown-key", "no place")]
-    data = json.loads(report.sarif.written(everything))
+    data = json.loads(report.sarif.format_findings(everything))
     assert [error.message for error in jsonschema.Draft4Validator(wanted).iter_errors(data)] == []
     (run,) = data["runs"]
     known = run["tool"]["driver"]["rules"]
@@ -133,7 +133,7 @@ def test_sarif_places_are_what_code_scanning_takes(tmp_path: Path, monkeypatch: 
         ("/elsewhere/values.yaml", "file:///elsewhere/values.yaml"),
         ("./x/../values.yaml", "x/../values.yaml"),
     ):
-        log = json.loads(report.sarif.written(told("server:\n  replica: 3\n", name)))
+        log = json.loads(report.sarif.format_findings(told("server:\n  replica: 3\n", name)))
         (place,) = log["runs"][0]["results"][0]["locations"]
         assert place["physicalLocation"]["artifactLocation"]["uri"] == uri
         assert place["physicalLocation"]["region"] == {"startLine": 2, "startColumn": 3, "endColumn": 10}
@@ -142,16 +142,16 @@ def test_sarif_places_are_what_code_scanning_takes(tmp_path: Path, monkeypatch: 
 
 def test_a_flag_is_no_file() -> None:
     flag = Finding("unknown-key", "no", path=("a",), spans=(Span("--set a=1", 1, 1),))
-    (result,) = json.loads(report.sarif.written(with_lines([flag], ["values.yaml"])))["runs"][0]["results"]
+    (result,) = json.loads(report.sarif.format_findings(with_lines([flag], ["values.yaml"])))["runs"][0]["results"]
     (place,) = result["locations"]
     assert place["logicalLocations"] == [{"fullyQualifiedName": "a", "kind": "member"}]
     assert place["physicalLocation"]["artifactLocation"] == {"uri": "values.yaml"}
     assert result["message"]["text"] == "no; in: --set a=1"
-    assert report.github.written([flag]) == "::error title=unknown-key::no\n"
+    assert report.github.format_findings([flag]) == "::error title=unknown-key::no\n"
 
 
 def test_github_annotations() -> None:
-    lines = report.github.written(findings()).splitlines()
+    lines = report.github.format_findings(findings()).splitlines()
     assert len(lines) == len(findings())
     form = re.compile(
         r"::(error|warning) file=[^,:]+,line=\d+,col=\d+(,endColumn=\d+)?,title=[a-z0-9-]+::[^\r\n]+"
@@ -162,7 +162,7 @@ def test_github_annotations() -> None:
 
 def test_github_escapes_what_would_end_a_command() -> None:
     odd = Finding("x", "50%\nof\r::a, b", spans=(Span("a,b:c%.yaml", 1, 1, 4),))
-    assert report.github.written([odd]) == (
+    assert report.github.format_findings([odd]) == (
         "::error file=a%2Cb%3Ac%25.yaml,line=1,col=1,endColumn=3,title=x::50%25%0Aof%0D::a, b\n"
     )
 
@@ -171,7 +171,7 @@ def test_gitlab_entries_are_what_code_quality_takes() -> None:
     """The keys that GitLab's documentation of Code Quality requires; fingerprints are unique."""
     flag = Finding("bad-set-syntax", "no", path=("server",), spans=(Span("--set server", 1, 1),))
     everything = [*findings(), flag, Finding("unknown-key", "no place")]
-    data = json.loads(report.gitlab.written(everything))
+    data = json.loads(report.gitlab.format_findings(everything))
     assert len({entry["fingerprint"] for entry in data}) == len(data) == len(everything)
     for entry in data:
         assert entry.keys() == {"description", "check_name", "fingerprint", "severity", "location"}
@@ -182,7 +182,7 @@ def test_gitlab_entries_are_what_code_quality_takes() -> None:
 
 def test_fingerprints_stay_when_lines_move() -> None:
     before, after = (told(f"{'# a' * moved}\nserver:\n  replica: 3\n") for moved in (0, 1))
-    marks = [json.loads(report.gitlab.written(each))[0]["fingerprint"] for each in (before, after)]
+    marks = [json.loads(report.gitlab.format_findings(each))[0]["fingerprint"] for each in (before, after)]
     assert marks[0] == marks[1]
 
 
@@ -198,7 +198,7 @@ def test_sarif_has_the_fingerprints_of_older_versions() -> None:
     """As chartgen 0.1 and the first builds of 0.2 wrote them for this finding."""
     finding = Finding("unknown-key", "there is no value server.replica", path=("server", "replica"))
     finding = finding._replace(spans=(Span("values.yaml", 2, 3),))
-    (result,) = json.loads(report.sarif.written([finding]))["runs"][0]["results"]
+    (result,) = json.loads(report.sarif.format_findings([finding]))["runs"][0]["results"]
     assert result["partialFingerprints"] == {
         "chartgen/v1": "5b95a38c42a86905b6e7f70d28227db2",
         "chartgen/v2": "8318b1a3b71d69352a99420a86f28c28",
@@ -208,7 +208,7 @@ def test_sarif_has_the_fingerprints_of_older_versions() -> None:
 
 def test_rdjson_counts_columns_in_bytes() -> None:
     (first, *_) = told('server:\n  "数量": 3\n')
-    data = json.loads(report.rdjson.written([first, Finding("x", "no place")]))
+    data = json.loads(report.rdjson.format_findings([first, Finding("x", "no place")]))
     assert data["source"]["name"] == "chartgen"
     placed, other = sorted(data["diagnostics"], key=lambda entry: entry["code"]["value"])
     assert placed["location"] == {
@@ -223,7 +223,7 @@ def test_rdjson_counts_columns_in_bytes() -> None:
 
 
 def test_concise_is_a_line_for_each() -> None:
-    lines = report.concise.written(findings()).splitlines()
+    lines = report.concise.format_findings(findings()).splitlines()
     assert len(lines) == len(findings())
     form = re.compile(r"([^:]+(:\d+:\d+)?: (error|warning)\[[a-z0-9-]+\]|note\[rules-wait\]) [^\r\n]+")
     assert [line for line in lines if not form.fullmatch(line)] == []
@@ -258,7 +258,7 @@ def test_width_where_output_is_piped(said: str, width: int, monkeypatch: pytest.
 
 
 def test_junit_is_counted_right() -> None:
-    root = ElementTree.fromstring(report.junit.written(findings()))
+    root = ElementTree.fromstring(report.junit.format_findings(findings()))
     (suite,) = root
     cases = list(suite)
     failures = [case for case in cases if case.find("failure") is not None]
@@ -270,13 +270,15 @@ def test_junit_is_counted_right() -> None:
 
 
 def test_junit_of_valid_values_has_a_passed_case() -> None:
-    (suite,) = ElementTree.fromstring(report.junit.written([]))
+    (suite,) = ElementTree.fromstring(report.junit.format_findings([]))
     assert (suite.get("tests"), suite.get("failures"), len(suite)) == ("1", "0", 1)
 
 
 def test_junit_takes_any_text() -> None:
     odd = "a\x00b\x1b<&\"'\ufffe\ud800"
-    root = ElementTree.fromstring(report.junit.written([Finding("x", odd, found=odd, spans=(Span(odd, 1, 1),))]))
+    root = ElementTree.fromstring(
+        report.junit.format_findings([Finding("x", odd, found=odd, spans=(Span(odd, 1, 1),))])
+    )
     assert root.find(".//failure") is not None
 
 
@@ -299,7 +301,7 @@ def test_junit_takes_any_text() -> None:
 def test_the_underline_is_below_what_it_marks(line: str, marked: str | None, columns: int) -> None:
     text = f"server:\n{line}\n" if marked else f"server:\n  extraLabels: {{}}\nclient:{line}\n"
     (first, *_) = told(text)
-    shown = report.text.written([first], width=columns).splitlines()
+    shown = report.text.format_findings([first], width=columns).splitlines()
     place = next(number for number, row in enumerate(shown) if "^" in row)
     above, below = shown[place - 1], shown[place]
     assert width(above) <= columns and width(below) <= columns
@@ -321,7 +323,7 @@ def test_nothing_in_the_values_reaches_the_terminal_as_a_command(odd: str) -> No
         "x", f"a{odd}b", path=(f"c{odd}",), found=odd, expected=odd, hint=odd,
         spans=(Span(f"v{odd}.yaml", 1, 1, 3, f"a{odd}b: 1"),),
     )  # fmt: skip
-    shown = report.text.written([one, Finding("y", "z", path=(odd,))])
+    shown = report.text.format_findings([one, Finding("y", "z", path=(odd,))])
     assert odd not in shown and not re.search(r"[\x00-\x09\x0b-\x1f\x7f-\x9f\u202e\u2028]", shown)
 
 

@@ -31,7 +31,7 @@ def run_chartgen(*arguments: str, stdin: str | bytes = "", cwd: Path | None = No
         mock.patch("sys.stdin", _text_stream(_encode(stdin))),
         mock.patch.dict(os.environ, _environment(), clear=True),
         # after an OSError, the program points its standard output at /dev/null
-        mock.patch.object(program, "_discard"),
+        mock.patch.object(program, "_redirect_to_null"),
     ):
         returncode = program._run([os.fspath(argument) for argument in arguments])
     return Result(returncode, _written(stdout), _written(stderr))
