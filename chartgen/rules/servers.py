@@ -82,6 +82,18 @@ def server_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 
 @rule("warning")
+def mesh_disabled_on_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
+    """Sidecars and gateways get their certificates from the servers, which issue none while the mesh is disabled."""
+    is_disabled = not values["server"]["connect"] and not names_option(values, "server", "connect")
+    if facts.server and facts.connect_inject and is_disabled:
+        yield needs(
+            "connectInject.enabled",
+            "server.connect",
+            "the injector is enabled, but the servers disable the service mesh; sidecars and gateways will not start",
+        )
+
+
+@rule("warning")
 def server_replicas_even(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An even number of servers tolerates no more failures than one server less."""
     replicas = whole_number(values["server"]["replicas"])

@@ -1,0 +1,4 @@
+server:
+  connect: false
+connectInject:
+  enabled: false
