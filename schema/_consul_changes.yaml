@@ -60,8 +60,12 @@ advice:
     reason: the upgrade will remove $servers, including the catalog, the key/value data and the ACL tokens
     steps:
     - &save {text: "Save a snapshot:", run: [$save_snapshot]}
-    - Restore the snapshot on the new servers (`consul snapshot restore`).
-    - Set externalServers to the new servers, and upgrade.
+    - text: >-
+        Restore the snapshot on the external servers. A restore replaces all their data, including their ACL tokens, so skip this
+        step unless they are new and empty:
+      run: [consul snapshot restore backup.snap]
+    - Set externalServers to these servers, and upgrade.
+    - &restart-mesh {text: "Restart the mesh workloads, whose proxies still use the old servers' address.", only: mesh}
     source: "Consul: Backup and restore a datacenter"
 
   servers-renamed:
@@ -72,7 +76,21 @@ advice:
       keep global.name, fullnameOverride and the release name, or move the data with downtime
     steps:
     - *save
-    - Upgrade, and restore the snapshot on the new servers (`consul snapshot restore`).
+    - &keep-token
+      text: >-
+        Copy the current bootstrap token to a Secret that you manage, and set global.acls.bootstrapToken to that Secret in the new
+        values. The restore brings back the old ACL tokens and deletes all tokens that the new servers issued.
+      only: acls
+    - Upgrade, and wait until the new servers have a leader.
+    - &restore
+      text: "Copy backup.snap to one of the new servers, and restore it there:"
+      run: [consul snapshot restore backup.snap]
+    - &log-in-again
+      text: >-
+        Upgrade the new release again with the same chart, so that the server-acl-init Job recreates the auth methods. Then restart the injector,
+        the gateways and all other Consul components except the servers, so that they log in again.
+      only: acls
+    - *restart-mesh
     source: "Consul: Backup and restore a datacenter"
 
   datacenter:
@@ -82,8 +100,12 @@ advice:
       servers of datacenter $new cannot join servers of $old, and reject the data of $old. There is no safe way to rename a datacenter
       in place: keep the name, or move to a second cluster
     steps:
-    - Install $new as a second cluster, and copy the key/value data (`consul kv export`, `consul kv import`).
-    - Move the services there, and uninstall $old once nothing uses it.
+    - &second-cluster >-
+      Install the new values in another Kubernetes cluster. Another namespace is not enough: both releases would own the same CRDs,
+      and uninstalling either would delete all custom resources.
+    - text: "Export the key/value data in $old, and import it in $new:"
+      run: [consul kv export > kv.json, consul kv import @kv.json]
+    - &move-workloads Move the workloads and custom resources to the new cluster. Uninstall the old release only when nothing uses it.
     source: "Consul: Agent configuration reference, “datacenter”"
 
   data-directory:
@@ -161,8 +183,11 @@ advice:
       scale down to 1 in place, not even one server at a time: keep the servers, or move the data to a new installation
     steps: &move-data
     - *save
-    - Install the new values as a second release in another namespace or cluster, and restore the snapshot there (`consul snapshot restore`).
-    - Move the workloads to the new release, and uninstall the old one.
+    - *keep-token
+    - *second-cluster
+    - *restore
+    - *log-in-again
+    - *move-workloads
     source: "Consul: Consensus protocol, “Deployment table”; Backup and restore a datacenter"
 
   servers-stopped:
@@ -292,7 +317,9 @@ advice:
           for n in $ordinals; do kubectl patch pvc $pvc-$$n $in_namespace
           --patch '{"spec": {"resources": {"requests": {"storage": "$new"}}}}'; done
       - &recreate-statefulset
-        text: "Delete the StatefulSet without its pods, then upgrade with the new storage values:"
+        text: >-
+          Prepare a chart that differs from the running one only in these values. Then delete the StatefulSet without its pods, and
+          upgrade to that chart:
         run: [kubectl delete statefulset $statefulset $in_namespace --cascade=orphan]
         copy: [server.storage, server.storageClass]
     source: "Kubernetes: Persistent Volumes, “Expanding Persistent Volumes Claims”"
@@ -357,7 +384,11 @@ advice:
     about: Consul version
     reason: Consul $new may not be able to read the data of $old. There is no safe way to downgrade in place
     steps:
-    - Install new servers with Consul $new, and restore a snapshot that was saved with that version. Later changes are lost.
+    - *keep-token
+    - *second-cluster
+    - Restore a snapshot there that was saved with Consul $new. All changes since that snapshot will be lost.
+    - *log-in-again
+    - *move-workloads
     source: "Consul: Upgrade instructions; Backup and restore a datacenter"
 
   community-edition:
@@ -366,7 +397,9 @@ advice:
     reason: >-
       the community edition cannot read Enterprise data, such as namespaces and partitions. There is no safe way to switch in place
     steps:
-    - Install the community edition as a second cluster, and copy the data that it supports.
+    - *second-cluster
+    - Copy the data that the community edition supports.
+    - *move-workloads
     source: "Consul: Upgrade instructions"
 
   # it gets one step for each version on the path
@@ -403,6 +436,267 @@ advice:
     - Upgrade, and restart the mesh workloads, callers before the services that they call.
     - Remove the intentions and configuration entries for the old namespaces.
     source: "Consul on Kubernetes: Consul Enterprise namespaces"
+
+  # the rows from here to `unassessed-options` are selected by `chartgen/impact/option_changes.py`
+  servers-added:
+    consequence: loses-data
+    about: servers
+    reason: >-
+      the components will switch from the external servers to new, empty servers, without the catalog, the key/value data, the ACL
+      tokens and the mesh CA. There is no safe way to switch without downtime
+    steps:
+    - Keep server.enabled false, or save a snapshot on the external servers and restore it on the new servers after the upgrade.
+    - After a restore, global.acls.bootstrapToken must hold the bootstrap token of the external servers, if they use ACLs.
+    - Restart the Consul components and the mesh workloads.
+    source: "Consul: Backup and restore a datacenter"
+
+  clients-removed:
+    consequence: restarts
+    words: *operator
+    about: client agents
+    reason: the client agents will stop, and the services and health checks that are registered with them will leave the catalog
+    steps:
+    - Before the upgrade, switch every program that calls the agent on its node (ports 8500 to 8502) to the servers.
+    source: "Consul on Kubernetes: Upgrading to Consul Dataplane"
+
+  mesh-disabled:
+    consequence: loses-data
+    words: breaks the service mesh
+    about: service mesh
+    reason: >-
+      the servers will disable the service mesh and its CA, so proxies and gateways will get no certificates or configuration. There
+      is no safe way to do this while the injector is enabled
+    steps:
+    - Keep server.connect true, and do not set connect.enabled to false in server.extraConfig.
+    source: "Consul: Agent configuration reference, “connect”"
+
+  mesh-disabled-without-injector:
+    consequence: restarts
+    words: *operator
+    about: service mesh
+    reason: the servers will disable the service mesh and its CA, so any remaining proxy will get no certificates or configuration
+    steps:
+    - Before the upgrade, check that no proxy or gateway uses these servers, in this Kubernetes cluster or elsewhere.
+    source: "Consul: Agent configuration reference, “connect”"
+
+  gossip-port-unreachable:
+    consequence: loses-data
+    words: cuts servers off
+    about: gossip port
+    reason: >-
+      a restarted server will look for its peers on port $new while they still listen on $old, so it will not rejoin the cluster and
+      the rolling update will stall
+    steps:
+    - &open-gossip-port >-
+      Allow TCP and UDP port $new between all agents, and add that port to the join addresses of agents outside this release. Keep
+      port $old open until all servers have restarted.
+    - Add "$server_address:$old" to the retry_join list in server.extraConfig of the new values, and upgrade.
+    - &check-peers
+      text: "Check that all servers are listed as voters:"
+      run: [$consul operator raft list-peers]
+    - Remove that address from retry_join in a later upgrade.
+    source: "Consul: Agent configuration reference, “retry_join”, “ports”"
+
+  gossip-port:
+    consequence: restarts
+    words: *operator
+    about: gossip port
+    reason: the servers will gossip on port $new instead of $old, and agents that know only the old port will be unable to join
+    steps: [*open-gossip-port, *no-rollback, Upgrade., *check-peers]
+    source: "Consul: Agent configuration reference, “ports”"
+
+  server-identity:
+    consequence: loses-data
+    words: can lose quorum
+    about: server identity
+    reason: >-
+      the servers will restart with another identity or Raft role ($options). There is no safe way to change it for all servers in
+      one rolling update
+    steps:
+    - Keep the current values of these options in server.extraConfig.
+    source: "Consul: Agent configuration reference, “Node parameters”, “Bootstrap parameters”"
+
+  mesh-ca:
+    consequence: restarts
+    words: *operator
+    about: mesh CA
+    reason: >-
+      the mesh CA configuration changes ($options), but Consul reads it from files only when it first creates the CA. The running
+      cluster will keep its stored configuration
+    steps:
+    - Keep the current CA provider reachable, with its Vault role and paths, until the rotation is complete.
+    - *save
+    - text: >-
+        Upgrade. Then write the new provider configuration to ca.json on a server, and apply it there. A new provider or root
+        certificate rotates all mesh certificates:
+      run: [consul connect ca set-config -config-file ca.json]
+    source: "Consul: Service mesh certificate authority, “Updating CA configuration”"
+
+  federation:
+    consequence: restarts
+    words: *operator
+    about: WAN federation
+    reason: the servers will reach other datacenters differently ($options), which can interrupt replication and calls between them
+    steps:
+    - *save
+    - Check that all federated datacenters use the same federation mode, and that their addresses are reachable from here.
+    - text: "Upgrade, and check that the servers of all datacenters are alive:"
+      run: [$consul members -wan]
+    source: "Consul: WAN federation through mesh gateways"
+
+  bootstrap-token:
+    consequence: restarts
+    words: *operator
+    about: ACL bootstrap token
+    reason: >-
+      the bootstrap token will be read from another secret. ACLs are already bootstrapped, so that secret must hold the existing
+      token; otherwise the server-acl-init Job can fail
+    steps:
+    - >-
+      Before the upgrade, copy the existing bootstrap token to the secret in global.acls.bootstrapToken. Without that value, the
+      chart uses the key `token` of the Secret whose name ends with -bootstrap-acl-token.
+    - Keep the old secret until the server-acl-init Job has succeeded.
+    source: "Consul on Kubernetes: Helm chart reference, “bootstrapToken”"
+
+  acl-replication:
+    consequence: restarts
+    words: *operator
+    about: ACL replication
+    reason: >-
+      ACL replication changes ($options). It stops if the token is invalid, and enabling it in a secondary datacenter replaces the
+      global tokens there with those of the primary
+    steps:
+    - *save
+    - Check that the secret in global.acls.replicationToken, if set, holds a valid token of the primary datacenter, then upgrade.
+    source: "Consul: ACL replication for multiple datacenters"
+
+  server-certificate:
+    consequence: restarts
+    words: *operator
+    about: server certificate
+    reason: the servers will use another certificate, which agents and proxies will reject unless it has the same CA and names
+    steps:
+    - >-
+      Before the upgrade, check that the new certificate exists, is signed by the current CA, and has all DNS names and IP addresses
+      of the current certificate.
+    source: "Consul on Kubernetes: Rotate TLS certificates"
+
+  auto-encrypt:
+    consequence: restarts
+    words: *operator
+    about: auto-encrypt
+    reason: >-
+      client agents will get their certificates differently ($options). A client agent with auto-encrypt starts only while the
+      servers allow it
+    steps:
+    - >-
+      If client agents use auto-encrypt before or after the upgrade, first set auto_encrypt.allow_tls to true in server.extraConfig,
+      in a separate upgrade. Keep it until all client agents have restarted with the new values.
+    - Check that programs that call a client agent over HTTPS trust both the agent CA and the mesh CA.
+    source: "Consul: Agent configuration reference, “auto_encrypt”"
+
+  ports:
+    consequence: restarts
+    words: *operator
+    about: agent ports
+    reason: the agents will open, close or move ports ($options), and connections to a closed port will fail
+    steps:
+    - Before the upgrade, switch programs, probes and Services to ports that stay open, and update firewalls and NetworkPolicies.
+    source: "Consul: Required ports"
+
+  addresses:
+    consequence: restarts
+    words: *operator
+    about: agent addresses
+    reason: the agents will listen on or advertise other addresses ($options), and an agent that is unreachable there cannot rejoin
+    steps:
+    - >-
+      Before the upgrade, check that all agents and mesh workloads can reach the new addresses. For node addresses, also check that
+      ports 8300 to 8302 and 8500 to 8502 are allowed and not already in use on the nodes.
+    - Watch the rolling update, and roll back if the first restarted agent does not become ready.
+    source: "Consul: Agent configuration reference, “Advertise address parameters”"
+
+  join-addresses:
+    consequence: restarts
+    words: *operator
+    about: join addresses
+    reason: restarted agents will use none of their current join addresses ($options), so they may join another cluster or none
+    steps:
+    - Before the upgrade, check that the new addresses belong to the same cluster. To be safe, keep an old address for one upgrade.
+    source: "Consul: Agent configuration reference, “retry_join”"
+
+  other-datacenter:
+    consequence: loses-data
+    about: datacenter or partition
+    reason: >-
+      the components will switch to another datacenter or admin partition ($options), without the current registrations, tokens and
+      intentions. There is no safe way to move a running release
+    steps:
+    - Keep global.datacenter and global.adminPartitions, or install the new values in another Kubernetes cluster.
+    source: "Consul: Admin partitions; Agent configuration reference, “datacenter”"
+
+  server-connection:
+    consequence: restarts
+    words: *operator
+    about: connection to the servers
+    reason: >-
+      the components will connect to the servers differently ($options), but running proxies keep the old address, ports and CA
+      until their pods restart
+    steps:
+    - Check that the new values reach the same Consul cluster, and that the servers accept both the old and the new connections.
+    - Upgrade, and restart the mesh workloads before you close the old endpoint.
+    source: "Consul on Kubernetes: Join external servers"
+
+  workload-login:
+    consequence: restarts
+    words: *operator
+    about: ACL login
+    reason: pods will log in to Consul differently ($options), and a pod that cannot log in does not start
+    steps:
+    - Check that the servers can reach the Kubernetes API, and that the binding rule matches the service accounts of all mesh workloads.
+    - Upgrade, and restart one mesh workload as a test before the others.
+    source: "Consul: Kubernetes auth method"
+
+  mesh-membership:
+    consequence: restarts
+    words: *operator
+    about: mesh membership
+    reason: the injector will select other pods ($options), so workloads can join or leave the mesh at their next restart
+    steps:
+    - >-
+      Before the upgrade, set the annotation consul.hashicorp.com/connect-inject on workloads that must stay in or out of the mesh,
+      and check that every namespace with mesh workloads is still allowed.
+    source: "Consul on Kubernetes: Inject Consul into pods"
+
+  traffic-redirection:
+    consequence: restarts
+    words: *operator
+    about: transparent proxy
+    reason: >-
+      new pods will redirect their traffic differently ($options). Without transparent proxy, calls need explicit upstreams; with
+      it, callers outside the mesh are rejected
+    steps:
+    - Before the upgrade, set the annotation consul.hashicorp.com/transparent-proxy on workloads that must keep their current mode.
+    - Upgrade, and restart one mesh workload as a test before the others.
+    source: "Consul on Kubernetes: Enable transparent proxy mode"
+
+  loaded-volumes:
+    consequence: restarts
+    words: *operator
+    about: configuration in extraVolumes
+    reason: the agents will load configuration from a different set of volumes, whose content chartgen cannot compare
+    steps:
+    - Before the upgrade, check that the volumes exist, and that they do not change the gossip key, TLS, ACLs, ports or datacenter.
+    source: "Consul on Kubernetes: Helm chart reference, “extraVolumes”"
+
+  unassessed-options:
+    consequence: restarts
+    words: *operator
+    about: other agent options
+    reason: chartgen cannot tell whether agents with the old and the new values of these options work together ($options)
+    steps:
+    - Look up each option in Consul's agent configuration reference, and try the upgrade and its rollback on a test cluster first.
+    source: "Consul: Agent configuration reference"
 
   connect-inject-multiport-conversion:
     consequence: restarts

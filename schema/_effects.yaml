@@ -9,12 +9,19 @@
 
 # fields that an API server refuses to change in an existing object
 fixed:
-- kinds: [DaemonSet, Deployment, StatefulSet]
+- kinds: [DaemonSet, Deployment]
   fields: [spec.selector]
   reason: the selector of a $kind cannot be changed
   way: delete it, then upgrade. With --cascade=orphan, the old pods keep running until you delete them
   run: &delete [$delete]
   source: "Kubernetes: Deployments, “Label selector updates”; validation of apps/v1 updates"
+- kinds: [StatefulSet]
+  fields: [spec.selector]
+  reason: the selector of a $kind cannot be changed
+  # a plain deletion stops all servers at once, and may delete their PVCs
+  way: keep the selector, or add the new selector's labels to the running pods, delete the StatefulSet without its pods, and upgrade
+  run: [$orphan]
+  source: "Kubernetes: StatefulSets, “Pod Selector”; validation of apps/v1 updates"
 - kinds: [Job]
   fields:
   - spec.template
@@ -91,6 +98,25 @@ effects:
     reason: this $kind is marked immutable
     way: *again
     source: "Kubernetes: ${kind}s, “Immutable ${kind}s”"
+  partition:
+    consequence: refused
+    reason: this $kind is immutable because a Helm release cannot move to another admin partition
+    way: keep global.adminPartitions.name. Each partition needs its own Kubernetes cluster
+    source: "Consul: Admin partitions on Kubernetes"
+  endpoint-changed:
+    consequence: reloads
+    reason: agents and datacenters outside this Kubernetes cluster will lose their connections if they use its old type or ports
+    needs_operator: true
+  pvcs-deleted-on-uninstall:
+    consequence: reloads
+    reason: from now on, uninstalling the release or deleting this StatefulSet will delete its PVCs and their data (whenDeleted)
+    needs_operator: true
+    source: "Kubernetes: StatefulSets, “PersistentVolumeClaim retention”"
+  pvcs-deleted-on-scale-down:
+    consequence: reloads
+    reason: from now on, scaling down, also to 0, will delete the PVCs and data of the removed pods (whenScaled)
+    needs_operator: true
+    source: "Kubernetes: StatefulSets, “PersistentVolumeClaim retention”"
   pod:
     consequence: refused
     reason: almost nothing except the images of an existing Pod can be changed
@@ -172,6 +198,10 @@ effects:
     run: *delete
 
   # objects that the new chart does not have
+  endpoint-removed:
+    consequence: reloads
+    reason: agents and datacenters that connect through this Service will lose their connections
+    needs_operator: true
   removed-kept:
     consequence: nothing
     reason: "Helm does not delete it (helm.sh/resource-policy: keep)"
@@ -183,17 +213,20 @@ effects:
   removed-CustomResourceDefinition:
     consequence: loses-data
     reason: Kubernetes deletes all $objects in the cluster with the definition
-    way: annotate the definition in the cluster with helm.sh/resource-policy=keep, or export its objects first
+    way: export its custom resources, or keep the CRD by annotating it before the upgrade
+    run: [$keep]
     source: "Kubernetes: Extend the Kubernetes API with CustomResourceDefinitions, “Delete a CustomResourceDefinition”"
   removed-PersistentVolumeClaim:
     consequence: loses-data
     reason: the claim is deleted, and with it the volume unless its reclaim policy is Retain
-    way: annotate the claim in the cluster with helm.sh/resource-policy=keep
+    way: keep the PVC by annotating it before the upgrade
+    run: [$keep]
     source: "Kubernetes: Persistent Volumes, “Reclaiming”"
   removed-Namespace:
     consequence: loses-data
     reason: everything in the namespace is deleted with it
-    way: annotate the namespace in the cluster with helm.sh/resource-policy=keep
+    way: keep the namespace by annotating it before the upgrade
+    run: [$keep]
     source: "Kubernetes: Namespaces"
   volumes-deleted:
     consequence: loses-data

@@ -27,7 +27,8 @@
     before:
     - text: "Save a snapshot on a server, and copy it to a safe place:"
       run: [consul snapshot save /tmp/backup.snap]
-    rollback: ["Install new servers with the previous version, and restore the snapshot from before the upgrade."]
+    rollback:
+    - Install the previous version in another Kubernetes cluster, and restore the snapshot from before the upgrade there.
     source: D
 
   - what: OpenShift 4.19 and later do not support the alpha Gateway API resources that earlier Consul versions use.

@@ -539,8 +539,8 @@ def _format_json(value: Any) -> str:
 
 # source files that are converted to JSON unchanged
 _TABLES = (
-    "consul_changes", "effects", "fields", "findings", "helm_functions", "image_features",
-    "kubernetes_types", "other_charts", "picture", "releases", "stored", "upgrades", "versions",
+    "api_server_defaults", "component_options", "consul_changes", "diagram", "effects", "fields", "findings",
+    "helm_functions", "image_features", "kubernetes_types", "other_charts", "releases", "upgrades", "versions",
     "words", "yaml_mistakes",
 )  # fmt: skip
 

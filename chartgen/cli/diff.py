@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -14,7 +15,7 @@ from chartgen.cli.build_file import single
 from chartgen.cli.chart_options import COMPARED_CHARTS
 from chartgen.cli.command import command, typed
 from chartgen.cli.exit_codes import FINDINGS, FINE
-from chartgen.cli.install_values import check_install_values, install_values_option
+from chartgen.cli.install_values import check_install_values, install_values_option, require_install_values
 from chartgen.cli.output import Output
 from chartgen.cli.target import print_next_step
 from chartgen.compiler.options import Options
@@ -125,6 +126,13 @@ def diff(
                 )
             else:
                 old_state, new_state, gaps = _read_states(old, new, inputs, options)
+                build_options = _list_build_options(adjustments, options)
+                old_state, new_state = (
+                    replace(state, build_options=build_options) if state.kind == "values" else state
+                    for state in (old_state, new_state)
+                )
+        if fail_on != "never":
+            require_install_values(old_state, new_state)
     # without --fail-on, the comparison is shown with a note
     gaps = gaps if fail_on != "never" else []
     target = new_state.target
@@ -175,6 +183,17 @@ def _read_states(old: str, new: str, inputs: Inputs, options: Options) -> tuple[
             *gate.find_gaps(new_state, comparison.list_files(new)),
         ]
     return old_state, new_state, gaps
+
+
+def _list_build_options(adjustments: common.Adjustments, options: Options) -> tuple[str, ...]:
+    """Return the options that another command needs to build the same chart from the same values."""
+    pairs = (
+        *(("--late", key) for key in options.late),
+        ("--mirror", adjustments.mirror),
+        ("--digests", adjustments.digests),
+        *(("--patches", path) for path in adjustments.patches),
+    )
+    return tuple(word for flag, argument in pairs if argument for word in (flag, argument))
 
 
 def _inspect_states(old: str, new: str, inputs: Inputs, build_file: BuildFile) -> Iterator[Candidate]:

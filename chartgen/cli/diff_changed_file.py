@@ -49,7 +49,8 @@ def read_states(
             lenient = options._replace(strict=False, alterations=adjustments.read())
             old = comparison.single(state, inputs, lenient, target, with_causes=True)
             old = replace(old, name=_name_old_state(new.name, state_files, old_paths, has_base=bool(inputs.files)))
-            old = comparison.summarize_mistakes(old, is_strict=options.strict)
+            # the files in the working tree hold the new values
+            old = replace(comparison.summarize_mistakes(old, is_strict=options.strict), input_options=None)
             gaps += gate.find_gaps(old, state_files)
     except Rejected as rejected:
         raise Rejected(

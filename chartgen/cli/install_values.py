@@ -1,6 +1,8 @@
 """Passes a Helm release's install-time values to `diff`, or warns that they are unknown."""
 
 import functools
+import os
+from collections.abc import Mapping
 from typing import Any
 
 import click
@@ -9,10 +11,12 @@ from chartgen.cli.command import typed
 from chartgen.cli.options import Command
 from chartgen.diff import charts
 from chartgen.diff.state import State
-from chartgen.findings import Finding
+from chartgen.findings import Finding, Rejected
 from chartgen.publishing.next_step import format_install_values_flag
 from chartgen.target import Candidate
-from chartgen.values import layer, source
+from chartgen.values import files, layer, source
+
+_WITHOUT_VALUES = f"if the release has no values, add `--install-values {os.devnull}`"
 
 
 def install_values_option(command: Command) -> Command:
@@ -23,7 +27,8 @@ def install_values_option(command: Command) -> Command:
         if install_values is not None:
             if params["new"] is None:
                 raise click.UsageError("--install-values needs OLD and NEW.")
-            target_flags = target_flags._replace(install_values=layer([source.read_file(install_values)]))
+            values = _read_install_values(install_values, is_gate=params["fail_on"] != "never")
+            target_flags = target_flags._replace(install_values=values)
         return command(target_flags=target_flags, **params)
 
     return click.option(
@@ -34,22 +39,42 @@ def install_values_option(command: Command) -> Command:
     )(with_install_values)
 
 
+def _read_install_values(path: str, *, is_gate: bool) -> Mapping[str, Any]:
+    with files.pipes_read_once():
+        # `helm get values` prints `null` for a release without values, and nothing if it fails
+        if is_gate and files.is_pipe(path) and path != os.devnull and not files.read(path).strip():
+            hint = f"check the command that produced it; {_WITHOUT_VALUES}"
+            raise Rejected([Finding("cannot-compare", "cannot compare: --install-values is empty", hint=hint)])
+        return layer([source.read_file(path)])
+
+
+def require_install_values(old: State, new: State) -> None:
+    """Raise `Rejected` if the release may have install-time values that the comparison does not know."""
+    if keys := _list_unknown_keys(old, new):
+        message = f"cannot compare: the release's install-time values are unknown ({', '.join(keys)})"
+        raise Rejected([Finding("cannot-compare", message, hint=_format_hint(new))])
+
+
 def check_install_values(old: State, new: State) -> list[Finding]:
     """Warn if running manifests are compared with the defaults of install-time values."""
-    keys = new.arguments.get("--late", "").split()
-    # `chart.tgz,values.yaml` has the values already
-    has_own_values = new.kind == "chart" and not charts.is_named(new.name)
-    if (
-        has_own_values
-        or not keys
-        or old.kind != "manifests"
-        or not old.objects
-        or new.target.install_values is not None
-    ):
+    keys = _list_unknown_keys(old, new)
+    if not keys:
         return []
     message = (
         f"the release's install-time values were not compared: {', '.join(keys)}. "
-        "If the release overrides one, this comparison wrongly shows it returning to the chart's default"
+        "If the release overrides them, the changes and steps shown for them do not apply"
     )
-    hint = f"pass the release's values: {typed()} {format_install_values_flag(new.target)}"
-    return [Finding("install-values-not-compared", message, hint=hint)]
+    return [Finding("install-values-not-compared", message, hint=_format_hint(new))]
+
+
+def _list_unknown_keys(old: State, new: State) -> list[str]:
+    """Return the install-time keys that a running release may override. Two charts are compared at their defaults."""
+    # `chart.tgz,values.yaml` has the values already
+    has_own_values = new.kind == "chart" and not charts.is_named(new.name)
+    if has_own_values or old.kind != "manifests" or not old.objects or new.target.install_values is not None:
+        return []
+    return new.arguments.get("--late", "").split()
+
+
+def _format_hint(new: State) -> str:
+    return f"{_WITHOUT_VALUES}; otherwise pass its values: {typed()} {format_install_values_flag(new.target)}"

@@ -53,7 +53,7 @@ class Change(NamedTuple):
 def compared(new: Installation, old: Installation | None) -> list[Change]:
     """Return the boxes of both installations, each with its change status."""
     changes = []
-    for key in bundle.table("picture")["boxes"]:
+    for key in bundle.table("diagram")["boxes"]:
         box, old_box = new.boxes.get(key), old.boxes.get(key) if old is not None else new.boxes.get(key)
         if box is not None:
             status = "added" if old_box is None else "changed" if old_box.facts != box.facts else ""
@@ -101,7 +101,7 @@ def described(changes: Sequence[Change], lines: Sequence[Line]) -> Iterator[str]
 
 
 def _get_cell(key: str) -> tuple[int, int]:
-    column, row = bundle.table("picture")["boxes"][key]["at"]
+    column, row = bundle.table("diagram")["boxes"][key]["at"]
     return column, row
 
 

@@ -1,6 +1,6 @@
 """Derives the components of an installation, and their connections, from its Kubernetes objects.
 
-`schema/_picture.yaml` defines the boxes, their positions and the possible connections.
+`schema/_diagram.yaml` defines the boxes, their positions and the possible connections.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -34,7 +34,7 @@ class Box(NamedTuple):
     @property
     def title(self) -> str:
         """The display name."""
-        return str(bundle.table("picture")["boxes"][self.key]["title"])
+        return str(bundle.table("diagram")["boxes"][self.key]["title"])
 
 
 class Line(NamedTuple):
@@ -56,7 +56,7 @@ class Installation(NamedTuple):
 def installation(objects: Objects) -> Installation:
     """Derive the boxes and connections from Kubernetes objects."""
     boxes, ports = {}, {}
-    for key in bundle.table("picture")["boxes"]:
+    for key in bundle.table("diagram")["boxes"]:
         box_workloads = workloads(objects, key)
         if key == "server":
             facts = _describe_servers(box_workloads, objects)
@@ -200,7 +200,7 @@ def _iter_ports(box_workloads: Objects) -> Iterator[tuple[str, int]]:
 
 def _iter_connections(ports: Mapping[str, Sequence[tuple[str, int]]]) -> Iterator[Line]:
     has_tls = any("https" in dict(ports.get(key, ())) for key in ("server", "client"))
-    for row in bundle.table("picture")["lines"]:
+    for row in bundle.table("diagram")["lines"]:
         start, end = row["from"], row["to"]
         if start in ports and end in ports:
             numbers = [number for patterns in row["ports"] for number in _named(ports[end], patterns)]

@@ -111,7 +111,7 @@ def _list_workloads(state: State) -> Iterator[Row]:
     """Yield a row for each workload: its name, replicas, images and requirements."""
     vulnerable_paths = [finding.path for finding in single(state.findings) if finding.code == "known-hole"]
     vulnerable_images = {str(tree.at(state.values, path)) for path in vulnerable_paths}
-    titles = {key: box["title"] for key, box in bundle.table("picture")["boxes"].items()}
+    titles = {key: box["title"] for key, box in bundle.table("diagram")["boxes"].items()}
     # jobs come last
     for data in sorted(state.objects, key=lambda data: data.get("kind") == "Job"):
         if data.get("kind") in _WORKLOADS:

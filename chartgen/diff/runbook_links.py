@@ -7,27 +7,44 @@ from dataclasses import replace
 from typing import Any
 
 from chartgen import schema
+from chartgen.diff.consul_change import ConsulChange
 from chartgen.diff.state import State
 from chartgen.findings import dotted
 from chartgen.impact.consequences import worst_first
 from chartgen.impact.effects import HARMFUL
 from chartgen.impact.steps import Advice, Step, ValueEdit
+from chartgen.schema import consul_versions
 from chartgen.values import tree
 
 _RUNNING_VALUES = "running-values.yaml"
+# the build flags that a runbook accepts
+_BUILD_FLAGS = ("--late", "--mirror", "--digests", "--patches")
 # a runbook enables these itself
 _SWITCHES = ("global.tls.enabled", "global.acls.manageSystemACLs")
 
 
-def complete_advice(advice: Sequence[Advice], old: State, new: State) -> tuple[Advice, ...]:
+def complete_advice(
+    advice: Sequence[Advice], old: State, new: State, consul_change: ConsulChange | None
+) -> tuple[Advice, ...]:
     """Return the advice, most severe first, with concrete values and runbook commands in its steps."""
     completed: list[Advice] = []
     for item in worst_first(advice):
         # A runbook upgrades from the values that it is given, so it would undo an earlier procedure.
         earlier = next((other.about for other in completed if _has_own_upgrades(other)), "")
-        steps = (_complete_step(step, old, new, earlier) for step in item.steps)
+        steps = [_complete_step(step, old, new, earlier) for step in item.steps]
+        if consul_change is not None and any(step.edits for step in steps):
+            steps.insert(0, _create_version_reminder(consul_change.old))
         completed.append(replace(item, steps=tuple(steps)))
     return tuple(completed)
+
+
+def _create_version_reminder(version: str) -> Step:
+    is_supported = consul_versions.of_version(version) is not None
+    chart = f"charts built with --consul {version}" if is_supported else "the official chart version that runs now"
+    return Step(
+        f"Stay on Consul {version} during these steps: use {chart}, with the current images. "
+        "Change the Consul version in a separate upgrade."
+    )
 
 
 def _has_own_upgrades(advice: Advice) -> bool:
@@ -42,7 +59,7 @@ def _complete_step(step: Step, old: State, new: State, earlier: str) -> Step:
         text = f"Finish the change above ({earlier}), then run `diff` again to get the {step.runbook} runbook."
         return Step(text, runbook=step.runbook)
     edits = [edit for edit in resolved.values() if edit.action == "set" and edit.key not in _SWITCHES]
-    return _link_runbook(step, edits, old)
+    return _link_runbook(step, edits, old, new)
 
 
 def _resolve_copy(edit: ValueEdit, old: State, new: State) -> Iterator[ValueEdit]:
@@ -69,20 +86,35 @@ def _resolve_copy(edit: ValueEdit, old: State, new: State) -> Iterator[ValueEdit
             yield ValueEdit("remove" if item is None else "set", dotted(key), item)
 
 
-def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: State) -> Step:
+def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: State, new: State) -> Step:
     release, namespace = old.target.printed_release, old.target.printed_namespace
     commands, text, options = [], step.text, old.input_options
     if options is None:
         get_values = ["helm", "get", "values", release, "--namespace", namespace, "--all", "--output", "yaml"]
         commands.append(f"{shlex.join(get_values)} > {_RUNNING_VALUES}")
         options = ("-f", _RUNNING_VALUES)
-    if old.flags is None or old.arguments.keys() - {"--consul", "--lenient"}:
-        reminder = "If the running chart was built with options such as --patches or --late, add them to this command:"
+    build_options = _list_build_options(old, new)
+    if old.flags is None:
+        reminder = "Check that this command has the --late, --mirror, --digests and --patches of the running chart:"
         text = f"{text.removesuffix(':')}. {reminder}"
+    elif missing := [flag for flag in _BUILD_FLAGS if flag in old.arguments and flag not in build_options]:
+        text = f"{text.removesuffix(':')}. Add the running chart's {' and '.join(missing)} to this command:"
     flags = [word for edit in edits for word in ("--set-json", f"{edit.key}={json.dumps(edit.value)}")]
     # the runbook itself reports what is unknown
     location = ["--consul", old.target.consul] if old.target.is_known("consul") else []
     location += ["--release", release] if old.target.is_known("release") else []
     location += ["--namespace", namespace] if old.target.is_known("namespace") else []
-    commands.append(shlex.join(["chartgen", "runbook", step.runbook, *options, *flags, *location]))
+    commands.append(shlex.join(["chartgen", "runbook", step.runbook, *options, *build_options, *flags, *location]))
     return Step(text, tuple(commands), runbook=step.runbook)
+
+
+def _list_build_options(old: State, new: State) -> tuple[str, ...]:
+    """Return the options that rebuild the running chart, as far as they are known."""
+    if old.flags is None:
+        # manifests do not record how they were built
+        return new.build_options
+    if old.build_options:
+        return old.build_options
+    # a chart records only the digests of the files that it was built with
+    pairs = ((flag, argument) for flag in ("--late", "--mirror") for argument in old.arguments.get(flag, "").split())
+    return tuple(word for pair in pairs for word in pair)

@@ -36,6 +36,7 @@ class State:
     - `marks` are the fields that patches and flags changed, by object. The mark of a removed object has no path.
     - `target` is the Helm release that the objects belong to, with the Consul version of this state.
     - `input_options` are the options with which another command reads the same values; None if they are not in files.
+    - `build_options` are the --late, --mirror, --digests and --patches options that the values were compiled with.
     - `rejected_keys` are the keys of the release's values that the chart has baked in differently.
     """
 
@@ -54,6 +55,7 @@ class State:
     input_options: tuple[str, ...] | None = None
     target: Target = field(default_factory=resolve_target)
     rejected_keys: tuple[Path, ...] = ()
+    build_options: tuple[str, ...] = ()
 
     @property
     def arguments(self) -> dict[str, str]:

@@ -34,9 +34,12 @@ _BASIS = {"D": "documentation of Consul", "C": "the official chart", "I": "follo
 
 def decided(changes: Sequence[Change], old: State, new: State) -> Difference:
     """Assess the upgrade between two states that differ by `changes`."""
-    consul_advice = complete_advice((*check_chart_version(changes, old, new), *advice(changes)), old, new)
+    consul_change = find_consul_change(changes, old, new)
+    consul_advice = complete_advice(
+        (*check_chart_version(changes, old, new), *advice(changes)), old, new, consul_change
+    )
     all_advice = (*consul_advice, *_advise_on_versions(old, new))
-    version_bump = "major" if find_consul_change(changes, old, new) else bump(changes)
+    version_bump = "major" if consul_change else bump(changes)
     difference = Difference(old.name, new.name, impacts(changes), all_advice, version_bump, flags_apart(old, new))
     if not new.rejected_keys:
         return difference

@@ -55,6 +55,7 @@ def _describe_servers(running: Servers) -> dict[str, object]:
         "statefulset": name,
         "pvc": shlex.quote(placeholders.format_name(running.claims)),
         "in_namespace": in_namespace,
+        "server_address": f"{name}.{placeholders.format_namespace(running.namespace)}.svc",
         "ordinals": " ".join(map(str, reversed(range(running.replicas)))),
         "consul": f"{on_server} consul",
         "save_snapshot": f"{on_server} {_SAVE_SNAPSHOT}",

@@ -42,7 +42,14 @@ def effect(name: str, change: Change, path: Path = (), **words: object) -> Effec
 
 def of_row(row: Mapping[str, Any], change: Change, path: Path = (), **words: object) -> Effect:
     """Create an effect from a row of `schema/_effects.yaml`, substituting `words` into its messages."""
-    words = {"kind": change.kind, "title": change.title, "delete": change.kubectl("delete"), **words}
+    words = {
+        "kind": change.kind,
+        "title": change.title,
+        "delete": change.kubectl("delete"),
+        "orphan": change.kubectl("delete", "--cascade=orphan"),
+        "keep": change.kubectl("annotate", "helm.sh/resource-policy=keep"),
+        **words,
+    }
     reason, way, source = (Template(row.get(key, "")).substitute(words) for key in ("reason", "way", "source"))
     commands = tuple(Template(command).substitute(words) for command in row.get("run", ()))
     return Effect(

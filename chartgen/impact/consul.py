@@ -11,6 +11,7 @@ from chartgen import bundle
 from chartgen.impact.advice_table import create_advice
 from chartgen.impact.migrations import check_acls, check_gossip, check_tls
 from chartgen.impact.object_diff import Change, identity
+from chartgen.impact.option_changes import check_options
 from chartgen.impact.servers import NAMESPACE_FLAGS, Objects, Servers, namespace_flags, servers
 from chartgen.impact.steps import Advice
 from chartgen.impact.upgrade_path import check_version
@@ -30,11 +31,15 @@ def advice(changes: Sequence[Change]) -> tuple[Advice, ...]:
     if running is not None:
         namespace = running.namespace or next((change.namespace for change in changes if change.namespace), "NAMESPACE")
         running = running._replace(namespace=namespace, placeholders=changes[0].placeholders)
-    return (
-        *(_check_servers(running, servers(new)) if running is not None else ()),
+    new_servers = servers(new)
+    all_advice = [
+        *(_check_servers(running, new_servers) if running is not None else ()),
         *_check_namespaces(namespace_flags(old), namespace_flags(new)),
-        *(_check_migration_jobs(new) if old else ()),
-    )
+    ]
+    # servers that are removed or renamed take their options with them
+    if running is None or (new_servers is not None and new_servers.name == running.name):
+        all_advice += check_options(old, new, running, {item.about for item in all_advice})
+    return (*all_advice, *(_check_migration_jobs(new) if old else ()))
 
 
 def _collect_objects(changes: Sequence[Change]) -> tuple[Objects, Objects]:

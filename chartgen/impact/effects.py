@@ -144,6 +144,8 @@ def _find_update_effects(change: Change) -> Iterator[Effect]:
         old, new = ({str(entry.get("name")) for entry in entries if entry.get("served")} for entries in versions)
         for version in sorted(old - new):
             yield effect("version-not-served", change, ("spec", "versions"), version=version)
+    if _is_cluster_endpoint(change) and not _list_endpoints(change.old) <= _list_endpoints(change.new):
+        yield effect("endpoint-changed", change, ("spec",))
     takes_effect = False
     for field in change.fields:
         if field.weight == "stored":
@@ -155,6 +157,19 @@ def _find_update_effects(change: Change) -> Iterator[Effect]:
     if takes_effect:
         only_format = "" if change.weight == "meaning" else "; only the formatting differs"
         yield Effect("reloads", f"takes effect immediately{only_format}")
+
+
+def _is_cluster_endpoint(change: Change) -> bool:
+    """Return whether an object is a Service through which other agents or datacenters reach this cluster."""
+    component = part(part(change.old, "metadata"), "labels").get("component")
+    return change.kind == "Service" and component in ("server", "mesh-gateway")
+
+
+def _list_endpoints(service: Mapping[str, Any] | None) -> set[tuple[str, str]]:
+    """Return the type, the ports and the explicit node ports of a Service."""
+    spec = part(service, "spec")
+    ports = {(key, str(port[key])) for port in parts(spec, "ports") for key in ("port", "nodePort") if port.get(key)}
+    return {("type", str(spec.get("type") or "ClusterIP")), *ports}
 
 
 def _removed(change: Change, changes: Sequence[Change]) -> Effect:
@@ -174,7 +189,7 @@ def _removed(change: Change, changes: Sequence[Change]) -> Effect:
         return effect("volumes-unused", change, instead=instead)
     if change.kind in WORKLOADS:
         return Effect("restarts", f"its pods stop, and {successor or 'nothing'} replaces them")
-    return Effect("reloads", "deleted")
+    return effect("endpoint-removed", change) if _is_cluster_endpoint(change) else Effect("reloads", "deleted")
 
 
 def _find_successor(removed: Change, changes: Sequence[Change]) -> str:

@@ -60,13 +60,12 @@ def _normalize_specs(change: Change) -> tuple[Mapping[str, Any], Mapping[str, An
 
 def _check_stateful_set(change: Change) -> Iterator[Effect]:
     yield from _check_strategy(change, "updateStrategy", ("maxUnavailable", "partition"))
-    orphan = change.kubectl("delete", "--cascade=orphan")
     for changed in _select_changed_fields(change, "spec"):
         field = str(changed.path[1]) if len(changed.path) > 1 else ""
         if field == "volumeClaimTemplates":
-            yield effect(_classify_template_change(change, changed), change, changed.path, orphan=orphan)
+            yield effect(_classify_template_change(change, changed), change, changed.path)
         elif field not in FIELDS["changeable_in_stateful_set"]:
-            yield effect("stateful-set", change, changed.path, field=field, orphan=orphan)
+            yield effect("stateful-set", change, changed.path, field=field)
 
 
 def _classify_template_change(change: Change, changed: FieldChange) -> str:
@@ -156,9 +155,10 @@ def _data(change: Change) -> Iterator[Effect]:
     """Reject changes to a ConfigMap or Secret that is marked as immutable."""
     if mapped(change.old).get("immutable") is not True:
         return
+    is_partition = part(part(change.old, "metadata"), "labels").get("component") == "partition-init"
     for changed in _select_changed_fields(change):
         if changed.path[0] in ("data", "binaryData", "immutable", "stringData"):
-            yield effect("immutable-data", change, changed.path)
+            yield effect("partition" if is_partition else "immutable-data", change, changed.path)
 
 
 def _check_crd(change: Change) -> Iterator[Effect]:

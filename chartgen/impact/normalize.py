@@ -1,6 +1,6 @@
 """Normalize an object to the form that the API server stores: fill in defaults and remove empty fields.
 
-Most defaults are in `schema/_stored.yaml`.
+Most defaults are in `schema/_api_server_defaults.yaml`.
 """
 
 import base64
@@ -27,7 +27,7 @@ def stored(data: Mapping[str, Any]) -> dict[str, Any]:
     copy = _prune_empty(data, drop_empty=is_built_in and kind != "CustomResourceDefinition")
     if kind in FIELDS["cluster_wide"] and isinstance(copy.get("metadata"), dict):
         copy["metadata"].pop("namespace", None)
-    _apply_defaults(copy, bundle.table("stored").get(kind, {}))
+    _apply_defaults(copy, bundle.table("api_server_defaults").get(kind, {}))
     if kind in _DEPENDENT:
         _DEPENDENT[kind](copy)
     return copy
@@ -75,7 +75,7 @@ def parts(node: Any, key: str) -> list[Any]:
 
 
 def _apply_defaults(node: dict[str, Any], defaults: Mapping[str, Any]) -> None:
-    """Add defaults to a map in place. `schema/_stored.yaml` documents the syntax of their keys."""
+    """Add defaults to a map in place. `schema/_api_server_defaults.yaml` documents the syntax of their keys."""
     for key, default in defaults.items():
         field, _, value = key.partition("=")
         if value:

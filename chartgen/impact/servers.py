@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from chartgen.impact.normalize import parts
@@ -19,6 +19,8 @@ _FLAG = re.compile(r"-([a-z0-9-]+)=([^\s\\]*)")
 # an option on the command line of a client agent, with its enclosing blocks, such as `tls { defaults { verify_outgoing
 # = true }}`
 _HCL = re.compile(r"""-hcl='((?:\w+ \{ )*\w+) = (true|false|"[^"'\\]*")[ }]*'""")
+# the key that a Vault agent template reads from a secret
+_VAULT_KEY = re.compile(r'\.Data\.data(?:\.| ")([\w.-]*\w)')
 # the injector flags that determine the Consul namespace or partition of services
 NAMESPACE_FLAGS = (
     "consul-destination-namespace", "enable-k8s-namespace-mirroring", "k8s-namespace-mirroring-prefix",
@@ -73,8 +75,8 @@ class Servers(NamedTuple):
 def servers(objects: Objects) -> Servers | None:
     """Return the Consul servers among the objects, or None if there are none."""
     workloads = {
-        "server": _find_workload(objects, "StatefulSet", "server"),
-        "client": _find_workload(objects, "DaemonSet", "client"),
+        "server": find_workload(objects, "StatefulSet", "server"),
+        "client": find_workload(objects, "DaemonSet", "client"),
     }
     data = workloads["server"]
     if data is None:
@@ -84,6 +86,7 @@ def servers(objects: Objects) -> Servers | None:
     name = str(part(data, "metadata").get("name"))
     volumes = [volume for volume in parts(pod, "volumes") if volume.get("name") == "consul-ca-cert"]
     authority = (volumes[0].get("secret") or volumes[0].get("emptyDir")) if volumes else ""
+    authority = authority or find_vault_secret(data, "serverca.crt")
     replicas = spec.get("replicas")
     agents = tuple(
         _read_agents(role, workload, objects) for role, workload in workloads.items() if workload is not None
@@ -92,7 +95,7 @@ def servers(objects: Objects) -> Servers | None:
         name=name,
         namespace=str(part(data, "metadata").get("namespace") or ""),
         replicas=replicas if isinstance(replicas, int) else 1,
-        image=str(_agent(pod).get("image", "")),
+        image=str(find_main_container(pod).get("image", "")),
         authority=json.dumps(authority, sort_keys=True) if authority else "",
         storage=str(tree.at(pvc_template, ("spec", "resources", "requests", "storage")) or ""),
         storage_class=str(part(pvc_template, "spec").get("storageClassName") or ""),
@@ -106,13 +109,13 @@ def _find_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], obj
     pod, configuration = pod_spec(statefulset), agents[0].configuration
     annotations = mapped(tree.at(statefulset, ("spec", "template", "metadata", "annotations")))
     secrets = {str(volume.get("name")): part(volume, "secret").get("secretName") for volume in parts(pod, "volumes")}
-    version = parse_consul_version(str(_agent(pod).get("image", "")))
+    version = parse_consul_version(str(find_main_container(pod).get("image", "")))
     features = {
         "acls": part(configuration, "acl").get("enabled"),
         "clients": len(agents) > 1,
         "federation": part(configuration, "connect").get("enable_mesh_gateway_wan_federation"),
         "inline-gossip-key": configuration.get("encrypt"),
-        "mesh": _find_workload(objects, "Deployment", "connect-injector"),
+        "mesh": find_workload(objects, "Deployment", "connect-injector"),
         # chartgen builds no charts for it
         "other-version": version and consul_versions.of_version(version) is None,
         "own-server-certificate": secrets.get("consul-server-cert")
@@ -124,7 +127,7 @@ def _find_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], obj
 
 def namespace_flags(objects: Objects) -> dict[str, str] | None:
     """Return the injector's namespace and partition flags, or None if there is no injector."""
-    data = _find_workload(objects, "Deployment", "connect-injector")
+    data = find_workload(objects, "Deployment", "connect-injector")
     if data is None:
         return None
     containers = parts(pod_spec(data), "containers")
@@ -133,14 +136,15 @@ def namespace_flags(objects: Objects) -> dict[str, str] | None:
     return {name: flags[name].strip('",') for name in NAMESPACE_FLAGS if name in flags}
 
 
-def _find_workload(objects: Objects, kind: str, component: str) -> Mapping[str, Any] | None:
+def find_workload(objects: Objects, kind: str, component: str) -> Mapping[str, Any] | None:
+    """Return the first object with this kind and `component` label."""
     for data in objects:
         if data.get("kind") == kind and part(part(data, "metadata"), "labels").get("component") == component:
             return data
     return None
 
 
-def _agent(pod: Mapping[str, Any]) -> Mapping[str, Any]:
+def find_main_container(pod: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the container that runs Consul, or an empty map."""
     return next((container for container in parts(pod, "containers") if "consul" in str(container.get("name"))), {})
 
@@ -148,27 +152,41 @@ def _agent(pod: Mapping[str, Any]) -> Mapping[str, Any]:
 def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Agents:
     """Read the configuration of a workload's agents: files in ConfigMaps, overridden by command-line options."""
     pod = pod_spec(workload)
-    agent = _agent(pod)
-    config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
-    files_by_config_map = {str(part(data, "metadata").get("name")): part(data, "data") for data in config_maps}
+    agent = find_main_container(pod)
     configuration: dict[str, Any] = {}
     extra_config: Mapping[str, Any] = {}
-    volumes = [part(volume, "configMap") for volume in parts(pod, "volumes") if "configMap" in volume]
-    config_map_names = [str(volume.get("name")) for volume in volumes]
-    # Consul reads the users' extra configuration last
-    for name in sorted(config_map_names, key=lambda name: "extra" in name):
-        for file in sorted(files_by_config_map.get(name, {})):
-            options = _parse_json_object(files_by_config_map[name][file])
-            configuration = merging.apply_defaults(options, configuration)
-            if file == "extra-from-values.json":
-                extra_config = options
+    for file, options in list_config_files(pod, objects):
+        configuration = merging.apply_defaults(options, configuration)
+        if file == "extra-from-values.json":
+            extra_config = options
     for key, value in _HCL.findall(" ".join(map(str, agent.get("command") or ()))):
         configuration = tree.replaced(
             configuration, tuple(key.split(" { ")), value.strip('"') if value[0] == '"' else value == "true"
         )
     variable = next((entry for entry in parts(agent, "env") if entry.get("name") == "GOSSIP_KEY"), None)
     key = configuration.get("encrypt") or (json.dumps(variable, sort_keys=True) if variable else "")
-    return Agents(role, configuration, extra_config, str(key))
+    return Agents(role, configuration, extra_config, str(key or find_vault_secret(workload, "gossip.txt")))
+
+
+def list_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tuple[str, Mapping[str, Any]]]:
+    """Yield the name and content of each JSON file in a pod's ConfigMaps, in the order in which Consul reads them."""
+    config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
+    files_by_config_map = {str(part(data, "metadata").get("name")): part(data, "data") for data in config_maps}
+    names = [str(part(volume, "configMap").get("name")) for volume in parts(pod, "volumes") if "configMap" in volume]
+    # Consul reads the users' extra configuration last; the snapshot agent is a separate program
+    for name in sorted(names, key=lambda name: "extra" in name):
+        if not name.endswith("-snapshot-agent-config"):
+            files = files_by_config_map.get(name, {})
+            yield from ((file, _parse_json_object(files[file])) for file in sorted(files))
+
+
+def find_vault_secret(workload: Mapping[str, Any], file: str) -> str:
+    """Return the path and key of the Vault secret that a workload's pods get as `file`, or "" if there is none."""
+    annotations = mapped(tree.at(workload, ("spec", "template", "metadata", "annotations")))
+    path, template = (
+        str(annotations.get(f"vault.hashicorp.com/agent-inject-{kind}-{file}", "")) for kind in ("secret", "template")
+    )
+    return " ".join((path, *_VAULT_KEY.findall(template)[:1])).strip()
 
 
 def _parse_json_object(text: Any) -> Mapping[str, Any]:

@@ -25,6 +25,7 @@ CONFIGURATION = {
     "Secret": ("secret", "secretRef", "secretKeyRef"),
 }
 _REPLICAS = ("spec", "replicas")
+_RETENTION = "persistentVolumeClaimRetentionPolicy"
 
 
 def replaces_pods(change: Change) -> bool:
@@ -99,6 +100,15 @@ def effects_on_pods(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
         yield Effect("reloads", "takes effect immediately")
     if scaling is not None:
         yield scaling
+    yield from _find_retention_effects(change)
+
+
+def _find_retention_effects(change: Change) -> Iterator[Effect]:
+    """Yield an effect for each event on which a StatefulSet will now delete its PVCs."""
+    old, new = (part(part(data, "spec"), _RETENTION) for data in (change.old, change.new))
+    for event, name in (("whenDeleted", "pvcs-deleted-on-uninstall"), ("whenScaled", "pvcs-deleted-on-scale-down")):
+        if new.get(event) == "Delete" and old.get(event) != "Delete":
+            yield effect(name, change, ("spec", _RETENTION, event))
 
 
 def _describe_released_rollout(change: Change) -> str:
@@ -220,7 +230,7 @@ def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> E
         return Effect("reloads", f"{_pods(abs(new - old))} {what}{others}", path=_REPLICAS)
     name = change.name
     stopping = f"pod {name}-{new} stops" if old - new == 1 else f"{old - new} pods stop, {name}-{old - 1} first"
-    if part(spec, "persistentVolumeClaimRetentionPolicy").get("whenScaled") != "Delete":
+    if part(spec, _RETENTION).get("whenScaled") != "Delete":
         return Effect("reloads", f"{stopping}; the volumes stay", path=_REPLICAS)
     return effect("claims-deleted", change, _REPLICAS, stopping=stopping)
 

@@ -29,7 +29,7 @@ def drawn(*states: Any) -> tuple[set[str], str]:
 
 
 def test_each_line_leads_from_one_box_to_another() -> None:
-    table = bundle.table("picture")
+    table = bundle.table("diagram")
     assert {line[end] for line in table["lines"] for end in ("from", "to")} <= table["boxes"].keys()
     places = [tuple(box["at"]) for box in table["boxes"].values()]
     assert len({*places}) == len(places)

@@ -1,6 +1,7 @@
 """`diff --install-values` fails if the new chart rejects values that `helm upgrade` would reuse."""
 
 import json
+import os
 import shlex
 from pathlib import Path
 from typing import Any
@@ -65,3 +66,29 @@ def test_command_has_no_secret(tmp_path: Path) -> None:
     _, difference = compare(tmp_path, release_values, ["server.extraLabels"])
     assert list_commands(difference)[0].endswith("--reset-values --values FILE")
     assert token not in json.dumps(difference["consul"])
+
+
+def test_gate_fails_until_it_knows_the_install_time_values(tmp_path: Path) -> None:
+    compare(tmp_path, {}, ["server.replicas"])
+    gate = ("diff", "running.yaml", CHART, "--fail-on", "loses-data")
+    result = run_chartgen(*gate, cwd=tmp_path)
+    assert (result.returncode, result.stdout) == (1, "")
+    assert f"--install-values {os.devnull}" in result.stderr
+    assert run_chartgen(*gate, "--install-values", os.devnull, cwd=tmp_path).returncode == 0
+
+
+def test_gate_fails_if_helm_printed_no_values(tmp_path: Path) -> None:
+    compare(tmp_path, {}, ["server.replicas"])
+    reader, writer = os.pipe()
+    os.close(writer)
+    flags = ("--fail-on", "refused", "--install-values", f"/dev/fd/{reader}")
+    result = run_chartgen("diff", "running.yaml", CHART, *flags, cwd=tmp_path)
+    os.close(reader)
+    assert result.returncode == 1
+    assert "--install-values is empty" in result.stderr
+
+
+def test_gate_compares_two_versions_of_a_chart_without_the_release(tmp_path: Path) -> None:
+    compare(tmp_path, {}, ["server.replicas"])
+    result = run_chartgen("diff", CHART, "values.yaml", "--late=server.replicas", "--fail-on", "any", cwd=tmp_path)
+    assert result.returncode == 0, result.stderr

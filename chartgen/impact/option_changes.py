@@ -1,0 +1,91 @@
+"""Advice for changed options of Consul's components, from the rules in `schema/_component_options.yaml`.
+
+A changed agent option is safe only if a rule says so. Any other change needs an operator.
+"""
+
+from collections.abc import Collection, Iterator, Mapping
+from fnmatch import fnmatchcase
+from typing import Any
+
+from chartgen import bundle
+from chartgen.impact.advice_table import create_advice
+from chartgen.impact.component_options import FlatOptions, read_component_options
+from chartgen.impact.servers import Objects, Servers
+from chartgen.impact.steps import Advice
+
+_GOSSIP_PORT = "ports.serf_lan"
+_Components = Mapping[str, FlatOptions]
+
+
+def check_options(old: Objects, new: Objects, running: Servers | None, reported: Collection[str]) -> Iterator[Advice]:
+    """Report the option changes that the `reported` advice, given by its subjects, does not cover."""
+    before, after = read_component_options(old), read_component_options(new)
+    if "server" in after and "server" not in before and before:
+        yield create_advice("servers-added")
+        return
+    if "client" in before and "client" not in after:
+        yield create_advice("clients-removed")
+    if running is not None and "server" in after:
+        yield from _check_mesh(before, after, running)
+        yield from _check_gossip_port(before["server"], after["server"], running)
+    rules = {f"{role} {option}": _find_rule(role, option) for role, option in _find_changed_options(before, after)}
+    subjects = set(reported)
+    for name in dict.fromkeys(rule["advice"] for rule in _list_rules() if "advice" in rule):
+        options = [
+            option
+            for option, rule in rules.items()
+            if rule.get("advice") == name and subjects.isdisjoint(rule.get("covered_by", ()))
+        ]
+        if options:
+            advice = create_advice(name, running, options=", ".join(options))
+            subjects.add(advice.about)
+            yield advice
+
+
+def _find_changed_options(before: _Components, after: _Components) -> Iterator[tuple[str, str]]:
+    for role in (role for role in before if role in after):
+        for option in sorted(before[role].keys() | after[role].keys()):
+            if option == "retry_join":
+                old, new = _list_join_addresses(role, before), _list_join_addresses(role, after)
+                # one address is enough to find the cluster
+                is_changed = bool(old) and old.isdisjoint(new)
+            else:
+                is_changed = before[role].get(option) != after[role].get(option)
+            if is_changed:
+                yield role, option
+
+
+def _list_join_addresses(role: str, components: _Components) -> set[str]:
+    """Return the addresses that agents join, without the gossip port of the release's own servers."""
+    port = components.get("server", {}).get(_GOSSIP_PORT)
+    return {address.removesuffix(f":{port}") for address in _get_retry_join(components[role])}
+
+
+def _get_retry_join(options: FlatOptions) -> list[str]:
+    addresses = options.get("retry_join", [])
+    return [*map(str, addresses if isinstance(addresses, list) else [addresses])]
+
+
+def _list_rules() -> list[Mapping[str, Any]]:
+    return list(bundle.table("component_options")["rules"])
+
+
+def _find_rule(role: str, option: str) -> Mapping[str, Any]:
+    """Return the first rule that matches an option, or an empty rule."""
+    for rule in _list_rules():
+        if role in rule["components"] and any(fnmatchcase(option, pattern) for pattern in rule["options"]):
+            return rule
+    return {}
+
+
+def _check_mesh(before: _Components, after: _Components, running: Servers) -> Iterator[Advice]:
+    if before["server"]["connect.enabled"] and not after["server"]["connect.enabled"]:
+        yield create_advice("mesh-disabled" if "injector" in after else "mesh-disabled-without-injector", running)
+
+
+def _check_gossip_port(old: FlatOptions, new: FlatOptions, running: Servers) -> Iterator[Advice]:
+    old_port, new_port = old[_GOSSIP_PORT], new[_GOSSIP_PORT]
+    if old_port == new_port:
+        return
+    can_rejoin = running.replicas <= 1 or any(address.endswith(f":{old_port}") for address in _get_retry_join(new))
+    yield create_advice("gossip-port" if can_rejoin else "gossip-port-unreachable", running, old=old_port, new=new_port)
