@@ -141,7 +141,7 @@ def extra_config_repeats_statsd_address(values: Values, facts: Facts) -> Iterato
 
 @rule("broken")
 def extra_config_not_json(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The text becomes a .json file that the program reads when it starts. With invalid JSON it does not start."""
+    """This value is written to a JSON config file. With invalid JSON, the program that reads it will not start."""
     for path in schema.texts_of("json"):
         config = at(values, path)
         # the Vault value is under `global`, but it configures the servers
@@ -155,7 +155,7 @@ def extra_config_not_json(values: Values, facts: Facts) -> Iterator[RuleFinding]
             yield RuleFinding(f"{path} is nested too deeply", (path,))
             continue
         except json.JSONDecodeError as error:
-            message = f"{path} is not JSON: {_describe_json_error(error)}"
+            message = f"{path} is not valid JSON: {_describe_json_error(error)}"
             yield RuleFinding(message, (path,), _suggest_json(expanded.text), inside=expanded.origin(error.pos))
             continue
         if not isinstance(parsed, dict):
@@ -164,21 +164,21 @@ def extra_config_not_json(values: Values, facts: Facts) -> Iterator[RuleFinding]
 
 def _suggest_json(config: str) -> str:
     if re.match(r"\s*[A-Za-z_]+\s*(=|\{|\"[^\"]*\"\s*\{)", config):
-        return "this looks like HCL, and the agent expects JSON: write JSON text, or a YAML map"
-    return "write it as JSON text, or as a YAML map"
+        return "this looks like HCL, but the agent expects JSON; use a JSON string or a YAML map"
+    return "use a JSON string or a YAML map"
 
 
 def _describe_json_error(error: json.JSONDecodeError) -> str:
     """Describe a JSON syntax error without its position."""
     before = error.doc[: error.pos].rstrip()
     if before.endswith(",") and error.doc[error.pos : error.pos + 1] in "}]":
-        return "there is a comma after the last entry"
+        return "trailing comma after the last entry"
     return error.msg[:1].lower() + error.msg[1:].removesuffix(":")
 
 
 @rule("warning")
 def token_in_extra_config(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """extraConfig becomes a ConfigMap, which many people can read. Secrets belong in a Secret."""
+    """`extraConfig` is stored in a ConfigMap, which is usually widely readable. Keep secrets in a Secret."""
     for component in ("server", "client"):
         for secret_path in dict.fromkeys(
             secret.path for secret in find_secrets(_parse_extra_config(values, facts, component))
@@ -190,7 +190,7 @@ def token_in_extra_config(values: Values, facts: Facts) -> Iterator[RuleFinding]
 
 @rule("warning")
 def renamed_agent_option(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Agents still accept the old name and log a warning. A later release will refuse it."""
+    """Agents still accept the deprecated option and log a warning. A later Consul version will reject it."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
         new_name = bundle.table("renamed_options").get(_format_option(path))
         # extra-config-hides-api and extra-config-without-ca report these
@@ -199,14 +199,12 @@ def renamed_agent_option(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         if new_name:
             renamed = (Edit(path, REMOVED), Edit((*path[:2], *new_name.split(".")), value))
             yield RuleFinding(
-                f"the agent's option {_format_option(path)} has a new name",
+                f"agent option {_format_option(path)} was renamed",
                 (path,),
                 Hint(f"replace it with {format_nested(new_name.split('.'), value)}", [renamed]),
             )
         elif new_name is not None:
-            yield RuleFinding(
-                f"the agent's option {_format_option(path)} is deprecated", (path,), _suggest_removal(path)
-            )
+            yield RuleFinding(f"agent option {_format_option(path)} is deprecated", (path,), _suggest_removal(path))
 
 
 # the ports that the chart's Services and probes use
@@ -216,7 +214,7 @@ _PORTS = {"http": 8500, "https": 8501, "grpc": 8502, "grpc_tls": 8502, "dns": 86
 
 @rule("warning")
 def extra_config_moves_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Services, probes and other agents use the ports that the chart has set."""
+    """Services, probes and other agents keep using the chart's ports when `extraConfig` overrides them."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
         port_name = _format_option(path).removeprefix("ports.")
         chart_port = _PORTS.get(port_name) if _format_option(path).startswith("ports.") else None
@@ -224,7 +222,7 @@ def extra_config_moves_port(values: Values, facts: Facts) -> Iterator[RuleFindin
             chart_port = whole_number(values["server"]["ports"]["serflan"]["port"])
         if chart_port and isinstance(value, int) and value > 0 and value not in (chart_port, 8503):
             yield RuleFinding(
-                f"extraConfig changes the agents' {port_name} port to {value}, but Services and probes use {chart_port}",
+                f"extraConfig changes the {port_name} port to {value}, but Services and probes use {chart_port}",
                 (path,),
                 set_to("server.ports.serflan.port", value) & remove(path)
                 if path[0] == "server" and port_name == "serf_lan"
@@ -245,9 +243,10 @@ _LOOPBACK = r"(^|\s)(127\.|\[?::1\]?(\s|$))"
 
 @rule("warning")
 def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Kubernetes asks each agent on the loopback address of its pod whether there is a leader, and has no certificate.
+    """The readiness probe calls each agent on its loopback address, without a client certificate.
 
-    An agent that does not answer there is never ready, so no Service leads to it. Other pods ask at the address of the pod.
+    An agent that does not respond there never becomes ready, so Services send it no traffic. Other pods connect to the
+    pod IP.
     """
     scheme = "https" if facts.tls else "http"
     for component in ("server", "client"):
@@ -260,24 +259,27 @@ def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding
         if isinstance(value, str) and value and not re.search(_ANY_ADDRESS, value):
             if not re.search(_LOOPBACK, value):
                 yield RuleFinding(
-                    f"the agents are never ready: Kubernetes asks them at 127.0.0.1, and they listen only at {value}",
+                    "the agents will never become ready: the readiness probe uses 127.0.0.1, but they listen only on "
+                    f"{value}",
                     (path,),
                     _suggest_removal(path).but(", or add 127.0.0.1 to it"),
                 )
             elif all(re.match(_LOOPBACK, address) for address in value.split()):
                 yield RuleFinding(
-                    f"other pods cannot reach the agents, which listen only at {value}", (path,), _suggest_removal(path)
+                    f"other pods cannot reach the agents, which listen only on {value}", (path,), _suggest_removal(path)
                 )
         path, value = options.get(f"ports.{scheme}", ((), 1))
         if isinstance(value, int) and value <= 0 and (component == "server" or not facts.tls):
-            message = f"the agents are never ready: Kubernetes asks them over {scheme.upper()}, which this turns off"
+            message = (
+                f"the agents will never become ready: this disables {scheme.upper()}, which the readiness probe uses"
+            )
             yield RuleFinding(message, (path,), _suggest_removal(path))
         path, value = next((options[name] for name in _VERIFY_OPTIONS if name in options), ((), False))
         if facts.tls and value is True:
             yield RuleFinding(
-                "the agents are never ready: their HTTPS API refuses Kubernetes, which has no certificate",
+                "the agents will never become ready: the readiness probe has no client certificate for the HTTPS API",
                 (path, "global.tls.verify"),
-                _suggest_removal(path).but(": with global.tls.verify, agents check the certificates of each other"),
+                _suggest_removal(path).but("; global.tls.verify already enables mutual TLS between agents"),
             )
 
 
@@ -289,19 +291,19 @@ def _is_missing_ca(values: Values, path: Path) -> bool:
 
 @rule("broken")
 def extra_config_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An agent that verifies certificates needs the CA that signed them. Without it, the agent does not start."""
+    """An agent that verifies certificates will not start without a CA certificate."""
     for path, value in _iter_extra_config(values, facts, "server", "client") if not facts.tls else ():
         if value is True and _is_missing_ca(values, path):
-            message = f"the agents do not start: {_format_option(path)} needs a CA, and TLS is off"
+            message = f"the agents will not start: {_format_option(path)} requires a CA, but TLS is disabled"
             hint = together(set_to("global.tls.enabled", True), *needed_by_tls(values, facts), remove(path))
             yield RuleFinding(message, (path, "global.tls.enabled"), hint, doubtful=loads_files(values, str(path[0])))
 
 
 @rule("broken")
 def extra_config_port_taken(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A server does not start if two of its ports have the same number.
+    """A server will not start if two of its listeners use the same port.
 
-    With TLS, the chart's port for gRPC is `grpc_tls`, and `grpc` is off.
+    With TLS enabled, the chart serves gRPC on the `grpc_tls` port and disables the `grpc` port.
     """
     ports = _parse_extra_config(values, facts, "server").get("ports")
     if not isinstance(ports, dict):
@@ -321,18 +323,20 @@ def extra_config_port_taken(values: Values, facts: Facts) -> Iterator[RuleFindin
         if name in _PORTS and other and isinstance(number, int) and number > 0 and chart_ports.get(name) != number:
             path = ("server", "extraConfig", "ports", name)
             yield RuleFinding(
-                f"the servers do not start: port {number} is already that of {other}", (path,), _suggest_removal(path)
+                f"the servers will not start: port {number} is already used for {other}",
+                (path,),
+                _suggest_removal(path),
             )
 
 
 @rule("warning")
 def extra_config_undoes_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """extraConfig is loaded last, so it overrides what the chart derives from its settings."""
+    """`extraConfig` is loaded last, so it overrides the options that the chart derives from other values."""
     global_values, server = values["global"], values["server"]
     expect = whole_number(server["bootstrapExpect"] or server["replicas"])
     for path, value in _iter_extra_config(values, facts, "server"):
         name = _format_option(path)
-        chart_value, setting = {
+        chart_value, chart_key = {
             "server": (True, "server.enabled"),
             "acl.enabled": (True if facts.acls else None, "global.acls.manageSystemACLs"),
             "connect.enabled": (True if server["connect"] else None, "server.connect"),
@@ -344,27 +348,26 @@ def extra_config_undoes_chart(values: Values, facts: Facts) -> Iterator[RuleFind
         if chart_value is not None and value not in (chart_value, None) and "{{" not in str(value):
             yield RuleFinding(
                 f"server.extraConfig sets {name} to {json.dumps(value)}, but the rest of the chart uses {json.dumps(chart_value)}",
-                (path, setting) if setting else (path,),
+                (path, chart_key) if chart_key else (path,),
                 # running servers already use this name, so keep it
-                set_to(setting, value) & remove(path) if name in ("datacenter", "domain") else _suggest_removal(path),
+                set_to(chart_key, value) & remove(path) if name in ("datacenter", "domain") else _suggest_removal(path),
             )
 
 
 @rule("broken")
 def extra_config_bootstrap(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart tells the servers how many of them elect a leader. With `bootstrap` as well, they do not start."""
+    """The chart sets `bootstrap_expect`, and servers will not start if `bootstrap` is also set."""
     if _parse_extra_config(values, facts, "server").get("bootstrap") is True:
         path = ("server", "extraConfig", "bootstrap")
-        message = "the servers do not start with bootstrap, as the chart sets bootstrap_expect"
-        yield RuleFinding(message, (path,), _suggest_removal(path).but(": the servers elect a leader themselves"))
+        message = "the servers will not start: bootstrap conflicts with bootstrap_expect, which the chart sets"
+        yield RuleFinding(message, (path,), _suggest_removal(path).but("; the servers elect a leader automatically"))
 
 
 @rule("warning")
 def acl_deny_without_tokens(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """If only extraConfig turns ACLs on, no job creates tokens, and the servers refuse requests of the other
-    components.
+    """If ACLs are enabled only in `extraConfig`, no tokens are created and the servers deny other components.
 
-    It works if the anonymous token has the needed permissions, or if each component has a token of its own.
+    This setup works if the anonymous token has the required permissions, or if each component has its own token.
     """
     options = _named(values, facts, "server") if facts.server and not facts.acls else {}
     option_values = {name: value for name, (_, value) in options.items()}
@@ -384,14 +387,17 @@ def acl_deny_without_tokens(values: Values, facts: Facts) -> Iterator[RuleFindin
     ]
     if policy and is_enabled and without_token:
         acl_paths = dict.fromkeys(path[:3] for name, (path, _) in options.items() if name.startswith("acl"))
-        message = f"the servers refuse requests without a token, and no job creates one for {', '.join(without_token)}"
+        message = (
+            "the servers will deny requests without an ACL token, but no token is created for "
+            f"{', '.join(without_token)}"
+        )
         hint = together(set_to("global.acls.manageSystemACLs", True), *map(remove, acl_paths))
         yield RuleFinding(message, (options[policy][0], "global.acls.manageSystemACLs"), hint)
 
 
 @rule("broken")
 def extra_config_same_node_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Each server needs a name of its own. Consul refuses a second agent with the same name."""
+    """Each server needs a unique node name. Consul rejects a second agent with the same name."""
     name = (
         _parse_extra_config(values, facts, "server").get("node_name")
         if facts.server and whole_number(values["server"]["replicas"]) > 1
@@ -400,9 +406,9 @@ def extra_config_same_node_name(values: Values, facts: Facts) -> Iterator[RuleFi
     # the image's entrypoint replaces these words with per-pod values
     words = ("HOSTNAME", "POD_IP", "HOST_IP", "{{")
     if isinstance(name, str) and name and not any(word in name for word in words):
-        message = f"all servers would have the name {name}"
+        message = f"all servers will have the same node name, {name}"
         hint = _suggest_removal(("server", "extraConfig", "node_name")).but(
-            ", so that each server has the name of its pod, or use HOSTNAME in it for that name"
+            " to name each server after its pod, or include HOSTNAME, which expands to the pod name"
         )
         yield RuleFinding(message, (("server", "extraConfig", "node_name"), "server.replicas"), hint)
 
@@ -419,20 +425,20 @@ _FLAGS = {
 
 @rule("warning")
 def extra_config_option_without_effect(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The agent's command line sets this option too, and overrides files."""
+    """The chart passes this option on the agent's command line, which overrides config files."""
     for component, options in _FLAGS.items():
         config = _parse_extra_config(values, facts, component)
-        for option, setting in options.items():
+        for option, chart_key in options.items():
             path = (component, "extraConfig", option)
             if config.get(option) is not None:
-                hint = _suggest_removal(path).but(f": {setting} applies" if setting else "")
-                yield RuleFinding(f"{option} has no effect: the command line of the agents sets it", (path,), hint)
+                hint = _suggest_removal(path).but(f"; the agents use {chart_key}" if chart_key else "")
+                yield RuleFinding(f"{option} has no effect: the agent's command line overrides it", (path,), hint)
 
 
-def _joined(values: Values, facts: Facts, setting: str) -> Iterator[tuple[Path, str]]:
-    """Yield (path, address) for each join address in the client value `setting` and in `extraConfig`."""
-    for position, text in enumerate((at(values, setting) or []) if facts.client else []):
-        yield (*setting.split("."), position), text
+def _joined(values: Values, facts: Facts, chart_key: str) -> Iterator[tuple[Path, str]]:
+    """Yield (path, address) for each join address in the client value `chart_key` and in `extraConfig`."""
+    for position, text in enumerate((at(values, chart_key) or []) if facts.client else []):
+        yield (*chart_key.split("."), position), text
     for component in ("server", "client"):
         for option_path, text in auto_join.texts(_parse_extra_config(values, facts, component)):
             yield (component, "extraConfig", *option_path), text
@@ -440,19 +446,19 @@ def _joined(values: Values, facts: Facts, setting: str) -> Iterator[tuple[Path, 
 
 @rule("warning")
 def auto_join_finds_nothing(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Agents find no server with a `provider=…` text that they cannot read, or whose namespace cannot exist."""
+    """Agents will find no servers if an auto-join string (`provider=…`) is malformed or has an invalid namespace."""
     for path, text in _joined(values, facts, "client.join"):
         try:
             namespace = auto_join.searched_namespace(auto_join.entries(text))
         except auto_join.Unreadable as rest:
             yield RuleFinding(
-                f"agents cannot read {rest} in this auto-join text, and find no server with it",
+                f"agents will find no servers: cannot parse {rest} in the auto-join string",
                 (path,),
-                'put values with a space or "=" in double quotes, such as label_selector="app=consul"',
+                'double-quote values that contain a space or "=", such as label_selector="app=consul"',
             )
             continue
         if namespace and not formats.unknown(namespace) and (expected := formats.dns_label(namespace)):
-            message = f"agents find no server with this text, as no namespace can have the name {namespace}"
+            message = f"agents will find no servers: {namespace} is not a valid namespace name"
             yield RuleFinding(message, (path,), expected=expected)
 
 
@@ -478,8 +484,11 @@ def wan_auto_join_with_moved_lan_port(values: Values, facts: Facts) -> Iterator[
 
 @rule("warning")
 def secondary_without_federation(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With another `primary_datacenter`, the ACL job treats this datacenter as a secondary. The injector and mesh gateways
-    then need an auth method in the primary, which they only use with `global.federation`."""
+    """If `primary_datacenter` names another datacenter, the ACL job treats this datacenter as a secondary.
+
+    The injector and mesh gateways then need an auth method in the primary, which they use only with
+    `global.federation`.
+    """
     if not facts.acls or facts.federation_secondary or not (facts.connect_inject or facts.mesh_gateway):
         return
     config = _parse_extra_config(values, facts, "server")
@@ -487,7 +496,8 @@ def secondary_without_federation(values: Values, facts: Facts) -> Iterator[RuleF
     primary = config.get(option)
     if primary and primary != (config.get("datacenter") or values["global"]["datacenter"]) and "{{" not in str(primary):
         yield RuleFinding(
-            f"the injector will not be able to log in: {primary} is the primary datacenter, but not in global.federation",
+            f"the injector will not be able to log in: {primary} is the primary datacenter, but "
+            "global.federation does not say so",
             (("server", "extraConfig", option), "global.acls.manageSystemACLs"),
             f"set global.federation.enabled: true, primaryDatacenter: {primary} and k8sAuthMethodHost. Federation needs "
             "TLS and mesh gateways in both datacenters, and primaryGateways instead of retry_join_wan",
@@ -496,16 +506,16 @@ def secondary_without_federation(values: Values, facts: Facts) -> Iterator[RuleF
 
 @rule("warning")
 def auto_join_without_namespace(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With `provider=k8s`, agents look for servers in one namespace: the one that the text names, or else `default`."""
+    """With `provider=k8s`, agents search a single namespace for servers: `default`, unless `namespace=` is given."""
     for path, text in _joined(values, facts, "client.join"):
         with suppress(auto_join.Unreadable):
             entries = auto_join.entries(text)
             if auto_join.searched_namespace(entries) and not entries.get("namespace"):
                 yield RuleFinding(
-                    "agents look for servers only in the namespace default, since this text names none",
+                    "the auto-join string has no namespace, so agents will search only the default namespace",
                     (path,),
                     Hint(
-                        "add namespace= with the namespace of the servers; namespace=default if that is right",
+                        "add namespace=NAME with the servers' namespace, or namespace=default to confirm the default",
                         choose(path, f"{text} namespace=consul").ways,
                     ),
                 )

@@ -11,7 +11,7 @@ from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
 # the gateway values that affect its autoscaler
-_SETTINGS: tuple[tuple[str, ...], ...] = (
+_SCALING_PATHS: tuple[tuple[str, ...], ...] = (
     ("replicas",), ("resources",), ("autoscaling", "enabled"), ("autoscaling", "minReplicas"),
     ("autoscaling", "maxReplicas"), ("autoscaling", "metrics"),
 )  # fmt: skip
@@ -25,44 +25,44 @@ def _iter_autoscaled_gateways(values: Values, facts: Facts) -> Iterator[tuple[Ma
         gateway_paths += [(path, (key, "defaults")) for path, _ in gateways(values, key)] if facts.on(key) else []
     for gateway_path, defaults_path in gateway_paths:
         paths: dict[str, Path] = {}
-        for setting in _SETTINGS:
-            value = tree.at(values, (*gateway_path, *setting))
+        for relative_path in _SCALING_PATHS:
+            value = tree.at(values, (*gateway_path, *relative_path))
             # an empty string and 0 replicas count as unset
-            is_overridden = bool(value) if len(setting) == 1 else value is not None
-            paths[setting[-1]] = (*(gateway_path if is_overridden else defaults_path), *setting)
-        settings = {key: tree.at(values, path) for key, path in paths.items()}
-        if settings["enabled"]:
-            yield settings, paths
+            is_overridden = bool(value) if len(relative_path) == 1 else value is not None
+            paths[relative_path[-1]] = (*(gateway_path if is_overridden else defaults_path), *relative_path)
+        gateway = {key: tree.at(values, path) for key, path in paths.items()}
+        if gateway["enabled"]:
+            yield gateway, paths
 
 
 @rule("broken")
 def autoscaling_min_above_max(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Kubernetes refuses such an autoscaler."""
-    for settings, paths in _iter_autoscaled_gateways(values, facts):
-        key = "minReplicas" if settings["minReplicas"] else "replicas"
-        minimum, maximum = whole_number(settings[key]), whole_number(settings["maxReplicas"])
+    """Kubernetes rejects a HorizontalPodAutoscaler whose `minReplicas` exceeds its `maxReplicas`."""
+    for gateway, paths in _iter_autoscaled_gateways(values, facts):
+        key = "minReplicas" if gateway["minReplicas"] else "replicas"
+        minimum, maximum = whole_number(gateway[key]), whole_number(gateway["maxReplicas"])
         if minimum > maximum:
-            message = f"the autoscaler has a minimum of {minimum} pods and a maximum of {maximum}"
+            message = f"the autoscaler's minimum of {minimum} replicas exceeds its maximum of {maximum}"
             hint = choose(paths["maxReplicas"], minimum).in_words(f"set maxReplicas to {minimum} or more")
             yield RuleFinding(message, (paths[key], paths["maxReplicas"]), hint)
 
 
 @rule("warning")
 def autoscaling_without_request(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The use of CPU or memory in per cent is a share of what the pods request. Without a request, the number of pods stays."""
-    for settings, paths in _iter_autoscaled_gateways(values, facts):
-        resources = settings["resources"]
+    """Utilization is a percentage of the pod's resource request. Without a request, the gateway never scales."""
+    for gateway, paths in _iter_autoscaled_gateways(values, facts):
+        resources = gateway["resources"]
         if isinstance(resources, str):
             continue
         requests_and_limits = [(resources or {}).get(key) or {} for key in ("requests", "limits")]
-        for metric in settings["metrics"] or []:
+        for metric in gateway["metrics"] or []:
             resource = (metric or {}).get("resource") or {}
             name, target = str(resource.get("name")), resource.get("target") or {}
             # Kubernetes defaults a missing request to the limit
             if target.get("type") == "Utilization" and not any(
                 quantities.get(name) for quantities in requests_and_limits
             ):
-                message = f"the autoscaler cannot work: the pods request no {name}"
+                message = f"the autoscaler will not work: the pods have no {name} request"
                 example = "128Mi" if name == "memory" else "100m"
                 hint = choose((*paths["resources"], "requests", name), example).in_words(
                     f"set resources.requests.{name}, or choose a different metric"

@@ -24,35 +24,36 @@ _REGISTRY_VALUES = {
 
 @rule("invalid")
 def not_built_yet(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Some settings of Consul 2.1 are accepted at their default only, so that a full copy of the official values passes.
+    """chartgen does not support some Consul 2.1 features yet, and accepts their values only at the defaults.
 
-    Other images are accepted too, because a chart built with --mirror has them in its values.
+    This keeps a full copy of the official values valid. Images may differ from the defaults, because `--mirror`
+    rewrites them.
     """
     for path in schema.not_built():
         changed = tree.different(at(values, path) or {}, at(schema.defaults(), path))
         if changed and any(leaf_path[-1] != "image" for leaf_path in tree.leaves(changed)):
-            advice = "remove it, and add what it does with --patches, or install with the official chart"
+            advice = "remove it and add the feature with --patches, or install the official chart"
             hint = remove(path).in_words(advice)
-            yield RuleFinding(f"chartgen does not build {path} yet", (path,), hint)
+            yield RuleFinding(f"chartgen does not support {path} yet", (path,), hint)
 
 
 @rule("invalid")
 def multiport_strategy_unknown(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The official chart refuses any other strategy, too."""
+    """The conversion strategy must be `NONE`, `TRANSLATE` or `DECOMMISSION`, as in the official chart."""
     path = f"{_MULTIPORT}.conversionStrategy"
     strategy = at(values, path)
     if strategy not in (None, *_STRATEGIES):
         yield RuleFinding(
-            f"there is no conversion strategy {strategy}", (path,), expected=f"one of {', '.join(_STRATEGIES)}"
+            f"unknown conversion strategy {strategy}", (path,), expected=f"one of {', '.join(_STRATEGIES)}"
         )
 
 
 @rule("invalid")
 def multiport_conversion_while_enabled(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The job converts workloads for clusters in which a service has one port; with several allowed, nothing is to convert."""
+    """The conversion job makes multiport services single-port, so it requires multiport registration to be disabled."""
     strategy, enabled = (at(values, f"{_MULTIPORT}.{key}") for key in ("conversionStrategy", "enabled"))
     if enabled and strategy not in (None, "NONE"):
-        message = "services with several ports are on, and a job is to convert them to one port"
+        message = "a conversion strategy is set, but multiport service registration is still enabled"
         hint = (set_to(f"{_MULTIPORT}.conversionStrategy", "NONE") | set_to(f"{_MULTIPORT}.enabled", False)).in_words(
             "set conversionStrategy: NONE, or enabled: false"
         )
@@ -61,27 +62,30 @@ def multiport_conversion_while_enabled(values: Values, facts: Facts) -> Iterator
 
 @rule("warning")
 def shared_servers_with_one_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Components log in to outside servers by an auth method with the release's name. Where several clusters share the
-    servers, an admin partition and that name, each installation overwrites the others' login."""
+    """Components log in to external servers through an auth method named after the Helm release.
+
+    If several clusters share the servers, the admin partition and the release name, each installation overwrites the
+    others' auth method.
+    """
     if (
         facts.external_servers
         and facts.acls
         and not (values["global"]["name"] or values.get("fullnameOverride") or at(values, _AUTH_METHOD))
     ):
         yield RuleFinding(
-            "clusters that share these servers lock each other out if their releases have the same name",
+            "clusters that share these servers will lock each other out if their Helm releases have the same name",
             ("externalServers.enabled", "global.acls.manageSystemACLs"),
             # renaming a running release would replace its objects
-            "install each cluster's release under a name of its own, or set global.name before the first installation",
+            "use a different release name in each cluster, or set global.name before the first installation",
         )
 
 
 @rule("invalid")
 def auth_method_named_twice(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The ACL Job sets up the auth method with one name, while mesh workloads would log in with the other."""
+    """The ACL job creates the auth method under one name, but mesh workloads will log in with the other."""
     override = "connectInject.overrideAuthMethodName"
     if facts.acls and facts.connect_inject and at(values, _AUTH_METHOD) and at(values, override):
-        message = f"{_AUTH_METHOD} and {override} both name the auth method of mesh workloads"
+        message = f"{_AUTH_METHOD} and {override} both set the auth method for mesh workloads"
         yield RuleFinding(message, (override, _AUTH_METHOD), remove(override) | remove(_AUTH_METHOD))
 
 

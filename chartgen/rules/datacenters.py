@@ -10,30 +10,30 @@ from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
 RESERVED = ("system", "universal", "operator", "root")
-_DEFAULT_PARTITION = remove("global.adminPartitions.name").but(": servers are in the default partition")
+_DEFAULT_PARTITION = remove("global.adminPartitions.name").but("; servers always run in the default partition")
 
 
 @rule("invalid")
 def peering_without_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The injector runs the controllers for peering."""
+    """Cluster peering requires the injector, which runs the peering controllers."""
     if values["global"]["peering"]["enabled"] and not values["connectInject"]["enabled"]:
-        message = "peering is on, but the injector that runs its controllers is off"
+        message = "peering requires the injector, which is disabled"
         yield needs("global.peering.enabled", "connectInject.enabled", message)
 
 
 @rule("invalid")
 def peering_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The servers of peered clusters communicate over gRPC with TLS."""
+    """Cluster peering requires TLS, because peered servers communicate over gRPC with TLS."""
     if values["global"]["peering"]["enabled"] and not facts.tls:
-        message = "peering is on, but TLS is off"
+        message = "peering requires TLS, which is disabled"
         yield needs("global.peering.enabled", "global.tls.enabled", message, *needed_by_tls(values, facts))
 
 
 @rule("invalid")
 def peering_without_mesh_gateway(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Traffic between peers goes through mesh gateways."""
+    """Cluster peering requires mesh gateways, which carry the traffic between peers."""
     if values["global"]["peering"]["enabled"] and not facts.mesh_gateway:
-        message = "peering is on, but there is no mesh gateway"
+        message = "peering requires mesh gateways, which are disabled"
         yield needs(
             "global.peering.enabled", "meshGateway.enabled", message, *turned_on(values, "connectInject.enabled")
         )
@@ -41,10 +41,10 @@ def peering_without_mesh_gateway(values: Values, facts: Facts) -> Iterator[RuleF
 
 @rule("invalid")
 def federation_secret_without_federation(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The secret tells other datacenters how to join a federation, and this datacenter is in none."""
+    """Other datacenters use the federation secret to join this one, which requires federation to be enabled."""
     federation = values["global"]["federation"]
     if federation["createFederationSecret"] and not federation["enabled"]:
-        message = "a federation secret is to be created, but federation is off"
+        message = "createFederationSecret requires federation, which is disabled"
         prerequisites = turned_on(values, "global.tls.enabled", "meshGateway.enabled", "connectInject.enabled")
         prerequisites += [] if facts.tls else needed_by_tls(values, facts)
         yield needs("global.federation.createFederationSecret", "global.federation.enabled", message, *prerequisites)
@@ -52,10 +52,10 @@ def federation_secret_without_federation(values: Values, facts: Facts) -> Iterat
 
 @rule("invalid")
 def federation_secret_without_replication_token(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Secondary datacenters find the replication token in the federation secret."""
+    """With ACLs enabled, secondary datacenters read the replication token from the federation secret."""
     is_created = values["global"]["federation"]["createFederationSecret"]
     if is_created and facts.acls and not values["global"]["acls"]["createReplicationToken"]:
-        message = "ACLs are on, but the federation secret would contain no replication token"
+        message = "ACLs are enabled, but the federation secret will have no replication token"
         yield needs("global.federation.createFederationSecret", "global.acls.createReplicationToken", message)
 
 
@@ -72,17 +72,17 @@ def federation_with_partitions(values: Values, facts: Facts) -> Iterator[RuleFin
 
 @rule("invalid")
 def federation_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Mesh gateways route traffic between datacenters by the names in TLS connections."""
+    """Federation requires TLS, because mesh gateways route traffic between datacenters by SNI."""
     if facts.server and values["global"]["federation"]["enabled"] and not facts.tls:
-        message = "federation is on, but TLS is off"
+        message = "federation requires TLS, which is disabled"
         yield needs("global.federation.enabled", "global.tls.enabled", message, *needed_by_tls(values, facts))
 
 
 @rule("invalid")
 def federation_without_mesh_gateway(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Federated datacenters reach each other through mesh gateways."""
+    """Federation requires mesh gateways, which carry the traffic between datacenters."""
     if facts.server and values["global"]["federation"]["enabled"] and not facts.mesh_gateway:
-        message = "federation is on, but there is no mesh gateway"
+        message = "federation requires mesh gateways, which are disabled"
         yield needs(
             "global.federation.enabled", "meshGateway.enabled", message, *turned_on(values, "connectInject.enabled")
         )
@@ -92,8 +92,8 @@ def federation_without_mesh_gateway(values: Values, facts: Facts) -> Iterator[Ru
 def secondary_without_replication_token(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A secondary datacenter with ACLs needs a token to replicate policies from the primary.
 
-    If the token is in a configuration file or in server.extraConfig, this is only a warning: the ACL job does not
-    have it then.
+    If the token may come from a config file or `server.extraConfig`, this is only a warning: the servers have the
+    token, but the ACL job does not.
     """
     # external servers are configured outside this release
     if (
@@ -104,10 +104,10 @@ def secondary_without_replication_token(values: Values, facts: Facts) -> Iterato
     ):
         has_token = names_option(values, "server", "replication") or loads_files(values, "server")
         yield RuleFinding(
-            "this secondary datacenter has ACLs on, but no token to replicate them",
+            "this secondary datacenter has ACLs enabled, but no replication token",
             ("global.federation.primaryDatacenter", "global.acls.replicationToken.secretName"),
             choose("global.acls.replicationToken.secretName", "consul-federation").but(
-                " to the federation secret of the primary"
+                " to the primary's federation secret"
             )
             & set_to("global.acls.replicationToken.secretKey", "replicationToken"),
             doubtful=has_token or bool(values["global"]["acls"]["bootstrapToken"]["secretName"]),
@@ -116,7 +116,7 @@ def secondary_without_replication_token(values: Values, facts: Facts) -> Iterato
 
 @rule("broken")
 def secondary_without_auth_method_host(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The primary's servers check each login from this datacenter at this cluster's API server, so they need its address."""
+    """The primary's servers verify logins from this datacenter with its Kubernetes API server, so they need its URL."""
     if (
         facts.federation_secondary
         and facts.acls
@@ -124,17 +124,18 @@ def secondary_without_auth_method_host(values: Values, facts: Facts) -> Iterator
         and not values["global"]["federation"]["k8sAuthMethodHost"]
     ):
         yield RuleFinding(
-            "the components of this secondary datacenter cannot log in: the primary does not know this cluster's API server",
+            "components in this secondary datacenter will not be able to log in: the primary does not have "
+            "this cluster's API server URL",
             ("global.federation.primaryDatacenter", "global.federation.k8sAuthMethodHost"),
             choose("global.federation.k8sAuthMethodHost", "https://dc2.kubernetes.example.com:6443").but(
-                " to the address of this cluster's API server, as the primary's servers reach it"
+                " to a URL at which the primary's servers can reach this cluster's API server"
             ),
         )
 
 
 @rule("warning")
 def auth_method_host_inside_cluster(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Servers outside this cluster cannot resolve the names of its Services, so they cannot check logins there."""
+    """Servers outside this cluster cannot resolve its Service names, so they cannot verify logins at that URL."""
     # servers that are addressed by a Service name run in this cluster
     is_in_cluster = facts.external_servers and all(
         ".svc" in str(host) for host in values["externalServers"]["hosts"] or ()
@@ -150,9 +151,9 @@ def auth_method_host_inside_cluster(values: Values, facts: Facts) -> Iterator[Ru
             and not is_in_cluster
             and re.search(r"//[\w.-]+\.svc(?:[.:/]|$)", str(at(values, path)))
         ):
-            message = f"{path} is a name inside this cluster, and the servers that check logins there are outside"
+            message = f"{path} is a cluster-internal name, but the servers that verify logins run outside the cluster"
             hint = choose(path, "https://kubernetes.example.com:6443").but(
-                " to the address that `kubectl config view --minify` prints, if the servers can reach it"
+                " to the server URL from `kubectl config view --minify`, if the servers can reach it"
             )
             yield RuleFinding(message, (path,), hint)
 
@@ -163,36 +164,38 @@ _LOCAL_ADDRESS = r"(\w+://)?(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[?::1?\]?)
 
 @rule("warning")
 def local_address_for_others(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """In a pod, `localhost` and 127.0.0.1 are the pod itself, and on another machine they are that machine.
+    """A loopback address such as `localhost` refers to the pod or machine that uses it, not to the intended target.
 
-    A container that you add to the servers can answer them there.
+    The servers' own addresses are exempt if `server.extraContainers` adds a sidecar, which can listen on loopback.
     """
-    global_values, is_server_alone = values["global"], facts.server and not values["server"]["extraContainers"]
+    global_values, has_no_sidecars = values["global"], facts.server and not values["server"]["extraContainers"]
     datadog = global_values["metrics"]["datadog"]["dogstatsd"]
-    for path, is_read, readers in (
-        ("externalServers.hosts", facts.external_servers, "Consul's components"),
+    for path, is_used, clients in (
+        ("externalServers.hosts", facts.external_servers, "Consul components"),
         ("externalServers.k8sAuthMethodHost", facts.external_servers and facts.acls, "the servers"),
         ("client.join", facts.client and not values["client"]["hostNetwork"], "the client agents"),
         (
             "global.federation.k8sAuthMethodHost",
             facts.federation_secondary and facts.acls,
-            "the servers of the primary",
+            "the primary's servers",
         ),
         ("global.federation.primaryGateways", facts.federation_secondary and facts.server, "the servers"),
         ("meshGateway.wanAddress.static", facts.mesh_gateway, "other datacenters"),
-        ("global.secretsBackend.vault.connectCA.address", facts.vault and is_server_alone, "the servers"),
+        ("global.secretsBackend.vault.connectCA.address", facts.vault and has_no_sidecars, "the servers"),
         (
             "global.metrics.datadog.dogstatsd.dogstatsdAddr",
-            is_server_alone and datadog["enabled"] and datadog["socketTransportType"] == "UDP",
+            has_no_sidecars and datadog["enabled"] and datadog["socketTransportType"] == "UDP",
             "the servers",
         ),
-        ("ui.metrics.baseURL", is_server_alone and facts.ui and facts.ui_metrics, "the servers"),
+        ("ui.metrics.baseURL", has_no_sidecars and facts.ui and facts.ui_metrics, "the servers"),
     ):
         # the value is an address or a list of addresses
-        for address_path, address in tree.walk(at(values, path) if is_read else None, tuple(path.split("."))):
+        for address_path, address in tree.walk(at(values, path) if is_used else None, tuple(path.split("."))):
             if isinstance(address, str) and re.fullmatch(_LOCAL_ADDRESS, address.strip()):
-                hint = f"write the address at which {readers} can reach it"
-                yield RuleFinding(f"at {address}, {readers} find only themselves", (address_path,), hint)
+                hint = f"use an address that {clients} can reach"
+                yield RuleFinding(
+                    f"{address} is a local address, so {clients} will connect to themselves", (address_path,), hint
+                )
 
 
 @rule("broken")
@@ -206,7 +209,7 @@ def secondary_without_primary_gateways(values: Values, facts: Facts) -> Iterator
         has_address = names_option(values, "server", "primary_gateways", "retry_join_wan")
         if not has_address and not loads_files(values, "server"):
             yield RuleFinding(
-                "this secondary datacenter has no address of the primary",
+                "this secondary datacenter has no address for the primary datacenter",
                 ("global.federation.primaryDatacenter", "global.federation.primaryGateways"),
                 choose("global.federation.primaryGateways", ["192.0.2.10:443"]).but(
                     " to the addresses of the primary's mesh gateways, or load the federation secret through "
@@ -217,7 +220,7 @@ def secondary_without_primary_gateways(values: Values, facts: Facts) -> Iterator
 
 @rule("invalid")
 def partitions_without_namespaces(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Each partition contains namespaces, and workloads register in both."""
+    """Admin partitions require Consul namespaces, because workloads register in a namespace within a partition."""
     has_mesh_workloads = (
         facts.connect_inject
         or facts.mesh_gateway
@@ -226,7 +229,7 @@ def partitions_without_namespaces(values: Values, facts: Facts) -> Iterator[Rule
         or facts.telemetry_collector
     )
     if has_mesh_workloads and facts.partitions and not facts.namespaces:
-        message = "admin partitions are on, but Consul namespaces are off"
+        message = "admin partitions require Consul namespaces, which are disabled"
         yield needs("global.adminPartitions.enabled", "global.enableConsulNamespaces", message)
 
 
@@ -240,47 +243,46 @@ def named_partition_in_server_cluster(values: Values, facts: Facts) -> Iterator[
 
 @rule("broken")
 def named_partition_beside_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The job that creates a partition only runs if the servers are outside the cluster.
+    """The job that creates an admin partition runs only with external servers.
 
-    If you create the partition by hand first, the mesh can use it. So this is only a warning, except for names that
-    Consul reserves.
+    The mesh can use a partition that you create manually first, so this is only a warning, except for reserved names.
     """
     name = values["global"]["adminPartitions"]["name"]
     if facts.partitions and facts.server and not facts.client and name != "default":
         yield RuleFinding(
-            "no job creates this partition in a cluster with servers",
+            "this partition will not be created, because the release runs its own servers",
             ("global.adminPartitions.name", "server.enabled"),
             _DEFAULT_PARTITION
             if name in RESERVED
-            else _DEFAULT_PARTITION | run(f"consul partition create -name {name}", "create it by hand: "),
+            else _DEFAULT_PARTITION | run(f"consul partition create -name {name}", "create it manually: "),
             doubtful=name not in RESERVED,
         )
 
 
 @rule("invalid")
 def reserved_partition_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Consul reserves a few names."""
+    """Consul reserves the partition names `system`, `universal`, `operator` and `root`."""
     name = values["global"]["adminPartitions"]["name"]
     if facts.non_default_partition and name in RESERVED:
         hint = choose("global.adminPartitions.name", "team-a").but(" to a different name")
-        yield RuleFinding(f"Consul reserves the partition name {name}", ("global.adminPartitions.name",), hint)
+        yield RuleFinding(f"the partition name {name} is reserved by Consul", ("global.adminPartitions.name",), hint)
 
 
 @rule("invalid")
 def named_partition_without_external_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A cluster with a partition of its own needs the address of the servers."""
+    """A cluster in a non-default admin partition runs no servers, so it must connect to external servers."""
     if facts.non_default_partition and not facts.external_servers:
-        message = "this cluster is a partition without servers, and no external servers are set"
+        message = "a non-default admin partition requires external servers, which are disabled"
         hint = set_to("externalServers.enabled", True) & choose("externalServers.hosts", ["consul.example.com"])
         yield RuleFinding(message, ("global.adminPartitions.name", "externalServers.enabled"), hint)
 
 
 @rule("invalid")
 def vault_partition_without_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The job that creates the partition reads its token from Vault and needs a role for that."""
+    """The job that creates the admin partition needs a Vault role to read its ACL token."""
     role = "global.secretsBackend.vault.adminPartitionsRole"
     if facts.non_default_partition and facts.vault and facts.acls and not at(values, role):
-        message = "secrets are in Vault, but the job that creates the partition has no role to log in"
+        message = "Vault is enabled, but the job that creates the partition has no Vault role"
         yield RuleFinding(message, ("global.secretsBackend.vault.enabled", role), choose(role, "consul-partitions"))
 
 
@@ -288,18 +290,18 @@ def _check_reserved_namespace(values: Values, component: str) -> Iterator[RuleFi
     path = f"{component}.consulNamespaces.consulDestinationNamespace"
     if (name := at(values, path)) in RESERVED:
         hint = choose(path, "mesh").but(" to a different namespace")
-        yield RuleFinding(f"Consul reserves the namespace name {name}", (path,), hint)
+        yield RuleFinding(f"the namespace name {name} is reserved by Consul", (path,), hint)
 
 
 @rule("invalid")
 def reserved_injection_namespace(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Consul reserves a few names."""
+    """Injected services cannot use the reserved Consul namespaces `system`, `universal`, `operator` and `root`."""
     if facts.connect_inject:
         yield from _check_reserved_namespace(values, "connectInject")
 
 
 @rule("invalid")
 def reserved_sync_namespace(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Consul reserves a few names."""
+    """Synced services cannot use the reserved Consul namespaces `system`, `universal`, `operator` and `root`."""
     if facts.sync_catalog:
         yield from _check_reserved_namespace(values, "syncCatalog")

@@ -47,9 +47,9 @@ def check(
         ]
         if changed and not is_parent_disabled and not any(touches(path, section) for path in reported):
             enabled_path = dotted((*section, "enabled"))
-            message = f"{dotted(section)} has settings, but it is off: {enabled_path} is not set"
+            message = f"{dotted(section)} is configured but disabled: {enabled_path} is not set"
             alternatives = set_to(enabled_path, True) | set_to(enabled_path, False)
-            hint = alternatives.in_words(f"set {enabled_path}: true, or false if it is off on purpose")
+            hint = alternatives.in_words(f"set {enabled_path}: true, or set it to false if this is intended")
             spans = values.spans_of(changed[0], sources)
             yield Finding("settings-of-what-is-off", message, path=changed[0], spans=spans, hint=hint)
 

@@ -12,23 +12,25 @@ from chartgen.rules.image_versions import Line, format_line, line
 from chartgen.schema import consul_versions
 
 
-def suggest_images(values: Values, settings: Sequence[str]) -> Hint:
-    """Suggest what to do about the images at `settings`, which do not fit the chart.
+def suggest_images(values: Values, keys: Sequence[str]) -> Hint:
+    """Suggest how to resolve a version mismatch between the chart and the images at `keys`.
 
-    The servers' image decides. If it fits the chart, the other images follow it; if not, the chart has to change.
+    If the server image matches the chart, the other images should change; otherwise the chart should.
     """
     chart, servers = consul_versions.current().name, _find_server_line(values)
     running = format_line(servers)
     if running == chart:
-        hint = _set_images(values, settings, chart)
-        lines = {image_versions.find_consul_line(str(at(values, setting))) for setting in settings}
+        hint = _set_images(values, keys, chart)
+        lines = {image_versions.find_consul_line(str(at(values, key))) for key in keys}
         other = format_line(lines.pop()) if len(lines) == 1 else chart
         if other == chart or _is_pinned(values, _find_server_setting(values)):
             return hint
         if other in consul_versions.all_releases():
             return hint.but(f", or pass --consul {other} if the cluster runs Consul {other}")
         if line(other) < line(chart):
-            return hint.but(". If the cluster runs an older Consul, upgrade in steps first: `chartgen diff` lists them")
+            return hint.but(
+                ". If the cluster runs an older Consul version, upgrade in steps first; `chartgen diff` lists them"
+            )
         return hint
     stay = f"pass --consul {running} to stay on Consul {running}"
     if running in consul_versions.all_releases():
@@ -39,15 +41,15 @@ def suggest_images(values: Values, settings: Sequence[str]) -> Hint:
     return Hint(f"chartgen has no chart for Consul {running}. {_describe_upgrade(values, servers, chart)}")
 
 
-def suggest_fix(values: Values, setting: str, cves: Collection[str]) -> Hint:
+def suggest_fix(values: Values, key: str, cves: Collection[str]) -> Hint:
     """Suggest how to fix the vulnerabilities of an image: with a patch release if there is one, else with an upgrade."""
-    image, servers = str(at(values, setting)), _find_server_line(values)
+    image, servers = str(at(values, key)), _find_server_line(values)
     newest = consul_versions.newest().name
     if image_versions.find_consul_line(image) != servers:
-        return suggest_images(values, [setting])
+        return suggest_images(values, [key])
     patch = image_versions.find_newest_patch(image)
     remaining = [cve for cve in cves if cve in image_versions.holes(patch)]
-    use_patch = _set_to_versions({setting: image_versions.replace_version(image, image_name.tag(patch))})
+    use_patch = _set_to_versions({key: image_versions.replace_version(image, image_name.tag(patch))})
     if not remaining:
         return use_patch.but(f", which fixes {'it' if len(cves) == 1 else 'all of them'}")
     if len(remaining) < len(cves):
@@ -56,7 +58,7 @@ def suggest_fix(values: Values, setting: str, cves: Collection[str]) -> Hint:
         fixes = f"Consul {newest} fixes {'it' if len(cves) == 1 else 'all of them'}"
     enterprise = image_versions.find_enterprise_fix(image, remaining)
     fixes += f", and so does Consul Enterprise {enterprise}" if enterprise else ""
-    stay = f"To stay on {format_line(servers)} without this warning: --ignore known-hole"
+    stay = f"To stay on {format_line(servers)} and silence this warning, pass --ignore known-hole"
     return Hint(f"{fixes}. {_describe_upgrade(values, servers, newest)}. {stay}")
 
 
@@ -70,23 +72,23 @@ def _find_server_line(values: Values) -> Line:
     return pinned if pinned != image_versions.UNKNOWN else line(consul_versions.current().name)
 
 
-def _is_pinned(values: Values, setting: str) -> bool:
+def _is_pinned(values: Values, key: str) -> bool:
     """Return whether a value replaces the chart's default image with a known version of one of Consul's images."""
-    image = at(values, setting)
+    image = at(values, key)
     is_known = isinstance(image, str) and image_versions.find_consul_line(image) != image_versions.UNKNOWN
-    return is_known and image != at(schema.defaults(), setting)
+    return is_known and image != at(schema.defaults(), key)
 
 
-def _list_mismatched_settings(values: Values, release: str) -> list[str]:
+def _list_mismatched_settings(values: Values, version: str) -> list[str]:
     return [
-        setting
-        for setting in image_versions.IMAGE_SETTINGS
-        if _is_pinned(values, setting) and image_versions.find_consul_line(at(values, setting)) != line(release)
+        key
+        for key in image_versions.IMAGE_SETTINGS
+        if _is_pinned(values, key) and image_versions.find_consul_line(at(values, key)) != line(version)
     ]
 
 
-def _describe_upgrade(values: Values, servers: Line, goal: str) -> str:
-    """Describe the first step from the servers' Consul version toward `goal`."""
+def _describe_upgrade(values: Values, servers: Line, target: str) -> str:
+    """Describe the first step from the servers' Consul version toward `target`."""
     oldest = next(iter(consul_versions.all_releases()))
     # an upgrade may skip one minor version; the even ones include every stop that HashiCorp requires
     if servers < (1, line(oldest)[1] - 2):
@@ -94,13 +96,15 @@ def _describe_upgrade(values: Values, servers: Line, goal: str) -> str:
         steps = f"Upgrade a running cluster to {oldest} with the official chart, in steps (next: {following})"
         return f"{steps}. {_describe_new_installation(values)}"
     step = next(name for name in consul_versions.all_releases() if line(name) > servers)
-    settings = _list_mismatched_settings(values, step)
-    if step == consul_versions.current().name and settings:
-        action: str = _set_images(values, settings, step)
+    keys = _list_mismatched_settings(values, step)
+    if step == consul_versions.current().name and keys:
+        action: str = _set_images(values, keys, step)
     else:
         # rules cannot see a pin that equals the chart's default, and it has to change as well
         action = f"pass --consul {step}, and remove any pinned images or update them to {step}"
-    intro = f"The upgrade to {goal} must go through {step}:" if line(step) < line(goal) else f"To upgrade to {step},"
+    intro = (
+        f"The upgrade to {target} must go through {step}:" if line(step) < line(target) else f"To upgrade to {step},"
+    )
     return f"{intro} {action}"
 
 
@@ -109,14 +113,12 @@ def _describe_new_installation(values: Values) -> str:
     return f"For a new installation, {_set_images(values, _list_mismatched_settings(values, chart), chart)}"
 
 
-def _set_images(values: Values, settings: Sequence[str], release: str) -> Hint:
-    return _set_to_versions(
-        {setting: image_versions.advised(str(at(values, setting)), release) for setting in settings}
-    )
+def _set_images(values: Values, keys: Sequence[str], version: str) -> Hint:
+    return _set_to_versions({key: image_versions.advised(str(at(values, key)), version) for key in keys})
 
 
 def _set_to_versions(images: Mapping[str, str]) -> Hint:
-    edits = tuple(Edit(tuple(setting.split(".")), image) for setting, image in images.items())
+    edits = tuple(Edit(tuple(key.split(".")), image) for key, image in images.items())
     # for images of other publishers only the version is known, so there is no value to set
     alternatives = [edits] if all(map(image_name.reference, images.values())) else []
     return Hint(f"set {', '.join(map(str, edits))}", alternatives)

@@ -98,7 +98,7 @@ def holes(image: str) -> Mapping[str, Mapping[str, Any]]:
         return {}
     vulnerabilities = {
         cve: vulnerability
-        for cve, vulnerability in bundle.table("holes").items()
+        for cve, vulnerability in bundle.table("vulnerabilities").items()
         if bundle.table("versions")["images"][vulnerability["image"]] is kind
         and number(vulnerability["from"])
         <= version
@@ -125,7 +125,7 @@ def find_newest_patch(image: str) -> str:
     kind_entry, release = bundle.table("versions")["images"][kind], format_line(find_consul_line(image))
     known = [
         fix
-        for vulnerability in bundle.table("holes").values()
+        for vulnerability in bundle.table("vulnerabilities").values()
         if vulnerability["image"] == kind
         for fix in vulnerability["fixed"]
     ]

@@ -22,9 +22,7 @@ _ENTERPRISE = "hashicorp/consul-enterprise"
 
 @rule("warning")
 def image_without_version(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The image behind such a name changes, so that pods of one release run different versions, and a rollback does
-    not help.
-    """
+    """A mutable tag can point to a new image at any time, so pods may run different versions and rollbacks fail."""
     images: list[tuple[str | Path, Any]] = [(path, at(values, path)) for path in IMAGE_SETTINGS]
     for path, image in (*images, *_iter_extra_container_images(values)):
         is_default = isinstance(path, str) and image == at(schema.defaults(), path)
@@ -35,13 +33,13 @@ def image_without_version(values: Values, facts: Facts) -> Iterator[RuleFinding]
         pin_hint = choose(path, f"{image.removesuffix(f':{reference.tag}')}:{consul_versions.current().version}")
         if reference.tag in ("", "latest"):
             yield RuleFinding(
-                f"{dotted_path} has no version", (path,), pin_hint.in_words("add the version as a tag, or a digest")
+                f"{dotted_path} is not pinned to a version", (path,), pin_hint.in_words("add a version tag or a digest")
             )
         elif reference.floating or (
             image_versions.kind_of(image) is not None and re.fullmatch(r"v?\d+\.\d+(-[a-z]+)?", reference.tag)
         ):
-            message = f"{dotted_path} has no exact version: the tag {reference.tag} moves to newer images"
-            yield RuleFinding(message, (path,), pin_hint.in_words("write the complete version, or add a digest"))
+            message = f"{dotted_path} is not pinned to an exact version: the tag {reference.tag} is mutable"
+            yield RuleFinding(message, (path,), pin_hint.in_words("use the full version, or add a digest"))
 
 
 def _iter_extra_container_images(values: Values) -> Iterator[tuple[Path, Any]]:
@@ -79,8 +77,7 @@ def _is_before_rename(image: str) -> bool:
 
 @rule("broken")
 def control_plane_without_commands(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart's pods run the program consul-k8s-control-plane. Images before 0.33, which were named consul-k8s, do not
-    contain it.
+    """The chart's pods run `consul-k8s-control-plane`, which images before 0.33 (named `consul-k8s`) do not contain.
 
     A newer tag with the old name in your own registry is only a warning, because a mirror can have any name.
     """
@@ -100,7 +97,7 @@ def control_plane_without_commands(values: Values, facts: Facts) -> Iterator[Rul
 
 @rule("warning")
 def images_of_other_releases(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A chart is made for and tested with one release line of Consul, its control plane and the dataplane."""
+    """Each chart is built for and tested with one minor version of Consul, its control plane and Consul Dataplane."""
     # control-plane-without-commands reports the oldest images
     images = {path: image for path, image in _find_mismatched_images(values).items() if not _is_before_rename(image)}
     if not images:
@@ -110,7 +107,9 @@ def images_of_other_releases(values: Values, facts: Facts) -> Iterator[RuleFindi
         f"{versions['images'][image_versions.find_kind_name(image)]['what']} {image_name.tag(image)}"
         for image in images.values()
     )
-    message = f"the chart is made for Consul {consul_versions.current().name}, but these images are of other releases: "
+    message = (
+        f"the chart is built for Consul {consul_versions.current().name}, but these images belong to other versions: "
+    )
     message += ", ".join(dict.fromkeys(described))
     first_dataplane_version = versions["dataplanes_since"]
     agents = (image for image in images.values() if image_versions.find_kind_name(image) == "consul")
@@ -121,9 +120,9 @@ def images_of_other_releases(values: Values, facts: Facts) -> Iterator[RuleFindi
 
 @rule("warning")
 def known_hole(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The image has security holes that these values leave open. A newer release closes them.
+    """The image has known vulnerabilities (CVEs) that apply to these values and are fixed in a newer version.
 
-    The message names the worst one. The hint names the patch release that fixes them, or the next upgrade step.
+    The message names the most severe CVE. The hint names the patch release with the fixes, or the next upgrade step.
     """
     sections = [*filter(facts.on, ("server", "client"))]
     agents = [f"{section}.image" if values[section]["image"] else "global.image" for section in sections]
@@ -136,25 +135,25 @@ def known_hole(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         vulnerabilities = [
             (cve, vulnerability)
             for cve, vulnerability in image_versions.holes(image).items()
-            if all(_is_enabled(values, facts, setting) for setting in vulnerability.get("when", ()))
+            if all(_is_enabled(values, facts, key) for key in vulnerability.get("when", ()))
         ]
         if not vulnerabilities:
             continue
-        (cve, worst), other_count = vulnerabilities[0], len(vulnerabilities) - 1
+        (cve, worst), count = vulnerabilities[0], len(vulnerabilities)
+        summary = "a known vulnerability:" if count == 1 else f"{count} known vulnerabilities. The most severe is"
+        end_of_life = f". Consul {eol_version} has reached end of life" if eol_version else ""
         yield RuleFinding(
-            f"{image} {worst['what']} ({cve})"
-            + (f", and has {other_count} more known hole{'s' if other_count > 1 else ''}" if other_count else "")
-            + (f"; Consul {eol_version} is at its end of life" if eol_version else ""),
+            f"{image} has {summary} {cve} ({worst['what']}){end_of_life}",
             (path, *worst.get("when", ())),
             suggest_fix(values, path, [cve for cve, _ in vulnerabilities]),
         )
         eol_version = ""
 
 
-def _is_enabled(values: Values, facts: Facts, setting: str) -> bool:
+def _is_enabled(values: Values, facts: Facts, key: str) -> bool:
     """Return whether a boolean value, such as `connectInject.enabled`, is in effect."""
-    section, _, _ = setting.rpartition(".")
-    return bool(at(values, setting)) if "." in section else facts.on(section)
+    section, _, _ = key.rpartition(".")
+    return bool(at(values, key)) if "." in section else facts.on(section)
 
 
 def _find_eol_version(values: Values, agents: Sequence[str]) -> str:
@@ -167,13 +166,13 @@ def _find_eol_version(values: Values, agents: Sequence[str]) -> str:
 
 @rule("warning")
 def injector_of_newer_release(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A newer injector needs custom resources and permissions that this chart does not install, and stops."""
+    """An injector that is newer than the chart needs CRDs and RBAC permissions that the chart lacks, and will exit."""
     path = "connectInject.image" if values["connectInject"]["image"] else "global.imageK8S"
     image = str(at(values, path))
     is_control_plane = image_versions.find_kind_name(image) == "control_plane"
     if facts.connect_inject and is_control_plane and find_consul_line(image) > line(consul_versions.current().name):
-        needed = "custom resources and permissions that this chart does not install"
-        message = f"the injector of {image_name.tag(image)} needs {needed}"
+        missing = "CRDs and RBAC permissions that this chart does not install"
+        message = f"injector {image_name.tag(image)} requires {missing}"
         yield RuleFinding(message, (path,), suggest_images(values, [path]))
 
 
@@ -188,7 +187,7 @@ def _is_enterprise_server(values: Values) -> bool | None:
 
 @rule("warning")
 def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The community edition of Consul does not have these features. Components that need them fail or wait."""
+    """These features require Consul Enterprise. With Community Edition, components that use them fail or hang."""
     if not facts.server or _is_enterprise_server(values) is not False:
         return
     image_path = "server.image" if values["server"]["image"] else "global.image"
@@ -197,26 +196,26 @@ def enterprise_setting_with_community_image(values: Values, facts: Facts) -> Ite
     version = tag if line(tag) != image_versions.UNKNOWN else consul_versions.current().version
     enterprise_image = f"{image_versions.find_newest_patch(f'{_ENTERPRISE}:{version}')}-ent"
     for is_enabled, path, subject in (
-        (facts.namespaces, "global.enableConsulNamespaces", "namespaces need"),
-        (facts.partitions, "global.adminPartitions.enabled", "admin partitions need"),
-        (values["server"]["snapshotAgent"]["enabled"], "server.snapshotAgent.enabled", "the snapshot agent needs"),
-        (values["server"]["auditLogs"]["enabled"], "server.auditLogs.enabled", "audit logs need"),
-        (at(values, "global.globalRegistry.enabled"), "global.globalRegistry.enabled", "the global registry needs"),
+        (facts.namespaces, "global.enableConsulNamespaces", "namespaces require"),
+        (facts.partitions, "global.adminPartitions.enabled", "admin partitions require"),
+        (values["server"]["snapshotAgent"]["enabled"], "server.snapshotAgent.enabled", "the snapshot agent requires"),
+        (values["server"]["auditLogs"]["enabled"], "server.auditLogs.enabled", "audit logs require"),
+        (at(values, "global.globalRegistry.enabled"), "global.globalRegistry.enabled", "the global registry requires"),
         (
             values["global"]["enterpriseLicense"]["secretName"],
             "global.enterpriseLicense.secretName",
-            "the licence is for",
+            "a license requires",
         ),
     ):
         if is_enabled:
-            message = f"{subject} Consul Enterprise, but the servers run the community edition"
+            message = f"{subject} Consul Enterprise, but the servers run Community Edition"
             hint = choose(image_path, enterprise_image).but(f" to an Enterprise image, such as {enterprise_image}")
             yield RuleFinding(message, (path, image_path), hint)
 
 
 @rule("warning")
 def enterprise_image_without_license(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Consul Enterprise does not start without a licence."""
+    """Consul Enterprise will not start without a license."""
     has_license = values["global"]["enterpriseLicense"]["secretName"] or any(
         name in ("CONSUL_LICENSE", "CONSUL_LICENSE_PATH") for name in values["server"]["extraEnvironmentVars"] or {}
     )
@@ -229,4 +228,4 @@ def enterprise_image_without_license(values: Values, facts: Facts) -> Iterator[R
         name, key = "global.enterpriseLicense.secretName", "global.enterpriseLicense.secretKey"
         image_path = "server.image" if values["server"]["image"] else "global.image"
         hint = (choose(name, "consul-license") & choose(key, "key")).in_words(f"set {name} and secretKey")
-        yield RuleFinding("the servers run Consul Enterprise, but there is no licence", (image_path, name), hint)
+        yield RuleFinding("the servers run Consul Enterprise, but no license is set", (image_path, name), hint)

@@ -67,7 +67,7 @@ def _iter_used_resources(values: Values, facts: Facts) -> Iterator[tuple[Path, M
 
 @rule("broken")
 def requests_above_limits(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Kubernetes refuses a container whose request exceeds its limit. A limit that is not set has a default."""
+    """Kubernetes rejects a container whose request exceeds its limit. An unset limit has the chart's default."""
     for path, resources in _iter_used_resources(values, facts):
         requests, limits = resources.get("requests") or {}, resources.get("limits") or {}
         for name in requests if isinstance(limits, Mapping) and isinstance(requests, Mapping) else ():
@@ -93,7 +93,7 @@ def _guess_memory_quantity(memory: Any) -> str:
 
 @rule("broken")
 def memory_without_unit(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A number without a unit is in bytes, and `m` means thousandths. No container starts with so little memory."""
+    """A memory quantity without a unit is in bytes, and `m` means millibytes. No container starts with so little."""
     for path, resources in _iter_used_resources(values, facts):
         for kind in ("requests", "limits"):
             memory = mapped(resources.get(kind)).get("memory")
@@ -101,44 +101,43 @@ def memory_without_unit(values: Values, facts: Facts) -> Iterator[RuleFinding]:
             if size is not None and 0 < size < _MIB:
                 message = f"{dotted((*path, kind, 'memory'))} is less than 1 MiB"
                 hint = choose((*path, kind, "memory"), _guess_memory_quantity(memory)).in_words(
-                    f"write {_guess_memory_quantity(memory)}"
+                    f"use {_guess_memory_quantity(memory)}"
                 )
                 yield RuleFinding(message, ((*path, kind, "memory"),), hint)
 
 
 @rule("broken")
 def server_storage_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Each server needs a volume with a size, otherwise Kubernetes refuses the servers."""
+    """The servers' PVCs need a storage size, or Kubernetes rejects them."""
     if facts.server and not amount(values["server"]["storage"] or 0):
         yield RuleFinding(
-            "the servers' volumes have no size", ("server.storage",), set_to("server.storage", "10Gi").but(" or more")
+            "server.storage is unset or zero", ("server.storage",), set_to("server.storage", "10Gi").but(" or more")
         )
 
 
 @rule("broken")
 def container_security_in_pod(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The jobs for ACLs and TLS use these settings for their pod too, and a pod does not have all of the fields."""
+    """The ACL and TLS jobs also use this security context for their pod, where container-only fields are invalid."""
     for name, is_enabled in (("aclInit", facts.acl_init), ("tlsInit", facts.tls_init)):
         context = values["server"]["containerSecurityContext"][name]
         for field in _CONTAINER_ONLY if is_enabled and isinstance(context, Mapping) else ():
             if context.get(field) is not None:
                 path = ("server", "containerSecurityContext", name, field)
                 yield RuleFinding(
-                    f"{field} only exists for containers, and the chart sets it for the job's pod too, which Kubernetes refuses",
+                    f"{field} is only valid for containers, but the chart also sets it on the job's pod, which "
+                    "Kubernetes will reject",
                     (path,),
-                    remove(path).in_words("remove it: the job's container does not need it"),
+                    remove(path).in_words("remove it; the job's container does not need it"),
                 )
 
 
 @rule("warning")
 def server_storage_too_small(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Consul's log alone has files of 64 MiB. A number without a unit is in bytes."""
+    """A single Raft log segment takes 64 MiB. A quantity without a unit is in bytes."""
     size = amount(values["server"]["storage"])
     if facts.server and size and size < 64 * _MIB:
         hint = set_to("server.storage", "10Gi").in_words("use 10Gi or more")
-        yield RuleFinding(
-            f"{values['server']['storage']} is too small for a server's volume", ("server.storage",), hint
-        )
+        yield RuleFinding(f"{values['server']['storage']} is too small for a server volume", ("server.storage",), hint)
 
 
 # the API server's default range
@@ -172,15 +171,15 @@ def _iter_node_ports(values: Values, facts: Facts) -> Iterator[NodePort]:
 
 @rule("broken")
 def node_port_repeated(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Two ports of Services cannot have the same node port."""
+    """A node port can be used by only one Service port."""
     taken: dict[Any, Path] = {}
     node_ports = [*_iter_node_ports(values, facts)]
     for path, number, service_type in node_ports:
         if service_type != "ClusterIP" and number in taken:
             free_port = next(port for port in _NODE_PORTS if port not in [other for _, other, _ in node_ports])
-            hint = choose(path, free_port).in_words("choose a different number")
+            hint = choose(path, free_port).in_words("choose a different port")
             if path == taken[number]:
-                hint = Hint("several gateways inherit it: give each gateway its own service.ports")
+                hint = Hint("several gateways inherit this port; give each gateway its own service.ports")
             yield RuleFinding(f"node port {number} is used twice", (path, taken[number]), hint)
         if service_type != "ClusterIP":
             taken.setdefault(number, path)
@@ -188,20 +187,20 @@ def node_port_repeated(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def node_port_out_of_range(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Node ports are between 30000 and 32767, unless the API server has a different range."""
+    """Node ports must be between 30000 and 32767, unless the API server is configured with a different range."""
     for path, number in {path: number for path, number, _ in _iter_node_ports(values, facts)}.items():
         if isinstance(number, int) and number not in _NODE_PORTS:
             # gateways advertise their node port, so it must be fixed
             is_needed = path[0] in ("meshGateway", "ingressGateways")
-            hint = choose(path, _NODE_PORTS[number % len(_NODE_PORTS)]).in_words("use 30000 to 32767")
+            hint = choose(path, _NODE_PORTS[number % len(_NODE_PORTS)]).in_words("use a port from 30000 to 32767")
             if not is_needed:
                 hint |= set_to(path, None).in_words("null to let Kubernetes choose")
-            yield RuleFinding(f"node port {number} is outside the usual range", (path,), hint)
+            yield RuleFinding(f"node port {number} is outside the default range", (path,), hint)
 
 
 @rule("warning")
 def node_port_of_cluster_ip(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Only Services of type NodePort and LoadBalancer have node ports. The chart ignores them for other types."""
+    """Only NodePort and LoadBalancer Services have node ports. The chart ignores them for other Service types."""
     node_ports = [*_iter_node_ports(values, facts)]
     # gateways of several types can inherit the same port
     used = {path for path, _, service_type in node_ports if service_type != "ClusterIP"}
@@ -216,7 +215,7 @@ def node_port_of_cluster_ip(values: Values, facts: Facts) -> Iterator[RuleFindin
             is_complete = first_port.get("port") and first_port.get("nodePort")
             type_path = (*section, "type")
             hint = set_to(type_path, "NodePort") if is_complete else remove(path).in_words("remove it")
-            message = f"node port {number} is set, but the Service has the type ClusterIP"
+            message = f"node port {number} has no effect on a ClusterIP Service"
             yield RuleFinding(message, (path, type_path), hint)
 
 
@@ -226,13 +225,13 @@ _SELECTOR_LABELS = ("app", "component", "release", "chart")
 
 @rule("broken")
 def label_of_the_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Services and controllers find their pods by these labels. With a different value they find none."""
+    """Services and controllers select their pods by these labels. If one is overridden, they match no pods."""
     for section in (section for section, default in schema.defaults().items() if "extraLabels" in default):
         labels = values[section]["extraLabels"] if section == "global" or facts.on(section) else None
         for key in _SELECTOR_LABELS:
             if isinstance(labels, Mapping) and key in labels:
                 path, prefixed_key = (section, "extraLabels", key), f"example.com/{key}"
-                message = f"the chart's selectors use the label {key}"
+                message = f"the label {key} is reserved for the chart's selectors"
                 hint = (remove(path) & set_to((section, "extraLabels", prefixed_key), labels[key])).in_words(
                     f"choose a different name, such as {prefixed_key}"
                 )
@@ -241,13 +240,14 @@ def label_of_the_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def server_budget_below_quorum(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Consul needs a majority of the servers for every write."""
+    """The PodDisruptionBudget must keep a quorum of servers running, because Consul needs it for every write."""
     budget, replicas = values["server"]["disruptionBudget"], whole_number(values["server"]["replicas"])
     max_unavailable = whole_number(budget["maxUnavailable"])
     if facts.server and budget["enabled"] and replicas > 1 and max_unavailable > (replicas - 1) // 2:
         path, tolerated = "server.disruptionBudget.maxUnavailable", (replicas - 1) // 2
         message = (
-            f"{max_unavailable} of {replicas} servers may stop at the same time, and the others are not a majority"
+            f"the disruption budget allows {max_unavailable} of {replicas} servers to be unavailable, which "
+            "loses quorum"
         )
         hint = (remove(path) | set_to(path, tolerated)).in_words(f"remove it, or set it to {tolerated}")
         yield RuleFinding(message, (path, "server.replicas"), hint)
@@ -255,7 +255,7 @@ def server_budget_below_quorum(values: Values, facts: Facts) -> Iterator[RuleFin
 
 @rule("warning")
 def injector_budget_given_twice(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A disruption budget has either the number of pods that stay or the number that may stop."""
+    """A PodDisruptionBudget takes either `minAvailable` or `maxUnavailable`, not both."""
     budget = values["connectInject"]["disruptionBudget"]
     if facts.connect_inject and budget["enabled"] and budget["minAvailable"] and budget["maxUnavailable"]:
         max_path, min_path = (
@@ -263,15 +263,15 @@ def injector_budget_given_twice(values: Values, facts: Facts) -> Iterator[RuleFi
             "connectInject.disruptionBudget.minAvailable",
         )
         yield RuleFinding(
-            "the injector's disruption budget has both minAvailable and maxUnavailable, and only minAvailable is used",
+            "the injector's disruption budget sets both minAvailable and maxUnavailable; only minAvailable is used",
             (max_path, min_path),
-            (remove(max_path) | remove(min_path)).in_words("keep one of the two"),
+            (remove(max_path) | remove(min_path)).in_words("remove one of them"),
         )
 
 
 @rule("warning")
 def host_network_without_cluster_dns(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A pod in its node's network uses the node's DNS, which does not know the cluster's Services."""
+    """By default, a pod with `hostNetwork` uses the node's DNS resolver, which cannot resolve Service names."""
     for section, is_enabled in (("client", facts.client), ("meshGateway", facts.mesh_gateway)):
         component = values[section]
         # agents with addresses in client.join do not need the servers' Service
@@ -283,7 +283,7 @@ def host_network_without_cluster_dns(values: Values, facts: Facts) -> Iterator[R
             and component["dnsPolicy"] != "ClusterFirstWithHostNet"
         ):
             yield RuleFinding(
-                f"the pods of {section} use the nodes' network, and cannot resolve the name of the servers' Service",
+                f"{section} pods use the host network, so they cannot resolve the server Service",
                 (f"{section}.hostNetwork", f"{section}.dnsPolicy"),
                 set_to(f"{section}.dnsPolicy", "ClusterFirstWithHostNet"),
             )
@@ -291,16 +291,16 @@ def host_network_without_cluster_dns(values: Values, facts: Facts) -> Iterator[R
 
 @rule("broken")
 def gossip_host_ports_clash(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Two pods cannot use the same port of a node, so a server and a client agent could not run there together.
+    """A server and a client agent cannot run on the same node if they use the same host port.
 
-    Client agents always use port 8502 of their node. If node selectors, affinity or taints keep the pods apart, this is only a
-    warning.
+    Client agents always use host port 8502. If node selectors, affinity or taints may keep the pods apart, this is only
+    a warning.
     """
     client, server = values["client"], values["server"]
     if facts.server and facts.client and server["exposeGossipAndRPCPorts"]:
         has_gossip_clash = client["exposeGossipPorts"] and whole_number(server["ports"]["serflan"]["port"]) == 8301
         yield RuleFinding(
-            f"servers and client agents both use port 8502{' and port 8301' if has_gossip_clash else ''} of their node",
+            f"servers and client agents both use host {'ports 8502 and 8301' if has_gossip_clash else 'port 8502'}",
             ("server.exposeGossipAndRPCPorts", "client.enabled"),
             (set_to("client.enabled", False) | set_to("server.exposeGossipAndRPCPorts", False)).but(
                 "; or keep them on different nodes with client.nodeSelector and server.nodeSelector"
@@ -311,12 +311,13 @@ def gossip_host_ports_clash(values: Values, facts: Facts) -> Iterator[RuleFindin
 
 @rule("warning")
 def exposed_servers_on_one_node(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Exposed servers all open the same ports of their node, so no two of them fit on one node. No affinity changes that."""
+    """Exposed servers all use the same host ports, so each needs its own node even without anti-affinity."""
     server = values["server"]
     exposed = facts.server and server["exposeGossipAndRPCPorts"]
     if exposed and not server["affinity"] and whole_number(server["replicas"]) > 1:
         yield RuleFinding(
-            f"{server['replicas']} exposed servers need {server['replicas']} nodes, as all open the same ports of their node",
+            f"{server['replicas']} exposed servers need {server['replicas']} nodes, because they all use the "
+            "same host ports",
             ("server.exposeGossipAndRPCPorts", "server.affinity", "server.replicas"),
             set_to("server.exposeGossipAndRPCPorts", False).but(
                 " if there are fewer nodes; otherwise remove server.affinity, whose default keeps the servers apart"
@@ -326,9 +327,9 @@ def exposed_servers_on_one_node(values: Values, facts: Facts) -> Iterator[RuleFi
 
 @rule("warning")
 def pod_security_policies_gone(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Kubernetes 1.25 and later do not have PodSecurityPolicy and refuse these objects."""
+    """PodSecurityPolicy was removed in Kubernetes 1.25, and later versions reject these objects."""
     if facts.pod_security_policies:
-        message = "pod security policies only exist up to Kubernetes 1.24"
+        message = "PodSecurityPolicy was removed in Kubernetes 1.25"
         hint = remove("global.enablePodSecurityPolicies").in_words(
             "remove it, and use Pod Security Admission: label the namespace with pod-security.kubernetes.io/enforce"
         )
@@ -341,9 +342,9 @@ _BARE_NAME = r':[ \t]+\{\{-?\s*(?:template|include)\s+"consul\.name"'
 
 @rule("broken")
 def name_read_as_number(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The servers' default affinity selects pods by the chart's name, without quotes around it.
+    """The default `server.affinity` contains the chart name without quotes.
 
-    If YAML reads the name as a number, a boolean or null, Kubernetes refuses the servers.
+    If YAML parses the name as a number, a boolean or null, Kubernetes rejects the server StatefulSet.
     """
     name = values.get("nameOverride")
     if not facts.server or not isinstance(name, str) or not name:
@@ -351,14 +352,16 @@ def name_read_as_number(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     affinity = facts.written["server"]["affinity"]
     is_string = isinstance(helm_scalar.plain(names.short(name)), str)
     if not is_string and isinstance(affinity, str) and re.search(_BARE_NAME, affinity):
-        message = f"server.affinity contains nameOverride without quotes, and YAML does not read {name} as text"
+        message = f"server.affinity contains nameOverride without quotes, and YAML does not parse {name} as a string"
         hint = choose("nameOverride", f"consul-{name}").in_words(f"choose a different name, such as consul-{name}")
-        yield RuleFinding(message, ("nameOverride", "server.affinity"), hint, expected="a name that YAML reads as text")
+        yield RuleFinding(
+            message, ("nameOverride", "server.affinity"), hint, expected="a name that YAML parses as a string"
+        )
 
 
 @rule("broken")
 def mesh_gateway_port_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A gateway listens on a port of its pod, and Kubernetes refuses a port without a number."""
+    """The mesh gateway needs a container port, and Kubernetes rejects a port without a number."""
     if facts.mesh_gateway and values["meshGateway"].get("containerPort") is None:
-        hint = remove("meshGateway.containerPort").but(": the default is 8443")
-        yield RuleFinding("the mesh gateways have no port", ("meshGateway.containerPort",), hint)
+        hint = remove("meshGateway.containerPort").but(" to use the default, 8443")
+        yield RuleFinding("the mesh gateway has no container port", ("meshGateway.containerPort",), hint)

@@ -19,27 +19,28 @@ def _has_agent_monitors(values: Values, facts: Facts) -> bool:
 
 @rule("warning")
 def pod_monitors_without_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A PodMonitor exists only for a component that has metrics. Metrics are off by default, and those of servers and
-    client agents have their own switch.
+    """PodMonitors are created only for components with metrics enabled.
+
+    Metrics are disabled by default. Servers and client agents also require `global.metrics.enableAgentMetrics`.
     """
     metrics = values["global"]["metrics"]
     needed = ["enabled", *(["enableAgentMetrics"] if facts.server or facts.client else [])]
     disabled = [f"global.metrics.{key}" for key in needed if not metrics[key]]
     if metrics["podMonitors"]["enabled"] and disabled:
-        message = "PodMonitors are on, but the metrics that they are for are off"
+        message = "PodMonitors are enabled, but the metrics that they scrape are disabled"
         yield RuleFinding(message, (f"{_MONITORS}.enabled", *disabled), turn_on(*disabled))
 
 
 @rule("warning")
 def pod_monitors_without_token(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With ACLs, servers and client agents give their metrics only to clients with a token."""
+    """With ACLs enabled, the metrics endpoint of servers and client agents requires a token."""
     if (
         _has_agent_monitors(values, facts)
         and facts.acls
         and not values["global"]["metrics"]["podMonitors"]["tokenSecret"]["secretName"]
     ):
         yield RuleFinding(
-            "with ACLs on, Prometheus needs a token to read the metrics of servers and client agents",
+            "with ACLs enabled, Prometheus needs a token to scrape servers and client agents",
             (f"{_MONITORS}.tokenSecret.secretName", "global.acls.manageSystemACLs", f"{_MONITORS}.enabled"),
             choose(f"{_MONITORS}.tokenSecret.secretName", "prometheus-token").but(
                 " to a Secret with a token that has agent:read"
@@ -49,11 +50,11 @@ def pod_monitors_without_token(values: Values, facts: Facts) -> Iterator[RuleFin
 
 @rule("warning")
 def pod_monitors_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Prometheus verifies the servers' certificates. If their CA is in Vault, there is no Secret that it can read."""
+    """Prometheus needs a Secret with the CA to verify the servers. With the CA in Vault, the chart creates none."""
     ca_secret = values["global"]["metrics"]["podMonitors"]["caSecret"]["secretName"]
     if _has_agent_monitors(values, facts) and facts.server and facts.tls and facts.vault and not ca_secret:
         yield RuleFinding(
-            "Prometheus cannot verify the servers, because their CA is in Vault",
+            "Prometheus cannot verify the server certificates, because the CA is in Vault",
             (f"{_MONITORS}.caSecret.secretName", "global.secretsBackend.vault.enabled", f"{_MONITORS}.enabled"),
             choose(f"{_MONITORS}.caSecret.secretName", "consul-ca").but(" to a Secret with the CA certificate"),
         )
@@ -61,7 +62,7 @@ def pod_monitors_without_ca(values: Values, facts: Facts) -> Iterator[RuleFindin
 
 @rule("warning")
 def client_metrics_behind_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The annotations of client agents lead Prometheus to port 8500, as in the official chart. With TLS, that port is closed."""
+    """As in the official chart, client agent annotations point Prometheus to port 8500, which TLS closes."""
     if (
         not facts.client
         or not facts.agent_metrics
@@ -75,7 +76,7 @@ def client_metrics_behind_tls(values: Values, facts: Facts) -> Iterator[RuleFind
         edits = together(*(set_to(("client", "annotations", key), value) for key, value in https_annotations.items()))
         text = 'add prometheus.io/port: "8501" and prometheus.io/scheme: https to client.annotations'
         yield RuleFinding(
-            "Prometheus finds no metrics of client agents: it asks at port 8500, which is closed with TLS",
+            "Prometheus cannot scrape client agents: it uses port 8500, which is closed when TLS is enabled",
             ("global.metrics.enableAgentMetrics", "client.enabled", "global.tls.httpsOnly"),
             text if isinstance(annotations, str) else edits.in_words(text),
         )

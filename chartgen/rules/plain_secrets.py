@@ -53,9 +53,12 @@ def check_patches(patches: Source) -> Iterator[Finding]:
         if str(path[-1]).endswith(".crt"):
             continue
         if tree.at(patches.data, path[:2]).get("kind") == "Secret":
-            hint = "remove the Secret from this file and create it in the cluster, for example with `kubectl create secret`"
+            hint = (
+                "remove the Secret from this file and create it in the cluster, for example with `kubectl create "
+                "secret`"
+            )
         else:
-            hint = "create a Secret with it in the cluster, and refer to it with `valueFrom.secretKeyRef` or a volume"
+            hint = "store it in a Secret in the cluster, and reference it with `valueFrom.secretKeyRef` or a volume"
         message = f"{dotted(path)} contains a secret in plain text, and the chart will include this file"
         yield Finding("secret-in-values", message, path=path, spans=values.spans_of(path, [patches]), hint=hint)
 
@@ -97,18 +100,12 @@ def _suggest_move(user: Mapping[str, Any], path: KeyPath) -> Hint | str:
         case ("client", "join", *_):
             return suggest_config_secret(user, "client", path, "this entry, as the list `retry_join`,")
         case ("telemetryCollector", "customExporterConfig", *_):
-            return (
-                "write ${env:NAME} instead, and set NAME from a Secret with `valueFrom` in pods.telemetryCollector.env"
-            )
+            return "use ${env:NAME} instead, and set NAME from a Secret with `valueFrom` in pods.telemetryCollector.env"
     for reference in _REFERENCES:
         if reference in map(dotted, tree.upwards(path)):
             edits = remove(path) & choose(f"{reference}.secretName", _SECRET) & choose(f"{reference}.secretKey", "key")
-            return edits.in_words(
-                f"move it to a Secret; set {reference}.secretName to the name of the Secret, and secretKey to the name of its key"
-            )
-    return (
-        "remove it from the values and keep it in a Secret; `pods.<workload>.env` and `.volumes` can refer to Secrets"
-    )
+            return edits.in_words(f"move it to a Secret, and reference it with {reference}.secretName and secretKey")
+    return "move it to a Secret, and reference it from `pods.<workload>.env` or `pods.<workload>.volumes`"
 
 
 def _refer_to_key(key: str) -> dict[str, Any]:

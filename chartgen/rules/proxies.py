@@ -24,10 +24,10 @@ class _Variable(NamedTuple):
 
 @rule("warning")
 def proxy_without_exceptions(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Programs send calls inside the cluster to the proxy too, except to what `NO_PROXY` names.
+    """With an HTTP proxy set, in-cluster traffic also goes through the proxy unless `NO_PROXY` excludes it.
 
-    Consul's components call the servers and Kubernetes by IP address, so `NO_PROXY` needs the networks of pods and services, not
-    only names. With TLS, the readiness probe of servers and client agents calls the agent itself through curl.
+    Consul components call the servers and Kubernetes by IP address, so `NO_PROXY` needs the pod and Service CIDRs, not
+    only names. With TLS, the readiness probe of servers and client agents calls the local agent with curl.
     """
     reported = set()
     for workload, variables in _iter_environments(values, facts):
@@ -45,9 +45,10 @@ def proxy_without_exceptions(values: Values, facts: Facts) -> Iterator[RuleFindi
         if missing:
             reported.add(proxy.path)
             destinations = " and ".join(missing)
-            message = f"{proxy.name} is set, but NO_PROXY does not name {destinations}: these calls go to the proxy too"
+            message = (f"{proxy.name} is set, but NO_PROXY does not include {destinations}, so that traffic will go "
+"through the proxy")
             hint = _suggest_no_proxy(values, proxy.path, [variable.path for variable in no_proxy_variables]).in_words(
-                f'set NO_PROXY as well, such as "{_EXAMPLE_NO_PROXY}" with the networks of your cluster'
+                f'set NO_PROXY to your cluster's CIDRs, for example "{_EXAMPLE_NO_PROXY}"'
             )
             yield RuleFinding(message, (proxy.path,), hint)
 
@@ -76,7 +77,7 @@ def _find_missing_exceptions(
     # servers call Kubernetes to verify logins, and client agents call it to discover servers
     calls_kubernetes = {"server": facts.acls, "client": "provider=k8s" in str(values["client"]["join"])}
     if (proxy.path[0] == "pods" or calls_kubernetes[workload]) and all(network.is_loopback for network in networks):
-        yield "the networks of pods and services"
+        yield "the pod and Service CIDRs"
 
 
 def _network(text: str) -> Any:

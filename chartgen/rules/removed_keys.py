@@ -15,38 +15,38 @@ def _removed(values: Values, path: str) -> Iterator[RuleFinding]:
 
 @rule("invalid")
 def removed_lowercase_image_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The key ends with a capital S. With any other spelling, the default image would be used."""
+    """The key is `global.imageK8S`, with a capital S. With any other spelling, the default image is used."""
     return _removed(values, "global.imageK8s")
 
 
 @rule("invalid")
 def removed_api_gateway_stanza(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """There is no separate gateway controller any more. The injector runs API gateways."""
+    """The separate API gateway controller was removed. The injector now manages API gateways."""
     return _removed(values, "apiGateway")
 
 
 @rule("invalid")
 def removed_server_license_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """All agents need the licence, so it is a global setting."""
+    """All agents need the license, so it moved to `global.enterpriseLicense`."""
     return _removed(values, "server.enterpriseLicense")
 
 
 @rule("invalid")
 def removed_bootstrap_acls_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The old key has no effect, and ACLs would stay off."""
+    """`global.bootstrapACLs` no longer has any effect, so ACLs will stay disabled."""
     if facts.server or facts.external_servers:
         yield from _removed(values, "global.bootstrapACLs")
 
 
 @rule("invalid")
 def removed_fsgroup_switch(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart sets the group unless global.openshift.enabled is true."""
+    """The chart now sets `fsGroup` unless `global.openshift.enabled` is true."""
     if facts.server:
         yield from _removed(values, "server.disableFsGroupSecurityContext")
 
 
 @rule("invalid")
 def removed_lifecycle_sidecar(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """There is no lifecycle sidecar any more. Consul Dataplane does its work."""
+    """The lifecycle sidecar was removed. Consul Dataplane replaces it."""
     if facts.ingress_gateways:
         yield from _removed(values, "global.lifecycleSidecarContainer")

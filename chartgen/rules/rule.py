@@ -80,10 +80,10 @@ def needed_by_tls(values: Values, facts: Facts) -> list[Hint]:
     return [*missing, *(turned_on(values, "global.tls.enableAutoEncrypt") if facts.vault and facts.client else ())]
 
 
-def half_given(values: Values, section: str, what: str) -> Iterator[RuleFinding]:
+def half_given(values: Values, section: str, subject: str) -> Iterator[RuleFinding]:
     """Report a Secret reference that sets only one of `secretName` and `secretKey`."""
     paths = (f"{section}.secretName", f"{section}.secretKey")
     missing = [path for path in paths if not at(values, path)]
     if len(missing) == 1:
-        message = f"the reference to {what} is incomplete: {missing[0]} is not set"
+        message = f"the Secret reference for {subject} is incomplete: {missing[0]} is not set"
         yield RuleFinding(message, paths, choose(missing[0], "consul").but(" as well"))

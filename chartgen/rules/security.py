@@ -13,99 +13,99 @@ _VAULT = "global.secretsBackend.vault"
 
 @rule("invalid")
 def replication_token_without_acls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Replication tokens only exist if ACLs are on."""
+    """Creating a replication token requires ACLs to be enabled."""
     if (
         (facts.server or facts.external_servers)
         and values["global"]["acls"]["createReplicationToken"]
         and not facts.acls
     ):
-        message = "a replication token is to be created, but ACLs are off"
+        message = "createReplicationToken requires ACLs, which are disabled"
         yield needs("global.acls.createReplicationToken", "global.acls.manageSystemACLs", message)
 
 
 @rule("invalid")
 def bootstrap_token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A reference to a Secret needs the name of the Secret and the key in it."""
+    """The Secret reference for the bootstrap token needs both `secretName` and `secretKey`."""
     if facts.server or (facts.external_servers and facts.acls):
         yield from half_given(values, "global.acls.bootstrapToken", "the bootstrap token")
 
 
 @rule("invalid")
 def replication_token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A reference to a Secret needs the name of the Secret and the key in it."""
+    """The Secret reference for the replication token needs both `secretName` and `secretKey`."""
     if facts.acl_init:
         yield from half_given(values, "global.acls.replicationToken", "the replication token")
 
 
 @rule("broken")
 def replication_token_made_and_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A datacenter either creates the replication token or gets it from the primary.
+    """A datacenter either creates the replication token (primary) or reads it from a Secret (secondary).
 
-    With Vault both are set: the token is created with the identifier that is in Vault.
+    With Vault, both values are set: the token is created with the ID that is stored in Vault.
     """
     acls = values["global"]["acls"]
     has_both = acls["createReplicationToken"] and acls["replicationToken"]["secretName"]
     if facts.acls and has_both and not facts.vault:
         yield RuleFinding(
-            "the replication token is to be created, but a Secret with one is set too",
+            "createReplicationToken is true, but a replication token Secret is also set",
             ("global.acls.createReplicationToken", "global.acls.replicationToken.secretName"),
             remove("global.acls.replicationToken").but(" in the primary datacenter")
-            | set_to("global.acls.createReplicationToken", False).but(" in secondary ones"),
+            | set_to("global.acls.createReplicationToken", False).but(" in a secondary datacenter"),
         )
 
 
 @rule("invalid")
 def vault_acls_without_token_source(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With Vault, the ACL job does not store tokens in Secrets of Kubernetes. It needs a path in Vault."""
+    """With Vault, the ACL job does not store tokens in Kubernetes Secrets, so it needs a Vault path."""
     acls = values["global"]["acls"]
     lacks_bootstrap_token = facts.acl_init and facts.vault and not acls["bootstrapToken"]["secretName"]
     if lacks_bootstrap_token and not acls["replicationToken"]["secretName"]:
         yield RuleFinding(
-            "secrets are in Vault, but there is no path for the first ACL token",
+            "Vault is enabled, but the ACL bootstrap token has no Vault path",
             (f"{_VAULT}.enabled", "global.acls.bootstrapToken.secretName"),
-            choose("global.acls.bootstrapToken.secretName", "consul/data/secret/bootstrap").but(" to a path in Vault")
-            & choose("global.acls.bootstrapToken.secretKey", "token").but(" to the key there"),
+            choose("global.acls.bootstrapToken.secretName", "consul/data/secret/bootstrap").but(" to a Vault path")
+            & choose("global.acls.bootstrapToken.secretKey", "token").but(" to the key at that path"),
         )
 
 
 def _check_vault_role(values: Values, role: str, subject: str) -> Iterator[RuleFinding]:
     if not at(values, f"{_VAULT}.{role}"):
-        message = f"secrets are in Vault, but {subject} have no role to log in"
-        hint = choose(f"{_VAULT}.{role}", "consul").but(" to a role of Vault's Kubernetes auth method")
+        message = f"Vault is enabled, but no Vault role is set for {subject}"
+        hint = choose(f"{_VAULT}.{role}", "consul").but(" to a role in Vault's Kubernetes auth method")
         yield RuleFinding(message, (f"{_VAULT}.enabled", f"{_VAULT}.{role}"), hint)
 
 
 @rule("invalid")
 def vault_acls_without_job_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The ACL job reads and writes tokens in Vault, and needs a role for that."""
+    """The ACL job needs a Vault role to read and write tokens."""
     if facts.acl_init and facts.vault:
-        yield from _check_vault_role(values, "manageSystemACLsRole", "the pods of the ACL job")
+        yield from _check_vault_role(values, "manageSystemACLsRole", "the ACL job")
 
 
 @rule("invalid")
 def vault_without_server_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Servers read their secrets from Vault, and need a role for that."""
+    """Servers need a Vault role to read their secrets."""
     if facts.server and facts.vault:
         yield from _check_vault_role(values, "consulServerRole", "the servers")
 
 
 @rule("invalid")
 def vault_without_client_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Client agents read their secrets from Vault, and need a role for that."""
+    """Client agents need a Vault role to read their secrets."""
     if facts.client and facts.vault:
         yield from _check_vault_role(values, "consulClientRole", "the client agents")
 
 
 @rule("invalid")
 def vault_tls_clients_without_ca_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Pods that only need the CA certificate read it from Vault with this role."""
+    """Pods that need only the CA certificate read it from Vault with `consulCARole`."""
     if facts.client and facts.vault and facts.tls:
-        yield from _check_vault_role(values, "consulCARole", "the pods that read the CA")
+        yield from _check_vault_role(values, "consulCARole", "pods that read the CA certificate")
 
 
 @rule("broken")
 def vault_tls_without_ca_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The injector, gateways and catalog sync read the CA from Vault with this role."""
+    """The injector, gateways and catalog sync read the CA certificate from Vault with `consulCARole`."""
     has_ca_readers = (
         facts.connect_inject
         or facts.sync_catalog
@@ -114,36 +114,36 @@ def vault_tls_without_ca_role(values: Values, facts: Facts) -> Iterator[RuleFind
         or facts.terminating_gateways
     )
     if facts.vault and facts.tls and has_ca_readers and not facts.client:
-        yield from _check_vault_role(values, "consulCARole", "the pods that read the CA")
+        yield from _check_vault_role(values, "consulCARole", "pods that read the CA certificate")
 
 
 @rule("warning")
 def vault_ca_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Agents ignore one without the other. They then trust the certificate of Vault only if a public CA signed it."""
+    """Agents ignore Vault's CA unless both `secretName` and `secretKey` are set, and then trust only public CAs."""
     ca = values["global"]["secretsBackend"]["vault"]["ca"]
     if facts.vault and (ca["secretName"] or ca["secretKey"]):
-        yield from half_given(values, f"{_VAULT}.ca", "the certificate of Vault's CA")
+        yield from half_given(values, f"{_VAULT}.ca", "Vault's CA certificate")
 
 
 @rule("invalid")
 def vault_tls_without_ca_path(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With Vault, the CA is not generated. It is read from a path in Vault."""
+    """With Vault, the chart does not generate a CA, so it needs the Vault path of the CA certificate."""
     if (
         (facts.server or facts.client)
         and facts.vault
         and facts.tls
         and not values["global"]["tls"]["caCert"]["secretName"]
     ):
-        message = "secrets are in Vault, but there is no path for the CA"
-        hint = choose("global.tls.caCert.secretName", "pki/cert/ca").but(" to a path in Vault, such as pki/cert/ca")
+        message = "Vault is enabled, but the CA certificate has no Vault path"
+        hint = choose("global.tls.caCert.secretName", "pki/cert/ca").but(" to a Vault path, such as pki/cert/ca")
         yield RuleFinding(message, (f"{_VAULT}.enabled", "global.tls.caCert.secretName"), hint)
 
 
 @rule("broken")
 def vault_tls_without_server_cert(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With Vault, no job creates certificates. The servers' certificate has to come from a path in Vault.
+    """With Vault, the chart does not generate certificates, so it needs a Vault path for the server certificate.
 
-    Alternatives are annotations with which Vault's agent writes `servercert`, or `cert_file` in server.extraConfig.
+    Alternatively, have Vault Agent write `servercert` through annotations, or set `cert_file` in `server.extraConfig`.
     """
     annotations = (values["server"]["annotations"], values["global"]["secretsBackend"]["vault"]["agentAnnotations"])
     has_own_certificate = "servercert" in str(annotations) or names_option(values, "server", "cert_file")
@@ -154,31 +154,31 @@ def vault_tls_without_server_cert(values: Values, facts: Facts) -> Iterator[Rule
         and not values["server"]["serverCert"]["secretName"]
         and not has_own_certificate
     ):
-        message = "secrets are in Vault, but there is no path for the servers' certificate"
+        message = "Vault is enabled, but the server certificate has no Vault path"
         hint = choose("server.serverCert.secretName", "pki/issue/consul-server").but(
-            " to a path in Vault, such as pki/issue/consul-server"
+            " to a Vault path, such as pki/issue/consul-server"
         )
         yield RuleFinding(message, (f"{_VAULT}.enabled", "server.serverCert.secretName"), hint)
 
 
 @rule("invalid")
 def vault_tls_clients_without_auto_encrypt(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The CA's key stays in Vault, so client agents have to get their certificates from the servers."""
+    """The CA key stays in Vault, so client agents must get their certificates from the servers with auto-encrypt."""
     if facts.client and facts.vault and facts.tls and not values["global"]["tls"]["enableAutoEncrypt"]:
         auto_encrypt_path = "global.tls.enableAutoEncrypt"
-        message = "client agents cannot get certificates: the CA's key stays in Vault"
+        message = "client agents cannot get certificates without auto-encrypt, because the CA key stays in Vault"
         yield RuleFinding(message, (f"{_VAULT}.enabled", auto_encrypt_path), set_to(auto_encrypt_path, True))
 
 
 @rule("invalid")
 def vault_webhook_certs_partly_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The injector reads its webhook certificate from Vault only if all three settings are there."""
+    """The injector reads its webhook certificate from Vault only if the role, certificate path and CA path are set."""
     keys = ("connectInjectRole", "connectInject.tlsCert.secretName", "connectInject.caCert.secretName")
     paths = [f"{_VAULT}.{key}" for key in keys]
     missing = [path for path in paths if not at(values, path)]
     if facts.connect_inject and 0 < len(missing) < 3:
         yield RuleFinding(
-            "the settings for the injector's webhook certificate in Vault are incomplete",
+            "the Vault configuration for the injector's webhook certificate is incomplete",
             tuple(paths),
             together(*(choose(path, "consul") for path in missing))
             | together(*(remove(path) for path in paths if path not in missing)),
@@ -187,19 +187,22 @@ def vault_webhook_certs_partly_given(values: Values, facts: Facts) -> Iterator[R
 
 @rule("warning")
 def vault_connect_ca_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Vault is the authority of the mesh only if its address and both paths are set. Otherwise Consul's own one is."""
+    """Vault is the service mesh CA only if its address and both PKI paths are set.
+
+    Otherwise the built-in CA is used.
+    """
     section = f"{_VAULT}.connectCA"
     paths = [f"{section}.{key}" for key in ("address", "rootPKIPath", "intermediatePKIPath")]
     examples = ("https://vault.vault.svc:8200", "connect_root", "dc1/connect_inter")
     missing = [choose(path, example) for path, example in zip(paths, examples, strict=True) if not at(values, path)]
     if facts.server and facts.vault and 0 < len(missing) < len(paths):
-        message = "Vault is not the authority of the mesh, as its settings for that are incomplete"
+        message = "Vault will not be used as the service mesh CA, because connectCA is incomplete"
         yield RuleFinding(message, tuple(path for path in paths if at(values, path)), together(*missing))
 
 
 @rule("warning")
 def token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Without the name of the Secret or the key in it, a component does not get the token, and nobody says so."""
+    """An ACL token is silently ignored unless both `secretName` and `secretKey` are set."""
     for section, is_enabled in (
         ("connectInject.aclInjectToken", facts.connect_inject),
         ("connectInject.globalConfigACLToken", facts.connect_inject),
@@ -212,12 +215,12 @@ def token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("invalid")
 def gossip_key_generated_and_supplied(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A cluster has one gossip key. With two sources, agents could get different keys."""
+    """All agents must share one gossip key, so it is either generated or read from a Secret, not both."""
     gossip = values["global"]["gossipEncryption"]
     if gossip["autoGenerate"] and (gossip["secretName"] or gossip["secretKey"]):
         secret_paths = [f"global.gossipEncryption.{key}" for key in ("secretName", "secretKey") if gossip[key]]
         remove_secret = together(*map(remove, secret_paths))
-        message = "the gossip key is to be generated, but a Secret with one is set too"
+        message = "autoGenerate is true, but a gossip key Secret is also set"
         hint = (
             remove("global.gossipEncryption.autoGenerate") | remove_secret if len(secret_paths) == 2 else remove_secret
         )
@@ -226,35 +229,35 @@ def gossip_key_generated_and_supplied(values: Values, facts: Facts) -> Iterator[
 
 @rule("invalid")
 def gossip_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A reference to a Secret needs the name of the Secret and the key in it."""
+    """The Secret reference for the gossip key needs both `secretName` and `secretKey`."""
     if facts.server:
         yield from half_given(values, "global.gossipEncryption", "the gossip key")
 
 
 @rule("broken")
 def client_gossip_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With an incomplete reference, client agents start without encryption."""
+    """Client agents start without gossip encryption unless both `secretName` and `secretKey` are set."""
     if facts.client and not facts.server:
         yield from half_given(values, "global.gossipEncryption", "the gossip key")
 
 
 @rule("broken")
 def gossip_generated_under_vault(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The generated key is stored in a Secret of Kubernetes, but with Vault the agents read it from there."""
+    """A generated gossip key is stored in a Kubernetes Secret, but with Vault enabled the agents read it from Vault."""
     if facts.vault and values["global"]["gossipEncryption"]["autoGenerate"]:
         use_vault_key = (
             remove("global.gossipEncryption.autoGenerate")
             & choose("global.gossipEncryption.secretName", "consul/data/secret/gossip")
             & choose("global.gossipEncryption.secretKey", "key")
         )
-        message = "the gossip key is to be generated in Kubernetes, but the agents read it from Vault"
-        hint = Hint(f"put a key (`openssl rand -base64 32`) into Vault, {use_vault_key}", use_vault_key.ways)
+        message = "autoGenerate stores the gossip key in a Kubernetes Secret, but the agents read it from Vault"
+        hint = Hint(f"store a key from `openssl rand -base64 32` in Vault, then {use_vault_key}", use_vault_key.ways)
         yield RuleFinding(message, ("global.gossipEncryption.autoGenerate", f"{_VAULT}.enabled"), hint)
 
 
 @rule("broken")
 def ca_cert_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Without the CA's key, the TLS job signs the servers' certificate with a new CA, which nobody trusts.
+    """Without the CA key, the TLS job signs the server certificate with a new CA that clients do not trust.
 
     The Secret that the job itself creates, `<global.name>-ca-cert`, is allowed: it contains that new CA.
     """
@@ -262,10 +265,10 @@ def ca_cert_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding
     ca = str(tls["caCert"]["secretName"] or "")
     if facts.tls_init and ca and not tls["caKey"]["secretName"] and ca != f"{name_prefix}-ca-cert":
         yield RuleFinding(
-            "the CA is set without its key, so the servers get a certificate of a different CA",
+            "the CA certificate is set without its key, so the server certificate will be signed by a different CA",
             ("global.tls.caCert.secretName", "global.tls.caKey.secretName"),
             choose("global.tls.caKey.secretName", "consul-ca-key")
-            | choose("server.serverCert.secretName", "consul-server").but(" to a certificate of that CA"),
+            | choose("server.serverCert.secretName", "consul-server").but(" to a certificate signed by that CA"),
             # the Secret's name contains the release name, which is unknown until install time
             doubtful=not name_prefix and ca.endswith("-ca-cert"),
         )
@@ -273,11 +276,11 @@ def ca_cert_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding
 
 @rule("warning")
 def tls_off_with_https_ui(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The UI only has an https port if TLS is on."""
+    """The UI Service has an HTTPS port only if TLS is enabled."""
     port = values["ui"]["service"]["nodePort"]["https"]
     if facts.ui and not facts.tls and values["ui"]["service"]["enabled"] and port:
         yield RuleFinding(
-            "the UI's https port is set, but TLS is off",
+            "the UI's HTTPS node port is set, but TLS is disabled",
             ("ui.service.nodePort.https", "global.tls.enabled"),
             together(set_to("global.tls.enabled", True), *needed_by_tls(values, facts))
             | (set_to("ui.service.nodePort.http", port) & remove("ui.service.nodePort.https")),
@@ -286,19 +289,19 @@ def tls_off_with_https_ui(values: Values, facts: Facts) -> Iterator[RuleFinding]
 
 @rule("warning")
 def tls_not_verified(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Connections are encrypted, but any certificate is accepted.
+    """Without verification, connections are encrypted but any certificate is accepted.
 
-    This is only meant for the time in which you introduce TLS.
+    Disable verification only temporarily, while rolling out TLS.
     """
     if facts.tls and not values["global"]["tls"]["verify"]:
         hint = set_to("global.tls.verify", True).but(" once all agents have certificates")
-        yield RuleFinding("TLS is on, but certificates are not verified", ("global.tls.verify",), hint)
+        yield RuleFinding("TLS is enabled, but certificate verification is disabled", ("global.tls.verify",), hint)
 
 
 @rule("warning")
 def acls_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Each request contains a token. Without TLS, anyone who can read the traffic can use it."""
+    """Without TLS, ACL tokens are sent in plain text, and anyone who can read the traffic can reuse them."""
     if facts.acls and not facts.tls:
-        message = "ACLs are on, but TLS is off, so tokens are sent without encryption"
+        message = "ACLs are enabled without TLS, so tokens will be sent in plain text"
         hint = together(set_to("global.tls.enabled", True), *needed_by_tls(values, facts))
         yield RuleFinding(message, ("global.acls.manageSystemACLs", "global.tls.enabled"), hint)

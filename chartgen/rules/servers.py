@@ -17,7 +17,7 @@ _CA_HINT = choose("global.tls.caCert.secretName", "consul-ca")
 _SERVER_NAME = "externalServers.tlsServerName"
 _AUTOLOAD = "global.enterpriseLicense.enableLicenseAutoload"
 _NO_ADDRESS = RuleFinding(
-    "external servers are on, but no address is set",
+    "external servers are enabled, but externalServers.hosts is empty",
     ("externalServers.enabled", "externalServers.hosts"),
     _HOSTS_HINT.but(" to their addresses"),
 )
@@ -25,10 +25,10 @@ _NO_ADDRESS = RuleFinding(
 
 @rule("invalid")
 def both_own_and_external_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """All components use the same servers: either those of the release or external ones."""
+    """A Helm release either runs its own servers or uses external servers, not both."""
     if facts.server and facts.external_servers:
         server_path, external_path = "server.enabled", "externalServers.enabled"
-        message = "the release has servers of its own and external servers"
+        message = "servers and external servers cannot both be enabled"
         yield RuleFinding(
             message, (server_path, external_path), set_to(server_path, False) | set_to(external_path, False)
         )
@@ -36,30 +36,30 @@ def both_own_and_external_servers(values: Values, facts: Facts) -> Iterator[Rule
 
 @rule("invalid")
 def bootstrap_expect_below_replicas(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Servers that elect a leader before all have joined can form two clusters."""
+    """Servers that elect a leader before all have joined can form two separate clusters (split brain)."""
     expect, replicas = values["server"]["bootstrapExpect"], values["server"]["replicas"]
     if facts.server and expect and whole_number(expect) < whole_number(replicas):
-        message = f"{expect} servers would elect a leader without waiting for all {replicas}"
-        hint = remove("server.bootstrapExpect").but(": the default is server.replicas")
+        message = f"{expect} servers will elect a leader without waiting for all {replicas}"
+        hint = remove("server.bootstrapExpect").but("; it defaults to server.replicas")
         yield RuleFinding(message, ("server.bootstrapExpect", "server.replicas"), hint)
 
 
 @rule("broken")
 def bootstrap_expect_above_replicas(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The servers wait for more members than there are, and never elect a leader.
+    """Servers never elect a leader if `bootstrapExpect` exceeds the number of servers.
 
-    If other servers join from outside this release, list them in `retry_join` of server.extraConfig.
+    If other servers join from outside this Helm release, list them under `retry_join` in `server.extraConfig`.
     """
     expect, replicas = values["server"]["bootstrapExpect"], values["server"]["replicas"]
     is_above = expect and whole_number(expect) > whole_number(replicas) > 0
     if facts.server and is_above and not names_option(values, "server", "retry_join"):
         yield RuleFinding(
-            f"the servers wait for {expect} members, but there are only {replicas}",
+            f"the servers will never elect a leader: bootstrapExpect is {expect}, but replicas is {replicas}",
             ("server.bootstrapExpect", "server.replicas"),
             # older charts defaulted to three servers, which may still be running
             set_to("server.replicas", whole_number(expect)).but(
                 f", or remove server.bootstrapExpect if you want only {replicas}; if servers join from outside this "
-                "release, list them in retry_join of server.extraConfig"
+                "release, list them under retry_join in server.extraConfig"
             ),
             doubtful=loads_files(values, "server"),
         )
@@ -67,9 +67,9 @@ def bootstrap_expect_above_replicas(values: Values, facts: Facts) -> Iterator[Ru
 
 @rule("broken")
 def server_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Without servers, all other components fail.
+    """With no server replicas, all other components fail.
 
-    If you have stopped the cluster on purpose, keep server.bootstrapExpect at the usual number: then this is only a
+    If you scaled the servers down on purpose, keep `server.bootstrapExpect` at the usual count to make this only a
     warning.
     """
     bootstrap_expect = whole_number(values["server"]["bootstrapExpect"])
@@ -78,7 +78,7 @@ def server_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         hint = choose(path, 3).but(" to 1, 3 or 5")
         if bootstrap_expect > 0:
             hint = set_to(path, bootstrap_expect).but(" to start them again")
-        yield RuleFinding("servers are on, but there are 0 of them", (path,), hint, doubtful=bootstrap_expect > 0)
+        yield RuleFinding("servers are enabled, but have no replicas", (path,), hint, doubtful=bootstrap_expect > 0)
 
 
 @rule("warning")
@@ -95,32 +95,34 @@ def mesh_disabled_on_servers(values: Values, facts: Facts) -> Iterator[RuleFindi
 
 @rule("warning")
 def server_replicas_even(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An even number of servers tolerates no more failures than one server less."""
+    """An even number of servers tolerates no more failures than the next lower odd number."""
     replicas = whole_number(values["server"]["replicas"])
     if facts.server and replicas > 0 and replicas % 2 == 0:
         count_paths = ["server.replicas", *(["server.bootstrapExpect"] if values["server"]["bootstrapExpect"] else [])]
         alternatives = [
             tuple(Edit(tuple(path.split(".")), count) for path in count_paths) for count in (replicas - 1, replicas + 1)
         ]
-        suffix = ", in server.bootstrapExpect too" if len(count_paths) > 1 else ""
+        suffix = ", and update server.bootstrapExpect to match" if len(count_paths) > 1 else ""
         hint = Hint(f"use {replicas - 1} or {replicas + 1} servers{suffix}", alternatives)
-        yield RuleFinding(f"{replicas} servers tolerate as many failures as {replicas - 1}", ("server.replicas",), hint)
+        yield RuleFinding(
+            f"{replicas} servers tolerate no more failures than {replicas - 1}", ("server.replicas",), hint
+        )
 
 
 @rule("broken")
 def no_servers_anywhere(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The components wait forever if there are no servers in the release and no external ones.
+    """Components never become ready if the Helm release has neither its own servers nor external servers.
 
-    The injector, catalog sync and gateways do not use the servers that client agents join. For servers of another
-    release in the cluster, set their Service in externalServers.hosts.
+    The injector, catalog sync and gateways do not use the servers in `client.join`. To use the servers of another Helm
+    release in the cluster, put their Service in `externalServers.hosts`.
     """
     gateways = ("meshGateway", "ingressGateways", "terminatingGateways")
     dependents = [*filter(facts.on, ("connectInject", "syncCatalog", *gateways, "telemetryCollector"))]
     # named-partition-without-external-servers covers partition clusters
     if dependents and not facts.server and not facts.external_servers and not facts.non_default_partition:
-        message = f"{dependents[0]} is on, but there are no servers for it"
+        message = f"{dependents[0]} is enabled, but has no servers to connect to"
         yield RuleFinding(
-            f"{message}: it does not use those that client agents join" if facts.client else message,
+            f"{message}: it does not use the servers that client agents join" if facts.client else message,
             ("server.enabled", "externalServers.enabled", *(f"{section}.enabled" for section in dependents)),
             (set_to("externalServers.enabled", True) & _HOSTS_HINT)
             | set_to("server.enabled", True)
@@ -130,76 +132,73 @@ def no_servers_anywhere(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("invalid")
 def server_cert_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With a server certificate of your own, no job creates a CA, and clients cannot verify the certificate."""
+    """With a custom server certificate, the chart generates no CA, so clients need the CA that signed it."""
     # vault-tls-without-ca-path covers Vault
     has_certificate = facts.server and values["server"]["serverCert"]["secretName"] and not (facts.vault and facts.tls)
     if has_certificate and not values["global"]["tls"]["caCert"]["secretName"]:
-        message = "there is a server certificate, but not the CA that signed it"
+        message = "a server certificate is set without the CA that signed it"
         hint = _CA_HINT.but(" (and secretKey) to the CA's Secret")
         yield RuleFinding(message, ("server.serverCert.secretName", "global.tls.caCert.secretName"), hint)
 
 
 @rule("invalid")
 def request_limit_unknown_mode(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The agent does not start with an unknown mode."""
+    """The agent will not start unless the request limit mode is `disabled`, `permissive` or `enforce`."""
     mode = values["server"]["limits"]["requestLimits"]["mode"]
     if facts.server and mode not in ("disabled", "permissive", "enforce"):
-        message = f"{json.dumps(mode)} is not a mode of request limits"
+        message = f"unknown request limit mode {json.dumps(mode)}"
         yield RuleFinding(message, ("server.limits.requestLimits.mode",), expected="disabled, permissive or enforce")
 
 
 @rule("invalid")
 def audit_log_without_acls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Each audit entry contains the token that was used. Without ACLs there are no tokens."""
+    """Audit logging requires ACLs, because each entry records the token that made the request."""
     if facts.server and values["server"]["auditLogs"]["enabled"] and not facts.acls:
-        message = "audit logs are on, but ACLs are off"
+        message = "audit logs require ACLs, which are disabled"
         yield needs("server.auditLogs.enabled", "global.acls.manageSystemACLs", message)
 
 
 @rule("invalid")
 def snapshot_config_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A reference to a Secret needs the name of the Secret and the key in it."""
+    """The Secret reference for the snapshot agent's configuration needs both `secretName` and `secretKey`."""
     if facts.server and values["server"]["snapshotAgent"]["enabled"]:
         yield from half_given(values, "server.snapshotAgent.configSecret", "the snapshot agent's configuration")
 
 
 @rule("invalid")
 def license_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """A reference to a Secret needs the name of the Secret and the key in it."""
+    """The Secret reference for the Enterprise license needs both `secretName` and `secretKey`."""
     if facts.server or facts.client:
-        yield from half_given(values, "global.enterpriseLicense", "the licence")
+        yield from half_given(values, "global.enterpriseLicense", "the license")
 
 
 @rule("warning")
 def license_not_autoloaded(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Since version 1.10, Consul only reads its licence when it starts.
-
-    The job that applies the licence later is for older versions.
-    """
+    """Consul 1.10 and later read the license only at startup. The job that applies it later is for older versions."""
     if facts.server and facts.has_license and not facts.vault and not facts.license_autoload:
-        message = "the servers do not read the licence, and the job that applies it only works before Consul 1.10"
+        message = "license autoloading is disabled, and the job that applies the license only works before Consul 1.10"
         hint = remove(_AUTOLOAD).but(", unless global.image is older than 1.10")
         yield RuleFinding(message, (_AUTOLOAD, "global.image"), hint)
 
 
 @rule("broken")
 def license_job_under_vault(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With Vault, the job that applies the licence reads a file that does not exist in its pod."""
+    """With Vault, the job that applies the license reads a file that does not exist in its pod."""
     if facts.server and facts.vault and facts.has_license and not facts.license_autoload:
-        message = "the job that applies the licence cannot read it from Vault, and fails after 20 minutes"
-        hint = remove(_AUTOLOAD).but(": the servers read the licence from Vault themselves")
+        message = "the license job cannot read the license from Vault, and will fail after 20 minutes"
+        hint = remove(_AUTOLOAD).but("; the servers read the license directly from Vault")
         yield RuleFinding(message, (_AUTOLOAD, "global.secretsBackend.vault.enabled"), hint)
 
 
 @rule("broken")
 def expose_serf_port_moved(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The Service that exposes the servers always uses the standard gossip port.
+    """The Service that exposes the servers always uses the default gossip port, 8301.
 
-    Only client agents use gossip. If there are only sidecars, gateways and the injector, this is a warning.
+    Only client agents use gossip, so this is only a warning for admin partitions without client agents.
     """
     if facts.expose_servers and whole_number(values["server"]["ports"]["serflan"]["port"]) != 8301:
         yield RuleFinding(
-            "the Service that exposes the servers uses gossip port 8301, but the servers have a different one",
+            "the Service that exposes the servers uses gossip port 8301, but the servers use a different port",
             ("server.ports.serflan.port", "server.exposeService.enabled"),
             remove("server.ports.serflan.port") | set_to("server.exposeService.enabled", False),
             doubtful=facts.partitions and not facts.client,
@@ -208,7 +207,7 @@ def expose_serf_port_moved(values: Values, facts: Facts) -> Iterator[RuleFinding
 
 @rule("invalid")
 def external_servers_without_hosts(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The components need the address of the external servers."""
+    """With external servers enabled, components need their addresses in `externalServers.hosts`."""
     if not facts.external_servers or values["externalServers"]["hosts"]:
         return
     tls, is_needed = values["global"]["tls"], facts.connect_inject or facts.client or facts.non_default_partition
@@ -231,19 +230,19 @@ def external_hosts_empty_elsewhere(values: Values, facts: Facts) -> Iterator[Rul
 
 @rule("warning")
 def external_https_port_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Without TLS, the components speak plain HTTP to this port. On servers, 8501 is for HTTPS."""
+    """With TLS disabled, components send plain HTTP to this port, but servers expect HTTPS on port 8501."""
     if facts.external_servers and not facts.tls and values["externalServers"]["httpsPort"] == 8501:
-        message = "TLS is off, but port 8501 of servers is for HTTPS"
-        hint = set_to("externalServers.httpsPort", 8500).but(", or turn global.tls.enabled on if the servers have TLS")
+        message = "TLS is disabled, but 8501 is the servers' HTTPS port"
+        hint = set_to("externalServers.httpsPort", 8500).but(", or set global.tls.enabled: true if the servers use TLS")
         yield RuleFinding(message, ("externalServers.httpsPort", "global.tls.enabled", "externalServers.enabled"), hint)
 
 
 @rule("broken")
 def external_servers_tls_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """No job creates a CA for external servers, so pods would wait for a Secret that does not exist."""
+    """The chart generates no CA for external servers, so pods will wait for a Secret that does not exist."""
     if facts.external_servers and facts.ca_mounted and not values["global"]["tls"]["caCert"]["secretName"]:
         yield RuleFinding(
-            "the external servers use TLS, but the CA of their certificates is not set",
+            "the external servers use TLS, but their CA certificate is not set",
             ("externalServers.enabled", "global.tls.caCert.secretName", "externalServers.useSystemRoots"),
             _CA_HINT | set_to("externalServers.useSystemRoots", True).but(" for a public CA"),
         )
@@ -251,8 +250,10 @@ def external_servers_tls_without_ca(values: Values, facts: Facts) -> Iterator[Ru
 
 @rule("warning")
 def external_hosts_only_first(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """As in the official chart, components only get the first entry of externalServers.hosts. New pods cannot start while
-    that server is down."""
+    """As in the official chart, components use only the first entry of `externalServers.hosts`.
+
+    New pods cannot start while that server is down.
+    """
     hosts = values["externalServers"]["hosts"] if facts.external_servers else None
     if hosts and len(hosts) > 1:
         hint = choose("externalServers.hosts", ["consul.example.com"]).but(" to one DNS name for all servers")
@@ -267,16 +268,16 @@ def external_hosts_only_first(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("broken")
 def external_tls_without_server_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Components verify the servers' certificate against externalServers.tlsServerName, or else against the host. An `exec=`
-    command is no host name, so every TLS handshake fails.
+    """Components verify the server certificate against `externalServers.tlsServerName`, or else against the host.
 
-    With an IP address this is only a warning: it works if the certificate lists that address.
+    An `exec=` command is not a host name, so every TLS handshake fails. With an IP address this is only a warning: it
+    works if the certificate lists that address.
     """
     host = str(facts.external_server_host or "") if facts.tls and not at(values, _SERVER_NAME) else ""
     is_command = host.startswith("exec=")
     if is_command or _is_ip_address(host):
         problem = "will fail: an exec= command provides no server name"
-        problem = problem if is_command else f"only work if the certificate lists {host}"
+        problem = problem if is_command else f"will work only if the certificate lists {host}"
         yield RuleFinding(
             f"TLS connections to the external servers {problem}",
             (("externalServers", "hosts", 0), _SERVER_NAME),
@@ -295,16 +296,13 @@ def _is_ip_address(host: object) -> bool:
 
 @rule("broken")
 def outside_agents_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """An agent does not use the system's CA certificates.
-
-    It needs a file with the CA of the servers, also to request a certificate.
-    """
+    """Client agents do not use the system CA bundle. They need the servers' CA certificate, even for auto-encrypt."""
     uses_auto_encrypt = facts.client and facts.tls and not facts.vault and values["global"]["tls"]["enableAutoEncrypt"]
     # external-servers-tls-without-ca covers external servers without a CA
     is_covered = facts.server or (facts.external_servers and not facts.system_roots)
     if uses_auto_encrypt and not is_covered and not values["global"]["tls"]["caCert"]["secretName"]:
         yield RuleFinding(
-            "client agents need the CA of the servers, but no Secret with it is set",
+            "client agents need the servers' CA certificate, but no CA Secret is set",
             ("client.enabled", "global.tls.enableAutoEncrypt", "global.tls.caCert.secretName"),
             _CA_HINT,
         )
@@ -312,9 +310,9 @@ def outside_agents_without_ca(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("broken")
 def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Each agent signs its own certificate with the CA's key.
+    """Without auto-encrypt, each client agent signs its own certificate with the CA key.
 
-    If the servers are external, or have a certificate of yours, no job creates this key.
+    The chart does not generate this key if the servers are external or use a custom certificate.
     """
     is_signing = facts.client and facts.tls and not facts.vault and not values["global"]["tls"]["enableAutoEncrypt"]
     if is_signing and not facts.tls_init and not facts.has_custom_ca:
@@ -322,7 +320,7 @@ def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[Rule
         ca_hints = [] if tls["caCert"]["secretName"] else [_CA_HINT]
         key_hints = [] if tls["caKey"]["secretName"] else [choose("global.tls.caKey.secretName", "consul-ca-key")]
         yield RuleFinding(
-            "client agents sign their own certificates, but the Secrets with the CA's certificate and key are not both set",
+            "client agents sign their own certificates, which requires both the CA certificate and the CA key",
             (
                 "client.enabled",
                 "global.tls.enableAutoEncrypt",
@@ -338,16 +336,16 @@ def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[Rule
 
 @rule("invalid")
 def skip_watch_without_external_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """This setting is for external servers behind a load balancer. Addresses of servers in the cluster change."""
+    """`skipServerWatch` is for external servers behind a load balancer. In-cluster server addresses change."""
     path = "externalServers.skipServerWatch"
     if facts.connect_inject and at(values, path) and not facts.external_servers:
-        message = "skipServerWatch is on, but the servers are in the cluster"
+        message = "skipServerWatch requires external servers, which are disabled"
         yield RuleFinding(message, (path, "externalServers.enabled"), remove(path))
 
 
 @rule("invalid")
 def unknown_image_pull_policy(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Kubernetes has three pull policies. If the setting is empty, Kubernetes chooses one."""
+    """The image pull policy must be `IfNotPresent`, `Always`, `Never`, or empty for the Kubernetes default."""
     policy, global_values = values["global"]["imagePullPolicy"], values["global"]
     if policy in ("", "IfNotPresent", "Always", "Never"):
         return
@@ -373,55 +371,57 @@ def unknown_image_pull_policy(values: Values, facts: Facts) -> Iterator[RuleFind
         or (global_values["adminPartitions"]["enabled"] and global_values["adminPartitions"]["name"] != "default")
     )
     if has_pods:
-        message = f"{json.dumps(policy)} is not an image pull policy"
+        message = f"unknown image pull policy {json.dumps(policy)}"
         yield RuleFinding(message, ("global.imagePullPolicy",), expected="IfNotPresent, Always, Never, or empty")
 
 
 @rule("broken")
 def enabled_given_as_text(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Text that is not empty counts as true, so "false" in quotes turns a component on."""
+    """Helm treats every nonempty string as true, so a quoted `"false"` enables the component."""
     for path in (*schema.referring("switch"), "global.enabled"):
         value = at(values, path)
         if isinstance(value, str) and value not in ("-", ""):
             alternatives = set_to(path, value == "true").ways if value in ("true", "false") else ()
-            hint = Hint("write true to keep it enabled, or false without quotes to disable it", alternatives)
-            yield RuleFinding(f"{path} is text, and all text counts as true", (path,), hint, "true or false")
+            hint = Hint("use true to keep it enabled, or false without quotes to disable it", alternatives)
+            yield RuleFinding(
+                f"{path} is a string, and Helm treats any nonempty string as true", (path,), hint, "true or false"
+            )
 
 
 @rule("warning")
 def client_join_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Only client agents use `client.join`."""
+    """`client.join` has no effect unless client agents are enabled."""
     if values["client"]["join"] and not facts.client:
         hint = set_to("client.enabled", True) | remove("client.join")
-        yield RuleFinding("client.join is set, but client agents are off", ("client.join", "client.enabled"), hint)
+        yield RuleFinding("client.join is set, but client agents are disabled", ("client.join", "client.enabled"), hint)
 
 
 @rule("broken")
 def client_agents_without_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Client agents need servers to join: those of the release, external ones, or the addresses in client.join.
+    """Client agents need servers to join: the release's own, external servers, or the addresses in `client.join`.
 
-    `retry_join` in client.extraConfig works too. If client.extraVolumes loads a configuration file, which may
-    contain it, this is only a warning.
+    `retry_join` in `client.extraConfig` also works. If `client.extraVolumes` loads a config file, which may set it,
+    this is only a warning.
     """
     has_servers = facts.server or facts.external_servers or values["client"]["join"]
     if facts.client and not has_servers and not names_option(values, "client", "retry_join"):
-        message = "client agents are on, but there are no servers that they can join"
+        message = "client agents are enabled, but have no servers to join"
         hint = choose("client.join", ["consul.example.com"]).but(
-            " to addresses of servers, such as cloud auto-join (provider=...)"
+            " to server addresses or a cloud auto-join string (provider=...)"
         )
         yield RuleFinding(message, ("client.enabled", "client.join"), hint, doubtful=loads_files(values, "client"))
 
 
 @rule("broken")
 def agents_without_login(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """With ACLs, client agents log in to the servers before they join them, and do not use `client.join` for that.
+    """With ACLs, client agents log in to the servers before joining, and do not use `client.join` for the login.
 
-    If the servers are those of another release with the same `global.name` in the same namespace, their Service has the name
-    that agents look for. So this is only a warning if there is a name.
+    They use the server Service, which another Helm release with the same `global.name` and namespace may provide. This
+    is therefore only a warning if a name is set.
     """
     if facts.client and facts.acls and not facts.server and not facts.external_servers:
         yield RuleFinding(
-            "with ACLs on, the client agents wait for a Service of servers, and this release has none",
+            "with ACLs enabled, client agents will wait for a server Service that this release does not have",
             ("client.enabled", "global.acls.manageSystemACLs", "externalServers.enabled"),
             (
                 set_to("externalServers.enabled", True)
@@ -438,17 +438,17 @@ def agents_without_login(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 @rule("warning")
 def agents_with_own_gossip_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """All members of a cluster need the same key. The job generates one for this release, and its servers are elsewhere."""
+    """All agents must share one gossip key. A key generated for this release will not match that of outside servers."""
     path = "global.gossipEncryption.autoGenerate"
     # gossip-generated-under-vault covers Vault
     if facts.client and not facts.server and not facts.vault and at(values, path):
-        message = "the client agents would get a gossip key of their own, which the servers do not have"
+        message = "the client agents will get a newly generated gossip key that the servers do not have"
         hint = (
             remove(path)
             & choose("global.gossipEncryption.secretName", "consul-gossip-encryption-key")
             & choose("global.gossipEncryption.secretKey", "key")
         ).in_words(
-            "copy the Secret with the servers' key into the namespace of the agents, and name it in "
+            "copy the servers' gossip key Secret into the agents' namespace, and reference it with "
             "global.gossipEncryption.secretName and secretKey instead"
         )
         yield RuleFinding(message, (path, "client.enabled"), hint)
@@ -456,12 +456,12 @@ def agents_with_own_gossip_key(values: Values, facts: Facts) -> Iterator[RuleFin
 
 @rule("broken")
 def stagger_of_start_reversed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Client agents wait for a time between the minimum and the maximum before they start."""
+    """The startup delay of client agents is between `minSeconds` and `maxSeconds`, so the two must be in order."""
     stagger = values["client"]["aclInit"]["startupStagger"]
     is_enabled = facts.client and stagger["enabled"]
     if is_enabled and whole_number(stagger["minSeconds"]) > whole_number(stagger["maxSeconds"]):
         yield RuleFinding(
-            f"client agents wait at least {stagger['minSeconds']} seconds and at most {stagger['maxSeconds']}",
+            f"minSeconds ({stagger['minSeconds']}) exceeds maxSeconds ({stagger['maxSeconds']})",
             ("client.aclInit.startupStagger.minSeconds", "client.aclInit.startupStagger.maxSeconds"),
             choose("client.aclInit.startupStagger.maxSeconds", stagger["minSeconds"]).but(
                 f" to at least {stagger['minSeconds']}"
@@ -471,15 +471,12 @@ def stagger_of_start_reversed(values: Values, facts: Facts) -> Iterator[RuleFind
 
 @rule("broken")
 def external_host_with_port(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Sidecars, gateways and controllers resolve each entry as a host name.
-
-    There are separate settings for the ports.
-    """
+    """Entries in `externalServers.hosts` are resolved as host names, so they cannot include a port."""
     if not facts.external_servers or facts.client:
         return
     for position, host in enumerate(values["externalServers"]["hosts"] or []):
         # one colon: an IPv6 address has more
         if isinstance(host, str) and re.fullmatch(r"[^=\s:{]+:[0-9]+", host):
             path = ("externalServers", "hosts", position)
-            hint = set_to(path, host.partition(":")[0]).but("; ports are in externalServers.httpsPort and grpcPort")
-            yield RuleFinding(f"{host} contains a port", (path,), hint)
+            hint = set_to(path, host.partition(":")[0]).but("; set ports with externalServers.httpsPort and grpcPort")
+            yield RuleFinding(f"the host {host} must not include a port", (path,), hint)

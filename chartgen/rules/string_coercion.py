@@ -22,7 +22,7 @@ def check(user: Mapping[str, Any], sources: Sequence[Source]) -> Iterator[Findin
         written, converted = match[0] if match else "", helm_scalar.go_text(value)
         # only if the file has the literal value at this location, not an anchor or alias
         if written and written != converted and helm_scalar.plain(written) == value:
-            message = f"{dotted(path)} is text, and Helm changes {written} to {converted}"
+            message = f"Helm will change {written} to {converted} when it converts {dotted(path)} to a string"
             hint = f'quote it: "{written}"'
             yield Finding("text-respelt", message, path=path, spans=spans, hint=hint, fix=Fix("replace", path, written))
 

@@ -14,35 +14,35 @@ from chartgen.values.placeholders import only_names
 
 @rule("invalid")
 def value_template_malformed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Helm expands templates in this setting, and the installation fails if it cannot."""
-    return _check_templates(facts, "malformed", "Helm cannot expand the template in {path}: {message}")
+    """Helm renders this value as a template, so a template error fails the installation."""
+    return _check_templates(facts, "malformed", "Helm cannot render the template in {path}: {message}")
 
 
 @rule("invalid")
 def value_template_of_another_language(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Helm expands templates in this setting. One for Vault, Consul or another program has to be escaped."""
-    return _check_templates(facts, "other-language", "the template in {path} is not for Helm: {message}")
+    """Helm renders this value as a template. Templates for Vault, Consul or other programs must be escaped."""
+    return _check_templates(facts, "other-language", "the template in {path} is not a Helm template: {message}")
 
 
 @rule("invalid")
 def value_template_yields_no_yaml(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The result becomes part of a manifest, which Helm then cannot read."""
-    return _check_templates(facts, "no-yaml", "Helm cannot read the result of the template in {path}: {message}")
+    """A templated value must render to valid YAML, or Helm cannot parse the manifest."""
+    return _check_templates(facts, "no-yaml", "the template in {path} renders invalid YAML: {message}")
 
 
 @rule("broken")
 def value_template_leaves_gap(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Helm writes nothing for a value that is not set, and does not warn."""
-    return _check_templates(facts, "gap", "the template in {path} writes an empty value: {message}")
+    """Helm silently renders an unset value as an empty string."""
+    return _check_templates(facts, "gap", "the template in {path} renders an empty value: {message}")
 
 
-# the placeholders of Consul's UI, which cannot contain spaces
+# the Consul UI's placeholders, which cannot contain spaces
 _PLACEHOLDERS = r"\{\{(Service\.(Name|Namespace|Partition)|Datacenter)\}\}"
 
 
 @rule("warning")
 def dashboard_url_unknown_placeholder(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """Consul's UI replaces four placeholders, written without spaces. With any other the link is broken."""
+    """The Consul UI supports four placeholders, written without spaces. Any other placeholder breaks the link."""
     path = "ui.dashboardURLTemplates.service"
     url = at(values, path)
     if not facts.server or not isinstance(url, str):
@@ -51,9 +51,12 @@ def dashboard_url_unknown_placeholder(values: Values, facts: Facts) -> Iterator[
     rest = re.sub(_PLACEHOLDERS, lambda match: " " * len(match[0]), url)
     unknown = [*re.finditer(r"""\{\{ *"[{}]+" *\}\}|\{\{.*?(\}\}|$)|\}\}""", rest)]
     if unknown:
-        message = f"Consul's UI does not replace {', '.join(dict.fromkeys(occurrence[0] for occurrence in unknown))}"
+        message = (
+            f"the Consul UI will not substitute {', '.join(dict.fromkeys(occurrence[0] for occurrence in unknown))}"
+        )
         hint = choose(path, "https://grafana.example.com/?service={{Service.Name}}").in_words(
-            "write {{Service.Name}}, {{Service.Namespace}}, {{Service.Partition}} or {{Datacenter}}; Helm does not expand templates here"
+            "use {{Service.Name}}, {{Service.Namespace}}, {{Service.Partition}} or {{Datacenter}}; Helm does "
+            "not render templates in this value"
         )
         yield RuleFinding(message, (path,), hint, inside=unknown[0].start())
 
