@@ -1,6 +1,6 @@
-# What kinds and fields of Kubernetes have in common, to compare two versions of an object (`chartgen/changes`).
+# Properties of Kubernetes kinds and fields that matter when comparing two versions of an object (chartgen/impact).
 
-# kinds without a namespace
+# cluster-scoped kinds
 cluster_wide: [
   APIService, ClusterRole, ClusterRoleBinding, CSIDriver, CustomResourceDefinition, GatewayClass, GatewayClassConfig,
   IngressClass, MutatingWebhookConfiguration, Namespace, PersistentVolume, PodSecurityPolicy, PriorityClass, RuntimeClass,
@@ -8,19 +8,19 @@ cluster_wide: [
   ValidatingWebhookConfiguration,
 ]
 
-# maps whose keys the user chooses; in these, an entry with an empty value is still an entry
+# maps with user-defined keys, in which an entry with an empty value is significant
 free_maps: [annotations, binaryData, data, labels, matchLabels, nodeSelector, parameters, stringData]
 
-# other fields for which an empty map means the same as missing
+# other fields for which an empty map is equivalent to an absent field
 empty_is_absent: [hard, limits, metadata, names, requests, resources, rollingUpdate, status, strategy, template, updateStrategy]
 
-# fields for which 0, false and "" mean the same as missing
+# fields for which 0, false and "" are equivalent to an absent field
 zero_is_absent: [
   globalDefault, hostIPC, hostNetwork, hostPID, hostPort, initialDelaySeconds, minReadySeconds, nodePort, preserveUnknownFields,
   priority, publishNotReadyAddresses, readOnly, stdin, stdinOnce, tty,
 ]
 
-# text fields for which "" differs from missing
+# string fields for which "" differs from an absent field
 empty_text_counts: [ingressClassName, loadBalancerClass, runtimeClassName, storageClassName]
 
 # lists whose order does not matter (in the API reference: list type set or atomic, or lists of terms that all apply)
@@ -31,13 +31,13 @@ sets: [
   resources, scopes, shortNames, sources, subjects, tolerations, topologySpreadConstraints, values, verbs,
 ]
 
-# more such lists of certain kinds
+# further unordered lists, by kind
 sets_of:
   CustomResourceDefinition: [enum, required]
   PodSecurityPolicy: [allowedCapabilities, allowedHostPaths, hostPorts, ranges, requiredDropCapabilities, volumes]
   SecurityContextConstraints: [allowedCapabilities, groups, requiredDropCapabilities, users, volumes]
 
-# fields in the `spec` of a StatefulSet that can be changed
+# the mutable fields of a StatefulSet's `spec`
 changeable_in_stateful_set: [
   minReadySeconds, ordinals, persistentVolumeClaimRetentionPolicy, replicas, revisionHistoryLimit, selector, template,
   updateStrategy,

@@ -1,17 +1,17 @@
-# The commands, flags and agent options that some versions of an image do not have. A program exits when it is given one
-# that it does not know, so chartgen/manifests/images.py looks for these in the rendered objects. The keys are those of
+# Commands, flags and agent options that only some versions of an image support. A program exits on an unknown flag or
+# option, so chartgen/manifests/images.py looks for these in the rendered objects. The top-level keys are those of
 # `images` in _versions.yaml.
 #
-#   newest_read  the newest patch release whose source was read, for minor versions that may get more. A later patch
-#                release may have any feature as a backport
-#   since        the first versions with the feature: the last entry for all later versions, the others for their own
-#                minor version only
+#   newest_checked  the newest patch release whose source was checked, for each minor version that is still maintained.
+#                   Later patch releases may have backports of any feature
+#   since           the first versions with the feature. The last entry covers all later versions; the others cover only
+#                   their own minor version
 #
 # Flags that were added before 1.0 are omitted.
 
 control_plane:
   source: control-plane/commands.go and control-plane/subcommand/ of hashicorp/consul-k8s, at each tag
-  newest_read: [1.8.16, 1.9.11, 2.0.3]
+  newest_checked: [1.8.16, 1.9.11, 2.0.3]
   features:
     - {since: [0.35.0], command: gossip-encryption-autogenerate}
     - {since: [1.2.0], command: fetch-server-region}
@@ -20,7 +20,7 @@ control_plane:
     - {since: [1.8.14, 2.0.0], command: gateway-cleanup-custom}
     - {since: [1.8.14, 2.0.0], command: gateway-resources-custom}
     - {since: [1.8.14, 2.0.0], command: generate-manifests}
-    # the source of 2.0.4 was not read; its chart has the values for this job and for -disable-multiport-registration
+    # the source of 2.0.4 was not checked; its chart has values for this job and for -disable-multiport-registration
     - {since: [2.0.4], command: convert-multiport-services}
 
     - {since: [1.8.14, 2.0.0], command: gateway-cleanup, flags: [gateway-class-config-namespace]}
@@ -34,7 +34,7 @@ control_plane:
     - {since: [1.1.17, 1.4.7, 1.5.4], command: sync-catalog, flags: [purge-k8s-services-from-node]}
     - {since: [1.6.0], command: sync-catalog, flags: [enable-metrics, metrics-path, metrics-port, prometheus-retention-time]}
 
-    # every chart passes this flag, so the flags that all versions with it have are omitted
+    # every chart passes this flag, so flags that are older than it are omitted
     - {since: [1.6.9, 1.7.5, 1.8.2], command: inject-connect, flags: [default-enable-consul-dataplane-as-sidecar]}
     - {since: [1.8.14, 2.0.0], command: inject-connect, flags: [enabe-tcp-route, enable-custom-gateway-crd-controller]}
     - since: [2.0.0]
@@ -45,15 +45,15 @@ control_plane:
 
 dataplane:
   source: cmd/consul-dataplane/main.go of hashicorp/consul-dataplane, at each tag
-  newest_read: [1.8.14]
+  newest_checked: [1.8.14]
   features:
     - {since: [1.6.0], flags: [mode]}
     - {since: [1.7.6, 1.8.3], flags: [envoy-executable-path]}
     - {since: [1.9.0], flags: [graceful-addr]}
 
 consul:
-  source: the reference of the agent's configuration and the changelog of hashicorp/consul
-  newest_read: []
+  source: the agent configuration reference and the changelog of hashicorp/consul
+  newest_checked: []
   features:
     - {since: [1.8.0], options: [connect.enable_mesh_gateway_wan_federation, primary_gateways, primary_gateways_interval]}
     - {since: [1.9.0], options: [ui_config]}

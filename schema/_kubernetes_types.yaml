@@ -1,37 +1,41 @@
-# What the API server wants of the fields in each type of Kubernetes' objects, beyond their own types.
-# The facts are those of `k8s.io/kubernetes/pkg/apis/*/validation` in the maintained versions.
+# The API server's constraints on the fields of Kubernetes types, beyond the field types themselves.
+# Source: `k8s.io/kubernetes/pkg/apis/*/validation` in the maintained versions.
 
-# For each type: the fields that must be there, and the formats, bounds and choices of others.
-# - `unique` are lists, each with the keys that two of its entries cannot share.
-# - `since` has the fields or values that only newer versions of Kubernetes have: `{sleep: {"": 30}}` for a field since 1.30.
-#   Older versions silently drop the fields in `dropped_before`.
-# - `formats` are functions in `chartgen/kubernetes/formats.py`, `relations` one in `relations.py`, which finds what is wrong between
-#   fields. `compares` is true if the chart makes these fields from several settings.
+# For each type:
+#
+#   required           fields that must be set
+#   formats            the format of a string field: a name in chartgen/kubernetes/formats.py
+#   numbers, choices   the range of an integer field, and the allowed values of an enum
+#   unique             lists, each followed by the keys that must be unique among its items
+#   since              fields or values that require a newer Kubernetes version: `{sleep: {"": 30}}` means 1.30
+#   dropped_before     fields that older versions silently drop
+#   cross_field_check  a function in chartgen/kubernetes/cross_field.py
+#   compares           true if the chart derives the fields in that check from several values
 types:
-  AppArmorProfile: {relations: profile}
+  AppArmorProfile: {cross_field_check: check_security_profile}
   ClientIPConfig: {numbers: {timeoutSeconds: [1, 86400]}}
   ClusterRoleBinding: {required: [roleRef]}
-  ConfigMap: {relations: content}
+  ConfigMap: {cross_field_check: check_config_data}
   ConfigMapEnvSource: {required: [name], formats: {name: dns_subdomain}}
   ConfigMapKeySelector: {required: [name, key], formats: {name: dns_subdomain, key: config_key}}
   Container:
     required: [name, image]
     formats: {name: dns_label}
     unique: [[ports, containerPort, protocol], [ports, name], [env, name], [volumeMounts, mountPath]]
-    relations: container
+    cross_field_check: check_container
   ContainerPort: {required: [containerPort], formats: {name: port_name}}
   CronJob: {required: [spec]}
-  CronJobSpec: {required: [schedule, jobTemplate], formats: {schedule: schedule}}
+  CronJobSpec: {required: [schedule, jobTemplate], formats: {schedule: cron_schedule}}
   CrossVersionObjectReference: {required: [kind, name]}
   DaemonSet: {required: [spec]}
-  DaemonSetSpec: {required: [selector], relations: long_running}
-  DaemonSetUpdateStrategy: {choices: {type: [RollingUpdate, OnDelete]}, relations: update_of_daemons}
+  DaemonSetSpec: {required: [selector], cross_field_check: check_long_running_workload}
+  DaemonSetUpdateStrategy: {choices: {type: [RollingUpdate, OnDelete]}, cross_field_check: check_daemon_set_strategy}
   Deployment: {required: [spec]}
-  DeploymentSpec: {required: [selector], relations: long_running}
-  DeploymentStrategy: {choices: {type: [RollingUpdate, Recreate]}, relations: update}
-  EnvFromSource: {formats: {prefix: environment_name}, relations: variable_source}
-  EnvVar: {required: [name], formats: {name: environment_name}, relations: variable}
-  EnvVarSource: {relations: variable_source}
+  DeploymentSpec: {required: [selector], cross_field_check: check_long_running_workload}
+  DeploymentStrategy: {choices: {type: [RollingUpdate, Recreate]}, cross_field_check: check_update_strategy}
+  EnvFromSource: {formats: {prefix: env_var_name}, cross_field_check: check_env_source}
+  EnvVar: {required: [name], formats: {name: env_var_name}, cross_field_check: check_env_var}
+  EnvVarSource: {cross_field_check: check_env_source}
   ExecAction: {required: [command]}
   HTTPGetAction: {required: [port], formats: {port: port_name}}
   HTTPHeader: {required: [name], formats: {name: header_name}}
@@ -40,30 +44,30 @@ types:
     formats: {path: url_path}
     choices: {pathType: [Exact, Prefix, ImplementationSpecific]}
   HorizontalPodAutoscaler: {required: [spec]}
-  HorizontalPodAutoscalerSpec: {required: [maxReplicas, scaleTargetRef], relations: autoscaler, compares: true}
+  HorizontalPodAutoscalerSpec: {required: [maxReplicas, scaleTargetRef], cross_field_check: check_autoscaler, compares: true}
   Ingress: {required: [spec]}
-  IngressRule: {formats: {host: ingress_host}}
+  IngressRule: {formats: {host: check_ingress_host}}
   IngressServiceBackend: {required: [name, port]}
-  IngressSpec: {formats: {ingressClassName: dns_subdomain}, relations: ingress}
-  IngressTLS: {formats: {hosts: ingress_host, secretName: dns_subdomain}}
+  IngressSpec: {formats: {ingressClassName: dns_subdomain}, cross_field_check: check_ingress}
+  IngressTLS: {formats: {hosts: check_ingress_host, secretName: dns_subdomain}}
   Job: {required: [spec]}
-  JobSpec: {relations: job}
-  KeyToPath: {required: [key, path], formats: {path: local_unreserved_path}}
+  JobSpec: {cross_field_check: check_job}
+  KeyToPath: {required: [key, path], formats: {path: check_local_unreserved_path}}
   LabelSelectorRequirement:
     required: [key, operator]
-    formats: {key: qualified_name, values: label_value}
-    relations: requirement
-  LifecycleHandler: {since: {sleep: {"": 30}}, relations: action}
+    formats: {key: check_qualified_name, values: label_value}
+    cross_field_check: check_selector_requirement
+  LifecycleHandler: {since: {sleep: {"": 30}}, cross_field_check: check_handler}
   MutatingWebhook: {required: [admissionReviewVersions, clientConfig, sideEffects], numbers: {timeoutSeconds: [1, 30]}}
   NodeSelector: {required: [nodeSelectorTerms]}
-  NodeSelectorRequirement: {required: [key, operator], formats: {key: qualified_name}, relations: requirement}
-  ObjectFieldSelector: {required: [fieldPath], formats: {fieldPath: field_of_pod}}
+  NodeSelectorRequirement: {required: [key, operator], formats: {key: check_qualified_name}, cross_field_check: check_selector_requirement}
+  ObjectFieldSelector: {required: [fieldPath], formats: {fieldPath: pod_field_path}}
   PersistentVolumeClaimSpec: {required: [resources], formats: {storageClassName: dns_subdomain}}
   Pod: {required: [spec]}
-  PodAffinityTerm: {required: [topologyKey], formats: {topologyKey: qualified_name, namespaces: dns_label}}
+  PodAffinityTerm: {required: [topologyKey], formats: {topologyKey: check_qualified_name, namespaces: dns_label}}
   PodDisruptionBudgetSpec:
-    formats: {minAvailable: share_of_pods, maxUnavailable: share_of_pods}
-    relations: budget
+    formats: {minAvailable: percentage_up_to_100, maxUnavailable: percentage_up_to_100}
+    cross_field_check: check_disruption_budget
     compares: true
   PodSecurityContext:
     since:
@@ -75,52 +79,52 @@ types:
     formats: {priorityClassName: dns_subdomain, serviceAccountName: dns_subdomain}
     unique: [[volumes, name], [hostAliases, ip], [topologySpreadConstraints, topologyKey, whenUnsatisfiable]]
     dropped_before: {hostUsers: 33, hostnameOverride: 35, resources: 34}
-    relations: pod
+    cross_field_check: check_pod
     compares: true
-  PolicyRule: {required: [verbs], relations: rule}
-  Probe: {relations: action}
-  ResourceRequirements: {relations: container_resources, compares: true}
+  PolicyRule: {required: [verbs], cross_field_check: check_policy_rule}
+  Probe: {cross_field_check: check_handler}
+  ResourceRequirements: {cross_field_check: check_container_resources, compares: true}
   RoleBinding: {required: [roleRef]}
   RoleRef: {required: [kind, name], choices: {kind: [ClusterRole, Role]}}
-  RollingUpdateDaemonSet: {formats: {maxSurge: share_of_pods, maxUnavailable: share_of_pods}}
-  RollingUpdateDeployment: {formats: {maxSurge: pods_or_percentage, maxUnavailable: share_of_pods}}
-  SeccompProfile: {formats: {localhostProfile: local_path}, relations: profile}
-  Secret: {relations: content}
+  RollingUpdateDaemonSet: {formats: {maxSurge: percentage_up_to_100, maxUnavailable: percentage_up_to_100}}
+  RollingUpdateDeployment: {formats: {maxSurge: percentage, maxUnavailable: percentage_up_to_100}}
+  SeccompProfile: {formats: {localhostProfile: check_local_path}, cross_field_check: check_security_profile}
+  Secret: {cross_field_check: check_config_data}
   SecretEnvSource: {required: [name], formats: {name: dns_subdomain}}
   SecretKeySelector: {required: [name, key], formats: {name: dns_subdomain, key: config_key}}
-  SecurityContext: {since: {appArmorProfile: {"": 30}}, relations: security}
+  SecurityContext: {since: {appArmorProfile: {"": 30}}, cross_field_check: check_security_context}
   Service: {required: [spec]}
-  ServicePort: {required: [port], formats: {name: dns_label, targetPort: port_name, appProtocol: qualified_name}}
+  ServicePort: {required: [port], formats: {name: dns_label, targetPort: port_name, appProtocol: check_qualified_name}}
   ServiceReference: {required: [name, namespace]}
   ServiceSpec:
-    formats: {clusterIP: address_or_none, externalIPs: ip_address, loadBalancerSourceRanges: cidr}
+    formats: {clusterIP: check_cluster_ip, externalIPs: check_ip_address, loadBalancerSourceRanges: check_cidr}
     choices: {type: [ClusterIP, ExternalName, LoadBalancer, NodePort]}
     unique: [[ports, name], [ports, port, protocol], [ports, nodePort, protocol]]
     since: {trafficDistribution: {"": 31, PreferSameZone: 34, PreferSameNode: 34}}
-    relations: service
+    cross_field_check: check_service
     compares: true
   StatefulSet: {required: [spec]}
-  StatefulSetSpec: {required: [selector], relations: long_running}
+  StatefulSetSpec: {required: [selector], cross_field_check: check_long_running_workload}
   StatefulSetUpdateStrategy: {choices: {type: [RollingUpdate, OnDelete]}}
   Subject: {required: [kind, name], choices: {kind: [Group, ServiceAccount, User]}}
   Sysctl: {required: [name], formats: {name: sysctl_name}}
   TCPSocketAction: {required: [port], formats: {port: port_name}}
   Toleration:
-    formats: {key: qualified_name, value: label_value}
+    formats: {key: check_qualified_name, value: label_value}
     choices: {operator: [Equal, Exists]}
-    relations: toleration
+    cross_field_check: check_toleration
   TopologySpreadConstraint:
     required: [maxSkew, topologyKey, whenUnsatisfiable]
-    formats: {topologyKey: qualified_name}
-    relations: spread
+    formats: {topologyKey: check_qualified_name}
+    cross_field_check: check_topology_spread
   ValidatingWebhook:
     required: [admissionReviewVersions, clientConfig, sideEffects]
     numbers: {timeoutSeconds: [1, 30]}
-  Volume: {required: [name], formats: {name: dns_label}, dropped_before: {image: 35}, relations: volume}
-  VolumeMount: {required: [name, mountPath], formats: {subPath: local_path, subPathExpr: local_path}}
-  VolumeResourceRequirements: {required: [requests], relations: size}
+  Volume: {required: [name], formats: {name: dns_label}, dropped_before: {image: 35}, cross_field_check: check_volume}
+  VolumeMount: {required: [name, mountPath], formats: {subPath: check_local_path, subPathExpr: check_local_path}}
+  VolumeResourceRequirements: {required: [requests], cross_field_check: check_pvc_resources}
 
-# fields with a whole number: the smallest and the largest, in all types
+# the minimum and maximum of integer fields, in any type
 numbers:
   activeDeadlineSeconds: &seconds [0, 9223372036854775807]
   backoffLimit: &count [0, 2147483647]
@@ -158,7 +162,7 @@ numbers:
   ttlSecondsAfterFinished: *count
   weight: [1, 100]
 
-# fields with a fixed set of values, in all types
+# the allowed values of enum fields, in any type
 choices:
   concurrencyPolicy: [Allow, Forbid, Replace]
   dnsPolicy: [ClusterFirst, ClusterFirstWithHostNet, Default, None]
@@ -175,18 +179,18 @@ choices:
   sideEffects: [None, NoneOnDryRun]
   whenUnsatisfiable: [DoNotSchedule, ScheduleAnyway]
 
-# maps in which users choose the keys, with the formats of the keys and the values
+# maps with user-defined keys: the key format and the value format
 user_keys:
-  annotations: [annotation_key, null]
+  annotations: [check_annotation_key, null]
   binaryData: [config_key, null]
   data: [config_key, null]
   stringData: [config_key, null]
-  labels: [qualified_name, label_value]
-  matchLabels: [qualified_name, label_value]
-  nodeSelector: [qualified_name, label_value]
-  selector: [qualified_name, label_value]
+  labels: [check_qualified_name, label_value]
+  matchLabels: [check_qualified_name, label_value]
+  nodeSelector: [check_qualified_name, label_value]
+  selector: [check_qualified_name, label_value]
 
-# how the API server merges lists in a strategic merge patch: the key that identifies the items, by the name of the field
+# the key that identifies list items in a strategic merge patch, by field name
 merge_keys:
   conditions: type
   containers: name
@@ -208,7 +212,7 @@ merge_keys:
   volumes: name
   webhooks: name
 
-# the groups of Kubernetes' own kinds
+# the built-in API groups
 groups:
   - ""
   - admissionregistration.k8s.io

@@ -1,38 +1,40 @@
-# The images that charts run, by the last part of an image's name. A chart goes with the images of its own release.
+# The kinds of images that a chart runs. A chart requires the images of its own Consul version.
 #
-#   setting  the value that names the chart's own image
-#   what     what the image holds
-#   source   where that is from
+#   names    the last path segment of the image's repositories
+#   key      the value that holds the chart's default image
+#   what     the product name, for messages
+#   source   the evidence that image and chart versions must match
 
 images:
   consul:
     names: [consul, consul-enterprise]
-    setting: global.image
+    key: global.image
     what: Consul
     source: >-
-      "Consul on Kubernetes version compatibility" of Consul's documentation: each line of the chart goes with one of
-      Consul
+      "Consul on Kubernetes version compatibility" in the Consul documentation: each minor chart version supports one
+      minor Consul version
   control_plane:
     names: [consul-k8s-control-plane, consul-k8s-control-plane-fips, consul-k8s]
-    setting: global.imageK8S
+    key: global.imageK8S
     what: the control plane
     source: >-
-      the same page: chart and control plane are released together under one number, and are to be upgraded together
+      "Consul on Kubernetes version compatibility" in the Consul documentation: the chart and the control plane share a
+      version and must be upgraded together
   dataplane:
     names: [consul-dataplane, consul-dataplane-fips]
-    setting: global.imageConsulDataplane
+    key: global.imageConsulDataplane
     what: Consul Dataplane
-    source: the official chart's own values name one of its number
+    source: the official chart's default dataplane image has the chart's minor version
 
-# servers of an older Consul than this cannot serve a dataplane ("Upgrading Consul on Kubernetes components" of Consul's
-# documentation: dataplanes came with Consul 1.14 and chart 1.0)
+# the oldest Consul version whose servers support dataplanes, which chart 1.0 introduced ("Upgrading Consul on Kubernetes
+# components" in the Consul documentation)
 dataplanes_since: "1.14"
 
-# releases of Consul that get no more fixes, though some people still choose them ("Consul on Kubernetes version compatibility")
+# end-of-life Consul versions that are still in use ("Consul on Kubernetes version compatibility")
 end_of_life: ["1.22", "2.0"]
 
 # the Consul version that each version of the control plane and the dataplane was released with; "0" is the last of 0.x.
-# From 2.0 on, their numbers are those of Consul (appVersion in Chart.yaml of the official chart)
+# From 2.0 on, they use Consul's version numbers (appVersion in Chart.yaml of the official chart)
 consul_of_control_plane:
   "0": "1.13"
   "1.0": "1.14"

@@ -25,7 +25,7 @@ def found() -> list[str]:
     # a schema with unknown definitions cannot be built
     schema_errors = [*unknown_definitions(sources)] or [
         mistake
-        for release in sources["_releases"]
+        for release in sources["_consul_versions"]
         for mistake in of_values(schema_build.schema(sources, release), sources)
     ]
     return [*dict.fromkeys(schema_errors), *of_components(), *of_rules()]

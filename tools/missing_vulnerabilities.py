@@ -1,6 +1,7 @@
-"""Print the vulnerabilities that are missing from `schema/_holes.yaml`: `python -m tools.missing_vulnerabilities DIRECTORY`.
+"""Print the CVEs missing from `schema/_vulnerabilities.yaml`.
 
-DIRECTORY holds public CVE records (JSON, format 5) from github.com/CVEProject/cvelistV5, such as `cves/2026`.
+Usage: `python -m tools.missing_vulnerabilities DIRECTORY`. DIRECTORY holds public CVE records (JSON, format 5) from
+github.com/CVEProject/cvelistV5, such as `cves/2026`.
 """
 
 import json
@@ -34,8 +35,8 @@ class Row(NamedTuple):
     envoy: bool
 
     def __str__(self) -> str:
-        comment = textwrap.fill(self.text, 130, initial_indent="  # ", subsequent_indent="  # ", break_long_words=False)
-        envoy_note = "  # of Envoy: write those of the dataplanes that contain it" if self.envoy else ""
+        comment = textwrap.fill(self.text, 120, initial_indent="  # ", subsequent_indent="  # ", break_long_words=False)
+        envoy_note = "  # Envoy versions: replace with the dataplane versions that contain them" if self.envoy else ""
         lines = [
             f"{comment}\n  {self.cve}:",
             f"image: {self.image}",
@@ -49,10 +50,10 @@ class Row(NamedTuple):
         return "\n    ".join(lines) + "\n"
 
 
-def missing(folder: Path, table: Mapping[str, Any]) -> Iterator[Row]:
+def missing(directory: Path, table: Mapping[str, Any]) -> Iterator[Row]:
     """Yield the vulnerabilities in a directory of CVE records that the table does not mention, newest first."""
-    known = {*table["holes"], *table["left_out"]}
-    files = {file.stem: file for file in folder.rglob("CVE-*.json") if file.stem not in known}
+    known = {*table["vulnerabilities"], *table["omitted"]}
+    files = {file.stem: file for file in directory.rglob("CVE-*.json") if file.stem not in known}
     for cve in sorted(files, key=_extract_numbers, reverse=True):
         content = files[cve].read_bytes()
         # most records are about other software, and parsing JSON is slow
@@ -60,7 +61,7 @@ def missing(folder: Path, table: Mapping[str, Any]) -> Iterator[Row]:
             try:
                 record = json.loads(content)
             except ValueError as error:
-                sys.exit(f"{files[cve]} is not a whole record: {error}")
+                sys.exit(f"{files[cve]} is not valid JSON: {error}")
             yield from rows(record)
 
 
@@ -141,13 +142,13 @@ def main(arguments: list[str]) -> int:
     directory = Path(arguments[0]) if len(arguments) == 1 else None
     if directory is None or next(directory.rglob("CVE-*.json"), None) is None:
         print(
-            "usage: python -m tools.missing_vulnerabilities FOLDER, with CVE records such as CVE-2026-87090.json",
+            "usage: python -m tools.missing_vulnerabilities DIRECTORY, with CVE records such as CVE-2026-87090.json",
             file=sys.stderr,
         )
         return 2
-    table = yaml.safe_load((bundled_paths.SCHEMA / "_holes.yaml").read_text(encoding="utf-8"))
+    table = yaml.safe_load((bundled_paths.SCHEMA / "_vulnerabilities.yaml").read_text(encoding="utf-8"))
     missing_rows = [*missing(directory, table)]
-    print("\n".join(map(str, missing_rows)) or "the table has all of them")
+    print("\n".join(map(str, missing_rows)) or "no vulnerabilities are missing")
     return int(bool(missing_rows))
 
 

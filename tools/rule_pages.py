@@ -1,4 +1,4 @@
-"""Generate a page in docs/reference/rules/ for each rule, from its docstring and test case, and record the values it reads."""
+"""Generate a documentation page for each rule from its docstring and test case, and record the values it reads."""
 
 import json
 from functools import partial
@@ -17,10 +17,10 @@ from chartgen.values.inputs import Read
 CASES = bundled_paths.ROOT / "tests" / "cases" / "rejected"
 
 _SEVERITY_DESCRIPTIONS: dict[Weight, str] = {
-    "refused": "An error in every mode: no chart can be made of these values.",
-    "harmful": "An error, or a warning with `--lenient`: the official chart accepts these values, but the installation does "
-    "not work.",
-    "unwise": "A warning: the installation works, but not as well as it could.",
+    "refused": "Always an error: no chart can be built from these values.",
+    "harmful": "An error, or a warning with `--lenient`: the official chart accepts these values, but the release "
+    "will not work.",
+    "unwise": "A warning: the release will work, but probably not as intended.",
 }
 
 
@@ -35,19 +35,17 @@ def page(code: str) -> str:
     case = CASES / code
     values = case / "values.yaml"
     if values.is_file():
-        text += f"\nThese values\n\n```yaml\n{values.read_text(encoding='utf-8').rstrip()}\n```\n\n"
+        text += f"\nFor example, these values:\n\n```yaml\n{values.read_text(encoding='utf-8').rstrip()}\n```\n\n"
         reported = _load_expected_report(case)
         if f"[{code}]" not in reported:
-            text += f"break the rule:\n\n```text\n{_report_single_rule(code, values)}\n```\n\n"
-            text += (
-                "The schema refuses them too, so `chartgen check` reports them once, with the code of the schema:\n\n"
-            )
+            text += f"violate the rule:\n\n```text\n{_report_single_rule(code, values)}\n```\n\n"
+            text += "The schema also rejects them, so `chartgen check` reports only the schema's finding:\n\n"
         else:
-            text += "produce\n\n"
+            text += "produce:\n\n"
         text += f"```text\n{reported.rstrip()}\n```\n"
     for doubtful in sorted(case.glob("doubtful*.yaml")):
         values_text = doubtful.read_text(encoding="utf-8").rstrip()
-        text += f"\nThese values may be correct, so they only cause a warning\n\n```yaml\n{values_text}\n```\n"
+        text += f"\nThese values may be correct, so they only cause a warning:\n\n```yaml\n{values_text}\n```\n"
     return text
 
 
@@ -66,7 +64,7 @@ def _report_single_rule(code: str, file: Path) -> str:
     checked = pipeline.check(Read((values,)), Options(strict=False))
     findings = rules.run(code, checked.view, checked.facts, [values])
     if not findings:
-        raise ValueError(f"{file} does not break the rule {code}")
+        raise ValueError(f"{file} does not violate the rule {code}")
     return text_report.format_findings(findings).rstrip()
 
 
@@ -87,7 +85,7 @@ def index() -> str:
     for code, (weight, rule) in sorted(rules.by_slug().items()):
         rows.append(f"| [{code}]({code}.md) | {weight} | {' '.join((rule.__doc__ or '').split())} |")
     legend = "\n".join(f"- *{weight}*: {text}" for weight, text in _SEVERITY_DESCRIPTIONS.items())
-    return f"# Rules\n\n{legend}\n\n| rule | weight | why |\n|---|---|---|\n" + "\n".join(rows) + "\n"
+    return f"# Rules\n\n{legend}\n\n| Rule | Weight | Description |\n|---|---|---|\n" + "\n".join(rows) + "\n"
 
 
 def outputs() -> dict[str, str]:

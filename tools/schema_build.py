@@ -77,7 +77,7 @@ def of_release(documents: Mapping[str, Node], release: str) -> dict[str, Node]:
     `{dataplane}`. A value with `since: "2.1"` exists from that version on, and one with `until: "2.0"` up to and
     including that version. `before: {"2.0": {default: []}}` overrides keywords for versions before 2.0.
     """
-    row = {"control_plane": documents["_releases"][release]["version"], **documents["_releases"][release]}
+    row = {"control_plane": documents["_consul_versions"][release]["version"], **documents["_consul_versions"][release]}
 
     def is_available(node: Any) -> bool:
         since, until = (node.get(marker, release) if isinstance(node, dict) else release for marker in _MARKERS)
@@ -539,8 +539,8 @@ def _format_json(value: Any) -> str:
 
 # source files that are converted to JSON unchanged
 _TABLES = (
-    "api_server_defaults", "component_options", "consul_changes", "diagram", "effects", "fields", "findings",
-    "helm_functions", "image_features", "kubernetes_types", "other_charts", "releases", "upgrades", "versions",
+    "api_server_defaults", "component_options", "consul_changes", "consul_versions", "diagram", "effects", "fields",
+    "findings", "helm_functions", "image_features", "kubernetes_types", "other_charts", "upgrades", "versions",
     "words", "yaml_mistakes",
 )  # fmt: skip
 
@@ -555,12 +555,12 @@ def outputs() -> dict[str, str]:
     files = {
         **{f"schema/{name}.json": _format_json(documents[f"_{name}"]) for name in _TABLES},
         "schema/renamed_options.json": _format_json(agent_options.renamed(documents["_agent"])),
-        "schema/holes.json": _format_json(documents["_holes"]["holes"]),
+        "schema/vulnerabilities.json": _format_json(documents["_vulnerabilities"]["vulnerabilities"]),
         "schema/chartgen.schema.json": _format_json(build_file(documents)),
         "schema/build_file.json": _format_shapes(build_file(documents)),
     }
-    newest = max(documents["_releases"], key=number)
-    for release in documents["_releases"]:
+    newest = max(documents["_consul_versions"], key=number)
+    for release in documents["_consul_versions"]:
         prefix = "" if release == newest else f"{release}/"
         root = schema(documents, release)
         files |= {

@@ -60,9 +60,9 @@ def _list_strings(value: Any) -> list[str]:
     return [item for item in items if isinstance(item, str)]
 
 
-def searched_namespace(given: Mapping[str, str]) -> str:
+def searched_namespace(pairs: Mapping[str, str]) -> str:
     """Return the namespace in which a parsed auto-join string searches for pods; "" for other providers."""
-    return (given.get("namespace") or "default") if given.get("provider") == "k8s" else ""
+    return (pairs.get("namespace") or "default") if pairs.get("provider") == "k8s" else ""
 
 
 def searched_namespaces(join: Any, config: Any) -> list[str]:

@@ -1,7 +1,7 @@
 """Validate the fields of built-in Kubernetes objects, and the metadata of all other objects.
 
 Field types are in `schema/kubernetes_fields.json`. `types` holds the API server's additional constraints on single
-fields, and `relations` its cross-field validation.
+fields, and `cross_field` its cross-field validation.
 """
 
 import re
@@ -23,10 +23,10 @@ from chartgen.values.placeholders import expressions, is_entries
 Version = tuple[int, int]
 # for each scalar type: the accepted Python types, and its description in messages
 _SCALARS: Mapping[str, tuple[tuple[type, ...], str]] = {
-    "string": ((str,), "text"),
-    "integer": ((int,), "a whole number"),
+    "string": ((str,), "a string"),
+    "integer": ((int,), "an integer"),
     "boolean": ((bool,), "true or false"),
-    "number or text": ((int, str), "a whole number or text"),
+    "number or text": ((int, str), "an integer or a string"),
 }
 
 
@@ -48,104 +48,106 @@ def findings(data: Mapping[str, Any], version: Version | None = None) -> Iterato
     api_version = str(data.get("apiVersion"))
     group, _, number = api_version.rpartition("/")
     # `rbac.v1.Role` for rbac.authorization.k8s.io/v1
-    type = f"{group.partition('.')[0] or 'core'}.{number}.{data.get('kind')}"
-    if is_built_in(api_version) and type in bundle.table("kubernetes_fields"):
-        return _check_value(data, type, (), version or MAINTAINED)
+    type_name = f"{group.partition('.')[0] or 'core'}.{number}.{data.get('kind')}"
+    if is_built_in(api_version) and type_name in bundle.table("kubernetes_fields"):
+        return _check_value(data, type_name, (), version or MAINTAINED)
     return _check_value(data.get("metadata"), "meta.v1.ObjectMeta", ("metadata",), version or MAINTAINED)
 
 
-def _check_value(node: Any, type: str, path: Path, version: Version) -> Iterator[ObjectFinding]:
+def _check_value(node: Any, type_name: str, path: Path, version: Version) -> Iterator[ObjectFinding]:
     """Validate a value against a type from the field table, such as `[core.v1.Container]` for a list."""
-    if node is None or not type:
+    if node is None or not type_name:
         return
     # Helm replaces some placeholders with a map or list, and all others with a string
     if unknown(node) and (
-        type in _SCALARS or is_entries(node) or any(expression.plain for expression in expressions(node))
+        type_name in _SCALARS or is_entries(node) or any(expression.plain for expression in expressions(node))
     ):
         return
-    python_types, expected = _SCALARS.get(type) or (((list,), "a list") if type[0] == "[" else ((dict,), "a map"))
+    python_types, expected = _SCALARS.get(type_name) or (
+        ((list,), "a list") if type_name[0] == "[" else ((dict,), "a map")
+    )
     # bool is a subclass of int
-    if not isinstance(node, python_types) or (isinstance(node, bool) and type != "boolean"):
+    if not isinstance(node, python_types) or (isinstance(node, bool) and type_name != "boolean"):
         name = next(key for key in reversed(path) if isinstance(key, str))
         yield ObjectFinding(path, f"{name} is not {expected}", expected, is_malformed=True)
     elif isinstance(node, list):
         for index, item in enumerate(node):
-            if item is None and type[1:-1] not in _SCALARS:
-                yield ObjectFinding((*path, index), f"an item of {path[-1]} is null", "a map", is_malformed=True)
-            yield from _check_value(item, type[1:-1], (*path, index), version)
+            if item is None and type_name[1:-1] not in _SCALARS:
+                yield ObjectFinding((*path, index), f"{path[-1]} contains a null item", "a map", is_malformed=True)
+            yield from _check_value(item, type_name[1:-1], (*path, index), version)
     elif isinstance(node, dict):
-        fields = bundle.table("kubernetes_fields").get(type)
+        fields = bundle.table("kubernetes_fields").get(type_name)
         if fields is not None:
-            yield from _check_map(node, fields, type.rpartition(".")[2], path, version)
+            yield from _check_map(node, fields, type_name.rpartition(".")[2], path, version)
             return
         # a map with user-defined keys
         for key, item in node.items():
-            yield from _check_value(item, type[1:-1], (*path, key), version)
+            yield from _check_value(item, type_name[1:-1], (*path, key), version)
 
 
 def _check_map(
     node: dict[str, Any], fields: Mapping[str, str], name: str, path: Path, version: Version
 ) -> Iterator[ObjectFinding]:
-    type = types.named(name)
-    for key in type.required:
+    constraints = types.named(name)
+    for key in constraints.required:
         if node.get(key) in (None, "", [], {}):
             yield ObjectFinding(
-                (*path, key), f"the field {key} is missing or empty", "a value", is_malformed=node.get(key) is None
+                (*path, key), f"required field {key} is missing or empty", "a value", is_malformed=node.get(key) is None
             )
     for key, value in node.items():
         if key in fields:
             # most fields are strings
             if not isinstance(value, str) or fields[key] != "string":
                 yield from _check_value(value, fields[key], (*path, key), version)
-            yield from _check_field(key, value, type, (*path, key), version)
+            yield from _check_field(key, value, constraints, (*path, key), version)
         elif not unknown(key):
             suggestion = suggest.closest(str(key), [*fields])
             if path:
-                yield ObjectFinding((*path, key), f"there is no field {key}", suggestion, code="no-such-field")
+                yield ObjectFinding((*path, key), f"unknown field {key}", suggestion, code="no-such-field")
             else:
                 # probably a patch whose fields are not nested under `spec`
-                yield ObjectFinding((key,), f"{key} is not a field at its top", suggestion or f"spec.{key}")
-    for finding in type.relations(node):
-        yield finding._replace(path=(*path, *finding.path), compares=type.compares)
-    for keys in type.unique:
+                yield ObjectFinding((key,), f"{key} is not a top-level field", suggestion or f"spec.{key}")
+    for finding in constraints.cross_field_check(node):
+        yield finding._replace(path=(*path, *finding.path), compares=constraints.compares)
+    for keys in constraints.unique:
         yield from _check_duplicates(node.get(keys[0]), keys[1:], (*path, keys[0]))
 
 
-def _check_field(key: str, value: Any, type: Type, path: Path, version: Version) -> Iterator[ObjectFinding]:
+def _check_field(key: str, value: Any, constraints: Type, path: Path, version: Version) -> Iterator[ObjectFinding]:
     """Validate a field's value against its enum, range, format and minimum Kubernetes version."""
     if isinstance(value, str):
-        choices = type.choices.get(key) or CHOICES.get(key)
+        choices = constraints.choices.get(key) or CHOICES.get(key)
         if choices and value and value not in choices and not unknown(value):
-            yield ObjectFinding(path, f"{key} is {value}", f"one of {', '.join(choices)}")
+            yield ObjectFinding(path, f"unsupported {key}: {value}", f"one of {', '.join(choices)}")
     elif isinstance(value, dict):
         key_format, value_format = types.formats_of_entries(key)
         for name, text in value.items() if key_format or value_format else ():
             yield from _check_format(name, key_format, (*path, name))
             yield from _check_format(text, value_format, (*path, name))
     elif isinstance(value, int) and not isinstance(value, bool):
-        minimum, maximum = type.numbers.get(key) or NUMBERS.get(key) or (value, value)
+        minimum, maximum = constraints.numbers.get(key) or NUMBERS.get(key) or (value, value)
         if not minimum <= value <= maximum:
             expected = f"{minimum} or more" if maximum >= 2**31 - 1 else f"{minimum} to {maximum}"
-            yield ObjectFinding(path, f"{key} is {value}", expected)
-    if key in type.formats:
-        yield from _check_format(value, type.formats[key], path)
-    for since, minor in type.since[key].items() if key in type.since else ():
+            yield ObjectFinding(path, f"{key} is out of range: {value}", expected)
+    if key in constraints.formats:
+        yield from _check_format(value, constraints.formats[key], path)
+    for since, minor in constraints.since[key].items() if key in constraints.since else ():
         if version < (1, minor) and since in ("", value):
-            expected = f"no such value, or --kube-version 1.{minor} if none of your clusters is older"
-            yield ObjectFinding(path, f"{since or key} needs Kubernetes 1.{minor} or later", expected)
-    if key in type.dropped_before and version < (1, minor := type.dropped_before[key]):
-        message = f"Kubernetes drops {key} before version 1.{minor}"
+            expected = f"a supported value, or --kube-version 1.{minor} if none of your clusters is older"
+            yield ObjectFinding(path, f"{since or key} requires Kubernetes 1.{minor} or later", expected)
+    if key in constraints.dropped_before and version < (1, minor := constraints.dropped_before[key]):
+        message = f"Kubernetes versions before 1.{minor} silently drop {key}"
         yield ObjectFinding(path, message, f"no {key}", code="dropped-by-kubernetes")
 
 
-def _check_format(value: Any, format: Format | None, path: Path) -> Iterator[ObjectFinding]:
+def _check_format(value: Any, check: Format | None, path: Path) -> Iterator[ObjectFinding]:
     """Validate the format of a string, or of each string in a list. An empty string counts as unset."""
-    if format is None or unknown(value):
+    if check is None or unknown(value):
         return
     if isinstance(value, list):
         for index, item in enumerate(value):
-            yield from _check_format(item, format, (*path, index))
-    elif isinstance(value, str) and value and (expected := format(value)):
+            yield from _check_format(item, check, (*path, index))
+    elif isinstance(value, str) and value and (expected := check(value)):
         yield ObjectFinding(path, f"invalid value: {value}", expected)
 
 
@@ -163,6 +165,6 @@ def _check_duplicates(node: Any, keys: Sequence[str], path: Path) -> Iterator[Ob
         if values in seen:
             # `port` for containerPort
             word = re.findall("[A-Z]?[a-z]+", keys[0])[-1].lower()
-            message = f"the {word} {values[0]} occurs twice"
-            yield ObjectFinding((*path, index, keys[0]), message, "each of them once", compares=True)
+            message = f"duplicate {word} {values[0]}"
+            yield ObjectFinding((*path, index, keys[0]), message, f"a unique {word}", compares=True)
         seen.add(values)

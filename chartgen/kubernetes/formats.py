@@ -41,19 +41,19 @@ def _make_format(pattern: str, expected: str, max_length: float = math.inf) -> F
 # a DNS label (RFC 1123), such as the name of a namespace, container or volume
 dns_label = _make_format(
     _LABEL,
-    "at most 63 lower-case letters, digits and hyphens, with a letter or digit at both ends",
+    "at most 63 lowercase letters, digits and hyphens, with a letter or digit at both ends",
     LABEL_LENGTH,
 )
 # a DNS label that starts with a letter (RFC 1035), such as the name of a Service before Kubernetes 1.36
 service_name = _make_format(
     r"[a-z]([-a-z0-9]*[a-z0-9])?",
-    "at most 63 lower-case letters, digits and hyphens, starting with a letter",
+    "at most 63 lowercase letters, digits and hyphens, starting with a letter",
     LABEL_LENGTH,
 )
 # DNS labels separated by dots, such as the names of most objects
 dns_subdomain = _make_format(
     rf"{_LABEL}(\.{_LABEL})*",
-    "at most 253 lower-case letters, digits, hyphens and dots, with a letter or digit at both ends of each part",
+    "at most 253 lowercase letters, digits, hyphens and dots, with a letter or digit at both ends of each part",
     SUBDOMAIN_LENGTH,
 )
 # the value of a label, which may be empty
@@ -63,7 +63,7 @@ label_value = _make_format(
     LABEL_LENGTH,
 )
 # the name of an environment variable in Kubernetes 1.32 and later
-environment_name = _make_format("[ -<>-~]+", 'printable ASCII without "="')
+env_var_name = _make_format("[ -<>-~]+", 'printable ASCII without "="')
 # a key of a ConfigMap or Secret
 config_key = _make_format(
     r"(?!\.\.|\.\Z)[-._a-zA-Z0-9]+",
@@ -73,7 +73,7 @@ config_key = _make_format(
 # the name of a container's port (RFC 6335)
 port_name = _make_format(
     "(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*",
-    "at most 15 lower-case letters, digits and single hyphens, with at least one letter",
+    "at most 15 lowercase letters, digits and single hyphens, with at least one letter",
     15,
 )
 # the name of an HTTP header
@@ -87,20 +87,20 @@ sysctl_name = _make_format(
 
 
 # a number of pods as a percentage
-pods_or_percentage = _make_format("[0-9]+%", "a number, or a percentage such as 25%")
-share_of_pods = _make_format("[0-9]{1,2}%|100%", "a number, or a percentage of at most 100%")
+percentage = _make_format("[0-9]+%", "a number, or a percentage such as 25%")
+percentage_up_to_100 = _make_format("[0-9]{1,2}%|100%", "a number, or a percentage of at most 100%")
 # the schedule of a CronJob
-schedule = _make_format(r"@.+|(CRON_)?TZ=.+|(\S+\s+){4}\S+", 'five fields, such as "0 3 * * *"')
+cron_schedule = _make_format(r"@.+|(CRON_)?TZ=.+|(\S+\s+){4}\S+", 'five fields, such as "0 3 * * *"')
 # the path of an Ingress
 url_path = _make_format("/.*", "a path that starts with /")
 # a pod field that the downward API exposes to environment variables and files
-field_of_pod = _make_format(
+pod_field_path = _make_format(
     r"metadata\.(name|namespace|uid|(labels|annotations)(\['.+'\])?)|spec\.(nodeName|serviceAccountName)|status\.(host|pod)IPs?",
     "a field such as status.podIP",
 )
 
 
-def qualified_name(text: str) -> str | None:
+def check_qualified_name(text: str) -> str | None:
     """Validate a qualified name, such as a label key: an optional domain and slash, then at most 63 characters."""
     domain, slash, name = text.rpartition("/")
     if slash and (dns_subdomain(domain) or "/" in domain):
@@ -110,24 +110,24 @@ def qualified_name(text: str) -> str | None:
     return None
 
 
-def annotation_key(text: str) -> str | None:
+def check_annotation_key(text: str) -> str | None:
     """Validate an annotation key: a qualified name that may also have uppercase letters in its domain."""
-    return qualified_name(text.lower())
+    return check_qualified_name(text.lower())
 
 
-def local_path(text: str) -> str | None:
+def check_local_path(text: str) -> str | None:
     """Validate a relative path without `..` segments."""
     if text.startswith("/"):
-        return "a relative path, without / at the start"
+        return "a relative path, without a leading /"
     return "a path without .." if ".." in text.split("/") else None
 
 
-def local_unreserved_path(text: str) -> str | None:
+def check_local_unreserved_path(text: str) -> str | None:
     """Validate a local path that does not start with `..`, a prefix reserved for the kubelet's files."""
-    return "a path that does not start with .." if text.startswith("..") else local_path(text)
+    return "a path that does not start with .." if text.startswith("..") else check_local_path(text)
 
 
-def ip_address(text: str) -> str | None:
+def check_ip_address(text: str) -> str | None:
     """Validate an IPv4 or IPv6 address. Leading zeros, zones and IPv4-mapped IPv6 addresses are rejected."""
     with suppress(ValueError):
         address = ipaddress.ip_address(text)
@@ -136,25 +136,25 @@ def ip_address(text: str) -> str | None:
     return "an IP address such as 10.0.0.10 or fd00::10"
 
 
-def address_or_none(text: str) -> str | None:
+def check_cluster_ip(text: str) -> str | None:
     """Validate the cluster IP of a Service, which is `None` for a headless Service."""
-    return None if text == "None" else ip_address(text)
+    return None if text == "None" else check_ip_address(text)
 
 
-def ingress_host(text: str) -> str | None:
+def check_ingress_host(text: str) -> str | None:
     """Validate a DNS name that may start with `*.` and is not an IP address."""
-    is_valid = ip_address(text) and not dns_subdomain(text.removeprefix("*."))
+    is_valid = check_ip_address(text) and not dns_subdomain(text.removeprefix("*."))
     return None if is_valid else "a host name such as consul.example.com or *.example.com"
 
 
-def cidr(text: str) -> str | None:
+def check_cidr(text: str) -> str | None:
     """Validate a CIDR block as Kubernetes 1.36 and later do: the bits after the prefix must be 0."""
     with suppress(ValueError):
         block = ipaddress.ip_network(text.strip(), strict=False)
         if "/" in text and not (isinstance(block, ipaddress.IPv6Network) and block.network_address.ipv4_mapped):
             address = ipaddress.ip_address(text.strip().partition("/")[0])
-            return None if address == block.network_address else f"{block}, the start of the block"
-    return "a block of addresses such as 10.0.0.0/8"
+            return None if address == block.network_address else f"{block}, with the host bits set to zero"
+    return "a CIDR block such as 10.0.0.0/8"
 
 
 def amount(quantity: Any) -> float | None:

@@ -53,21 +53,21 @@ def uses(data: Mapping[str, Any]) -> Iterator[Use]:
         yield from _find_in_data(data, ())
 
 
-def texts(data: Any, new: Callable[[Use], str]) -> dict[Path, str]:
-    """Rename each image with `new`; return the strings that changed, by path."""
+def texts(data: Any, rename: Callable[[Use], str]) -> dict[Path, str]:
+    """Rename each image with `rename`; return the strings that changed, by path."""
     changed: dict[Path, str] = {}
     # replace from the end, so that earlier offsets in a string stay valid
     for use in sorted(uses(data), key=lambda use: use.start, reverse=True):
-        name = new(use)
+        name = rename(use)
         if name != use.image:
             text = changed[use.path] if use.path in changed else tree.at(data, use.path)
             changed[use.path] = text[: use.start] + name + text[use.end :]
     return changed
 
 
-def replaced(data: Any, new: Callable[[Use], str]) -> Any:
-    """Return `data` with each image renamed by `new`. Unchanged subtrees are shared with the original."""
-    for path, text in texts(data, new).items():
+def replaced(data: Any, rename: Callable[[Use], str]) -> Any:
+    """Return `data` with each image renamed by `rename`. Unchanged subtrees are shared with the original."""
+    for path, text in texts(data, rename).items():
         data = tree.replaced(data, path, text)
     return data
 

@@ -22,8 +22,8 @@ def parsed(text: str | None) -> tuple[int, int] | None:
         return None
     match = re.match(r"v?(\d+)\.(\d+)(?:[.+-].*)?$", text.strip())
     if match is None:
-        expected = "such as 1.30 or v1.30.4"
-        raise Rejected([Finding("bad-kube-version", "not a Kubernetes version", found=text, expected=expected)])
+        expected = "a version such as 1.30 or v1.30.4"
+        raise Rejected([Finding("bad-kube-version", "invalid Kubernetes version", found=text, expected=expected)])
     return int(match[1]), int(match[2])
 
 
@@ -33,11 +33,11 @@ def findings(text: str | None) -> list[Finding]:
     if version is None or OLDEST <= version <= NEWEST:
         return []
     if version < OLDEST:
-        message = "Consul's objects use APIs that this Kubernetes does not have"
+        message = "this Kubernetes version lacks APIs that the chart requires"
         return [Finding("kubernetes-too-old", message, found=text or "")]
-    newest, message = "{}.{}".format(*NEWEST), "nothing is known about this version of Kubernetes"
+    newest, message = "{}.{}".format(*NEWEST), "unknown Kubernetes version"
     found, expected = text or "", f"1.22 to {newest}"
     if version[0] > NEWEST[0]:
         return [Finding("kubernetes-unknown", message, found=found, expected=expected, hint="")]
-    hint = f"objects are as for {newest}"
+    hint = f"building for Kubernetes {newest} instead"
     return [Finding("kubernetes-unknown", message, "unwise", found=found, expected=expected, hint=hint)]

@@ -65,14 +65,14 @@ def _parse_document(name: str, text: str, line_offset: int, max_values: int) -> 
             raise _make_limit_error(name, f"{MAX_VALUES:,} values") from None
         if not line_offset:
             raise
-        # Parse it again with padding, so that the error has the line numbers of the file. Padding every document is quadratic.
+        # parse again with padding to get the file's line numbers; padding every document would be quadratic
         return _parse_document(name, "\n" * line_offset + text, 0, max_values)
     return data, reader.node_count
 
 
 def _make_limit_error(name: str, limit: str) -> Rejected:
     message = f"{name} exceeds the limit of {limit} for manifests"
-    hint = "pass only the manifests of the Consul release, as `helm get manifest` prints them"
+    hint = "pass only the Consul release's manifests, as printed by `helm get manifest`"
     return Rejected([Finding("too-many-values", message, spans=(Span(name, 0, 0),), hint=hint)])
 
 

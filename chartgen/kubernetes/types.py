@@ -28,7 +28,7 @@ class Type(NamedTuple):
     unique: Sequence[Sequence[str]] = ()
     since: Mapping[str, Mapping[str, int]] = {}
     dropped_before: Mapping[str, int] = {}
-    relations: Callable[[Mapping[str, Any]], Iterable[ObjectFinding]] = lambda _: ()
+    cross_field_check: Callable[[Mapping[str, Any]], Iterable[ObjectFinding]] = lambda _: ()
     compares: bool = False
 
 
@@ -39,8 +39,8 @@ def named(name: str) -> Type:
     functions: dict[str, Any] = {
         "formats": {field: getattr(formats, format) for field, format in row.get("formats", {}).items()}
     }
-    if "relations" in row:
-        functions["relations"] = getattr(cross_field, row["relations"])
+    if "cross_field_check" in row:
+        functions["cross_field_check"] = getattr(cross_field, row["cross_field_check"])
     return Type(**{**row, **functions})
 
 

@@ -3,7 +3,15 @@
 from collections.abc import Mapping
 
 from chartgen.findings import Finding, Span
-from chartgen.manifests import api_validation, cluster_policies, images, network_policies, references, strict_schemas
+from chartgen.manifests import (
+    api_validation,
+    images,
+    network_policies,
+    openshift,
+    pod_security,
+    references,
+    strict_schemas,
+)
 from chartgen.render import Rendered
 from chartgen.values import Merged
 
@@ -31,8 +39,8 @@ def check(
     findings += network_policies.check(readable)
     findings += api_validation.check(rendered.documents, merged, version)
     findings += images.check(readable, merged)
-    findings += cluster_policies.in_restricted_namespace(readable, merged)
-    findings += cluster_policies.on_openshift(rendered.documents, merged, version)
+    findings += pod_security.check(readable, merged)
+    findings += openshift.check(rendered.documents, merged, version)
     if schemas:
         findings += strict_schemas.check(rendered.documents, version, merged)
     return findings

@@ -39,12 +39,12 @@ def check(
             continue
         too_long = {text for text, limit in names.lengths(document.data) if len(text) > limit}
         for field_finding in field_findings:
-            part = _get_deepest_value(document.data, field_finding.path)
-            if (isinstance(part, str) and part in too_long) or (field_finding.compares and not comparing):
+            value = _get_deepest_value(document.data, field_finding.path)
+            if (isinstance(value, str) and value in too_long) or (field_finding.compares and not comparing):
                 # _check_names reports strings that are too long
                 continue
-            value_path, spans = origin.find(document, field_finding.path, part, merged)
-            if not value_path and not spans and isinstance(part, str) and len(part) > cross_field.MAX_DATA // 2:
+            value_path, spans = origin.find(document, field_finding.path, value, merged)
+            if not value_path and not spans and isinstance(value, str) and len(value) > cross_field.MAX_DATA // 2:
                 value_path = longest[0]
                 spans = values.value_spans_of(value_path, merged.sources)
             if not value_path and not spans and (removed := schema.removed_defaults(merged.user)):
@@ -55,7 +55,7 @@ def check(
             name = readable(f"{document.kind} {document.name}")
             if field_finding.code == "no-such-field":
                 message, field = (
-                    f"the {name} has no field {field_finding.path[-1]} in Kubernetes",
+                    f"unknown field {field_finding.path[-1]} in {name}",
                     dotted(field_finding.path),
                 )
                 expected = f"a field of {dotted(field_finding.path[:-1])}"
@@ -63,12 +63,10 @@ def check(
             else:
                 message, field = (
                     field_finding.message,
-                    readable(dotted(field_finding.path)) + (f" in the {name}" if value_path else ""),
+                    readable(dotted(field_finding.path)) + (f" in {name}" if value_path else ""),
                 )
                 if field_finding.code == "refused-by-kubernetes":
-                    message = (
-                        f"Kubernetes refuses {dotted(value_path) or f'the {name}'}: {readable(field_finding.message)}"
-                    )
+                    message = f"Kubernetes will reject {dotted(value_path) or name}: {readable(field_finding.message)}"
                 expected, hint = readable(field_finding.expected), origin.hint(document, value_path, spans)
             finding = Finding(
                 field_finding.code, message, path=value_path, spans=spans, found=field, expected=expected, hint=hint
@@ -108,8 +106,10 @@ def broken(documents: Iterable[Document], version: tuple[int, int] | None) -> li
 
 def has_malformed_object(documents: Iterable[Document], version: tuple[int, int] | None) -> bool:
     """Return whether a value or a patch gave one of the chart's own objects a shape that other checks cannot read."""
-    own = (document for document in documents if not document.text and not document.written)
-    return any(finding.is_malformed for document in own for finding in _check_document(document, version).about_fields)
+    rendered = (document for document in documents if not document.text and not document.written)
+    return any(
+        finding.is_malformed for document in rendered for finding in _check_document(document, version).about_fields
+    )
 
 
 def _get_deepest_value(node: Any, path: Path) -> Any:
@@ -133,7 +133,7 @@ def _check_names(checked: Iterable[tuple[Document, _CheckResult]], merged: Merge
         if document.written:
             problems = [(text, f"at most {limit} characters") for text, limit, _, _ in too_long]
             for text, requirement in [*problems, *([(document.name, expected)] if expected else [])]:
-                message = f"Kubernetes refuses the {document.kind} {readable(document.name)}: invalid name or label"
+                message = f"Kubernetes will reject {document.kind} {readable(document.name)}: invalid name or label"
                 spans = origin.spans_of_text(document, text)
                 yield Finding("refused-by-kubernetes", message, spans=spans, found=readable(text), expected=requirement)
             continue
@@ -147,7 +147,7 @@ def _check_names(checked: Iterable[tuple[Document, _CheckResult]], merged: Merge
             )
         if expected and len(document.name) <= 63:
             value_path = _find_name_source(document.name, merged.effective)
-            message = f"Kubernetes refuses the name of the {document.kind} {document.name}"
+            message = f"Kubernetes will reject the name of {document.kind} {document.name}"
             spans = values.value_spans_of(value_path, merged.sources)
             finding = Finding("refused-by-kubernetes", message, path=value_path, spans=spans, expected=expected)
             worst.setdefault(value_path, (0, finding))
@@ -186,9 +186,9 @@ def _report_long_name(
 ) -> Finding:
     value, has_placeholder = _get_deepest_value(merged.effective, value_path), bool(PLACEHOLDER.search(text))
     max_value_length = limit - len(text) + min(len(value), 63) if isinstance(value, str) and not has_placeholder else 0
-    message = f"{dotted(value_path)} makes the name of the {document.kind} {readable(text)} too long"
+    message = f"{dotted(value_path)} makes the {document.kind} name {readable(text)} too long"
     spans = values.value_spans_of(value_path, merged.sources)
-    actual = f"{size} characters" + (" with a release name of one letter" if has_placeholder else "")
+    actual = f"{size} characters" + (" with a one-letter release name" if has_placeholder else "")
     expected = f"at most {limit}" + (
         f", so at most {max_value_length} for {dotted(value_path)}" if max_value_length > 0 else ""
     )

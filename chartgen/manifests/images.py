@@ -53,12 +53,12 @@ def merge_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     errors = [finding for finding in findings if finding.code in _MISMATCHES and finding.severity == "error"]
     merged = []
     for finding in findings:
-        same = [error for error in errors if error.hint == finding.hint] if finding.code in _MISMATCHES else []
-        if not same:
+        related = [error for error in errors if error.hint == finding.hint] if finding.code in _MISMATCHES else []
+        if not related:
             merged.append(finding)
-        elif finding is same[0]:
-            message = "; ".join(dict.fromkeys(error.message for error in same))
-            spans = tuple(dict.fromkeys(span for error in same for span in error.spans))
+        elif finding is related[0]:
+            message = "; ".join(dict.fromkeys(error.message for error in related))
+            spans = tuple(dict.fromkeys(span for error in related for span in error.spans))
             merged.append(finding._replace(message=message, spans=spans))
     return tuple(merged)
 
@@ -88,7 +88,7 @@ def _check_container(container: _Container, documents: Sequence[Document], merge
     if used:
         path, spans = _locate_image(container, merged)
         hint = image_hints.suggest_images(merged.effective, [".".join(map(str, path))]) if _is_setting(path) else ""
-        yield _report(container, used, path, spans, hint or "use an image of the chart's Consul version")
+        yield _report(container, used, path, spans, hint or "use an image that matches the chart's Consul version")
 
 
 def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
@@ -104,9 +104,10 @@ def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
 def _is_certain(image: str) -> bool:
     """Return whether the tag determines the image's features. A digest overrides it, and a newer patch may have backports."""
     version = image_versions.number(image_name.tag(image))
-    newest_read = bundle.table("image_features")[image_versions.find_kind_name(image)]["newest_read"]
-    is_unread = any(read[:2] == version[:2] and read < version for read in map(image_versions.number, newest_read))
-    return "@" not in image and not is_unread
+    newest_checked = bundle.table("image_features")[image_versions.find_kind_name(image)]["newest_checked"]
+    checked_versions = map(image_versions.number, newest_checked)
+    is_unchecked = any(checked[:2] == version[:2] and checked < version for checked in checked_versions)
+    return "@" not in image and not is_unchecked
 
 
 def _find_used_flags(feature: Mapping[str, Any], command_line: str) -> list[str]:
@@ -162,9 +163,9 @@ def _format_option(path: Path) -> str:
 
 def _find_in_extra_config(container: _Container, option: str, merged: Merged) -> Path:
     """Return the path of an option in the `extraConfig` of the container's component; () if it is not there."""
-    above = (container.document.template.partition("-")[0], "extraConfig")
-    paths = (path for path, _ in tree.walk(tree.at(merged.user, above)) if _format_option(path) == option)
-    return next(((*above, *path) for path in paths), ())
+    config_path = (container.document.template.partition("-")[0], "extraConfig")
+    paths = (path for path, _ in tree.walk(tree.at(merged.user, config_path)) if _format_option(path) == option)
+    return next(((*config_path, *path) for path in paths), ())
 
 
 def _report_extra_config(container: _Container, option: str, path: Path, merged: Merged) -> Finding:
@@ -178,8 +179,8 @@ def _locate_image(container: _Container, merged: Merged) -> tuple[Path, tuple[Sp
     """Return the value that sets a container's image, and its location. `--mirror` may have changed the registry."""
     document, image = container.document, container.image
     # a component's own image overrides the global one
-    for setting in reversed(image_versions.IMAGE_SETTINGS):
-        path = tuple(setting.split("."))
+    for key in reversed(image_versions.IMAGE_SETTINGS):
+        path = tuple(key.split("."))
         pinned = str(tree.at(merged.effective, path))
         is_same_kind = image_versions.kind_of(pinned) is image_versions.kind_of(image)
         if path in document.reads and is_same_kind and image_name.tag(pinned) == image_name.tag(image):

@@ -11,21 +11,21 @@ from chartgen.render.document import Document
 from chartgen.values import Merged
 from chartgen.values.placeholders import PLACEHOLDER
 
-_API = "other components cannot call the servers"
-_MEMBERS = "servers and client agents cannot connect to each other"
+_API = "other components will not reach the servers"
+_MEMBERS = "servers and client agents will not reach each other"
 # the consequence of blocking a port, by component and port name
 _REQUIRED_PORTS: Mapping[str, Mapping[str, str]] = {
     "server": {
-        "grpc": "proxies get no configuration",
+        "grpc": "proxies will get no configuration",
         "https": _API,
         "http": _API,
         "server": _MEMBERS,
         "serflan-tcp": _MEMBERS,
         "serflan-udp": _MEMBERS,
     },
-    "connect-injector": {"webhook-server": "Kubernetes cannot create pods of the mesh"},
-    "mesh-gateway": {"gateway": "no traffic gets into the gateway"},
-    "terminating-gateway": {"gateway": "no traffic gets into the gateway"},
+    "connect-injector": {"webhook-server": "Kubernetes will not be able to create injected pods"},
+    "mesh-gateway": {"gateway": "no traffic will reach the gateway"},
+    "terminating-gateway": {"gateway": "no traffic will reach the gateway"},
 }
 
 
@@ -40,15 +40,15 @@ def check(documents: Sequence[Document]) -> Iterator[Finding]:
     for pod in filter(None, map(reference_extraction.pod, documents)):
         selecting = [policy for policy in policies if _is_selecting(policy, pod)]
         user_policy = next((policy for policy in selecting if policy.written or policy.marks), None)
-        closed = {
+        blocked = {
             port["containerPort"]: reason
             for port, reason in _list_required_ports(pod)
             if not any(_is_port_allowed(policy, port) for policy in selecting)
         }
-        if user_policy is not None and closed:
-            ports, component = ", ".join(map(str, closed)), pod.labels["component"]
-            reasons = "; ".join(dict.fromkeys(closed.values()))
-            message = f"the NetworkPolicy {readable(user_policy.name)} closes port {ports} of {component}: {reasons}"
+        if user_policy is not None and blocked:
+            ports, component = ", ".join(map(str, blocked)), pod.labels["component"]
+            reasons = "; ".join(dict.fromkeys(blocked.values()))
+            message = f"NetworkPolicy {readable(user_policy.name)} blocks port {ports} of {component}: {reasons}"
             spans = origin.find(user_policy, ("spec", "ingress"), None, Merged((), {}, {}))[1]
             yield Finding("network-policy-closes-port", message, spans=spans, found=ports)
 

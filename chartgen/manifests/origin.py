@@ -86,7 +86,7 @@ def find(document: Document, path: Path, part: Any, merged: Merged) -> tuple[Pat
 
 def hint(document: Document, source_path: Path, spans: Sequence[Span]) -> str:
     """Return a hint to report the error as a bug, or "" if `find` traced it to the user's input."""
-    return "" if source_path or spans else f"{document.template} creates it; please report this with your values"
+    return "" if source_path or spans else f"this is a bug in {document.template}; please report it with your values"
 
 
 def written_at(spans: Mapping[Path, Span], path: Path) -> Span:

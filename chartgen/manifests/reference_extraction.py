@@ -145,7 +145,7 @@ def _find_pod_needs(spec: Mapping[str, Any], containers: Sequence[Mapping[str, A
         port_names = {port.get("name") for port in container.get("ports") or ()}
         for port in _list_probe_ports(container):
             if port not in port_names:
-                yield Need("port of its container", port, is_object=False)
+                yield Need("container port", port, is_object=False)
 
 
 def _find_volume_needs(volumes: Iterable[Mapping[str, Any]]) -> Iterator[Need]:

@@ -46,8 +46,8 @@ class _DanglingReference(NamedTuple):
         if not spans:
             # a patch that removed the object, or changed the labels of the pods
             spans = tuple(chart.patched[key] for key in (self.name, *self.selector) if key in chart.patched)[:1]
-        message = readable(f"the {document.kind} {document.name} needs a {self.kind} that does not exist")
-        hint = f"{spans[0].source if document.written and spans else document.template} refers to it"
+        message = readable(f"{document.kind} {document.name} references a {self.kind} that does not exist")
+        hint = f"the reference is in {spans[0].source if document.written and spans else document.template}"
         if self.kind == "Secret":
             hint += "; if the cluster already has it, set its name in your values"
         return Finding("dangling-reference", message, path=path, spans=spans, found=readable(self.name), hint=hint)
@@ -195,10 +195,10 @@ def _check_duplicates(documents: Sequence[Document]) -> Iterator[Finding]:
         version, kind, _, name = document.identity
         other = first_seen.setdefault((version.rpartition("/")[0], kind, namespace(document), name), document)
         if other is not document:
-            prefix = "the chart has two objects" if document.written else "two templates create the"
+            prefix = "the chart already contains" if document.written else "two templates create"
             message, spans = f"{prefix} {document.kind} {document.name}", origin.spans_of_text(document, document.name)
             origins = f"{other.marks[0].by if other.written else other.template} and {document.template}"
-            hint = "to change an object of the chart, use a patch" if document.written else ""
+            hint = "use a patch to change one of the chart's objects" if document.written else ""
             yield Finding("object-twice", readable(message), spans=spans, found=origins, hint=hint)
 
 
@@ -216,7 +216,7 @@ def _check_resources_of_bundled_crds(documents: Sequence[Document]) -> Iterator[
         )
         if any(document.kind == spec["names"]["kind"] for spec in crd_specs):
             name = f"{document.kind} {readable(document.name)}"
-            message = f"Helm cannot install the {name}: the same chart defines this kind"
+            message = f"Helm cannot install {name}: its CRD is in the same chart"
             yield Finding("object-before-definition", message, spans=origin.spans_of_text(document, document.kind))
 
 
@@ -230,7 +230,7 @@ def _check_kind_references(document: Document, chart: _ChartIndex) -> Iterator[_
         case "PodDisruptionBudget":
             selector = (part(document.data, "spec").get("selector") or {}).get("matchLabels") or {}
             if "release" in selector and not chart.selected(selector, document):
-                yield _DanglingReference(document, "pod of the chart", readable_labels(selector), selector)
+                yield _DanglingReference(document, "matching pod", readable_labels(selector), selector)
         case "StatefulSet":
             if name := document.data["spec"].get("serviceName"):
                 yield from _check_service_port(document, chart, name)
@@ -248,12 +248,12 @@ def _check_service(document: Document, chart: _ChartIndex) -> Iterator[_Dangling
         return
     selected = chart.selected(selector, document)
     if not selected:
-        yield _DanglingReference(document, "pod of the chart", readable_labels(selector), selector)
+        yield _DanglingReference(document, "matching pod", readable_labels(selector), selector)
         return
     for port in spec.get("ports") or ():
         target = port.get("targetPort")
         if isinstance(target, str) and not any(target in pod.ports for pod in selected):
-            yield _DanglingReference(document, "port of its pods", target)
+            yield _DanglingReference(document, "target port", target)
 
 
 def _check_ingress(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
@@ -273,4 +273,4 @@ def _check_service_port(
         if not _is_external_name(document, name):
             yield _DanglingReference(document, "Service", name)
     elif port and port not in chart.services[name]:
-        yield _DanglingReference(document, "port of a Service", f"{name}:{port}")
+        yield _DanglingReference(document, "Service port", f"{name}:{port}")

@@ -28,7 +28,7 @@ def folders() -> dict[Version, File]:
     try:
         import kubernetes_validate
     except ImportError:
-        message, hint = "the schemas of Kubernetes are not installed", optional_deps.install("kubernetes")
+        message, hint = "the Kubernetes schemas are not installed", optional_deps.install("kubernetes")
         raise Rejected([Finding("kubernetes-schemas-missing", message, hint=hint)]) from None
     directories = File(str(kubernetes_validate.__file__)).parent.glob("kubernetes-json-schema/*-local-strict")
     matches = [(re.match(r"v(\d+)\.(\d+)", directory.name), directory) for directory in directories]
@@ -76,15 +76,15 @@ def violations(data: dict[str, Any], version: Version) -> Iterator[tuple[Path, s
         path = tuple(error.instance_path)
         if error.kind.name == "additionalProperties":
             for key in error.kind.unexpected:
-                yield (*path, key), "this field does not exist", error.instance[key]
+                yield (*path, key), "unknown field", error.instance[key]
         elif error.kind.name == "required":
-            yield (*path, error.kind.property), "the field is missing", error.instance
+            yield (*path, error.kind.property), "missing required field", error.instance
         elif error.kind.name == "type":
             allowed = [name for name in error.kind.types if name != "null"]
-            yield path, f"not of type {' or '.join(allowed)}", error.instance
+            yield path, f"must be of type {' or '.join(allowed)}", error.instance
         elif error.kind.name == "enum":
             allowed = [str(option) for option in error.kind.options if option is not None]
-            yield path, f"not one of {', '.join(allowed)}", error.instance
+            yield path, f"must be one of {', '.join(allowed)}", error.instance
         else:
             yield path, error.message, error.instance
 
@@ -97,7 +97,7 @@ def check(documents: Iterable[Document], version: Version | None, merged: Merged
     available = versions()
     target = available[-1] if version is None else min(version, available[-1])
     if target not in folders():
-        message, expected = "there are no schemas for this version of Kubernetes", f"{_text(available[0])} or newer"
+        message, expected = "no schemas are available for this Kubernetes version", f"{_text(available[0])} or newer"
         raise Rejected([Finding("kubernetes-schemas-missing", message, found=_text(target), expected=expected)])
     findings = []
     for document in documents:
@@ -107,7 +107,7 @@ def check(documents: Iterable[Document], version: Version | None, merged: Merged
                 continue
             value_path, spans = origin.find(document, path, part, merged)
             full_message = (
-                f"Kubernetes {_text(target)} refuses the {document.kind} {readable(document.name)}: {message}"
+                f"Kubernetes {_text(target)} will reject {document.kind} {readable(document.name)}: {message}"
             )
             excerpt, hint = f"{dotted(path)}: {_format_excerpt(part)}", origin.hint(document, value_path, spans)
             findings.append(

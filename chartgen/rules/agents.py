@@ -8,6 +8,7 @@ from typing import Any, TypeAlias
 
 from chartgen import bundle, schema
 from chartgen.findings import Hint, Path
+from chartgen.findings.caveats import warn_of_disruption
 from chartgen.findings.hints import REMOVED, Edit, choose, remove, set_to, together
 from chartgen.kubernetes import auto_join, formats
 from chartgen.rules.helpers import Values, at, loads_files, names_option, whole_number
@@ -495,12 +496,15 @@ def secondary_without_federation(values: Values, facts: Facts) -> Iterator[RuleF
     option = "primary_datacenter" if config.get("primary_datacenter") else "acl_datacenter"
     primary = config.get(option)
     if primary and primary != (config.get("datacenter") or values["global"]["datacenter"]) and "{{" not in str(primary):
+        hint = Hint(
+            f"set global.federation.enabled: true, primaryDatacenter: {primary} and k8sAuthMethodHost. Federation "
+            "requires TLS and mesh gateways in both datacenters, and primaryGateways instead of retry_join_wan"
+        )
         yield RuleFinding(
             f"the injector will not be able to log in: {primary} is the primary datacenter, but "
             "global.federation does not say so",
             (("server", "extraConfig", option), "global.acls.manageSystemACLs"),
-            f"set global.federation.enabled: true, primaryDatacenter: {primary} and k8sAuthMethodHost. Federation needs "
-            "TLS and mesh gateways in both datacenters, and primaryGateways instead of retry_join_wan",
+            warn_of_disruption(hint, "global.federation.enabled"),
         )
 
 

@@ -116,7 +116,7 @@ def _find_fixed_version(
 
 def own(kind: Mapping[str, Any]) -> str:
     """Return the chart's default image of a kind."""
-    return str(at(schema.defaults(), kind["setting"]))
+    return str(at(schema.defaults(), kind["key"]))
 
 
 def find_newest_patch(image: str) -> str:

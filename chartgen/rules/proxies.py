@@ -45,10 +45,12 @@ def proxy_without_exceptions(values: Values, facts: Facts) -> Iterator[RuleFindi
         if missing:
             reported.add(proxy.path)
             destinations = " and ".join(missing)
-            message = (f"{proxy.name} is set, but NO_PROXY does not include {destinations}, so that traffic will go "
-"through the proxy")
+            message = (
+                f"{proxy.name} is set, but NO_PROXY does not include {destinations}, so that traffic will go "
+                "through the proxy"
+            )
             hint = _suggest_no_proxy(values, proxy.path, [variable.path for variable in no_proxy_variables]).in_words(
-                f'set NO_PROXY to your cluster's CIDRs, for example "{_EXAMPLE_NO_PROXY}"'
+                f'set NO_PROXY to the CIDRs of your cluster, for example "{_EXAMPLE_NO_PROXY}"'
             )
             yield RuleFinding(message, (proxy.path,), hint)
 

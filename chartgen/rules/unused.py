@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from chartgen import schema
 from chartgen.findings import Path
+from chartgen.findings.caveats import warn_of_disruption
 from chartgen.findings.hints import choose, remove, set_to, turn_on
 from chartgen.rules.helpers import Values, at, gateways
 from chartgen.rules.rule import RuleFinding, needs, rule
@@ -19,11 +20,10 @@ def _report_unused(enabled_path: str, paths: list[str], message: str, prerequisi
     """Report values that have no effect while `enabled_path` is false. Enabling it also requires `prerequisites`."""
     # remove the whole Secret reference, including its secretKey
     removal = remove(*dict.fromkeys(path.removesuffix(".secretName") for path in paths)).in_words("remove them")
-    hint = (
-        removal.but(f", or set {enabled_path}: true, which requires {prerequisites}")
-        if prerequisites
-        else set_to(enabled_path, True) | removal
-    )
+    hint = set_to(enabled_path, True) | removal
+    if prerequisites:
+        hint = removal.but(f", or set {enabled_path}: true, which requires {prerequisites}")
+        hint = warn_of_disruption(hint, enabled_path)
     return RuleFinding(message, (*paths, enabled_path), hint)
 
 
@@ -70,14 +70,14 @@ def vault_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]
 def external_hosts_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """`externalServers.hosts` has no effect unless external servers are enabled."""
     if values["externalServers"]["hosts"] and not facts.external_servers:
+        # no automatic edit for the alternative, which removes servers that may be running
+        hint = remove("externalServers.hosts").but(
+            ", or set externalServers.enabled: true and server.enabled: false to use these servers instead"
+        )
         yield RuleFinding(
             "externalServers.hosts is set, but external servers are disabled",
             ("externalServers.hosts", "externalServers.enabled"),
-            # no automatic edit for the alternative, which removes servers that may be running
-            remove("externalServers.hosts").but(
-                ", or set externalServers.enabled: true and server.enabled: false to use these servers instead of "
-                "the chart's"
-            ),
+            warn_of_disruption(hint, "server.enabled"),
         )
 
 

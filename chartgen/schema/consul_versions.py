@@ -40,7 +40,7 @@ def all_releases() -> dict[str, Release]:
         name: Release(
             name, row["version"], (row["kubernetes"][0], row["kubernetes"][1]), row.get("control_plane", row["version"])
         )
-        for name, row in bundle.table("releases").items()
+        for name, row in bundle.table("consul_versions").items()
     }
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 import chartgen
-from chartgen.manifests import cluster_policies
+from chartgen.manifests import pod_security
 from chartgen.render import pods
 from chartgen.values import tree
 from tests.support import compiled
@@ -37,7 +37,7 @@ def test_admission_agrees(cluster, namespace):
                 if not answer.fine and "violates PodSecurity" not in message:
                     # a pod outside of its workload lacks claims and the like
                     continue
-                broken = [*cluster_policies.violations(spec)]
+                broken = [*pod_security.violations(spec)]
                 assert answer.fine == (not broken), (path.stem, file, broken, message)
                 refused.setdefault(bool(more), set()).update([file] if broken else [])
     # with the setting, only these pods are left, which need the node

@@ -14,7 +14,7 @@ from chartgen.schema import consul_versions
 from chartgen.values import tree
 
 FACTS = json.loads(bundle.read("schema/versions.json"))
-HOLES = json.loads(bundle.read("schema/holes.json"))
+HOLES = json.loads(bundle.read("schema/vulnerabilities.json"))
 OWN = {
     dotted(path): default
     for path, default in schema.leaves().items()

@@ -22,7 +22,7 @@ IMAGES = {
 }
 NUMBER = consul_versions.current().version
 VERSIONS = [
-    *(f"- `global.{key}` is `{image}`, here `{NUMBER}` (`schema/_releases.yaml`)" for key, image in IMAGES.items()),
+    *(f"- `global.{key}` is `{image}`, here `{NUMBER}` (`schema/_consul_versions.yaml`)" for key, image in IMAGES.items()),
     "- it asks for Kubernetes `>=1.32.0-0`; here 1.32 to 1.37 are supported",
 ]
 SETTINGS = ("ui.service.type", "server.priorityClassName", "dns.type", "ui.ingress.hosts")

@@ -118,6 +118,6 @@ def _versions(official: Official, release: str) -> Iterator[str]:
     }
     for key, image in official.images.items():
         if not str(image).endswith(f":{expected_tags[key]}"):
-            yield f"- `global.{key}` is `{image}`, here `{expected_tags[key]}` (`schema/_releases.yaml`)"
+            yield f"- `global.{key}` is `{image}`, here `{expected_tags[key]}` (`schema/_consul_versions.yaml`)"
     oldest, newest = known.kubernetes
     yield f"- it asks for Kubernetes `{official.about.get('kubeVersion')}`; here {oldest} to {newest} are supported"

@@ -1,0 +1,60 @@
+"""Add caveats to hints that can disrupt a running cluster, or that only work with chartgen."""
+
+import re
+
+from chartgen.findings import Finding, dotted
+from chartgen.findings.hints import Edit, Hint
+
+# keys that a running cluster must keep, or can change only in several steps
+_DISRUPTIVE_KEYS = (
+    "fullnameOverride",
+    "nameOverride",
+    "global.name",
+    "global.datacenter",
+    "global.domain",
+    "global.acls.manageSystemACLs",
+    "global.adminPartitions.enabled",
+    "global.enableConsulNamespaces",
+    "global.federation.enabled",
+    "global.gossipEncryption.autoGenerate",
+    "global.gossipEncryption.secretKey",
+    "global.gossipEncryption.secretName",
+    "global.secretsBackend.vault.enabled",
+    "global.tls.caKey.secretName",
+    "global.tls.enabled",
+    "connectInject.consulNamespaces.mirroringK8S",
+    "syncCatalog.consulNamespaces.mirroringK8S",
+    "server.ports.serflan.port",
+    "server.storage",
+    "server.storageClass",
+)
+# keys that are safe to enable, but take the servers, the mesh or its custom resources with them when disabled
+_DISRUPTIVE_WHEN_DISABLED = ("global.enabled", "server.enabled", "server.connect", "connectInject.enabled")
+_PODS_KEY = re.compile(r"(?<![\w.])pods\.[a-z<]")
+
+
+def add_caveats(finding: Finding) -> Finding:
+    """Return a finding whose hint also states the risks of following it."""
+    hint = finding.hint if isinstance(finding.hint, Hint) else Hint(finding.hint)
+    # a finding about `pods` is for a user who already relies on it
+    if _PODS_KEY.search(hint) and finding.path[:1] != ("pods",):
+        hint = _append_sentence(hint, "The official chart ignores `pods`")
+    if keys := [dotted(edit.path) for edits in hint.ways for edit in edits if _is_disruptive(edit)]:
+        hint = warn_of_disruption(hint, keys[0])
+    return finding if hint == finding.hint else finding._replace(hint=hint)
+
+
+def warn_of_disruption(hint: Hint, key: str) -> Hint:
+    """Append the caveat about running clusters. Call this directly for a risk that the hint's edits do not show."""
+    return _append_sentence(hint, f"Changing {key} can disrupt a running cluster; run `chartgen diff` first")
+
+
+def _is_disruptive(edit: Edit) -> bool:
+    key = dotted(edit.path)
+    return key in _DISRUPTIVE_KEYS or (key in _DISRUPTIVE_WHEN_DISABLED and edit.value is False)
+
+
+def _append_sentence(hint: Hint, sentence: str) -> Hint:
+    # a multiline hint ends with a command, which must stay on its own line
+    separator = "\n" if "\n" in hint else " " if hint.endswith((".", "?")) else ". "
+    return hint.but(f"{separator}{sentence}")

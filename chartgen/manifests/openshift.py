@@ -1,0 +1,31 @@
+"""Report objects that OpenShift rejects."""
+
+from collections.abc import Iterable, Iterator
+
+from chartgen import values
+from chartgen.findings import Finding
+from chartgen.findings.hints import set_to
+from chartgen.kubernetes.kube_version import MAINTAINED
+from chartgen.render.document import Document
+from chartgen.values import Merged, tree
+
+_OPENSHIFT = ("global", "openshift", "enabled")
+# OpenShift 4.19 (Kubernetes 1.32) and later manage their own Gateway API CRDs
+_OWN_GATEWAY_API = (1, 32)
+
+
+def check(documents: Iterable[Document], merged: Merged, version: tuple[int, int] | None) -> Iterator[Finding]:
+    """Warn if a chart for OpenShift contains the Gateway API CRDs, which OpenShift manages itself."""
+    if not tree.at(merged.effective, _OPENSHIFT) or (version or MAINTAINED) < _OWN_GATEWAY_API:
+        return
+    crds = [
+        document
+        for document in documents
+        if document.kind == "CustomResourceDefinition" and document.name.endswith(".gateway.networking.k8s.io")
+    ]
+    if crds:
+        description = f"the chart's {len(crds)} Gateway API CRDs"
+        message = f"OpenShift 4.19 and later manage the Gateway API and will reject {description}"
+        hint = set_to("global.openshift.isOcpGreaterthan4_18", True).but(", unless the cluster is older")
+        spans = values.value_spans_of(_OPENSHIFT, merged.sources)
+        yield Finding("definitions-of-openshift", message, path=_OPENSHIFT, spans=spans, hint=hint)
