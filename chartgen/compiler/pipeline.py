@@ -11,6 +11,7 @@ from chartgen.compiler import checks, recovery, stages, transform_stages
 from chartgen.compiler.checks import Checked
 from chartgen.compiler.options import Options
 from chartgen.findings import Rejected, any_error
+from chartgen.findings.caveats import add_caveats
 from chartgen.target import Target
 from chartgen.validation import unexpanded_variables
 from chartgen.values import source
@@ -78,7 +79,7 @@ def _build_chart(checked: Checked, options: Options) -> Checked:
 def _finalize_result(checked: Checked, target: Target, options: Options) -> Checked:
     """Group related findings, report unused ignore comments, redact secrets, and attach the findings to the chart."""
     findings = unexpanded_variables.summarized(checked.findings, checked.merged.user)
-    checked = checked._replace(findings=manifests.images.merge_findings(findings))
+    checked = checked._replace(findings=tuple(map(add_caveats, manifests.images.merge_findings(findings))))
     checked = checked.adding(checked.selection.idle(judged=checked.chart is not None))
     checked = checks.redact_secrets(checked, options)
     if checked.chart is None:

@@ -1,0 +1,59 @@
+"""Hints say when following them can disrupt a running cluster, or only works with chartgen."""
+
+import pytest
+
+from chartgen.findings import Finding, Hint, single
+from chartgen.findings.caveats import add_caveats
+from chartgen.findings.hints import set_to
+from chartgen.values import source
+from tests.support.checked import checked
+
+
+def find_hint(values: str, code: str) -> str:
+    findings = checked([source.read_text(values, "values.yaml")]).findings
+    return next(finding.hint for finding in single(findings) if finding.code == code)
+
+
+@pytest.mark.parametrize(
+    ("values", "code", "key"),
+    [
+        ("global: {acls: {manageSystemACLs: true}}", "acls-without-tls", "global.tls.enabled"),
+        ("server: {extraConfig: {datacenter: eu1}}", "extra-config-undoes-chart", "global.datacenter"),
+        ("server: {auditLogs: {enabled: true}}", "audit-log-without-acls", "global.acls.manageSystemACLs"),
+        ("server: {storage: 1Mi}", "server-storage-too-small", "server.storage"),
+        ("server: {replicas: 2}", "server-replicas-even", "server.replicas"),
+        ("externalServers: {hosts: [consul.example.com]}", "external-hosts-unused", "server.enabled"),
+        ("connectInject: {replicas: 0}", "injector-replicas-none", "connectInject.enabled"),
+        ("global: {tls: {enable: true}}", "unknown-key", "global.tls.enabled"),
+    ],
+)
+def test_disruptive_hint_points_to_diff(values: str, code: str, key: str) -> None:
+    assert find_hint(values, code).endswith(f"Changing {key} can disrupt a running cluster; run `chartgen diff` first")
+
+
+@pytest.mark.parametrize(
+    ("values", "code"),
+    [
+        ("server: {replicas: 4}", "server-replicas-even"),
+        ("{connectInject: {enabled: false}, meshGateway: {enabled: true}}", "mesh-gateway-without-injector"),
+    ],
+)
+def test_harmless_hint_has_no_caveat(values: str, code: str) -> None:
+    assert "chartgen diff" not in find_hint(values, code)
+
+
+def test_hint_that_introduces_pods_says_the_official_chart_ignores_it() -> None:
+    hint = find_hint("server: {extraEnvironmentVars: {VAULT_TOKEN: hvs.CAESIJ9x8y7z6w5v4u3t2s1r}}", "secret-in-values")
+    assert hint.endswith("to pods.server.env instead. The official chart ignores `pods`")
+
+
+def test_user_of_pods_is_not_told_about_the_official_chart() -> None:
+    values = "{pods: {defaults: {nodeSelector: {pool: a}}}, connectInject: {cni: {enabled: true}}}"
+    assert find_hint(values, "cni-on-some-nodes") == "set pods.cni.nodeSelector: null"
+
+
+def test_caveat_keeps_the_edits_of_the_hint() -> None:
+    original = set_to("global.tls.enabled", True)
+    hint = add_caveats(Finding("unknown-key", "message", hint=original)).hint
+    assert isinstance(hint, Hint)
+    assert hint.ways == original.ways
