@@ -1,7 +1,7 @@
 """Access to the files that ship with chartgen: next to the package in a checkout, inside it in a wheel.
 
-This module avoids pathlib, which takes longer to import than a values file takes to check. `chartgen.schema.bundled_paths` has
-the directories as `Path` objects.
+This module avoids pathlib, which takes longer to import than a values file takes to check.
+`chartgen.schema.bundled_paths` has the directories as `Path` objects.
 """
 
 import json

@@ -17,4 +17,4 @@ _MODULES = {
 def install(extra: str) -> Hint:
     """Return a hint for installing an extra. It includes the installed extras, because uv replaces the installation."""
     names = sorted({extra, *(name for name, module in _MODULES.items() if find_spec(module))})
-    return run(f"uv tool install '.[{','.join(names)}]'", "install it in a checkout of chartgen: ")
+    return run(f"uv tool install '.[{','.join(names)}]'", "install it from a chartgen checkout: ")

@@ -7,18 +7,18 @@ __version__ = "0.3.0"
 FORMAT = 1
 
 
-def check_format(found: object, file: str, place: Span | None = None) -> None:
-    """Raise `Rejected` if a stored file's format number, `found`, is newer than this version supports.
+def check_format(number: object, file: str, span: Span | None = None) -> None:
+    """Raise `Rejected` if a stored file's format number is newer than this version supports.
 
     A file without a number has format 1.
     """
-    if not str(found).isdecimal() or int(str(found)) <= FORMAT:
+    if not str(number).isdecimal() or int(str(number)) <= FORMAT:
         return
     finding = Finding(
         "newer-format",
-        f"a newer version of chartgen wrote {file}",
-        spans=(place or Span(file, 0, 0),),
-        found=f"format {found}",
-        expected=f"at most format {FORMAT}, which chartgen {__version__} reads",
+        f"{file} was written by a newer version of chartgen",
+        spans=(span or Span(file, 0, 0),),
+        found=f"format {number}",
+        expected=f"format {FORMAT} or earlier, which chartgen {__version__} supports",
     )
     raise Rejected([finding])

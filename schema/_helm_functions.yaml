@@ -1,4 +1,4 @@
-# the functions that Helm's templates can call: Go's own, Sprig's and Helm's (Helm 4.2)
+# The functions available in Helm 4.2 templates, from Go, Sprig and Helm itself.
 [
   abbrev, abbrevboth, add, add1, add1f, addf, adler32sum, ago, all, and, any, append, atoi, b32dec, b32enc, b64dec,
   b64enc, base, bcrypt, biggest, buildCustomCert, call, camelcase, cat, ceil, chunk, clean, coalesce, compact, concat,

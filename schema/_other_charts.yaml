@@ -1,6 +1,6 @@
-# What tells whose values a file has: `chartgen/discovery/classify.py` and `other_files.py` read it.
+# Evidence for which chart a values file belongs to, used by `chartgen/discovery/classify.py` and `other_files.py`.
 
-# names that the settings of many charts have: a setting with only such names does not tell whose values these are
+# keys that many charts have; a path that consists only of these keys does not identify a chart
 shared: [
   additionalConfig, address, affinity, agent, ai, annotations, apiGateway, argocd, auditLogs, autoscaling, ca, client, clusterIP,
   cni, connect, containerSecurityContext, controller, cpu, crds, create, datadog, defaults, deployment, disruptionBudget, dns,
@@ -13,14 +13,14 @@ shared: [
   topologySpreadConstraints, type, ui, updateStrategy,
 ]
 
-# keys that many charts have at the top, but not this one
+# top-level keys that many charts have, but the Consul chart does not
 common: [
   affinity, autoscaling, containerSecurityContext, extraEnv, extraEnvVars, image, imagePullSecrets, ingress, initContainers,
   livenessProbe, metrics, networkPolicy, nodeSelector, pdb, persistence, podAnnotations, podSecurityContext, rbac, readinessProbe,
   replicaCount, resources, securityContext, service, serviceAccount, serviceMonitor, sidecars, tolerations, updateStrategy,
 ]
 
-# keys at the top that identify a chart, and that this one does not have
+# top-level keys that identify another chart
 charts:
   Bitnami's chart: [
     clusterDomain, commonAnnotations, commonLabels, containerPorts, datacenterName, diagnosticMode, existingConfigmap,
@@ -33,8 +33,8 @@ charts:
     SerflanPort, ServerPort, Storage, StorageClass, uiIngress, uiService,
   ]
 
-# words in the names of files and folders that do not say which chart the values are for
-silent: [
+# words in file and directory names that do not identify a chart
+neutral_words: [
   base, chart, charts, common, config, default, defaults, dev, development, env, environments, envs, helm, local, main, overlays,
   overrides, prod, production, qa, stage, staging, test, uat, value, values,
 ]
@@ -52,10 +52,10 @@ files: [
   package-lock.json, package.json, tsconfig.json,
 ]
 
-# keys at the top of files without values: what the file is, and what to do
+# top-level keys that identify files without values
 contents:
-  charts: {what: the build file of chartgen, hint: "run the command in its folder, and do not name the file"}
-  patches: {what: a file of patches, hint: "name it with --patches, and the values with -f"}
-  objects: {what: a file of patches, hint: "name it with --patches, and the values with -f"}
-  releases: {what: a helmfile, hint: ""}
-  apiVersion: {what: a file about charts, hint: "name the values.yaml of the chart"}
+  charts: {description: a chartgen build file, hint: "run the command from its directory without passing the file"}
+  patches: {description: a patches file, hint: "pass it with --patches, and pass values files with -f"}
+  objects: {description: a patches file, hint: "pass it with --patches, and pass values files with -f"}
+  releases: {description: a helmfile, hint: ""}
+  apiVersion: {description: a chart metadata file, hint: "pass the chart's values.yaml instead"}

@@ -1,6 +1,6 @@
-# What people write, from other charts or from memory, and what it is called here. A hint names it only where it fits.
+# Names that users often guess or know from other charts, and their equivalents. Hints suggest only names that fit.
 
-# a key in the place of one that stands beside it
+# a wrong key, and the sibling key that was meant
 names:
   enable: enabled
   replicaCount: replicas
@@ -38,7 +38,7 @@ names:
   join-wan: retry_join_wan
   join_wan: retry_join_wan
 
-# a path, with what stands below it as far as that is one key each
+# a wrong path, which may continue through single-key maps, and the path that was meant
 paths:
   acl: global.acls
   acl.enabled: global.acls.manageSystemACLs
@@ -98,53 +98,53 @@ paths:
   connectInject.defaultEnabled: connectInject.default
   global.metrics.defaultEnabled: connectInject.metrics.defaultEnabled
 
-# a path without a setting, and what to do instead: set `to` to the same value and `also` to values of their own. Without `to`, and
-# for values in `idle`, the line can go
+# paths that the chart lacks, and what to do instead: set the keys in `to` to the same value, and set the values in
+# `also`. Without `to`, or for a value in `no_effect`, the key can be removed.
 instead:
   client.hostPort:
-    why: client agents always have the ports 8500 to 8502 of their node
+    why: client agents always use host ports 8500 to 8502
   client.replicas:
     why: one client agent runs on each node
   client.logJSON:
     to: [client.extraConfig.log_json]
-    why: global.logJSON is for the other programs
+    why: global.logJSON does not apply to Consul agents
   server.logJSON:
     to: [server.extraConfig.log_json]
-    why: global.logJSON is for the other programs
+    why: global.logJSON does not apply to Consul agents
   server.bootstrap:
-    why: the servers elect a leader by themselves as soon as there are server.bootstrapExpect of them
+    why: the servers elect a leader automatically once server.bootstrapExpect servers have joined
   server.persistence: &disks
-    why: the servers always have disks, of the size server.storage and the class server.storageClass
+    why: servers always use PVCs, configured by server.storage and server.storageClass
   persistence: *disks
   serviceAccount: &accounts
     why: >-
-      each component has a ServiceAccount of its own, whose annotations are in settings such as server.serviceAccount
+      each component has its own ServiceAccount, annotated through keys such as server.serviceAccount
   serviceAccounts: *accounts
   server.service.type:
     to: [server.exposeService.type]
     also: {server.exposeService.enabled: true}
-    idle: [ClusterIP]
-    why: the servers' own Service is always ClusterIP, and server.exposeService.type is for external access
+    no_effect: [ClusterIP]
+    why: the server Service is always ClusterIP, and server.exposeService provides external access
   server.exposeWANPorts:
     why: >-
-      no release of the chart had it; server.exposeGossipAndRPCPorts opens the servers' ports on their nodes, also that for other
-      datacenters
+      no chart version had this key; server.exposeGossipAndRPCPorts exposes the server ports as host ports, including
+      the WAN port
   global.publicNetwork:
     why: >-
-      no release of the chart had it; with server.exposeGossipAndRPCPorts and client.exposeGossipPorts, agents announce the
-      addresses of their nodes
+      no chart version had this key; server.exposeGossipAndRPCPorts and client.exposeGossipPorts make agents advertise
+      their node addresses
   server.tls.verify_incoming: &verified
-    why: with global.tls.verify, which is on by default, agents check the certificates of each other
+    why: agents verify each other's certificates if global.tls.verify is true, which is the default
   server.extraConfig.tls.verify_incoming: *verified
   connectInject.consulDNS.enabled:
     to: [dns.enabled, dns.enableRedirection]
-    why: the settings of Consul DNS are there
+    why: Consul DNS is configured under dns
 
-# lists of names in which people write names with values, and where the values belong
+# lists of names where users often write name-value pairs, and where the values belong
 names_only:
-  connectInject.apiGateway.managedGatewayClass.copyAnnotations.service.annotations: the values are on the Gateway
+  connectInject.apiGateway.managedGatewayClass.copyAnnotations.service.annotations: set the values on the Gateway
 
-# values
+# common spellings of values
 values:
   warning: warn
   warnings: warn
@@ -155,7 +155,7 @@ values:
   "true": [enable, enabled, ture, treu, ure, yes, "on", y]
   "false": [disable, disabled, flase, fasle, flse, "no", "off", n]
 
-# units that people write behind a number, and what Kubernetes and Consul read
+# common unit suffixes, and their Kubernetes and Consul equivalents
 units:
   KB: [Ki, k]
   MB: [Mi, M]
@@ -182,12 +182,12 @@ units:
   hour: [h]
   days: []
 
-# sections without pods of their own: the servers serve the UI
+# sections that have no pods; the UI runs in the server pods
 without_pods: [externalServers, ui]
 
-# fields of Kubernetes objects: where a component has no setting for one, a patch sets it
+# Kubernetes object fields, which a patch can set if a component has no key for them
 fields:
-  # of pods
+  # pods
   - activeDeadlineSeconds
   - affinity
   - automountServiceAccountToken
@@ -216,7 +216,7 @@ fields:
   - tolerations
   - topologySpreadConstraints
   - volumes
-  # of containers
+  # containers
   - args
   - command
   - envFrom
@@ -232,7 +232,7 @@ fields:
   - volumeDevices
   - volumeMounts
   - workingDir
-  # of what makes pods
+  # workloads
   - backoffLimit
   - minReadySeconds
   - persistentVolumeClaimRetentionPolicy
@@ -243,7 +243,7 @@ fields:
   - ttlSecondsAfterFinished
   - updateStrategy
   - volumeClaimTemplates
-  # of Services
+  # Services
   - allocateLoadBalancerNodePorts
   - clusterIP
   - externalIPs
@@ -259,22 +259,22 @@ fields:
   - sessionAffinity
   - sessionAffinityConfig
 
-# a command of Helm or another tool, with what does the same here
+# commands from Helm and other tools, and their chartgen equivalents
 commands:
-  template: '`chartgen render` prints the objects, as `helm template` does'
-  lint: '`chartgen check` checks values'
-  validate: '`chartgen check` checks values'
-  install: '`chartgen build` makes a chart for `helm install`'
-  upgrade: '`chartgen build` makes a chart for `helm upgrade`, and `chartgen diff` says what the upgrade does'
-  package: '`chartgen build` makes a chart and its archive'
-  create: '`chartgen init` writes a file of values to start from'
-  show: '`chartgen values` prints values, and `chartgen explain` describes a setting'
-  format: '`chartgen tidy` sorts and formats a file of values'
+  template: '`chartgen render` prints the manifests, like `helm template`'
+  lint: '`chartgen check` validates values'
+  validate: '`chartgen check` validates values'
+  install: '`chartgen build` builds a chart for `helm install`'
+  upgrade: '`chartgen build` builds a chart for `helm upgrade`, and `chartgen diff` shows what the upgrade will do'
+  package: '`chartgen build` builds a chart and its archive'
+  create: '`chartgen init` generates a starter values file'
+  show: '`chartgen values` prints values, and `chartgen explain` describes a key'
+  format: '`chartgen tidy` sorts and formats a values file'
 
-# the same for options
+# options from other tools, and their chartgen equivalents
 options:
-  --dry-run: '`chartgen render` prints the objects, and `chartgen diff` says what an upgrade does'
-  --fix: '`chartgen fix` corrects values'
-  -o: 'Choose the format of the result with --format, such as --format json'
+  --dry-run: '`chartgen render` prints the manifests, and `chartgen diff` shows what an upgrade will do'
+  --fix: '`chartgen fix` fixes mistakes in values files'
+  -o: 'Choose the output format with --format, such as --format json'
   --json: 'Use --format json'
   --debug: 'Use -v for more details'

@@ -1,19 +1,19 @@
-# Mistakes in files of values that are not YAML, or mean something else than it seems (`chartgen/values/yaml_errors.py`).
+# Common causes of invalid or misleading YAML in values files (`chartgen/values/yaml_errors.py`).
 
-# the beginning of files that are not values or not readable yet; for encrypted ones, the hint is the command that decrypts them
+# how files that are not plain values files start; for an encrypted file, the hint is the command that decrypts it
 other_files:
   - start: '\s*<(?:!doctype|html|\?xml)\b'
     code: not-a-mapping
     message: this is a web page, not a values file
-    hint: 'download the file itself: GitHub and GitLab have it behind the button Raw'
+    hint: 'download the raw file; on GitHub and GitLab, use the Raw button'
   - start: '(?:\s|#.*\n)*(?:resource|module|locals|variable|terraform|provider|data)\b[^:\n]*\{\s*\n'
     code: not-a-mapping
-    message: this is Terraform's language, not a values file
-    hint: write the values into a file of their own, and read it there with values = [file("values.yaml")]
+    message: this is a Terraform configuration, not a values file
+    hint: move the values to a separate file, and load it in Terraform with values = [file("values.yaml")]
   - start: 'version https://git-lfs\.'
     code: not-a-mapping
-    message: this is a pointer of Git LFS, not the file
-    hint: 'fetch the file: `git lfs pull`'
+    message: this is a Git LFS pointer, not a values file
+    hint: 'fetch the file with `git lfs pull`'
   - start: '\$ANSIBLE_VAULT;'
     code: encrypted-values
     message: the values are encrypted with Ansible Vault
@@ -27,55 +27,55 @@ other_files:
     message: the values are encrypted with GPG
     hint: gpg --decrypt {file}
 
-# text that is copied by mistake and breaks YAML: the pattern, and its replacement
-copied_along:
+# accidentally pasted text that breaks YAML, and the replacement that repairs it
+pasted_text:
   - pattern: '(?m)(?P<before>^[^#:\n]*:|^ *)(?P<it>[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000])[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000 ]*'
     replacement: '\g<before> '
-    message: this is a no-break space, and YAML needs an ordinary one
-    hint: replace it with a space; text copied from a web page often has no-break spaces
+    message: YAML does not treat a non-breaking space as whitespace
+    hint: replace it with a regular space; text copied from a web page often contains non-breaking spaces
   - pattern: '(?m)(?P<before>^ *[\w./-]+)(?P<it>[：﹕])'
     replacement: '\g<before>: '
-    message: this character is not a colon in YAML
-    hint: 'write a colon and a space: some keyboards type a wider colon'
+    message: YAML does not treat this character as a colon
+    hint: 'use an ASCII colon and a space; some keyboard layouts type a full-width colon'
   - pattern: '(?m)^(?P<it>[ \t]*(?:```|~~~)).*$'
     replacement: ''
-    message: this line is Markdown, and not part of the values
+    message: this line is a Markdown code fence, not YAML
     hint: remove the lines with ```
   - pattern: '(?m)(?:^|(?<=[\s,\[{]))(?P<it>//.*$|/\*[\s\S]*?\*/)'
     replacement: ''
-    message: YAML has no comments of this kind
-    hint: 'begin the comment with #; Helm accepts that in JSON files, too'
+    message: YAML does not support this comment syntax
+    hint: 'start the comment with #, which Helm also accepts in JSON files'
   - pattern: '(?m)^(?P<it><{7}|\|{7}|={7}|>{7})(?: .*)?$'
     replacement: ''
-    message: Git left a conflict here
-    hint: keep one of the two sides, and remove the lines with <<<<<<<, ======= and >>>>>>>
+    message: unresolved Git merge conflict
+    hint: resolve the conflict and remove the <<<<<<<, ======= and >>>>>>> markers
 
-# unquoted text with a character that looks like one of YAML's; the name of that, and what to write
+# characters in unquoted strings that look like YAML syntax, what they look like, and what to use instead
 look_alikes:
   - pattern: '(?:[\w./-]+:)?(?P<it>[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000])'
     name: space
-    right: 'an ordinary space'
+    replacement: 'a regular space'
   - pattern: '(?P<it>[“”„‟‘’‚«»]).*[“”‘’«»]$'
     name: quote
-    right: '" or '''
+    replacement: '" or '''
   - pattern: '(?P<it>[‐-―−•]) '
     name: hyphen
-    right: '-'
+    replacement: '-'
   - pattern: '[\w./-]+(?P<it>[：﹕])'
     name: colon
-    right: 'a colon and a space'
+    replacement: 'an ASCII colon and a space'
 
-# words of the parser's message, and the usual cause
+# phrases in parser errors, and the hint for their usual cause
 syntax_hints:
-  'mapping values are not allowed': 'a text with `: ` in it needs quotes; or the line is indented too far'
-  'could not find expected '':''': 'this line is not `key: value`, or a quote before it is not closed'
-  'did not find expected key': the line is not indented like its neighbours, or a quote ends too early
-  'did not find expected ''-'' indicator': the line is not indented like the items of the list
-  'did not find expected '','' or': a bracket before this is not closed, or a comma is missing
-  'end of stream': a quote or a bracket before this is not closed
-  'unknown escape': in double quotes a backslash is written twice; single quotes take it as it is
-  'hexdecimal': in double quotes a backslash is written twice; single quotes take it as it is
-  'expected alphabetic or numeric': text that begins with & or * needs quotes
-  'block sequence entries are not allowed': a list begins on a line of its own
-  'invalid Unicode': 'write the character itself: YAML takes no pairs of \u escapes'
+  'mapping values are not allowed': 'quote strings that contain `: `, or check whether the line is indented too far'
+  'could not find expected '':''': 'use the form `key: value`, or check for an unclosed quote above'
+  'did not find expected key': check the indentation, or look for a quote that ends too early
+  'did not find expected ''-'' indicator': indent the line like the other list items
+  'did not find expected '','' or': check for an unclosed bracket or a missing comma
+  'end of stream': check for an unclosed quote or bracket
+  'unknown escape': double each backslash inside double quotes, or use single quotes
+  'hexdecimal': double each backslash inside double quotes, or use single quotes
+  'expected alphabetic or numeric': quote strings that start with & or *
+  'block sequence entries are not allowed': start the list on a new line
+  'invalid Unicode': 'use the character itself; YAML does not support surrogate pairs in \u escapes'
   'control characters': remove the control character

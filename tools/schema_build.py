@@ -278,7 +278,7 @@ def _describe_removed_value(name: str, entry: Mapping[str, Any]) -> str:
     """Describe an entry of `schema/_removed.yaml` in one line."""
     return (
         f"{name} was removed after release {entry['last']}: {entry['why']}. "
-        f"Instead: {entry.get('today') or 'set ' + entry['to']}."
+        f"Instead: {entry.get('advice') or 'set ' + entry['to']}."
     )
 
 

@@ -3,11 +3,12 @@
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from chartgen import rules, schema
+from chartgen import rules, schema, values
 from chartgen.chart import Chart
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selector, selector
-from chartgen.findings import Finding, Path, bounded, dotted, in_mode, single
+from chartgen.discovery import other_files
+from chartgen.findings import MAX_FINDINGS, Finding, Path, bounded, dotted, in_mode, single
 from chartgen.kubernetes import kube_version
 from chartgen.rules import disabled_features, plain_secrets, string_coercion
 from chartgen.schema import removed, templated
@@ -71,7 +72,7 @@ def against_schema(merged: Merged, given: Read, options: Options) -> Checked:
     """
     sources = merged.sources
     selection = selector(options.selection, sources)
-    schema_findings = validator.check(merged.effective, sources)
+    schema_findings = find_schema_findings(merged.effective, sources)
     is_for_this_chart = all(finding.about != "other file" for finding in schema_findings)
     embedded = text_values.opened(merged.user, merged.effective, sources)
     embedded_findings = text_values.check(embedded, sources) if is_for_this_chart else []
@@ -109,6 +110,16 @@ def against_schema(merged: Merged, given: Read, options: Options) -> Checked:
         wrong=frozenset(invalid_paths),
         is_readable=is_for_this_chart and (not given.findings or given.unread is not None),
     )
+
+
+def find_schema_findings(
+    effective: Mapping[str, Any], sources: Sequence[Source], limit: int = MAX_FINDINGS
+) -> list[Finding]:
+    """Return the schema errors, or only their root cause if the input is not a Consul values file."""
+    findings = validator.find_schema_errors(effective, sources, limit)
+    if findings:
+        findings = other_files.summarized(findings, values.layer(sources), sources)
+    return [validator.locate_with_hints(finding, sources) for finding in findings]
 
 
 def against_rules(found: Checked) -> Checked:

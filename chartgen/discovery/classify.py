@@ -44,17 +44,17 @@ class Owner(NamedTuple):
 
 
 # a file such as `server: {replicas: 3}`: neighboring files may decide it
-SHARED_SETTINGS = Owner("uncertain", "other charts have the same settings")
+SHARED_SETTINGS = Owner("uncertain", "other charts use the same keys")
 
 
 class Keys(NamedTuple):
     """The keys of a file, grouped by what they indicate. Descendants of a listed key are omitted.
 
-    `telling` keys are unique to the Consul chart, `shared` keys are common to many charts, and `foreign` keys are not
-    in the Consul chart.
+    `distinctive` keys are unique to the Consul chart, `shared` keys are common to many charts, and `foreign` keys
+    are not in the Consul chart.
     """
 
-    telling: tuple[Path, ...] = ()
+    distinctive: tuple[Path, ...] = ()
     shared: tuple[Path, ...] = ()
     foreign: tuple[Path, ...] = ()
 
@@ -85,16 +85,16 @@ def of_file(
     chart = Chart.beside(file)
     if chart.dependencies:
         subchart_keys = tuple(key for key in chart.dependencies if _is_consul_subchart(data.get(key)))
-        other_owner = Owner("other", "a parent chart's values, without any for Consul")
+        other_owner = Owner("other", "a parent chart's values with no Consul section")
         return Owner("ours", below=subchart_keys) if subchart_keys else other_owner
     if is_default(file):
-        return Owner("other", "the defaults of the chart in its folder, which its templates need")
+        return Owner("other", "a chart's default values, which its templates need")
     if listed or any(marker in text for marker in _CONSUL_MARKERS):
         return Owner("ours")
     if chart.has_templates:
         # a copy of Consul's chart, or a chart whose own values may be called `consul`
         owner = of_data(data, chart.name, chosen=chosen)
-        return Owner("other", f"values of the chart {chart.name}") if owner.below else owner
+        return Owner("other", f"values for the {chart.name} chart") if owner.below else owner
     return of_data(data, _named(file, top) if top is not None else "", chosen=chosen)
 
 
@@ -111,34 +111,32 @@ def is_default(file: File) -> bool:
     return chart.has_templates and not chart.dependencies and file.name == "values.yaml"
 
 
-def of_data(data: Mapping[str, Any], named: str = "", *, chosen: bool = False) -> Owner:
+def of_data(data: Mapping[str, Any], chart_name: str = "", *, chosen: bool = False) -> Owner:
     """Classify parsed values.
 
-    `named` is the part of the file's path that identifies a chart, or "" if there is none. `chosen` means that the user
-    specified the file, so a single unknown key counts as a typo.
+    `chart_name` is the part of the file's path that identifies a chart, or "" if there is none. `chosen` means that
+    the user specified the file, so a single unknown key counts as a typo.
     """
     classified = keys(data)
-    subchart_keys = tuple(
-        key for key in data if (key,) in classified.foreign and _is_consul_subchart(data[key], named=key)
-    )
+    subchart_keys = tuple(key for key in data if (key,) in classified.foreign and _is_consul_subchart(data[key], key))
     # a parent chart's `global` is for all its dependencies
-    if subchart_keys and {path[0] for path in classified.telling} <= {"global"}:
+    if subchart_keys and {path[0] for path in classified.distinctive} <= {"global"}:
         return Owner("ours", below=subchart_keys)
     # shared keys count as evidence if the file or directory name mentions Consul
-    evidence = len(classified.telling) + (len(classified.shared) if "consul" in named else 0)
+    evidence = len(classified.distinctive) + (len(classified.shared) if "consul" in chart_name else 0)
     # no other chart has a section such as connectInject
-    if any(len(path) == 1 for path in classified.telling) or evidence >= max(1, len(classified.foreign)):
+    if any(len(path) == 1 for path in classified.distinctive) or evidence >= max(1, len(classified.foreign)):
         return Owner("ours")
     foreign = ", ".join(map(dotted, classified.foreign[:_MAX_LISTED_KEYS])) + ", …" * (
         len(classified.foreign) > _MAX_LISTED_KEYS
     )
-    if not classified.telling and not classified.shared:
-        return Owner("other", "Consul's chart has none of its keys")
-    if classified.telling:
-        return Owner("uncertain", f"Consul's chart has {dotted(classified.telling[0])}, but not {foreign}")
+    if not classified.distinctive and not classified.shared:
+        return Owner("other", "none of its keys are in the Consul chart")
+    if classified.distinctive:
+        return Owner("uncertain", f"the Consul chart has {dotted(classified.distinctive[0])}, but not {foreign}")
     if len(classified.foreign) > chosen:
-        return Owner("other", f"Consul's chart does not have {foreign}")
-    if not named and {path[0] for path in classified.shared} <= _MAIN_SECTIONS:
+        return Owner("other", f"the Consul chart does not have {foreign}")
+    if not chart_name and {path[0] for path in classified.shared} <= _MAIN_SECTIONS:
         return Owner("ours")
     return SHARED_SETTINGS
 
@@ -146,7 +144,7 @@ def of_data(data: Mapping[str, Any], named: str = "", *, chosen: bool = False) -
 def is_plausible(file: File, data: Mapping[str, Any], top: File) -> bool:
     """Return whether an uncertain file below `top` is likely enough to be Consul's to check, though not to modify."""
     classified = keys(data)
-    matching = (*classified.telling, *classified.shared)
+    matching = (*classified.distinctive, *classified.shared)
     fits = len(matching) >= len(classified.foreign) and any(path[0] in _MAIN_SECTIONS for path in matching)
     return fits and "sops" not in data and not has_other_chart_nearby(file, top)
 
@@ -176,18 +174,18 @@ def _named(file: File, top: File) -> str:
         # consul/values-dc2.yaml: the rest of the name is that of a cluster
         return "consul"
     for part in (name, *reversed(directories)):
-        if set(re.split(r"[^a-z]+", part.lower())) - {*_TABLE["silent"]} - {""}:
+        if set(re.split(r"[^a-z]+", part.lower())) - {*_TABLE["neutral_words"]} - {""}:
             return part.lower()
     return next((chart for chart in ("consul", *_SIMILAR_CHARTS) if chart in top.resolve().name.lower()), "")
 
 
-def _is_consul_subchart(values: Any, named: str = "consul") -> bool:
+def _is_consul_subchart(values: Any, key_name: str = "consul") -> bool:
     """Return whether the values under a key of a parent chart are Consul values."""
     if not isinstance(values, Mapping) or not any(isinstance(values.get(key), Mapping) for key in schema.sections()):
         # many programs have a section `consul` with the address of a server
         return False
     classified = keys(part(values))
-    evidence = len(classified.telling) + (len(classified.shared) if "consul" in named.lower() else 0)
+    evidence = len(classified.distinctive) + (len(classified.shared) if "consul" in key_name.lower() else 0)
     return evidence >= max(1, len(classified.foreign))
 
 
@@ -256,13 +254,13 @@ def _kinds(data: Mapping[str, Any], path: Path) -> Iterator[tuple[Path, str]]:
             kind = (
                 "shared"
                 if similar_key in _TABLE["shared"] or key in _collect_distinctive_keys()
-                else "telling"
+                else "distinctive"
                 if similar_key
                 else "foreign"
             )
             yield key_path, kind
         elif key not in _TABLE["shared"]:
-            yield key_path, "telling"
+            yield key_path, "distinctive"
         elif isinstance(value, Mapping) and tree.at(schema.sections(), key_path) is not None:
             yield from _kinds(value, key_path)
         else:

@@ -42,8 +42,8 @@ def hint(installer: Mapping[str, Any], file: str) -> Hint:
     else:
         return Hint()
     if not any(values):
-        return Hint("the object has no values: it installs the chart with its defaults")
-    return _command(values, "pass the values of the object: ")
+        return Hint("the object sets no values, so it installs the chart with its defaults")
+    return _command(values, "pass the object's values instead: ")
 
 
 def helmfile_hint(helmfile: Mapping[str, Any], file: str) -> Hint:
@@ -52,9 +52,12 @@ def helmfile_hint(helmfile: Mapping[str, Any], file: str) -> Hint:
     release = next((release for release in releases if "consul" in str(release.get("chart"))), {})
     flags = [_format_set_flag(_as_map(item)) for item in _as_list(release.get("set"))]
     if flags and not release.get("values") and not release.get("secrets"):
-        return _command(_InstallerValues(flags=flags), "pass the values of the release: ")
-    caveat = f", except for {' '.join(flags)}" if flags else ""
-    return run(f"helmfile --file {file} write-values", "name the values of the release: ").but(f" writes them{caveat}")
+        return _command(_InstallerValues(flags=flags), "pass the release's values instead: ")
+    extra_flags = f" together with {' '.join(flags)}" if flags else ""
+    return run(
+        f"helmfile --file {file} write-values",
+        f"write the release's values to a file, then pass that file{extra_flags}: ",
+    )
 
 
 def is_kustomization(data: Mapping[str, Any], file: str) -> bool:
@@ -77,8 +80,8 @@ def suggest_kustomization_values(kustomization: Mapping[str, Any], file: str) ->
             *additional_files,
         ]
         if inputs and chart.get("name") == "consul":
-            return _command(_InstallerValues(inputs), "pass the values of its Consul chart: ")
-    return Hint("Consul's values go in valuesFile or valuesInline under helmCharts; this kustomization has none")
+            return _command(_InstallerValues(inputs), "pass the Consul chart's values instead: ")
+    return Hint("this kustomization sets no Consul values in valuesFile or valuesInline under helmCharts")
 
 
 def _format_set_flag(item: Mapping[str, Any]) -> str:
@@ -120,11 +123,11 @@ def _extract_argo_cd_values(installer: Mapping[str, Any], spec: tuple[str, ...],
     sources = _as_list(tree.at(installer, (*spec, "sources")))
     source_paths: list[tuple[str | int, ...]] = [(*spec, "sources", number) for number in range(len(sources))]
 
-    def priority(source_path: Sequence[str | int]) -> tuple[bool, bool]:
+    def rank_source(source_path: Sequence[str | int]) -> tuple[bool, bool]:
         source = _as_map(tree.at(installer, source_path))
         return "consul" in f"{source.get('chart')} {source.get('path')}", bool(source.get("helm"))
 
-    source_path = max(source_paths, key=priority, default=(*spec, "source"))
+    source_path = max(source_paths, key=rank_source, default=(*spec, "source"))
     helm = _as_map(tree.at(installer, (*source_path, "helm")))
     directory = str(tree.at(installer, (*source_path, "path")) or "")
     files = [_resolve_values_file(str(name), directory) for name in _as_list(helm.get("valueFiles"))]

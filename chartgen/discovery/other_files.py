@@ -20,7 +20,7 @@ _COMMON = frozenset(("global", "nameOverride", "fullnameOverride"))
 _EDITING_COMMANDS = ("fix", "migrate", "tidy")
 
 
-def summarized(found: Sequence[Finding], user: Mapping[str, Any], sources: Sequence[Source] = ()) -> list[Finding]:
+def summarized(findings: Sequence[Finding], user: Mapping[str, Any], sources: Sequence[Source] = ()) -> list[Finding]:
     """Replace schema findings that share a root cause with a finding about that cause.
 
     For example, the values may belong to another chart or to a parent chart. Commands in hints include the file name if
@@ -29,26 +29,31 @@ def summarized(found: Sequence[Finding], user: Mapping[str, Any], sources: Seque
     files = [source.name for source in sources if not source.name.startswith(("--", "<"))]
     name = files[0] if len(files) == 1 else "FILE"
     file = shlex.quote(name)
-    if (wrapped := _find_kustomization(user, name) or _find_non_values_file(user, name)) is not None:
-        return [wrapped]
-    if below := classify.of_data(user).below:
+    if (wrong_file := _find_kustomization(user, name) or _find_non_values_file(user, name)) is not None:
+        return [wrong_file]
+    if subchart_keys := classify.of_data(user).below:
         # in a file, the other keys belong to other charts; flags are all for this one
-        other_findings = [finding for finding in found if not files and finding.path and finding.path[0] not in below]
-        return [*(_report_parent_chart(key, user[key], user.get("global"), file) for key in below), *other_findings]
+        other_findings = [
+            finding for finding in findings if not files and finding.path and finding.path[0] not in subchart_keys
+        ]
+        return [
+            *(_report_parent_chart(key, user[key], user.get("global"), file) for key in subchart_keys),
+            *other_findings,
+        ]
     unknown_keys = [
-        str(finding.path[0]) for finding in found if finding.code == "unknown-key" and len(finding.path) == 1
+        str(finding.path[0]) for finding in findings if finding.code == "unknown-key" and len(finding.path) == 1
     ]
     consul_keys = [key for key in user if key in _get_consul_keys() or removed.removed((key,))]
     for key in unknown_keys:
-        below = user[key] if isinstance(user[key], Mapping) else {}
-        known_keys = [name for name in below if name in _get_consul_keys() | _COMMON]
-        chart = _identify_chart([name for name in below if name not in known_keys], known_keys)
+        section = user[key] if isinstance(user[key], Mapping) else {}
+        known_keys = [name for name in section if name in _get_consul_keys() | _COMMON]
+        chart = _identify_chart([name for name in section if name not in known_keys], known_keys)
         if chart and not consul_keys and "consul" in key.lower():
-            return [_report_other_chart(*chart, below=(key,))]
+            return [_report_other_chart(*chart, prefix=(key,))]
     chart = _identify_chart(unknown_keys, consul_keys)
     if chart is None and len(unknown_keys) > 2 and classify.of_data(user, chosen=True).verdict == "other":
         chart = ("another chart", unknown_keys)
-    return [_report_other_chart(*chart)] if chart else list(found)
+    return [_report_other_chart(*chart)] if chart else list(findings)
 
 
 def _find_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
@@ -69,17 +74,17 @@ def _find_non_values_file(user: Mapping[str, Any], name: str) -> Finding | None:
         message, hint = f"this is a Kubernetes object ({kind}), not a values file", gitops_sources.hint(user, file)
         return Finding("object-as-values", message, path=("kind",), found=kind, hint=hint)
     if isinstance(user.get("sops"), Mapping) and "mac" in user["sops"]:
-        message, expected = "the values are encrypted with SOPS", "values that are not encrypted"
-        hint = running_command.piped(f"sops --decrypt {file}", file, "decrypt them first: ")
+        message, expected = "the values are encrypted with SOPS", "decrypted values"
+        hint = running_command.piped(f"sops --decrypt {file}", file, "decrypt the values first: ")
         return Finding("encrypted-values", message, path=("sops",), expected=expected, hint=hint)
     for key, row in _TABLE["contents"].items():
         if key in user and not user.keys() & schema.defaults().keys():
-            message, hint = f"this is {row['what']}, not a values file", row["hint"]
+            message, hint = f"this is {row['description']}, not a values file", row["hint"]
             if not hint:
                 hint = gitops_sources.helmfile_hint(user, file)
             elif (command := running_command.name()) in _EDITING_COMMANDS:
                 directory = shlex.quote(PurePath(name).parent.as_posix())
-                hint = run(f"chartgen {command} {directory}", "pass values files, or the directory that has them: ")
+                hint = run(f"chartgen {command} {directory}", "pass values files or their directory: ")
             return Finding("file-without-values", message, path=(key,), hint=hint)
     return None
 
@@ -98,27 +103,27 @@ def _identify_chart(unknown_keys: Sequence[str], consul_keys: Sequence[str]) -> 
     return (chart if keys_by_chart[chart] else "another chart", keys)
 
 
-def _report_other_chart(chart: str, keys: Sequence[str], below: tuple[str, ...] = ()) -> Finding:
-    message, found = f"these look like values for {chart}, not for HashiCorp's chart", ", ".join(keys[:6])
-    return Finding("values-of-another-chart", message, path=(*below, keys[0]), found=found + ", …" * (len(keys) > 6))
+def _report_other_chart(chart: str, keys: Sequence[str], prefix: tuple[str, ...] = ()) -> Finding:
+    message, found = f"these look like values for {chart}, not for HashiCorp's Consul chart", ", ".join(keys[:6])
+    return Finding("values-of-another-chart", message, path=(*prefix, keys[0]), found=found + ", …" * (len(keys) > 6))
 
 
-def _report_parent_chart(key: str, values: Mapping[str, Any], parents_global: Any, file: str) -> Finding:
+def _report_parent_chart(key: str, values: Mapping[str, Any], parent_global: Any, file: str) -> Finding:
     yq_expression = f'.["{key}"]'
     if "enabled" in values:
         # `enabled` is the parent chart's condition for the dependency
         yq_expression = f"{yq_expression} | del(.enabled)"
-    if inherited := known_globals(parents_global):
+    if inherited := known_globals(parent_global):
         # Helm passes globals to subcharts, and the parent's take precedence
         yq_expression = (
             f'({yq_expression}) * {{"global": {{{", ".join(f"{name}: .global.{name}" for name in inherited)}}}}}'
         )
-    message, found = f"the values are below {key}, as in the values of a parent chart", ", ".join([*values][:6])
-    hint = running_command.piped(f"yq {shlex.quote(yq_expression)} {file}", file, "pass only that part: ")
-    return Finding("values-of-a-parent-chart", message, path=(key,), found=f"{found} below {key}", hint=hint)
+    message, found = f"the values are nested under {key}, as in a parent chart", ", ".join([*values][:6])
+    hint = running_command.piped(f"yq {shlex.quote(yq_expression)} {file}", file, "pass only that section: ")
+    return Finding("values-of-a-parent-chart", message, path=(key,), found=f"{found} under {key}", hint=hint)
 
 
-def known_globals(parents_global: Any) -> dict[str, Any]:
+def known_globals(parent_global: Any) -> dict[str, Any]:
     """Return the entries of a parent chart's `global` that the Consul chart also reads."""
-    global_values = parents_global if isinstance(parents_global, Mapping) else {}
+    global_values = parent_global if isinstance(parent_global, Mapping) else {}
     return {key: value for key, value in global_values.items() if key in schema.defaults()["global"]}

@@ -14,16 +14,16 @@ from chartgen.values.source import Edit, Source
 T = TypeVar("T")
 
 
-def separated(given: Read) -> list[Read]:
+def separated(loaded: Read) -> list[Read]:
     """Split a parent chart's values into one set per Consul subchart, preserving source locations.
 
     Other values are returned unchanged. Helm passes the parent's `global` to subcharts, so it is included and takes
     precedence.
     """
-    subchart_keys = keys(given.sources)
+    subchart_keys = keys(loaded.sources)
     return [
-        given._replace(sources=_extract_subchart_sources(given.sources, key, subchart_keys)) for key in subchart_keys
-    ] or [given]
+        loaded._replace(sources=_extract_subchart_sources(loaded.sources, key, subchart_keys)) for key in subchart_keys
+    ] or [loaded]
 
 
 def keys(sources: Sequence[Source]) -> tuple[str, ...]:
@@ -67,7 +67,7 @@ def _extract_subchart_source(source: Source, key: str, other_keys: Sequence[str]
     if new_prefix:
         data = {"global": other_files.known_globals(section)}
 
-    def moved(locations: Mapping[Path, T]) -> dict[Path, T]:
+    def rebase_paths(locations: Mapping[Path, T]) -> dict[Path, T]:
         relocated = {
             (*new_prefix, *path[1:]): location for path, location in locations.items() if path[:1] == old_prefix
         }
@@ -77,7 +77,7 @@ def _extract_subchart_source(source: Source, key: str, other_keys: Sequence[str]
             if path == new_prefix or tree.has(data, path[: len(new_prefix) + 1])
         }
 
-    spans, value_spans = moved(source.spans), moved(source.value_spans)
+    spans, value_spans = rebase_paths(source.spans), rebase_paths(source.value_spans)
     own_lines = {span.line for span in (*spans.values(), *value_spans.values())}
     other_lines = {line for other in other_keys or () for _, line in values.lines_of((other,), [source])}
     return source._replace(

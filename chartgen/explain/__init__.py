@@ -183,7 +183,7 @@ def _find_by_suffix(name: str) -> list[Setting]:
 
 def _describe_replacement(removal: removed.Removed) -> str:
     """Describe what to use instead of a removed setting."""
-    return f"set {dotted(removal.to)}" if removal.to else removal.today
+    return f"set {dotted(removal.to)}" if removal.to else removal.advice
 
 
 def _wrap_paragraph(text: str, width: int) -> list[str]:

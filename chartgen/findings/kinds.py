@@ -14,7 +14,7 @@ Severity = Literal["error", "warning", "note"]
 Weight = Literal["refused", "harmful", "unwise", "note"]
 # The subject of a finding.
 # setup: the files, registries and options of a command.
-# whole text, text: a file that cannot be parsed as YAML, or a location in it.
+# whole text, text: a file that cannot be parsed as YAML, or a location in that file.
 # other file: a file that has no values for this chart.
 # key: an unknown key, and everything under it. entry: a list entry that lacks a required key.
 # type: a value whose type templates cannot use. value: any other invalid value.
@@ -31,7 +31,7 @@ _STRICT: dict[str, Severity] = {
     "harmful": "error",
     "unwise": "warning",
     "note": "note",
-    # its name in chartgen 0.1
+    # the name of "note" in chartgen 0.1
     "told": "note",
 }
 _LENIENT: dict[str, Severity] = {**_STRICT, "harmful": "warning"}

@@ -8,7 +8,7 @@ from chartgen.findings.hints import Hint, run
 
 _command: ContextVar[str] = ContextVar("command", default="build")
 # the arguments for reading standard input, for commands where they are not `-f -`
-_STDIN_ARGUMENTS = {"fix": "-", "migrate": "-", "tidy": "-", "explain": "SETTING -f -", "runbook": "NAME -f -"}
+_STDIN_ARGUMENTS = {"fix": "-", "migrate": "-", "tidy": "-", "explain": "KEY -f -", "runbook": "NAME -f -"}
 
 
 @contextmanager
@@ -33,5 +33,5 @@ def piped(producer: str, file: str = "the file", before: str = "") -> Hint:
     """
     if name() == "diff":
         # diff takes two states, and the file may be either one
-        return Hint(f"{before}in place of {file}, name `<({producer})`")
+        return Hint(f"{before}instead of {file}, pass `<({producer})`")
     return run(f"{producer} | chartgen {name()} {_STDIN_ARGUMENTS.get(name(), '-f -')}", before)

@@ -74,10 +74,10 @@ class Expansion(NamedTuple):
 def expand(template: go.Template, data: HelmData) -> Expansion:
     """Evaluate a template. Raise `HelmFails` where Helm would fail, or `CannotEvaluate` if only Helm can tell."""
     if template.defined:
-        raise CannotEvaluate("templates of its own")
+        raise CannotEvaluate("a template that defines templates")
     root = make_root(data)
     evaluator = Evaluator(data.named, root)
-    evaluator.nodes(template.nodes, root)
+    evaluator.evaluate_nodes(template.nodes, root)
     return Expansion(tuple(piece for piece in evaluator.pieces if piece.text), tuple(evaluator.missing))
 
 
@@ -95,7 +95,7 @@ class Evaluator:
     pieces: list[Piece] = field(default_factory=list)
     missing: list[tuple[tuple[str, ...], int]] = field(default_factory=list)
 
-    def nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
+    def evaluate_nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
         """Evaluate nodes and append their output to `pieces`."""
         for node in nodes:
             match node:
@@ -106,47 +106,47 @@ class Evaluator:
                 case go.Action():
                     self._evaluate_action(node, dot)
                 case go.Branch():
-                    self._branch(node, dot)
+                    self._evaluate_branch(node, dot)
                 case go.Jump():
                     raise CannotEvaluate("break or continue")
                 case go.Include():
-                    self.pieces.append(Piece(self._named(node.name), node.at, is_literal=False))
+                    self.pieces.append(Piece(self._get_named_output(node.name), node.at, is_literal=False))
 
     def _evaluate_action(self, node: go.Action, dot: Any) -> None:
         missing_count = len(self.missing)
-        value = self._pipeline(node.pipeline, dot)
+        value = self._evaluate_pipeline(node.pipeline, dot)
         text = "" if value is None else shown(value).replace(NO_VALUE, "")
         if text:
             del self.missing[missing_count:]
         self.pieces.append(Piece(text, node.at, is_literal=False))
 
-    def _branch(self, node: go.Branch, dot: Any) -> None:
+    def _evaluate_branch(self, node: go.Branch, dot: Any) -> None:
         if node.keyword == "range":
             raise CannotEvaluate("a loop")
         missing_count = len(self.missing)
-        value = self._pipeline(node.pipeline, dot)
+        value = self._evaluate_pipeline(node.pipeline, dot)
         # a condition is not printed, so it may be unset
         del self.missing[missing_count:]
         if value:
-            self.nodes(node.body, value if node.keyword == "with" else dot)
+            self.evaluate_nodes(node.body, value if node.keyword == "with" else dot)
         else:
-            self.nodes(node.otherwise, dot)
+            self.evaluate_nodes(node.otherwise, dot)
 
-    def _named(self, name: str) -> str:
+    def _get_named_output(self, name: str) -> str:
         """Return the output of one of the chart's named templates."""
         if name not in self.named:
             raise CannotEvaluate(f"the template {name}")
         return self.named[name]
 
-    def _pipeline(self, pipeline: go.Pipeline, dot: Any) -> Any:
+    def _evaluate_pipeline(self, pipeline: go.Pipeline, dot: Any) -> Any:
         if pipeline.variables:
             raise CannotEvaluate("a variable")
         piped: tuple[Any, ...] = ()
         for command in pipeline.commands:
-            piped = (self._command(command, dot, piped),)
+            piped = (self._evaluate_command(command, dot, piped),)
         return piped[0]
 
-    def _command(self, command: tuple[go.Operand, ...], dot: Any, piped: tuple[Any, ...]) -> Any:
+    def _evaluate_command(self, command: tuple[go.Operand, ...], dot: Any, piped: tuple[Any, ...]) -> Any:
         """Evaluate a command. `piped` holds the result of the command before the `|`, if there is one."""
         first, *rest = command
         if isinstance(first, go.Call):
@@ -154,52 +154,52 @@ class Evaluator:
         if rest or piped:
             if isinstance(first, go.Fields):
                 # a method of one of Helm's objects, such as .Files.Get, takes arguments: this raises CannotEvaluate
-                self._operand(first, dot)
-            raise HelmFails("only functions take arguments", (rest[0] if rest else first).at)
+                self._evaluate_operand(first, dot)
+            raise HelmFails("cannot pass arguments to a non-function", (rest[0] if rest else first).at)
         if isinstance(first, go.Literal) and first.value is None:
             raise HelmFails("nil is not a command", first.at)
-        return self._operand(first, dot)
+        return self._evaluate_operand(first, dot)
 
     def _evaluate_call(self, call: go.Call, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]) -> Any:
         if call.name in ("and", "or"):
             return self._evaluate_and_or(call, operands, dot, piped)
-        return self._apply(call, [*(self._operand(operand, dot) for operand in operands), *piped])
+        return self._call_function(call, [*(self._evaluate_operand(operand, dot) for operand in operands), *piped])
 
-    def _apply(self, call: go.Call, arguments: Sequence[Any]) -> Any:
+    def _call_function(self, call: go.Call, arguments: Sequence[Any]) -> Any:
         if call.name == "include" and len(arguments) == 2:
             if not isinstance(arguments[0], str):
-                raise HelmFails("include takes the name of a template first, as a text", call.at)
-            return self._named(arguments[0])
+                raise HelmFails("the first argument of include must be a template name", call.at)
+            return self._get_named_output(arguments[0])
         return functions.call(call.name, arguments, call.at)
 
     def _evaluate_and_or(self, call: go.Call, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]) -> Any:
         """Evaluate `and` or `or` with short-circuiting, and return the deciding operand."""
         if not operands and not piped:
-            raise HelmFails(f"{call.name} needs a value", call.at)
+            raise HelmFails(f"{call.name} requires an argument", call.at)
         value: Any = None
         for operand in operands:
-            value = self._operand(operand, dot)
+            value = self._evaluate_operand(operand, dot)
             if bool(value) == (call.name == "or"):
                 return value
         return piped[0] if piped else value
 
-    def _operand(self, operand: go.Operand, dot: Any) -> Any:
+    def _evaluate_operand(self, operand: go.Operand, dot: Any) -> Any:
         match operand:
             case go.Literal():
                 return operand.value
             case go.Dot():
                 return dot
             case go.Variable():
-                # there are no others without declarations
+                # declarations are not supported, so this is `$`
                 return self.root
             case go.Pipeline():
-                return self._pipeline(operand, dot)
+                return self._evaluate_pipeline(operand, dot)
             case go.Call():
                 return self._evaluate_call(operand, (), dot, ())
             case go.Fields():
-                return self._fields(self._operand(operand.of, dot), operand)
+                return self._evaluate_fields(self._evaluate_operand(operand.of, dot), operand)
 
-    def _fields(self, value: Any, operand: go.Fields) -> Any:
+    def _evaluate_fields(self, value: Any, operand: go.Fields) -> Any:
         """Evaluate a field chain such as `.a.b` on a value."""
         if value is self.root:
             return self._evaluate_root_fields(operand)
@@ -213,14 +213,14 @@ class Evaluator:
         for depth, name in enumerate(operand.names):
             parent_path = operand.names[:depth]
             if value is None and parent_path[0] not in ROOT:
-                raise HelmFails(f"Helm has no .{parent_path[0]}", operand.at)
+                raise HelmFails(f".{parent_path[0]} is not a Helm built-in object", operand.at)
             if not isinstance(value, Mapping):
                 state = "not set" if value is None else "not a map"
-                raise HelmFails(f".{'.'.join(parent_path)} is {state}, so it has no {name}", operand.at)
+                raise HelmFails(f"cannot read {name} because .{'.'.join(parent_path)} is {state}", operand.at)
             value = value.get(name)
             if value is None:
                 if name in _ONLY_IN_HELM.get(parent_path, ()):
-                    raise CannotEvaluate(f".{'.'.join((*parent_path, name))} depends on the installation")
+                    raise CannotEvaluate(f".{'.'.join((*parent_path, name))} is only known at install time")
                 self.missing.append((operand.names[: depth + 1], operand.at))
         return self._convert_value(value) if operand.names[0] == "Values" else value
 

@@ -24,21 +24,21 @@ def call(name: str, arguments: Sequence[Any], at: int) -> Any:
     if name in _STRING_FUNCTIONS and not all(
         isinstance(argument, str) and argument.isascii() for argument in arguments
     ):
-        raise CannotEvaluate(f"{name} of something else than ASCII text, or of what only the installation knows")
+        raise CannotEvaluate(f"{name} with a non-ASCII, non-string or install-time argument")
     function = _STRING_FUNCTIONS.get(name) or _GENERAL_FUNCTIONS.get(name)
     if function is None:
         raise CannotEvaluate(f"{name} is not implemented")
     try:
         return function(*arguments)
-    except _AbortError as stop:
-        raise HelmFails(f"{name} stops the installation: {stop}", at) from None
+    except _AbortError as error:
+        raise HelmFails(f"{name} will abort the install: {error}", at) from None
     except TypeError:
         raise CannotEvaluate(f"{name} with these arguments") from None
 
 
 def _require_value(message: str, value: Any) -> Any:
     if not isinstance(message, str):
-        raise CannotEvaluate("a message that is no text")
+        raise CannotEvaluate("a message that is not a string")
     if value is None or value == "":
         raise _AbortError(message)
     return value
@@ -46,7 +46,7 @@ def _require_value(message: str, value: Any) -> Any:
 
 def replace(old: str, new: str, text: str) -> str:
     if len(text) * (1 + len(new)) > _MAX_STRING_LENGTH:
-        raise CannotEvaluate("too much text")
+        raise CannotEvaluate("the result is too long")
     return text.replace(old, new)
 
 
@@ -63,9 +63,9 @@ def _print(*values: Any) -> str:
 def _printf(pattern: str, *values: Any) -> str:
     verbs, remaining = re.findall("%.?", pattern), list(values)
     if is_incomplete(pattern) or len(verbs) != len(values):
-        raise CannotEvaluate("a format with a placeholder, or with more or fewer values than it has")
+        raise CannotEvaluate("printf with a placeholder in its format, or with the wrong number of arguments")
 
-    def formatted(match: re.Match[str]) -> str:
+    def format_verb(match: re.Match[str]) -> str:
         value = remaining.pop(0)
         if match[0] == "%v" or (match[0] == "%s" and isinstance(value, str)):
             return shown(value)
@@ -75,12 +75,12 @@ def _printf(pattern: str, *values: Any) -> str:
             return quoted(value)
         raise CannotEvaluate(f"{match[0]} of this value")
 
-    return re.sub("%.?", formatted, pattern)
+    return re.sub("%.?", format_verb, pattern)
 
 
 def _truncate(length: int, text: str) -> str:
     if type(length) is not int or length < 0 or not isinstance(text, str) or not text.isascii():
-        raise CannotEvaluate("the end of a text, or of what only the installation knows")
+        raise CannotEvaluate("trunc with a negative length, or with a non-ASCII or install-time string")
     return text[:length]
 
 
@@ -99,15 +99,15 @@ def _choose_value(if_true: Any, if_false: Any, condition: Any) -> Any:
 def _is_equal(left: Any, right: Any) -> bool:
     # Go cannot compare numbers from values (float64) with integer literals in templates
     if type(left) is not type(right) or not isinstance(left, (bool, str)) or is_incomplete([left, right]):
-        raise CannotEvaluate("a comparison of other values than text")
+        raise CannotEvaluate("a comparison of values other than known strings or booleans")
     return bool(left == right)
 
 
-def entry(table: Any, key: Any, default: Any = None) -> Any:
+def entry(mapping: Any, key: Any, default: Any = None) -> Any:
     """Look up a key in a map, falling back to `default`. Raise `CannotEvaluate` unless the keys are fully known."""
-    if not isinstance(table, dict) or not isinstance(key, str) or has_incomplete_keys(table) or is_incomplete(key):
-        raise CannotEvaluate("the key depends on the installation")
-    return table.get(key, default)
+    if not isinstance(mapping, dict) or not isinstance(key, str) or has_incomplete_keys(mapping) or is_incomplete(key):
+        raise CannotEvaluate("the key is only known at install time")
+    return mapping.get(key, default)
 
 
 def _get_nested(value: Any, *keys: Any) -> Any:
@@ -118,14 +118,14 @@ def _get_nested(value: Any, *keys: Any) -> Any:
         elif type(key) is int and 0 <= key < len(value):
             value = value[key]
         else:
-            raise CannotEvaluate("there is no such item")
+            raise CannotEvaluate("an invalid list index")
     return value
 
 
 def _build_dict(*keys_and_values: Any) -> dict[str, Any]:
     """Implement `dict`: `dict "a" 1` is `{a: 1}`."""
     if len(keys_and_values) % 2 or not all(isinstance(key, str) for key in keys_and_values[::2]):
-        raise CannotEvaluate("keys without values, or that are not text")
+        raise CannotEvaluate("dict with a missing value or a non-string key")
     return dict(zip(keys_and_values[::2], keys_and_values[1::2], strict=True))
 
 
@@ -140,7 +140,7 @@ def _convert_integral_floats(value: Any) -> Any:
     """Convert integral floats to integers recursively, because Go's JSON encoder writes 3.0 as 3."""
     if isinstance(value, dict):
         if has_incomplete_keys(value):
-            raise CannotEvaluate("the order of the keys depends on the installation")
+            raise CannotEvaluate("the key order is only known at install time")
         return {key: _convert_integral_floats(item) for key, item in value.items()}
     if isinstance(value, list):
         return [*map(_convert_integral_floats, value)]
@@ -168,7 +168,7 @@ _GENERAL_FUNCTIONS: Mapping[str, Callable[..., Any]] = {
     "empty": lambda value: not value,
     "eq": _is_equal,
     "fail": lambda message: _require_value(message, None),
-    "get": lambda table, key: entry(table, key, ""),
+    "get": lambda mapping, key: entry(mapping, key, ""),
     "indent": lambda spaces, text: _indent_on_new_line(spaces, text)[1:],
     "index": _get_nested,
     "list": lambda *values: list(values),

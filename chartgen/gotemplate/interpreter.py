@@ -28,7 +28,7 @@ _MAX_LENGTH = 10_000_000
 def render(text: str, data: HelmData, helpers: tuple[str, ...]) -> str | None:
     """Render a template; return None if only Helm can evaluate it, or if Helm fails.
 
-    `helpers` are the texts of the chart's `.tpl` files.
+    `helpers` are the contents of the chart's `.tpl` files.
     """
     root = make_root(data)
     try:
@@ -65,7 +65,7 @@ class _Execution(Evaluator):
         outer = self.pieces, self.variables
         self.pieces, self.variables = [], ChainMap({"$": dot})
         self.depth += 1
-        self.nodes(nodes, dot)
+        self.evaluate_nodes(nodes, dot)
         self.depth -= 1
         text = "".join(piece.text for piece in self.pieces)
         self.pieces, self.variables = outer
@@ -74,40 +74,42 @@ class _Execution(Evaluator):
     def _include(self, name: str, dot: Any) -> str:
         if name in self.defined and name not in self.named:
             return self._render_nodes(self.defined[name], dot)
-        return self._named(name)
+        return self._get_named_output(name)
 
-    def nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
-        self._charge(steps=1 + len(nodes))
+    def evaluate_nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
+        self._count_work(steps=1 + len(nodes))
         for node in nodes:
             if isinstance(node, go.Include):
-                argument = self._pipeline(node.pipeline, dot) if node.pipeline else None
+                argument = self._evaluate_pipeline(node.pipeline, dot) if node.pipeline else None
                 self.pieces.append(Piece(self._include(node.name, argument), node.at, is_literal=False))
             elif isinstance(node, go.Action) and node.pipeline.variables:
-                self._assign(node.pipeline, self._pipeline(node.pipeline, dot))
+                self._assign(node.pipeline, self._evaluate_pipeline(node.pipeline, dot))
             else:
-                Evaluator.nodes(self, (node,), dot)
-            self._charge(length=len(self.pieces[-1].text) if self.pieces else 0)
+                Evaluator.evaluate_nodes(self, (node,), dot)
+            self._count_work(length=len(self.pieces[-1].text) if self.pieces else 0)
 
-    def _charge(self, *, steps: int = 0, length: int = 0) -> None:
+    def _count_work(self, *, steps: int = 0, length: int = 0) -> None:
         self.steps += steps
         self.length += length
         if self.steps > _MAX_STEPS or self.length > _MAX_LENGTH:
-            raise CannotEvaluate("too much work")
+            raise CannotEvaluate("the step or output limit is exceeded")
 
-    def _branch(self, node: go.Branch, dot: Any) -> None:
-        value = self._pipeline(node.pipeline, dot)
+    def _evaluate_branch(self, node: go.Branch, dot: Any) -> None:
+        value = self._evaluate_pipeline(node.pipeline, dot)
         if node.keyword == "range" and (items := _list_items(value)):
             for key, item in items:
-                with self._scope():
+                with self._enter_scope():
                     self._assign(node.pipeline, key, item)
-                    self.nodes(node.body, item)
+                    self.evaluate_nodes(node.body, item)
             return
-        with self._scope():
+        with self._enter_scope():
             self._assign(node.pipeline, value, value)
-            self.nodes(node.body if value else node.otherwise, value if value and node.keyword == "with" else dot)
+            self.evaluate_nodes(
+                node.body if value else node.otherwise, value if value and node.keyword == "with" else dot
+            )
 
     @contextmanager
-    def _scope(self) -> Iterator[None]:
+    def _enter_scope(self) -> Iterator[None]:
         self.variables = self.variables.new_child()
         yield
         self.variables = self.variables.parents
@@ -118,28 +120,28 @@ class _Execution(Evaluator):
             scopes = (scope for scope in self.variables.maps if not pipeline.is_assignment or name in scope)
             next(scopes, self.variables)[name] = value
 
-    def _pipeline(self, pipeline: go.Pipeline, dot: Any) -> Any:
-        return Evaluator._pipeline(self, pipeline._replace(variables=()), dot)
+    def _evaluate_pipeline(self, pipeline: go.Pipeline, dot: Any) -> Any:
+        return Evaluator._evaluate_pipeline(self, pipeline._replace(variables=()), dot)
 
-    def _operand(self, operand: go.Operand, dot: Any) -> Any:
+    def _evaluate_operand(self, operand: go.Operand, dot: Any) -> Any:
         if isinstance(operand, go.Variable) and operand.name in self.variables:
             return self.variables[operand.name]
         if isinstance(operand, go.Variable) or (isinstance(operand, go.Pipeline) and operand.variables):
             raise CannotEvaluate("a variable in parentheses")
-        return Evaluator._operand(self, operand, dot)
+        return Evaluator._evaluate_operand(self, operand, dot)
 
     def _convert_value(self, value: Any) -> Any:
         # these values are already merged, and Helm keeps a null that removes no default
         return as_go(value, in_list=True)
 
-    def _apply(self, call: go.Call, arguments: Sequence[Any]) -> Any:
+    def _call_function(self, call: go.Call, arguments: Sequence[Any]) -> Any:
         match call.name, arguments:
             case "include", [str(name), dot]:
                 return self._include(name, dot)
             case "tpl", [str(text), dot]:
                 return self.render_text(text, dot)
         result = chart_functions.call(call.name, arguments, call.at)
-        self._charge(length=len(result) if isinstance(result, (str, list)) else 0)
+        self._count_work(length=len(result) if isinstance(result, (str, list)) else 0)
         return result
 
 

@@ -58,7 +58,7 @@ def split(text: str) -> Iterator[Token]:
         if text.startswith("/*", body_start):
             close = text.find("*/", body_start + 2)
             if close < 0:
-                raise Malformed("the comment has no closing */", start)
+                raise Malformed("unclosed comment", start)
             end = _find_action_end(text, close + 2)
             if end is None:
                 raise Malformed("}} must directly follow the */ of a comment", start)
@@ -90,12 +90,12 @@ def _action(text: str, start: int, position: int) -> Generator[Token, None, tupl
         position += len(token.text)
         depth += (token.kind == "open") - (token.kind == "close")
         if depth < 0:
-            raise Malformed("this ) closes no (", token.at)
+            raise Malformed("unmatched closing parenthesis", token.at)
         if token.kind != "space":
             yield token._replace(after_space=after_space)
         after_space = token.kind == "space"
     if depth:
-        raise Malformed("a ( is not closed", start)
+        raise Malformed("unclosed parenthesis", start)
     return end
 
 
@@ -112,7 +112,7 @@ def _token(text: str, start: int, at: int) -> Token:
     match = _TOKEN.match(text, at)
     if match is None:
         if at >= len(text):
-            raise Malformed("the action has no closing }}", start)
+            raise Malformed("unclosed action: missing }}", start)
         raise Malformed(f"{text[at]!r} is not allowed in an action", at)
     token = Token(str(match.lastgroup), at, match[0])
     end = match.end()
@@ -124,5 +124,5 @@ def _token(text: str, start: int, at: int) -> Token:
         if following and following not in _AFTER_WORD and not text.startswith("}}", end):
             raise Malformed(f"{following} cannot follow {token.text}", end)
     if token.kind == "other" and token.text in "\"'`":
-        raise Malformed("the quote is not closed", at)
+        raise Malformed("unterminated quoted string", at)
     return token

@@ -17,7 +17,7 @@ def number(text: str, at: int) -> int | float:
     try:
         value = float(text) if is_float else int(text, 8 if is_octal else 0)
     except ValueError:
-        raise Malformed(f"{text} is not a number", at) from None
+        raise Malformed(f"{text} is not a valid number", at) from None
     if math.isinf(value) or (isinstance(value, int) and not -(2**63) <= value < 2**64):
         raise Malformed(f"{text} is too large", at)
     return value
@@ -35,11 +35,11 @@ def _decode_escape(match: re.Match[str], at: int) -> str:
     octal, byte, short, long, character = match.groups()
     if character:
         if character not in _CHARACTERS:
-            raise Malformed(f"{match[0]} is not an escape that Go has", at)
+            raise Malformed(f"{match[0]} is not a valid Go escape sequence", at)
         return _CHARACTERS[character]
     code = int(octal, 8) if octal else int(byte or short or long, 16)
     if (octal and code > 0xFF) or code > 0x10FFFF or 0xD800 <= code < 0xE000:
-        raise Malformed(f"{match[0]} is not a character", at)
+        raise Malformed(f"{match[0]} is not a valid character", at)
     # \xff and \377 stand for bytes, which `surrogateescape` keeps in this form
     return chr(0xDC00 + code) if (octal or byte) and code > 0x7F else chr(code)
 
@@ -48,7 +48,7 @@ def character(literal: str, at: int) -> int:
     """Return the code point of a single-quoted character literal."""
     text = "'" if literal == r"'\''" else unquoted(f'"{literal[1:-1]}"', at)
     if len(text) != 1 or '\\"' in literal:
-        raise Malformed(f"{literal} is not one character: use double quotes", at)
+        raise Malformed(f"{literal} is not a single character; use double quotes for strings", at)
     return ord(text)
 
 

@@ -41,7 +41,7 @@ def has_incomplete_keys(value: Mapping[str, Any]) -> bool:
 def shown(value: Any) -> str:
     """Format a scalar as Go's %v does. Raise `CannotEvaluate` for a list or map."""
     if isinstance(value, (list, dict)):
-        raise CannotEvaluate("a list or a map as text")
+        raise CannotEvaluate("printing a list or map")
     if value is None:
         return "<nil>"
     return str(value) if type(value) is int else go_text(value)

@@ -11,14 +11,13 @@ from typing import Any
 from yaml.error import YAMLError
 
 from chartgen import rules, schema, values
-from chartgen.compiler import pipeline
+from chartgen.compiler import checks, pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify
 from chartgen.findings import Finding, Fix, Path, Rejected, Span, single
 from chartgen.rewrite import changed_defaults, yaml_edits
 from chartgen.schema import chart_versions, consul_versions, removed
 from chartgen.secrets.redact import redact_lines
-from chartgen.validation import validator
 from chartgen.values import files, merging, source, tree
 from chartgen.values.inputs import Read
 from chartgen.values.source import Source
@@ -160,7 +159,7 @@ def _validate_without_limit(text: str, name: str, base_sources: Sequence[Source]
     """Return all schema findings, without the limit of a normal check."""
     sources = [*base_sources, source.read_text(text, name)]
     effective = merging.apply_defaults(values.layer(sources), schema.defaults())
-    return validator.check(effective, sources, most=10**9)
+    return checks.find_schema_findings(effective, sources, limit=10**9)
 
 
 def apply(text: str, fixes: Sequence[Fix]) -> str:

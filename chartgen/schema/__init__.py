@@ -18,8 +18,8 @@ FOR_EDITORS = "x-for-editors"
 
 def of_release(name: str) -> bytes:
     """Read a generated schema file for the current Consul version. Older versions have their own subdirectories."""
-    release = consul_versions.current()
-    directory = "" if release == consul_versions.newest() else f"{release.name}/"
+    version = consul_versions.current()
+    directory = "" if version == consul_versions.newest() else f"{version.name}/"
     return bundle.read(f"schema/{directory}{name}")
 
 
@@ -79,9 +79,9 @@ def find_not_built(path: Path) -> str | None:
 
 
 @consul_versions.cached
-def texts_of(kind: str) -> tuple[str, ...]:
-    """Return the dotted paths of the values that accept a string in the format `kind`, `yaml` or `json`."""
-    return tuple(path for path, embedded_format in texts().items() if embedded_format == kind)
+def texts_of(format_name: str) -> tuple[str, ...]:
+    """Return the dotted paths of the values that accept a string in a format: `yaml` or `json`."""
+    return tuple(path for path, embedded_format in texts().items() if embedded_format == format_name)
 
 
 @consul_versions.cached
@@ -139,11 +139,11 @@ def _fill_missing(values: Mapping[str, Any], default_values: Mapping[str, Any], 
     return {**filled, **{key: value for key, value in values.items() if key not in filled}}
 
 
-def without(effective: Mapping[str, Any], wrong: Iterable[Path]) -> dict[str, Any]:
-    """Reset the values at the `wrong` paths to their defaults, dropping any value that has no default."""
+def without(effective: Mapping[str, Any], invalid_paths: Iterable[Path]) -> dict[str, Any]:
+    """Reset the values at `invalid_paths` to their defaults, dropping any value that has no default."""
     repaired: dict[str, Any] = dict(effective)
     # later list items first, because removing an item shifts the following ones
-    for path in sorted(wrong, key=lambda path: [(isinstance(key, int), key) for key in path], reverse=True):
+    for path in sorted(invalid_paths, key=lambda path: [(isinstance(key, int), key) for key in path], reverse=True):
         if tree.has(defaults(), path):
             repaired = tree.replaced(repaired, path, tree.at(defaults(), path))
         elif tree.at(repaired, path[:-1]) is not None:
@@ -157,13 +157,13 @@ def unset(default: Any) -> bool:
 
 
 def view(
-    complete: Mapping[str, Any], aside: Collection[Path] = (), shared: access_tracking.Reads | None = None
+    values: Mapping[str, Any], invalid_paths: Collection[Path] = (), reads: access_tracking.Reads | None = None
 ) -> Section:
     """Wrap complete values in the access-tracking view that rules and templates read.
 
-    Reading a value in `aside`, or a section that contains such a value, raises `SetAside`.
+    Reading a value in `invalid_paths`, or a section that contains such a value, raises `SetAside`.
     """
-    return access_tracking.view(complete, sections(), aside, shared)
+    return access_tracking.view(values, sections(), invalid_paths, reads)
 
 
 @consul_versions.cached

@@ -47,7 +47,7 @@ def all_releases() -> dict[str, Release]:
 def named(name: str) -> Release:
     """Return the Consul version with this name. Raise `Rejected` if it is not supported."""
     if name not in all_releases():
-        message, supported = "there are no charts for this release of Consul", " or ".join(all_releases())
+        message, supported = "unsupported Consul version", " or ".join(all_releases())
         raise Rejected(
             [Finding("bad-consul-version", message, found=name, expected=supported, hint=describe_upgrade_path(name))]
         )
@@ -61,8 +61,8 @@ def describe_upgrade_path(version: str) -> str:
     if major != "1" or not minor.isdecimal() or minor == "21":
         return ""
     if int(minor) > 21:
-        return 'From Consul 1.22 (chart 1.9), upgrade with --consul 2.0; see "From Consul 1.22" in docs/guides/adoption.md.'
-    return "Upgrade to Consul 1.21 with the official chart first; see docs/guides/adoption.md."
+        return "to upgrade from Consul 1.22 (chart 1.9), use --consul 2.0; see docs/guides/adoption.md"
+    return "upgrade to Consul 1.21 with the official chart first; see docs/guides/adoption.md"
 
 
 def newest() -> Release:
@@ -72,22 +72,22 @@ def newest() -> Release:
 
 def of_version(version: str) -> str | None:
     """Return the minor version of a Consul version such as `2.0.3`, or None if it is not supported."""
-    release = ".".join(version.split(".")[:2])
-    return release if release in all_releases() else None
+    minor_version = ".".join(version.split(".")[:2])
+    return minor_version if minor_version in all_releases() else None
 
 
-def number(release: str) -> tuple[int, ...]:
+def number(version: str) -> tuple[int, ...]:
     """Parse a version into a comparable tuple, so that `2.10` sorts after `2.9`."""
-    return tuple(int(part) for part in release.split("."))
+    return tuple(int(part) for part in version.split("."))
 
 
-_current_release: ContextVar[Release | None] = ContextVar("release", default=None)
+_current_version: ContextVar[Release | None] = ContextVar("consul_version", default=None)
 _is_stated: ContextVar[bool] = ContextVar("is_stated", default=False)
 
 
 def current() -> Release:
     """Return the Consul version of the current context."""
-    return _current_release.get() or newest()
+    return _current_version.get() or newest()
 
 
 def is_stated() -> bool:
@@ -95,25 +95,25 @@ def is_stated() -> bool:
     return _is_stated.get()
 
 
-def at_least(release: str) -> bool:
-    """Return whether the current Consul version is `release` or newer."""
-    return current().number >= number(release)
+def at_least(version: str) -> bool:
+    """Return whether the current Consul version is `version` or newer."""
+    return current().number >= number(version)
 
 
 @contextmanager
-def use(release: str | None, *, stated: bool = True) -> Iterator[None]:
+def use(version: str | None, *, stated: bool = True) -> Iterator[None]:
     """Apply a Consul version inside the block; None changes nothing. Raise `Rejected` as `named` does.
 
     Pass `stated=False` for a version that the user did not specify.
     """
-    if release is None:
+    if version is None:
         yield
         return
-    release_token, stated_token = _current_release.set(named(release)), _is_stated.set(stated)
+    version_token, stated_token = _current_version.set(named(version)), _is_stated.set(stated)
     try:
         yield
     finally:
-        _current_release.reset(release_token)
+        _current_version.reset(version_token)
         _is_stated.reset(stated_token)
 
 
@@ -121,11 +121,11 @@ def cached(function: Callable[..., T]) -> Callable[..., T]:
     """Cache a function like `functools.cache`, with separate results for each Consul version."""
 
     @cache
-    def of_release(_: Release, *args: Any) -> T:
+    def call_for_version(_: Release, *args: Any) -> T:
         return function(*args)
 
     @wraps(function)
-    def result(*args: Any) -> T:
-        return of_release(current(), *args)
+    def wrapper(*args: Any) -> T:
+        return call_for_version(current(), *args)
 
-    return result
+    return wrapper

@@ -9,16 +9,16 @@ from chartgen.schema import nodes
 _PYTHON_TYPE_PHRASES = {
     type(None): "null",
     bool: "a boolean",
-    int: "a whole number",
+    int: "an integer",
     float: "a number",
-    str: "text",
+    str: "a string",
     list: "a list",
 }
 _SCHEMA_TYPE_PHRASES = {
     "object": "a map",
     "array": "a list",
-    "string": "text",
-    "integer": "a whole number",
+    "string": "a string",
+    "integer": "an integer",
     "number": "a number",
     "boolean": "true or false",
     "null": "null",
@@ -30,10 +30,8 @@ BOUNDS = {
     "minLength": "a length of at least",
     "maxLength": "a length of at most",
 }
-_SCHEMA_TYPE_NAMES = {
-    "object": "map", "array": "list", "string": "text", "integer": "integer", "number": "number",
-    "boolean": "boolean", "null": "null",
-}  # fmt: skip
+# the YAML names of JSON Schema types, where they differ
+_YAML_TYPE_NAMES = {"object": "map", "array": "list"}
 
 
 def shown(value: Any) -> str:
@@ -51,7 +49,7 @@ def format_nested(path: Sequence[str | int], value: Any = None) -> str:
 
 
 def with_type(value: Any) -> str:
-    """Format a value with its type, such as `"3" (text)`."""
+    """Format a value with its type, such as `"3" (a string)`."""
     return f"{shown(value)} ({_PYTHON_TYPE_PHRASES.get(type(value), 'a map')})"
 
 
@@ -80,10 +78,11 @@ def kind(node: Mapping[str, Any], definitions: Mapping[str, Any]) -> str:
     if "enum" in node:
         labels = [word if word and isinstance(word, str) else json.dumps(word) for word in enum_words(node["enum"])]
         return ", ".join(f"`{label}`" for label in labels)
-    types = node.get("type", [])
-    names = [_SCHEMA_TYPE_NAMES[name] for name in ([types] if isinstance(types, str) else types) if name != "null"]
+    declared = node.get("type", [])
+    schema_types = [declared] if isinstance(declared, str) else declared
+    names = [_YAML_TYPE_NAMES.get(name, name) for name in schema_types if name != "null"]
     if names == ["list"] and isinstance(node.get("items"), dict):
-        return f"list of {kind(node['items'], definitions)}s".replace("texts", "text")
+        return f"list of {kind(node['items'], definitions)}s"
     return " or ".join(names) or "any"
 
 

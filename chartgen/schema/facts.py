@@ -186,7 +186,7 @@ class Facts:
 
     @fact
     def gateway_pod_monitors(self) -> bool:
-        """Whether gateways get PodMonitors. Their proxies expose metrics only if the injector's default is on."""
+        """Whether gateways get PodMonitors. Their proxies expose metrics only if the injector enables them."""
         metrics = self.values["global"]["metrics"]
         by_default = switched_on(self.values["connectInject"]["metrics"]["defaultEnabled"], metrics["enabled"])
         return bool(metrics["podMonitors"]["enabled"] and self.gateway_metrics and by_default)

@@ -14,14 +14,14 @@ Shape: TypeAlias = Mapping[str, Any] | bool
 Definitions: TypeAlias = Mapping[str, Shape]
 
 
-def fits(value: Any, shape: Shape, definitions: Definitions) -> bool:
+def fits(value: Any, node: Shape, definitions: Definitions) -> bool:
     """Return whether a value is valid under a schema. `$ref` is resolved in `definitions`."""
-    if isinstance(shape, bool):
-        return shape
-    if "$ref" in shape:
+    if isinstance(node, bool):
+        return node
+    if "$ref" in node:
         # in draft-07, keywords beside a reference have no effect
-        return fits(value, definitions[str(shape["$ref"]).removeprefix("#/$defs/")], definitions)
-    return all(KEYWORDS[keyword](value, constraint, shape, definitions) for keyword, constraint in shape.items())
+        return fits(value, definitions[str(node["$ref"]).removeprefix("#/$defs/")], definitions)
+    return all(KEYWORDS[keyword](value, constraint, node, definitions) for keyword, constraint in node.items())
 
 
 def matches(pattern: str, text: str) -> bool:
@@ -63,30 +63,30 @@ def _check_properties(value: Any, properties: Mapping[str, Shape], _: Any, defin
 
 
 def _check_pattern_properties(
-    value: Any, shapes_by_pattern: Mapping[str, Shape], _: Any, definitions: Definitions
+    value: Any, schemas_by_pattern: Mapping[str, Shape], _: Any, definitions: Definitions
 ) -> bool:
     return not isinstance(value, dict) or all(
-        fits(item, shape, definitions)
-        for pattern, shape in shapes_by_pattern.items()
+        fits(item, node, definitions)
+        for pattern, node in schemas_by_pattern.items()
         for key, item in value.items()
         if matches(pattern, key)
     )
 
 
 def _check_additional_properties(
-    value: Any, additional_shape: Shape, shape: Mapping[str, Any], definitions: Definitions
+    value: Any, additional_schema: Shape, node: Mapping[str, Any], definitions: Definitions
 ) -> bool:
-    properties, patterns = shape.get("properties", {}), shape.get("patternProperties", {})
+    properties, patterns = node.get("properties", {}), node.get("patternProperties", {})
     return not isinstance(value, dict) or all(
-        fits(item, additional_shape, definitions)
+        fits(item, additional_schema, definitions)
         for key, item in value.items()
         if key not in properties and not any(matches(pattern, key) for pattern in patterns)
     )
 
 
-def _check_members(container_type: type[Any], value: Any, shape: Shape, definitions: Definitions) -> bool:
+def _check_members(container_type: type[Any], value: Any, node: Shape, definitions: Definitions) -> bool:
     """Return whether all list items or map keys are valid. A value that is not a `container_type` always passes."""
-    return not isinstance(value, container_type) or all(fits(item, shape, definitions) for item in value)
+    return not isinstance(value, container_type) or all(fits(item, node, definitions) for item in value)
 
 
 def _skip_keyword(*_: Any) -> bool:
@@ -100,22 +100,22 @@ KEYWORDS: Mapping[str, Callable[[Any, Any, Mapping[str, Any], Definitions], bool
     "$schema": _skip_keyword,
     "type": has_type,
     # the options are strings, booleans and null; compare types so that true does not equal 1
-    "enum": lambda value, wanted, *_: any(type(value) is type(option) and value == option for option in wanted),
-    "const": lambda value, wanted, *_: type(value) is type(wanted) and value == wanted,
-    "minItems": lambda value, wanted, *_: not isinstance(value, list) or len(value) >= wanted,
-    "minProperties": lambda value, wanted, *_: not isinstance(value, dict) or len(value) >= wanted,
-    "allOf": lambda value, wanted, _, definitions: all(fits(value, shape, definitions) for shape in wanted),
-    "anyOf": lambda value, wanted, _, definitions: any(fits(value, shape, definitions) for shape in wanted),
-    "not": lambda value, wanted, _, definitions: not fits(value, wanted, definitions),
+    "enum": lambda value, constraint, *_: any(type(value) is type(option) and value == option for option in constraint),
+    "const": lambda value, constraint, *_: type(value) is type(constraint) and value == constraint,
+    "minItems": lambda value, constraint, *_: not isinstance(value, list) or len(value) >= constraint,
+    "minProperties": lambda value, constraint, *_: not isinstance(value, dict) or len(value) >= constraint,
+    "allOf": lambda value, constraint, _, definitions: all(fits(value, node, definitions) for node in constraint),
+    "anyOf": lambda value, constraint, _, definitions: any(fits(value, node, definitions) for node in constraint),
+    "not": lambda value, constraint, _, definitions: not fits(value, constraint, definitions),
     "properties": _check_properties,
     "patternProperties": _check_pattern_properties,
     "additionalProperties": _check_additional_properties,
-    "propertyNames": lambda value, wanted, _, definitions: _check_members(dict, value, wanted, definitions),
-    "required": lambda value, wanted, *_: not isinstance(value, dict) or all(key in value for key in wanted),
-    "items": lambda value, wanted, _, definitions: _check_members(list, value, wanted, definitions),
-    "pattern": lambda value, wanted, *_: not isinstance(value, str) or matches(wanted, value),
-    "minLength": lambda value, wanted, *_: not isinstance(value, str) or len(value) >= wanted,
-    "maxLength": lambda value, wanted, *_: not isinstance(value, str) or len(value) <= wanted,
-    "minimum": lambda value, wanted, *_: not _is_number(value) or value >= wanted,
-    "maximum": lambda value, wanted, *_: not _is_number(value) or value <= wanted,
+    "propertyNames": lambda value, constraint, _, definitions: _check_members(dict, value, constraint, definitions),
+    "required": lambda value, constraint, *_: not isinstance(value, dict) or all(key in value for key in constraint),
+    "items": lambda value, constraint, _, definitions: _check_members(list, value, constraint, definitions),
+    "pattern": lambda value, constraint, *_: not isinstance(value, str) or matches(constraint, value),
+    "minLength": lambda value, constraint, *_: not isinstance(value, str) or len(value) >= constraint,
+    "maxLength": lambda value, constraint, *_: not isinstance(value, str) or len(value) <= constraint,
+    "minimum": lambda value, constraint, *_: not _is_number(value) or value >= constraint,
+    "maximum": lambda value, constraint, *_: not _is_number(value) or value <= constraint,
 }

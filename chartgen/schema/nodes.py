@@ -33,8 +33,8 @@ def resolved(node: Node, definitions: Node | None = None) -> Node:
 
 def types_of(node: Node) -> list[str]:
     """Return the types that a node accepts. An empty list means any type."""
-    kinds = resolved(node).get("type", [])
-    return [kinds] if isinstance(kinds, str) else list(kinds)
+    types = resolved(node).get("type", [])
+    return [types] if isinstance(types, str) else list(types)
 
 
 def named(key: str) -> list[Path]:
@@ -53,13 +53,13 @@ def settings(base: Path = ()) -> Iterator[tuple[Path, Node]]:
     for key in base:
         node = resolved(node)["properties"][key]
     # shared definitions are referenced from many keys, so follow references only inside an agent configuration
-    return _walk_properties(node, base, follows=bool(base))
+    return _walk_properties(node, base, follow_refs=bool(base))
 
 
-def _walk_properties(node: Node, path: Path, *, follows: bool) -> Iterator[tuple[Path, Node]]:
-    for key, child in (resolved(node) if follows else node).get("properties", {}).items():
+def _walk_properties(node: Node, path: Path, *, follow_refs: bool) -> Iterator[tuple[Path, Node]]:
+    for key, child in (resolved(node) if follow_refs else node).get("properties", {}).items():
         yield (*path, key), child
-        yield from _walk_properties(child, (*path, key), follows=follows)
+        yield from _walk_properties(child, (*path, key), follow_refs=follow_refs)
 
 
 @consul_versions.cached
@@ -84,22 +84,22 @@ def how_well_fits(node: Node, value: Any) -> Fit:
     if value is None or not node:
         return Fit.RIGHT
     node = resolved(node)
-    kinds = types_of(node)
+    types = types_of(node)
     if isinstance(value, Mapping):
         properties = node.get("properties")
         if properties is None:
-            return Fit.RIGHT if "object" in kinds else Fit.WRONG
+            return Fit.RIGHT if "object" in types else Fit.WRONG
         is_open = node.get("additionalProperties") is not False or "patternProperties" in node
         if is_open or value.keys() <= properties.keys():
             return Fit.RIGHT
         return Fit.NEARLY if value.keys() & properties.keys() else Fit.WRONG
-    if isinstance(value, list) and value and isinstance(node.get("items"), Mapping) and "array" in kinds:
+    if isinstance(value, list) and value and isinstance(node.get("items"), Mapping) and "array" in types:
         return how_well_fits(node["items"], value[0])
     if "enum" in node:
         return Fit.RIGHT if value in node["enum"] else Fit.NEARLY
-    if not kinds or fast_validator.has_type(value, kinds):
+    if not types or fast_validator.has_type(value, types):
         return Fit.RIGHT
-    return Fit.NEARLY if isinstance(value, str) and not {"object", "array"} & {*kinds} else Fit.WRONG
+    return Fit.NEARLY if isinstance(value, str) and not {"object", "array"} & {*types} else Fit.WRONG
 
 
 def takes(node: Node, value: Any) -> bool:

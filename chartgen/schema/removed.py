@@ -23,21 +23,21 @@ def _parse_path(name: str) -> Path:
 
 
 class Removed(NamedTuple):
-    """A removed value, with the fields documented in `schema/_removed.yaml`. `entry` is its path."""
+    """A removed value, with the fields documented in `schema/_removed.yaml`."""
 
     entry: Path
     last: str
     why: str
-    today: str = ""
+    advice: str = ""
     to: Path = ()
     also: tuple[tuple[Path, Any], ...] = ()
     list: bool = False
     becomes: tuple[tuple[Any, tuple[tuple[Path, Any], ...]], ...] = ()
-    idle: tuple[Any, ...] = ()
+    no_effect: tuple[Any, ...] = ()
     drop: bool = False
-    asks: bool = False
-    usual: str = ""
-    switch: str = ""
+    requested: bool = False
+    default_pattern: str = ""
+    enabled_key: str = ""
     needs: Path = ()
     unless: Mapping[Path, Any] = {}
 
@@ -51,7 +51,7 @@ _FIELD_PARSERS: Mapping[str, Callable[[Any], Any]] = {
     "to": _parse_path,
     "also": _pairs,
     "becomes": lambda rows: tuple((value, _pairs(assignments)) for value, assignments in rows),
-    "idle": tuple,
+    "no_effect": tuple,
     "needs": _parse_path,
     "unless": lambda values: dict(_pairs(values)),
 }
@@ -91,12 +91,12 @@ def finding(path: Path, effective: Mapping[str, Any], user: Mapping[str, Any] | 
     required_paths = {
         removal.needs for leaf in leaves for removal in _find_entries_above(leaf) if removal.needs and user is not None
     }
-    off_by_default = [
+    disabled_by_default = [
         enabled_path
         for enabled_path in sorted(required_paths)
         if not _is_enabled(effective, enabled_path) and not tree.has(user, enabled_path)
     ]
-    for enabled_path in off_by_default:
+    for enabled_path in disabled_by_default:
         effective = tree.replaced(effective, enabled_path, True)
     part_findings = [
         _build_part_finding(part, part_leaves, effective, user)
@@ -106,9 +106,9 @@ def finding(path: Path, effective: Mapping[str, Any], user: Mapping[str, Any] | 
     if len(part_findings) > 1:
         removal, is_unused = _get_entry(path), all(part.weight == "unwise" for part in part_findings)
         combined = _report_removal(
-            path, is_unused, hint=removal.today or f"set {dotted(removal.to)}", parts=tuple(part_findings)
+            path, is_unused, hint=removal.advice or f"set {dotted(removal.to)}", parts=tuple(part_findings)
         )
-    for enabled_path in reversed(off_by_default):
+    for enabled_path in reversed(disabled_by_default):
         combined = _make_conditional(combined, enabled_path)
     return combined
 
@@ -143,7 +143,7 @@ def _make_conditional(finding: Finding, enabled_path: Path) -> Finding:
     if parts or (finding.fix and finding.fix.action == "remove") or is_only_removed:
         return finding
     # a check of this file alone does not need the other alternatives
-    text = f"if a different file turns {dotted(enabled_path)} on, {finding.hint}; if none does, remove it"
+    text = f"if another values file enables {dotted(enabled_path)}, {finding.hint}; otherwise, remove it"
     return finding._replace(fix=None, hint=Hint(text, removal.ways))
 
 
@@ -157,7 +157,7 @@ def switches() -> dict[str, Any]:
 
 def _report_removal(path: Path, is_unused: bool, **details: Any) -> Finding:
     removal = _get_entry(path)
-    message = f"{dotted(path)} was removed after release {removal.last}: {removal.why}"
+    message = f"{dotted(path)} was removed after chart {removal.last}: {removal.why}"
     weight: Weight = "unwise" if is_unused else "harmful"
     return Finding("removed-value", message, weight, path=path, found=dotted(path), **details)
 
@@ -170,9 +170,9 @@ def _build_part_finding(
     target = (*removal.to, *path[len(removal.entry) :]) if removal.to else ()
     replacements = _find_replacements(removal, next(iter(leaves.values())), effective) if path == removal.entry else ()
     value = tree.at(effective, path)
-    hint, fix = Hint(removal.today), None
+    hint, fix = Hint(removal.advice), None
     if _can_remove(leaves, effective) and not (target and _has_only_defaults(leaves, effective)):
-        hint = Hint(removal.today if removal.drop else "remove it: it has no effect", remove(path).ways)
+        hint = Hint(removal.advice if removal.drop else "remove it: it has no effect", remove(path).ways)
         fix = Fix("remove", path)
     elif replacements:
         text = " and ".join(f"{dotted(new_path)}: {json.dumps(item)}" for new_path, item in replacements)
@@ -188,7 +188,7 @@ def _build_part_finding(
         if user is not None and tree.has(user, target) and tree.same(tree.at(user, target), value):
             hint = Hint(f"remove it: {dotted(target)} has the same value", remove(path).ways)
     elif removal.drop:
-        hint = Hint(removal.today, remove(path).ways)
+        hint = Hint(removal.advice, remove(path).ways)
     if fix and fix.action != "remove" and not _is_certain(removal, replacements, effective):
         fix = None
     is_unused = all(_is_unused(leaf, value, effective) for leaf, value in leaves.items())
@@ -216,7 +216,9 @@ def _is_certain(removal: Removed, replacements: tuple[tuple[Path, Any], ...], ef
     """Return whether the removed value had an effect and no other removed value conflicts with its replacement."""
     # the key that enables the section may be in another file
     enabled_paths = [
-        (*ancestor.entry, ancestor.switch) for ancestor in _find_entries_above(removal.entry) if ancestor.switch
+        (*ancestor.entry, ancestor.enabled_key)
+        for ancestor in _find_entries_above(removal.entry)
+        if ancestor.enabled_key
     ]
     if _is_unless_condition_met(removal.entry, effective) or not all(
         tree.has(effective, enabled_path) for enabled_path in enabled_paths
@@ -236,7 +238,11 @@ def _can_remove(leaves: Mapping[Path, Any], effective: Mapping[str, Any]) -> boo
     """Return whether removing the values changes nothing."""
     return all(
         _is_unused(path, value, effective)
-        or (_get_entry(path).drop and not _get_entry(path).usual and not _is_unless_condition_met(path, effective))
+        or (
+            _get_entry(path).drop
+            and not _get_entry(path).default_pattern
+            and not _is_unless_condition_met(path, effective)
+        )
         for path, value in leaves.items()
     )
 
@@ -258,17 +264,17 @@ def _is_unused(path: Path, value: Any, effective: Mapping[str, Any]) -> bool:
         return True
     return not _is_unless_condition_met(path, effective) and (
         value in _EMPTY_VALUES
-        or any(tree.same(value, unused_value) for unused_value in removal.idle)
-        or (isinstance(value, str) and bool(re.fullmatch(removal.usual, value)))
+        or any(tree.same(value, unused_value) for unused_value in removal.no_effect)
+        or (isinstance(value, str) and bool(re.fullmatch(removal.default_pattern, value)))
         or _is_default(path, value, effective)
-        or (removal.drop and not removal.asks)
+        or (removal.drop and not removal.requested)
     )
 
 
 def _is_disabled(removal: Removed, effective: Mapping[str, Any]) -> bool:
     """Return whether the removed section itself, or a component that it needs, is disabled."""
-    enabled_path = (*removal.entry, removal.switch)
-    is_set = bool(removal.switch) and tree.has(effective, enabled_path)
+    enabled_path = (*removal.entry, removal.enabled_key)
+    is_set = bool(removal.enabled_key) and tree.has(effective, enabled_path)
     return (is_set and not _is_enabled(effective, enabled_path)) or (
         bool(removal.needs) and not _is_enabled(effective, removal.needs)
     )
@@ -283,10 +289,11 @@ def _is_default(path: Path, value: Any, effective: Mapping[str, Any]) -> bool:
     return tree.same(schema.leaves()[target], value) and tree.same(tree.at(effective, target), value)
 
 
-def is_needed_by_removed(switch: Path, user: Mapping[str, Any]) -> bool:
-    """Return whether the values enable a removed component whose successor requires `switch` to be enabled."""
+def is_needed_by_removed(enabled_path: Path, user: Mapping[str, Any]) -> bool:
+    """Return whether the values enable a removed component whose successor requires `enabled_path` to be true."""
     return any(
-        removal.unless.get(switch) is False and tree.at(user, removal.entry) is True for removal in entries().values()
+        removal.unless.get(enabled_path) is False and tree.at(user, removal.entry) is True
+        for removal in entries().values()
     )
 
 
@@ -313,7 +320,7 @@ def is_read_by(path: Path, version: str) -> bool:
 def is_overriding(path: Path, set_elsewhere: Collection[Path]) -> bool:
     """Return whether another values file sets the same removed key, or a boolean that gives the key an effect."""
     enabled_paths = {removal.needs for removal in entries().values() if touches(removal.entry, path)}
-    enabled_paths |= {(*removal.entry, removal.switch) for removal in _find_entries_above(path)}
+    enabled_paths |= {(*removal.entry, removal.enabled_key) for removal in _find_entries_above(path)}
     return any(touches(other, path) or other in enabled_paths for other in set_elsewhere)
 
 
@@ -348,8 +355,8 @@ def _changes_replacement(fix: Fix | None, effective: Mapping[str, Any], since: s
     """Return whether a fix sets a replacement key to something other than its default in some chart version."""
     if fix is None or fix.action == "remove":
         return False
-    written = fix.to if fix.action == "become" else [(fix.to, tree.at(effective, fix.path))]
-    return any(chart_versions.list_affected_versions(path, value, path, since) for path, value in written)
+    assignments = fix.to if fix.action == "become" else [(fix.to, tree.at(effective, fix.path))]
+    return any(chart_versions.list_affected_versions(path, value, path, since) for path, value in assignments)
 
 
 # ---------------------------------------------------------------- summaries of many removed values
@@ -362,15 +369,15 @@ _MAX_NAMED = 8
 # whether the removed values had an effect, had none, or have one only with an older chart or a different values file
 Effect: TypeAlias = Literal["none", "conditional", "some"]
 _MESSAGES: dict[Effect, str] = {
-    "none": "without effect in older releases",
-    "conditional": "that only an older chart may need",
-    "some": "with an effect in older releases",
+    "none": "that had no effect",
+    "conditional": "that only older chart versions may need",
+    "some": "that had an effect in older chart versions",
 }
-# a command, and the text after it
+# the purpose of a command, and the command
 _HINTS: dict[Effect, tuple[str, str]] = {
-    "none": ("fix", "removes them"),
-    "conditional": ("migrate --from CHART_VERSION", "removes them; pass the release's other values files with -f"),
-    "some": ("migrate --from CHART_VERSION", "converts the values that have a clear replacement"),
+    "none": ("to remove them", "fix"),
+    "conditional": ("to remove them, passing any other values files with -f", "migrate --from CHART_VERSION"),
+    "some": ("to convert the keys that have a clear replacement", "migrate --from CHART_VERSION"),
 }
 
 
@@ -405,11 +412,11 @@ def _classify_effect(finding: Finding) -> Effect:
 
 def _build_summary(effect: Effect, group: Sequence[Finding], sources: Sequence[Source]) -> Finding:
     lines = {line for finding in group for line in values.lines_of(finding.path, sources)}
-    command, outcome = _HINTS[effect]
+    purpose, command = _HINTS[effect]
     files = [span.source for finding in group for span in finding.spans]
-    found, hint = f"{len(lines)} lines", f"{on_files(command, files)} {outcome}"
+    found, hint = f"{len(lines)} lines", f"{purpose}, run {on_files(command, files)}"
     if effect != "none":
-        hint = f"keep them for the older charts that have them; to upgrade, {hint}"
+        hint = f"keep them while you deploy a chart version that reads them; {hint}"
     if effect != "some":
         names = [_format_key_with_line(finding) for finding in group]
         more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
@@ -419,7 +426,7 @@ def _build_summary(effect: Effect, group: Sequence[Finding], sources: Sequence[S
     weight: Weight = "harmful" if effect == "some" else "unwise"
     if any(finding.weight == "refused" for finding in group):
         weight = "refused"
-    message, first = f"{len(group)} settings {_MESSAGES[effect]} were removed", group[0]
+    message, first = f"the chart no longer has {len(group)} keys {_MESSAGES[effect]}", group[0]
     parts = tuple(group)
     return Finding("removed-value", message, weight, first.path, first.spans, found=found, hint=hint, parts=parts)
 

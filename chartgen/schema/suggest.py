@@ -22,14 +22,14 @@ def similar(name: str, names: Iterable[str]) -> list[tuple[int, str]]:
     return [(distance, candidate) for distance, _, candidate in sorted(matches)]
 
 
-def near(name: str, names: Iterable[str], most: int) -> list[tuple[str, int]]:
-    """Return (name, edit distance) for each name within distance `most`. A case-only difference has distance 1."""
+def near(name: str, names: Iterable[str], max_distance: int) -> list[tuple[str, int]]:
+    """Return (name, edit distance) for each name within `max_distance`. A case-only difference has distance 1."""
     from rapidfuzz import process
     from rapidfuzz.distance import OSA
 
     candidates = tuple(names)
     matches = process.extract(
-        name.lower(), _lowercase_names(candidates), scorer=OSA.distance, score_cutoff=most, limit=None
+        name.lower(), _lowercase_names(candidates), scorer=OSA.distance, score_cutoff=max_distance, limit=None
     )
     return [
         (candidates[index], 0 if candidates[index] == name else int(distance) or 1) for _, distance, index in matches

@@ -100,7 +100,7 @@ def stripped(text: str) -> str:
 
 def is_used(path: Path, facts: Facts) -> bool:
     """Return whether the official chart uses the value at `path`, given the enabled components."""
-    for section, fact in _USED_IF.items():
+    for section, fact_name in _USED_IF.items():
         if dotted(path).startswith(f"{section}."):
-            return bool(getattr(facts, fact))
+            return bool(getattr(facts, fact_name))
     return facts.on(str(path[0]))

@@ -1,7 +1,7 @@
 """Remove secrets from findings.
 
-A message may quote a value without its name, so the secrets are first collected from the input and then searched for in the
-finding. Fixes and the edits of hints stay complete, because they are applied to files and never printed.
+A message may quote a value without its name, so the secrets are first collected from the input and then searched for
+in the finding. Fixes and the edits of hints stay complete, because they are applied to files and never printed.
 """
 
 import json
@@ -29,17 +29,17 @@ def redact_findings(
     if not findings:
         return ()
     by_line = [row for text in texts for row in _find_by_line(text)]
-    secrets = [secret for _, secret in by_line] + [secret for each in data for secret in find_secrets(each)]
-    secrets += [secret for finding in findings for each in data for secret in _find_misplaced(finding, each)]
+    secrets = [secret for _, secret in by_line] + [secret for values in data for secret in find_secrets(values)]
+    secrets += [secret for finding in findings for values in data for secret in _find_misplaced(finding, values)]
     distinctive = {part for secret in secrets for part in _split(secret.text) if len(part) >= _MIN_DISTINCTIVE}
 
     def redact_finding(finding: Finding) -> Finding:
         lines = {span.text for span in finding.spans}
-        own = [secret for line in lines for secret in find_secrets(line)]
-        own += [secret for line, secret in by_line if line in lines]
-        own += [secret for secret in secrets if _is_about(finding, secret)]
-        own += _find_in_hint(finding.hint)
-        parts = distinctive | {part for secret in own for part in _split(secret.text)}
+        related = [secret for line in lines for secret in find_secrets(line)]
+        related += [secret for line, secret in by_line if line in lines]
+        related += [secret for secret in secrets if _is_about(finding, secret)]
+        related += _find_in_hint(finding.hint)
+        parts = distinctive | {part for secret in related for part in _split(secret.text)}
         redacted = _remove(finding, sorted(parts, key=lambda part: (-len(part), part)))
         redacted = redacted._replace(parts=tuple(map(redact_finding, finding.parts)))
         return finding if redacted == finding else redacted
@@ -84,8 +84,8 @@ def _find_misplaced(finding: Finding, data: Any) -> Iterator[Secret]:
 
 def _find_in_hint(hint: str) -> Iterator[Secret]:
     """Yield the values that are secret at the key to which a hint would move them."""
-    for way in hint.ways if isinstance(hint, Hint) else ():
-        for edit in way:
+    for edits in hint.ways if isinstance(hint, Hint) else ():
+        for edit in edits:
             if edit.verb == "set" and not edit.is_example:
                 yield from find_secrets(edit.value, edit.path)
 
@@ -106,21 +106,21 @@ def _split(secret: str) -> set[str]:
 
 
 def _remove(finding: Finding, secrets: Sequence[str]) -> Finding:
-    def clean(text: str) -> str:
+    def redact_known(text: str) -> str:
         return _replace_all(text, secrets, describe_length)
 
     def mask(line: str) -> str:
         return _replace_all(line, secrets, lambda length: MASK * length)
 
     hint = finding.hint
-    if (text := clean(hint)) != hint:
-        hint = Hint(text, hint.ways, clean(hint.command)) if isinstance(hint, Hint) else text
+    if (text := redact_known(hint)) != hint:
+        hint = Hint(text, hint.ways, redact_known(hint.command)) if isinstance(hint, Hint) else text
     return finding._replace(
-        message=clean(finding.message),
+        message=redact_known(finding.message),
         path=tuple(redact_text(key) if isinstance(key, str) else key for key in finding.path),
-        spans=tuple(span._replace(source=clean(span.source), text=mask(span.text)) for span in finding.spans),
-        found=redact_text(clean(finding.found)),
-        expected=clean(finding.expected),
+        spans=tuple(span._replace(source=redact_known(span.source), text=mask(span.text)) for span in finding.spans),
+        found=redact_text(redact_known(finding.found)),
+        expected=redact_known(finding.expected),
         hint=hint,
     )
 

@@ -13,8 +13,8 @@ REDACTED = r"\(\d+ characters?(?:, changed)?\)"
 # Replaces each character of a secret in the source line of a finding, so that columns stay valid.
 MASK = "•"
 
-# Every secret, together with its name, matches SUSPECT after REFERENCE_KEYS are removed. The guard in each chart uses both
-# patterns at install time, so they must be valid in Go's RE2 as well.
+# Every secret, together with its name, matches SUSPECT after REFERENCE_KEYS are removed. The guard in each chart uses
+# both patterns at install time, so they must be valid in Go's RE2 as well.
 REFERENCE_KEYS = r"[sS]ecret(?:Name|Key)\b|[sS]ecretsBackend|PullSecrets"
 SUSPECT = (
     r"(?i)secret|token|pass|pwd|licen[cs]e|credential|encrypt|authorization|bearer |connection.?string|stringData"
@@ -27,8 +27,8 @@ _SECRET_NAME = (
     r"(?:token|password|passwd|passphrase|licen[cs]e|credentials?|authorization|connection_string|gossip_encryption"
     r"|(?:^|_)(?:pass|pwd|encrypt|secret_id)"
     r"|(?:^|_)(?:api|app|client|shared|webhook)_?secret"
-    r"|(?:^|_)(?:api|app|access|account|auth|ca|client|encrypt|encryption|gossip|hmac|licen[cs]e|master|private|shared|signing)"
-    r"_?key)$"
+    r"|(?:^|_)(?:api|app|access|account|auth|ca|client|encrypt|encryption|gossip|hmac|licen[cs]e|master|private"
+    r"|shared|signing)_?key)$"
 )
 # Environment variables may have a qualifier after the word, as in DB_PASSWORD_READONLY, unless it names something else.
 _SECRET_VARIABLE = r"(?:^|_)(?:TOKEN|PASSWORD|SECRET|API_KEY)_"
@@ -47,7 +47,7 @@ _PLACEHOLDER = (
     r"(?s)(?:(?:Bearer|Basic) )?(?:\$[A-Z_][A-Z0-9_]*|(?:\$[({]|[#%]\{|\{[{%]|ENC\[|vault:|ref\+|\ufdd0|\ue000).*|<.*>"
     rf"|{REDACTED}|{MASK}*)"
 )
-# Values that are harmless under a secret's name: booleans, YAML punctuation, file paths, shell expressions and references.
+# Harmless values under a secret's name: booleans, YAML punctuation, file paths, shell expressions and references.
 _HARMLESS = (
     r"(?s)(?i:true|false|null|none|yes|no|on|off)|[-~]|[|>][-+]?|(?:/[a-z0-9_.-]+)+/?|\$[a-z_]+|`[a-z]+|`.*`"
     r"|secret(?:Name|Key):.*"
@@ -121,5 +121,5 @@ def _is_secret_name(name: str) -> bool:
         return True
     if name.isupper() and re.search(_SECRET_VARIABLE, name):
         return re.search(_OTHER_VARIABLE, name) is None
-    # In Kubernetes' spellings (secretKey, tls-secret), these words refer to a Secret. In snake case, they are the secret.
+    # Kubernetes-style names (secretKey, tls-secret) refer to a Secret; snake-case names hold the secret itself.
     return ("_" in name or name.isupper()) and re.search(r"(?:^|_)secret(?:_key)?$", words) is not None

@@ -38,7 +38,7 @@ def redact_words(message: str, words: Iterable[str]) -> str:
 
 
 def redact_lines(text: str) -> str:
-    """Return the text of a file without its secrets, with every line in its place."""
+    """Return the text of a file without its secrets, preserving line numbers."""
     return str(_replace(text, find_secrets(text), _describe_lines))
 
 

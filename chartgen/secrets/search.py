@@ -1,7 +1,7 @@
 """Find secrets in data and in text.
 
-Text is scanned for `name: value` and `name=value` instead of being parsed, so that one scanner covers YAML, JSON, HCL, shell
-scripts, cloud auto-join strings and `--set` flags, even when they have syntax errors or are truncated.
+Text is scanned for `name: value` and `name=value` instead of being parsed, so that one scanner covers YAML, JSON, HCL,
+shell scripts, cloud auto-join strings and `--set` flags, even when they have syntax errors or are truncated.
 """
 
 import re
@@ -22,11 +22,11 @@ _NEXT_ENTRY = r""",[ \t]*["']?[\w.\[\]\\/-]++["']?[:=]|[ \t]?[}\]]++(?:[,\s"']|$
 _YAML_VALUE = rf"(?m)(?P<value>.*?)(?=[ \t]#|{_NEXT_ENTRY})"
 _SHELL_VALUE = rf"""(?m)(?P<value>.*?)(?=\s|\\{0, 3}["']|{_NEXT_ENTRY})"""
 _BLOCK_HEADER = r"(?m)(?:[&!]\S+[ \t]*)?(?P<style>[|>][-+\d]*)?[ \t]*(?:#.*)?\r?$"
-# Keys that matter for what is nested in them, although they are no secret's name.
+# Keys that matter for what is nested in them, although they do not name a secret.
 _CONTAINERS = ("data", "json")
 # How far apart the name and the value of an environment variable may be, in characters.
 _NEARBY = 400
-# Each parent costs a search for its end, so more deeply nested entries are judged by their own name.
+# Each parent costs a search for its end, so more deeply nested entries are classified by their own name only.
 _MAX_PARENTS = 16
 
 

@@ -28,7 +28,7 @@ class Opened(NamedTuple):
     """The user's values with embedded documents parsed.
 
     `effective` is these values merged with the defaults, `sources` holds the locations inside the strings, and
-    `findings` holds the parse errors.
+    `findings` holds the parse errors. `paths` has the path of each parsed string.
     """
 
     values: Mapping[str, Any]
@@ -43,9 +43,9 @@ def opened(user: Mapping[str, Any], effective: Mapping[str, Any], sources: Seque
     parsed_values = user
     sources_by_path: dict[Path, Source] = {}
     findings: list[Finding] = []
-    for path, text, kind in _texts(user):
+    for path, text, format_name in _texts(user):
         try:
-            content = _parse_embedded_document(path, text, kind, effective, sources)
+            content = _parse_embedded_document(path, text, format_name, effective, sources)
         except Rejected as rejected:
             findings += rejected.diagnostics
             continue
@@ -63,46 +63,48 @@ def opened(user: Mapping[str, Any], effective: Mapping[str, Any], sources: Seque
 
 
 def _parse_embedded_document(
-    path: Path, written: str, kind: str, effective: Mapping[str, Any], sources: Sequence[Source]
+    path: Path, original: str, format_name: str, effective: Mapping[str, Any], sources: Sequence[Source]
 ) -> Source | None:
     """Parse a string into a source with file locations, or return None to skip it. Raise `Rejected` on errors."""
-    rendered = _render_string(path, written, kind, effective)
+    rendered = _render_string(path, original, format_name, effective)
     if rendered is None:
         return None
     document, origin = rendered
     owner = _find_defining_source(path, sources)
-    locate_offset = _make_locator(path, written, owner)
+    locate_offset = _make_locator(path, original, owner)
     # an error at the end of the string may be on the line after the last one
     line_starts = [*_find_line_starts(document), len(document)]
 
-    def place(span: Span) -> Span:
+    def locate_span(span: Span) -> Span:
         """Map a location in the rendered string to its location in the file."""
         return locate_offset(
-            min(origin(line_starts[min(span.line, len(line_starts)) - 1] + span.column - 1), len(written))
+            min(origin(line_starts[min(span.line, len(line_starts)) - 1] + span.column - 1), len(original))
         )
 
     try:
-        parsed = _read(document, kind)
+        parsed = _read(document, format_name)
     except Rejected as rejected:
-        if "{{" in written and kind == "yaml":
+        if "{{" in original and format_name == "yaml":
             # there is a separate rule for templates whose result is not YAML
             return None
         findings = []
         for finding in rejected.diagnostics:
-            message, locations = f"in {dotted(path)}: {finding.message}", tuple(map(place, finding.spans))
+            message, locations = f"in {dotted(path)}: {finding.message}", tuple(map(locate_span, finding.spans))
             findings.append(finding._replace(message=message, path=(*path, *finding.path), spans=locations))
         raise Rejected(findings) from None
     if parsed.data is None:
         return None
-    if not isinstance(parsed.data, (dict, list)) and kind == "yaml":
-        message, found = f"the text in {dotted(path)} is not a map or list", json.dumps(parsed.data, ensure_ascii=False)
+    if not isinstance(parsed.data, (dict, list)) and format_name == "yaml":
+        message, found = f"{dotted(path)} must contain a YAML map or list", json.dumps(parsed.data, ensure_ascii=False)
         expected = "YAML such as `key: value`"
         type_error = Finding(
             "wrong-type", message, path=path, spans=(locate_offset(0),), found=found[:80], expected=expected
         )
         raise Rejected([type_error])
-    spans = {(*path, *inner_path): place(span) for inner_path, span in parsed.spans.items()}
-    value_spans = {(*path, *inner_path): place(span) for inner_path, span in parsed.value_spans.items() if inner_path}
+    spans = {(*path, *inner_path): locate_span(span) for inner_path, span in parsed.spans.items()}
+    value_spans = {
+        (*path, *inner_path): locate_span(span) for inner_path, span in parsed.value_spans.items() if inner_path
+    }
     return Source(owner.name if owner else "", parsed.data, spans, value_spans)
 
 
@@ -124,16 +126,16 @@ def _merge_parsed_documents(
     return {key: merged[key] if key in changed_keys else item for key, item in effective.items()}
 
 
-def check(texts: Opened, sources: Sequence[Source]) -> list[Finding]:
+def check(documents: Opened, sources: Sequence[Source]) -> list[Finding]:
     """Return the parse and schema errors in embedded documents, with their locations."""
-    findings = [finding._replace(weight="harmful") for finding in texts.findings]
+    findings = [finding._replace(weight="harmful") for finding in documents.findings]
     # all other sections were checked before
-    if validator.fits({key: texts.effective[key] for key in {str(path[0]) for path in texts.paths}}):
+    if validator.fits({key: documents.effective[key] for key in {str(path[0]) for path in documents.paths}}):
         return findings
-    for finding in validator.check(texts.effective, [*sources, *texts.sources]):
-        is_embedded = any(path in texts.paths for path in tree.upwards(finding.path))
+    for finding in validator.check(documents.effective, [*sources, *documents.sources]):
+        is_embedded = any(path in documents.paths for path in tree.upwards(finding.path))
         if is_embedded and not any(
-            _UNKNOWN in str(part) for part in (*finding.path, tree.at(texts.effective, finding.path))
+            _UNKNOWN in str(part) for part in (*finding.path, tree.at(documents.effective, finding.path))
         ):
             # `chartgen fix` cannot edit inside a string
             finding = finding._replace(fix=None, weight="harmful")
@@ -144,11 +146,11 @@ def check(texts: Opened, sources: Sequence[Source]) -> list[Finding]:
     return findings
 
 
-def select_valid_yaml(texts: Opened, findings: Sequence[Finding]) -> dict[Path, Any]:
+def select_valid_yaml(documents: Opened, findings: Sequence[Finding]) -> dict[Path, Any]:
     """Return the content of the YAML strings without `findings`, by path."""
     invalid = {path for finding in findings for path in tree.upwards(finding.path)}
-    paths = (path for path in texts.paths - invalid if schema.texts()[templated.setting(path)] == "yaml")
-    return {path: tree.at(texts.values, path) for path in paths}
+    paths = (path for path in documents.paths - invalid if schema.texts()[templated.setting(path)] == "yaml")
+    return {path: tree.at(documents.values, path) for path in paths}
 
 
 def at_offset(path: Path, offset: int, sources: Sequence[Source]) -> tuple[Span, ...]:
@@ -161,9 +163,9 @@ def at_offset(path: Path, offset: int, sources: Sequence[Source]) -> tuple[Span,
 def _texts(user: Mapping[str, Any]) -> Iterator[tuple[Path, str, str]]:
     """Yield the path, string and format (`yaml` or `json`) of each string that stands for a map or list."""
     for path, value in tree.walk(user):
-        kind = schema.texts().get(templated.setting(path))
-        if kind and isinstance(value, str) and value.strip() not in _EMPTY_DOCUMENTS:
-            yield path, value, kind
+        format_name = schema.texts().get(templated.setting(path))
+        if format_name and isinstance(value, str) and value.strip() not in _EMPTY_DOCUMENTS:
+            yield path, value, format_name
 
 
 # strings without content, such as the defaults
@@ -171,14 +173,14 @@ _EMPTY_DOCUMENTS = ("", "{}", "[]")
 
 
 def _render_string(
-    path: Path, text: str, kind: str, effective: Mapping[str, Any]
+    path: Path, text: str, format_name: str, effective: Mapping[str, Any]
 ) -> tuple[str, Callable[[int], int]] | None:
     """Return the string as the chart uses it, and a function that maps its offsets to the original string.
 
     Return None if only Helm can render it, or if a rule reports an error in it.
     """
     rendered: Any
-    if kind == "json":
+    if format_name == "json":
         rendered = templated.config(effective, text)
     elif "{{" not in text or templated.setting(path) not in templated.paths():
         return text, lambda offset: offset
@@ -199,9 +201,9 @@ def _find_line_starts(text: str) -> list[int]:
     return [0, *(match.end() for match in re.finditer("\n", text))]
 
 
-def _read(text: str, kind: str) -> Source:
+def _read(text: str, format_name: str) -> Source:
     """Parse a YAML or JSON string, with locations relative to the string. Raise `Rejected` on errors."""
-    if kind == "yaml":
+    if format_name == "yaml":
         return source.read_text(text, "text", any_shape=True)
     try:
         data = json.loads(text)
@@ -243,7 +245,7 @@ def _make_block_locator(text: str, header: Span, owner: Source, full_span: Span)
     """Return the locator for a literal block scalar, whose indented lines follow the header."""
     starts, lines = _find_line_starts(text), text.rstrip("\n").split("\n")
 
-    def place(offset: int) -> Span:
+    def locate(offset: int) -> Span:
         # errors at the end of the string are shown at the end of its last line
         number = min(bisect_right(starts, offset), len(lines))
         line, file_line_number = lines[number - 1], header.line + number
@@ -253,7 +255,7 @@ def _make_block_locator(text: str, header: Span, owner: Source, full_span: Span)
         column = len(file_line) - len(line) + min(offset - starts[number - 1], len(line)) + 1
         return _find_token_span(owner.name, file_line_number, file_line, column)
 
-    return place
+    return locate
 
 
 def _find_token_span(source: str, number: int, line: str, column: int) -> Span:

@@ -25,8 +25,8 @@ def unknown(names: Iterable[str]) -> Iterator[Finding]:
             continue
         is_section = tree.has(schema.sections(), path)
         hint = _suggest_values(path) if is_section else _suggest_spelling(name)
-        message = f"{name} is a section, not a setting" if is_section else f"there is no setting {name}"
-        spans, expected = (Span("--late", 0, 0),), "a setting, such as server.replicas"
+        message = f"{name} is a section, not a value" if is_section else f"unknown key {name}"
+        spans, expected = (Span("--late", 0, 0),), "a key such as server.replicas"
         yield Finding("unknown-key", message, spans=spans, found=name, expected=expected, hint=hint)
 
 
@@ -35,14 +35,14 @@ def _suggest_values(section: Path) -> str:
     paths = sorted((path for path in settings() if path[: len(section)] == section), key=len)
     names = [name for name in map(dotted, paths) if _can_be_install_time(name)]
     if not names:
-        return "none of its values can be set at install time"
-    return f"specify a value in it, such as {', '.join(names[:_MAX_SUGGESTED])}"
+        return "no value in this section can be set at install time"
+    return f"specify a key in this section, such as {', '.join(names[:_MAX_SUGGESTED])}"
 
 
 def _suggest_spelling(name: str) -> str:
     suggestion = suggest.closest(name, [*map(dotted, settings())])
     if suggestion and not _can_be_install_time(suggestion):
-        return f"the closest value is {suggestion}, which must be known at build time"
+        return f"the closest key is {suggestion}, which must be set at build time"
     return f"did you mean {suggestion}?" if suggestion else ""
 
 

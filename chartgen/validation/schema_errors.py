@@ -17,7 +17,7 @@ ABOUT_KEYS = ("other file", "key", "entry")
 UnknownKey: TypeAlias = Callable[[Path, Mapping[str, Any], Any], Finding]
 
 
-def explained(errors: Iterable[Any], unknown_key: UnknownKey, sources: Sequence[Source]) -> Iterator[Finding]:
+def explained(errors: Iterable[Any], report_unknown_key: UnknownKey, sources: Sequence[Source]) -> Iterator[Finding]:
     """Yield findings, without locations, for jsonschema errors. Multiple errors about one value become one finding.
 
     `sources` lets a hint repeat a number exactly as it is written in the file.
@@ -25,33 +25,33 @@ def explained(errors: Iterable[Any], unknown_key: UnknownKey, sources: Sequence[
     reported: set[tuple[Path, str]] = set()
     # type errors are the least specific, so they come last
     for error in sorted(errors, key=lambda error: error.validator == "type"):
-        for finding in _explain(error, unknown_key, sources):
+        for finding in _explain(error, report_unknown_key, sources):
             identity = (finding.path, finding.message if finding.about in ABOUT_KEYS else "")
             if identity not in reported:
                 reported.add(identity)
                 yield finding
 
 
-def _explain(error: Any, unknown_key: UnknownKey, sources: Sequence[Source]) -> Iterator[Finding]:
+def _explain(error: Any, report_unknown_key: UnknownKey, sources: Sequence[Source]) -> Iterator[Finding]:
     path = tuple(error.absolute_path)
     if error.validator == "additionalProperties":
-        yield from _report_unknown_keys(error, path, unknown_key)
+        yield from _report_unknown_keys(error, path, report_unknown_key)
     elif error.validator == "required":
         yield from _report_missing_keys(error, path)
     elif "propertyNames" in error.absolute_schema_path:
         # the key is invalid, but the error has the path of the enclosing map
         yield _report_invalid_value(error, (*path, error.instance), sources)
     elif error.validator == "anyOf":
-        yield from _report_any_of_error(error, path, unknown_key, sources)
+        yield from _report_any_of_error(error, path, report_unknown_key, sources)
     else:
         yield _report_invalid_value(error, path, sources)
 
 
-def _report_unknown_keys(error: Any, path: Path, unknown_key: UnknownKey) -> Iterator[Finding]:
+def _report_unknown_keys(error: Any, path: Path, report_unknown_key: UnknownKey) -> Iterator[Finding]:
     properties, patterns = error.schema.get("properties", {}), error.schema.get("patternProperties", {})
     for key, value in error.instance.items():
         if key not in properties and not any(re.search(pattern, key) for pattern in patterns):
-            yield unknown_key((*path, key), properties, value)
+            yield report_unknown_key((*path, key), properties, value)
 
 
 def _report_missing_keys(error: Any, path: Path) -> Iterator[Finding]:
@@ -62,12 +62,14 @@ def _report_missing_keys(error: Any, path: Path) -> Iterator[Finding]:
         if key in error.instance or suggest.closest(key, unknown_keys):
             continue
         description = properties.get(key, {}).get("description", "").rstrip(".")
-        expected = f"{key}: {description[:1].lower()}{description[1:]}" if description else f"{key} with a value"
-        yield Finding("missing-key", f"{dotted(path) or 'the document'} has no {key}", path=path, expected=expected)
+        expected = f"{key}: {description[:1].lower()}{description[1:]}" if description else f"a value for {key}"
+        yield Finding(
+            "missing-key", f"{dotted(path) or 'the document'} is missing the key {key}", path=path, expected=expected
+        )
 
 
 def _report_any_of_error(
-    error: Any, path: Path, unknown_key: UnknownKey, sources: Sequence[Source]
+    error: Any, path: Path, report_unknown_key: UnknownKey, sources: Sequence[Source]
 ) -> Iterator[Finding]:
     """Yield the findings for a failed `anyOf`, preferring the subschema that matches the value's type."""
     errors_by_subschema: dict[int, list[Any]] = {}
@@ -82,7 +84,7 @@ def _report_any_of_error(
     ]
     if len(same_type) == 1 or (same_type and isinstance(error.instance, (dict, list))):
         for suberror in min(same_type, key=len):
-            yield from _explain(suberror, unknown_key, sources)
+            yield from _explain(suberror, report_unknown_key, sources)
         return
     value, subschemas = error.instance, error.validator_value
     types = [name for node in subschemas for name in nodes.types_of(node)]
@@ -103,7 +105,7 @@ def _warn_about_quoted_false(finding: Finding) -> Finding:
         return finding
     text = (
         "Helm treats every non-empty string as true, so this value is enabled in a running release. "
-        "Write true to keep it enabled, or false without quotes to disable it"
+        "Use true to keep it enabled, or false without quotes to disable it"
     )
     return finding._replace(fix=None, hint=value_hints.write(finding.path, False, True, text=text))
 
@@ -130,16 +132,16 @@ def _report_invalid_value(error: Any, path: Path, sources: Sequence[Source]) -> 
         case "enum":
             code, message, expected = (
                 "bad-enum",
-                "cannot have this value",
+                "has an invalid value",
                 "one of " + ", ".join(map(shown, constraint)),
             )
             hint, fix = _suggest_enum_value(value, path, constraint, node)
         case "not":
-            code, message = "bad-value", "cannot have this value"
+            code, message = "bad-value", "has an invalid value"
             expected = node.get("errorMessage") or "a different value"
         case "pattern":
-            code, message = "bad-format", "has the wrong format"
-            expected = node.get("patternErrorMessage", f"text that matches {constraint}")
+            code, message = "bad-format", "has an invalid format"
+            expected = node.get("patternErrorMessage", f"a string that matches {constraint}")
             hint = value_hints.of_slip(path, value, node)
         case keyword:
             code, message, expected = "out-of-range", "is out of range", f"{describe.BOUNDS[keyword]} {constraint}"
@@ -154,9 +156,13 @@ def _report_non_list(path: Path, value: Any, node: Mapping[str, Any]) -> Finding
         hint = value_hints.how_it_happened(path, value, node) or value_hints.write(
             path, value_hints.as_items(value, node)
         )
-        return Finding("not-a-list", f"{name} is not a list", path=path, found=found, hint=hint)
-    message, expected, fix = f"{name} is a list in quotes", "the list without quotes", Fix("replace", path, items)
-    hint = value_hints.write(path, items, text=f"write it without quotes: {shown(items)}")
+        return Finding("not-a-list", f"{name} must be a list", path=path, found=found, hint=hint)
+    message, expected, fix = (
+        f"{name} is a quoted list, which YAML reads as a string",
+        "a list",
+        Fix("replace", path, items),
+    )
+    hint = value_hints.write(path, items, text=f"remove the quotes: {shown(items)}")
     return Finding("wrong-type", message, path=path, found=found, expected=expected, hint=hint, fix=fix)
 
 
@@ -170,9 +176,8 @@ def _suggest_enum_value(value: Any, path: Path, allowed: list[Any], node: Mappin
     strings = [option for option in allowed if isinstance(option, str)]
     case_variants = [option for option in strings if option.lower() == value.lower()]
     if case_variants:
-        return _suggest_word(path, case_variants[0]), Fix("replace", path, case_variants[0]) if len(
-            case_variants
-        ) == 1 else None
+        fix = Fix("replace", path, case_variants[0]) if len(case_variants) == 1 else None
+        return _suggest_word(path, case_variants[0]), fix
     if meanings := value_hints.usual_words(value, node):
         return value_hints.as_usual(path, meanings), Fix("replace", path, meanings[0]) if len(meanings) == 1 else None
     suggestion = suggest.closest(value, strings)

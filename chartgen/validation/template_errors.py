@@ -15,9 +15,9 @@ from chartgen.schema import suggest, template_results, templated
 from chartgen.values import source
 from chartgen.values.placeholders import PLACEHOLDER
 
-_UNBALANCED_HINT = "check that each {{ has its }}, each quote and ( is closed, and each if, range and with has an end"
-_OTHER_TOOL_HINT = "another tool fills #{{ … }} in: check what it makes of the file"
-_ESCAPE_HINT = "if another program is to read this template, escape it for Helm: {{ `{{ … }}` }}"
+_UNBALANCED_HINT = "check for an unclosed {{, quote or parenthesis, and for an if, range or with that has no end"
+_OTHER_TOOL_HINT = "another tool must substitute #{{ … }} first; pass its output instead"
+_ESCAPE_HINT = "if this template is for another program, escape it from Helm: {{ `{{ … }}` }}"
 
 Kind = Literal["malformed", "other-language", "no-yaml", "gap"]
 
@@ -74,7 +74,7 @@ def _find_undefined_template(template: Template, values: Mapping[str, Any]) -> T
     for name, at in template.includes():
         if name not in chart_templates and name not in template.defined:
             hint = f"use one of {', '.join(sorted(chart_templates))}"
-            return TemplateError("malformed", f'the chart has no template "{name}"', at, hint)
+            return TemplateError("malformed", f'template "{name}" is not defined in the chart', at, hint)
     return None
 
 
@@ -97,7 +97,7 @@ def _explain_helm_failure(error: HelmFails, text: str) -> TemplateError:
 
 
 def _report_missing_value(path: tuple[str, ...], at: int) -> TemplateError:
-    hint = 'set it, or give a default: {{ … | default "…" }}' if path[0] in ROOT else _ESCAPE_HINT
+    hint = 'set the value, or add a default: {{ … | default "…" }}' if path[0] in ROOT else _ESCAPE_HINT
     return TemplateError("gap", f".{'.'.join(path)} is not set", at, hint)
 
 

@@ -10,7 +10,7 @@ from chartgen.values import tree
 
 # placeholders of Terraform and envsubst
 VARIABLE = r"\$\{[\w.]+\}"
-HINT = Hint("another tool has to replace ${…}: check the file that it writes")
+HINT = Hint("another tool must substitute ${…} first; pass its output instead")
 _MAX_NAMED = 4
 _SUMMARY_CODE = "unrendered-template"
 
@@ -41,9 +41,9 @@ def _merge_findings(group: Sequence[Finding], user: Mapping[str, Any]) -> Findin
     more = f" and {len(unexpanded) - _MAX_NAMED} more" if len(unexpanded) > _MAX_NAMED else ""
     return first._replace(
         code=_SUMMARY_CODE,
-        message="this file is a template that another tool has to fill in first",
+        message="this file is an unrendered template",
         found=", ".join([*unexpanded][:_MAX_NAMED]) + more,
-        expected="what that tool makes of it, such as Terraform's templatefile()",
+        expected="rendered YAML, such as the output of Terraform's templatefile()",
         spans=tuple(
             span
             for finding in group

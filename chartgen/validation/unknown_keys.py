@@ -89,7 +89,7 @@ def finding(
     else:
         is_sibling = candidate.certain and candidate.path[:-1] == parent
         hint = (
-            Hint(f"{dotted(candidate.path)} is set, too: did you mean that?")
+            Hint(f"did you mean {dotted(candidate.path)}? It is already set")
             if is_sibling
             else _build_fallback_hint(key)
         )
@@ -101,13 +101,14 @@ def finding(
             fix = Fix("remove", path)
         candidate = None
     if candidate is not None and (section := schema.find_not_built(candidate.path)):
-        hint, fix, candidate = remove(path).in_words(f"remove it: chartgen does not build {section} yet"), None, None
+        hint, fix, candidate = remove(path).in_words(f"remove it: chartgen does not support {section} yet"), None, None
     if alternative := _suggest_alternative(key):
         hint, fix, candidate = alternative, None, None
-    message, expected = f"there is no setting {dotted(path)}", f"a key of {dotted(parent) or 'the chart'}"
+    message = f"unknown key {dotted(path)}"
+    expected = f"a key under {dotted(parent)}" if parent else "a top-level key"
     if base:
-        message = f"the Consul agent has no option {dotted(path[len(base) :])}"
-        expected = f"an option of {f'its {dotted(parent[len(base) :])}' if parent != base else 'the agent'}"
+        message = f"unknown Consul agent option {dotted(path[len(base) :])}"
+        expected = f"an option under {dotted(parent[len(base) :])}" if parent != base else "a top-level agent option"
     meant, found = () if base or candidate is None else candidate.path, shortened(key.name)
     return Finding("unknown-key", message, path=path, found=found, expected=expected, hint=hint, fix=fix, meant=meant)
 
@@ -147,7 +148,7 @@ def _suggest_candidate(key: _UnknownKey, candidate: _Candidate) -> Hint:
         return Hint(f"{key.name} belongs at the top level, not under {dotted(key.parent)}", alternatives)
     question = f"did you mean {dotted(_extend_candidate_path(candidate))}?"
     if _changes_immutable_value(target, candidate.value):
-        return Hint(f"{question} Set it only before the first installation")
+        return Hint(f"{question} It cannot change after the first install")
     return Hint(question, alternatives)
 
 
@@ -164,7 +165,7 @@ def _suggest_alternative(key: _UnknownKey) -> Hint | None:
     """Return a hint for a key that users often expect but the chart lacks (`schema/_words.yaml`)."""
     for path, value in reversed(_unwrap_single_keys(key.path, key.value)):
         if dotted(path) in bundle.table("words")["paths"]:
-            # it has another name here
+            # the chart has this key under another name
             return None
         entry = bundle.table("words")["instead"].get(dotted(path))
         if entry is None:
@@ -177,7 +178,7 @@ def _suggest_alternative(key: _UnknownKey) -> Hint | None:
             if not tree.same(tree.at(key.user, edit.path), edit.value)
         ]
         text = " and ".join(map(str, edits))
-        if not edits or value in entry.get("idle", ()):
+        if not edits or value in entry.get("no_effect", ()):
             return Hint(f"remove it: {entry['why']}", remove(key.path).ways)
         return Hint(f"set {text}: {entry['why']}", [(Edit(key.path, REMOVED), *edits)])
     return None
@@ -192,14 +193,14 @@ def _build_fallback_hint(key: _UnknownKey) -> Hint:
         hint = "available keys: " + ", ".join(key.siblings)
     has_pods = parent and not key.base and dotted(parent) not in bundle.table("words")["without_pods"]
     if has_pods and name in bundle.table("words")["fields"]:
-        patch = f"to set {name} in the object itself, use a patch (--patches)"
+        patch = f"to set {name} on the Kubernetes object, use a patch (--patches)"
         hint = f"{hint}; {patch}" if hint else patch
     return Hint(hint)
 
 
 def anchor_hint(key: str) -> Hint:
     """Return the hint for an unknown top-level key that only holds a YAML anchor."""
-    return Hint(f"rename it to x-{key.lstrip('_.')}: keys for anchors start with x-")
+    return Hint(f"rename it to x-{key.lstrip('_.')}: keys that only hold anchors must start with x-")
 
 
 def _suggest_image_string(key: _UnknownKey) -> str:
@@ -207,7 +208,7 @@ def _suggest_image_string(key: _UnknownKey) -> str:
     target = bundle.table("words")["paths"].get(dotted(key.path), "")
     default = schema.leaves().get(tuple(target.split(".")))
     is_image = isinstance(key.value, Mapping) and {"repository", "tag", "registry"} & key.value.keys()
-    return f"{target} is a single text, such as {default}" if is_image and isinstance(default, str) else ""
+    return f"{target} is a single string, such as {default}" if is_image and isinstance(default, str) else ""
 
 
 def _describe_removed_key(name: str) -> str:
@@ -217,8 +218,8 @@ def _describe_removed_key(name: str) -> str:
     removals = removals if len(removals) == 1 else [entry for entry in removals if entry.entry[:-1] == ("global",)]
     if len(removals) != 1 or name in nodes.places(()):
         return ""
-    advice = removals[0].today or f"set {dotted(removals[0].to)}"
-    return f"{dotted(removals[0].entry)} existed until {removals[0].last}: {advice}"
+    advice = removals[0].advice or f"set {dotted(removals[0].to)}"
+    return f"{dotted(removals[0].entry)} was removed after chart {removals[0].last}: {advice}"
 
 
 def _unwrap_single_keys(path: Path, value: Any) -> list[tuple[Path, Any]]:

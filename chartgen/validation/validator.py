@@ -6,7 +6,6 @@ from itertools import chain, islice
 from typing import Any
 
 from chartgen import schema, values
-from chartgen.discovery import other_files
 from chartgen.findings import MAX_FINDINGS, Finding, Hint, Path, bounded, dotted
 from chartgen.findings.hints import remove, set_to
 from chartgen.schema import consul_versions, fast_validator, nodes, removed, templated
@@ -36,13 +35,20 @@ def _strip_defaults(effective: Mapping[str, Any], defaults: Mapping[str, Any]) -
     }
 
 
-def check(effective: Mapping[str, Any], sources: Sequence[Source], most: int = MAX_FINDINGS) -> list[Finding]:
-    """Return the schema errors in the effective values: up to `most`, plus one that reports any truncation.
+def check(effective: Mapping[str, Any], sources: Sequence[Source]) -> list[Finding]:
+    """Return the schema errors in the effective values, with their locations."""
+    return [locate_with_hints(finding, sources) for finding in find_schema_errors(effective, sources)]
+
+
+def find_schema_errors(
+    effective: Mapping[str, Any], sources: Sequence[Source], limit: int = MAX_FINDINGS
+) -> list[Finding]:
+    """Return up to `limit` schema errors without locations, plus a finding that reports any truncation.
 
     An unknown key is allowed if a template in the user's values reads it.
     """
     section_findings = [*_check_sections(effective, schema.defaults(), schema.sections(), ())]
-    errors = [] if fits(effective) else [*islice(_build_validator().iter_errors(effective), most + 1)]
+    errors = [] if fits(effective) else [*islice(_build_validator().iter_errors(effective), limit + 1)]
     if not errors and not section_findings:
         return []
     user = values.layer(sources)
@@ -53,19 +59,18 @@ def check(effective: Mapping[str, Any], sources: Sequence[Source], most: int = M
         for finding in _explain_errors(errors, effective, user, sources)
         if finding.path not in reported and not (finding.code == "unknown-key" and finding.path in in_templates)
     )
-    summarized = other_files.summarized(bounded(chain(findings, section_findings), most), user, sources)
-    return [_locate_with_hints(finding, sources) for finding in summarized]
+    return bounded(chain(findings, section_findings), limit)
 
 
 @consul_versions.cached
 def _build_validator() -> Any:
     import jsonschema
 
-    def pattern(_: Any, regex: str, instance: Any, __: Any) -> Iterator[Any]:
+    def check_pattern(_: Any, regex: str, instance: Any, __: Any) -> Iterator[Any]:
         if isinstance(instance, str) and not fast_validator.matches(regex, instance):
             yield jsonschema.ValidationError(f"{instance!r} does not match {regex!r}")
 
-    return jsonschema.validators.extend(jsonschema.Draft7Validator, {"pattern": pattern})(schema.document())
+    return jsonschema.validators.extend(jsonschema.Draft7Validator, {"pattern": check_pattern})(schema.document())
 
 
 def _find_template_reads(effective: Mapping[str, Any]) -> frozenset[Path]:
@@ -89,36 +94,36 @@ def _check_sections(
         elif key in effective or not schema.unset(defaults[key]):
             yield Finding(
                 "section-set-to-null" if value is None else "section-not-a-map",
-                f"{dotted(section_path)} is a section with settings of its own",
+                f"{dotted(section_path)} is a section and must be a map",
                 path=section_path,
                 found="" if value is None else with_type(value),
                 expected="a map, or {} for the defaults",
                 hint=value_hints.how_it_happened(section_path, value, _MAP)
                 or value_hints.inside_section(section_path, value)
                 or value_hints.list_or_map(section_path, value, _MAP)
-                or Hint(
-                    f"remove the line, or write {key}: {{}}", (remove(section_path) | set_to(section_path, {})).ways
-                ),
+                or Hint(f"remove the line, or use {key}: {{}}", (remove(section_path) | set_to(section_path, {})).ways),
             )
 
 
 def _explain_errors(
     errors: Sequence[Any], effective: Mapping[str, Any], user: Mapping[str, Any], sources: Sequence[Source]
 ) -> Iterator[Finding]:
-    def unknown_key(path: Path, known: Mapping[str, Any], value: Any) -> Finding:
+    def report_unknown_key(path: Path, known: Mapping[str, Any], value: Any) -> Finding:
         return unknown_keys.finding(path, known, value, user)
 
-    for finding in explained(errors, unknown_key, sources):
+    for finding in explained(errors, report_unknown_key, sources):
         if finding.code == "unknown-key" and removed.removed(finding.path):
             yield removed.restrict_fix(removed.finding(finding.path, effective, user), effective)
-        elif finding.code == "unknown-key" and (release := _find_consul_version_with(finding.path)):
-            preposition = "since" if consul_versions.number(release) > consul_versions.current().number else "up to"
-            with consul_versions.use(release):
+        elif finding.code == "unknown-key" and (version := _find_consul_version_with(finding.path)):
+            current = consul_versions.current()
+            direction = "later" if consul_versions.number(version) > current.number else "earlier"
+            with consul_versions.use(version):
                 is_built = schema.find_not_built(finding.path) is None
-            alternative = f", or make the chart for Consul {release} (--consul {release})" if is_built else ""
+            alternative = f", or build the chart with --consul {version}" if is_built else ""
             yield Finding(
                 "setting-of-other-release",
-                f"{dotted(finding.path)} exists {preposition} Consul {release}, and this chart is for {consul_versions.current().name}",
+                f"{dotted(finding.path)} requires Consul {version} or {direction}, "
+                f"but this chart is for {current.name}",
                 path=finding.path,
                 hint=remove(finding.path).but(alternative),
             )
@@ -129,19 +134,19 @@ def _explain_errors(
 def _find_consul_version_with(path: Path) -> str | None:
     """Return the next Consul version that has a key, or else the last one that had it; None if no version does."""
     supporting = []
-    for release in consul_versions.all_releases().values():
-        with consul_versions.use(release.name):
+    for version in consul_versions.all_releases().values():
+        with consul_versions.use(version.name):
             if path in schema.leaves():
-                supporting.append(release)
-    later = [release for release in supporting if release.number > consul_versions.current().number]
+                supporting.append(version)
+    later = [version for version in supporting if version.number > consul_versions.current().number]
     return (later or supporting[-1:])[0].name if supporting else None
 
 
-def _locate_with_hints(finding: Finding, sources: Sequence[Source]) -> Finding:
+def locate_with_hints(finding: Finding, sources: Sequence[Source]) -> Finding:
     """Attach locations to a finding and its parts, adapting hints to how the value was set."""
     if hint := _suggest_escaping_dots(finding, sources) or _suggest_anchor_prefix(finding, sources):
         finding = finding._replace(hint=hint, meant=())
-    return placed(finding, sources)._replace(parts=tuple(_locate_with_hints(part, sources) for part in finding.parts))
+    return placed(finding, sources)._replace(parts=tuple(locate_with_hints(part, sources) for part in finding.parts))
 
 
 def placed(finding: Finding, sources: Sequence[Source]) -> Finding:
@@ -166,7 +171,7 @@ def _suggest_escaping_dots(finding: Finding, sources: Sequence[Source]) -> str:
             is_below = path[: depth + 1] == finding.path and len(path) > depth + 1
             if is_below and allows_any_key:
                 name = "\\.".join(map(str, path[depth:]))
-                return f"write a dot in a name as \\.: {dotted(finding.path[:depth])}.{name}=…"
+                return f"escape each dot in the key: {dotted(finding.path[:depth])}.{name}=…"
     return ""
 
 

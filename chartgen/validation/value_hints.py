@@ -30,11 +30,11 @@ NONE = Hint()
 
 
 def write(path: Path, *candidates: Any, text: str = "") -> Hint:
-    """Build a hint that sets `path` to one of the candidates. `text` overrides the default `write …` message.
+    """Build a hint that sets `path` to one of the candidates. `text` overrides the default `use …` message.
 
     A candidate that is itself invalid is mentioned but gets no edit; the next check reports its errors.
     """
-    text = text or "write " + " or ".join(map(shown, candidates))
+    text = text or "use " + " or ".join(map(shown, candidates))
     return Hint(text, [(Edit(path, value),) for value in candidates if _is_valid(path, value)]) if candidates else NONE
 
 
@@ -49,16 +49,16 @@ def how_it_happened(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
     if isinstance(value, str) and re.search(unexpanded_variables.VARIABLE, value):
         return unexpanded_variables.HINT
     if isinstance(value, str) and re.search(_ACTION, value):
-        return Hint("another tool has to replace {{ … }}: Helm does not expand templates here")
+        return Hint("Helm does not render templates in this value; another tool must substitute {{ … }} first")
     if isinstance(value, str) and "\n" in value and "object" in types and "string" not in types:
         content = _parse_yaml(value)
-        text = "remove the | after the key: these lines are a map, not text"
+        text = "remove the | after the key: these lines must be a map, not a string"
         return write(path, content, text=text) if isinstance(content, dict) else NONE
     if isinstance(value, dict) and list(value.values()) == [None] and "string" in types:
         name = f"{{{next(iter(value))}}}"
         if _is_valid(path, name):
             return write(path, name, text=f"quote it: YAML reads {name} as a map")
-        return Hint(f"another tool has to replace {name}: check the file that it writes")
+        return Hint(f"another tool must substitute {name} first; pass its output instead")
     return NONE
 
 
@@ -93,7 +93,7 @@ def _get_source_literal(path: Path, sources: Sequence[Source]) -> str:
 
 def of_fix(fix: Fix) -> Hint:
     """Build the hint for a fix from `without_quotes` or `with_quotes`."""
-    text = "quote it" if isinstance(fix.to, str) else "write it without quotes"
+    text = "quote it" if isinstance(fix.to, str) else "remove the quotes"
     return write(fix.path, fix.to, text=f"{text}: {shown(fix.to)}")
 
 
@@ -121,7 +121,7 @@ def _guess_meanings(value: Any) -> list[Any]:
 
 def as_usual(path: Path, meanings: Sequence[Any]) -> Hint:
     """Build a hint that suggests the likely intended values from `usual_words`."""
-    return write(path, *meanings, text="write " + " or ".join(shown(meaning).strip('"') for meaning in meanings))
+    return write(path, *meanings, text="use " + " or ".join(shown(meaning).strip('"') for meaning in meanings))
 
 
 def _is_valid_under(value: Any, node: Mapping[str, Any]) -> bool:
@@ -143,12 +143,12 @@ def list_or_map(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
             return _suggest_names_only(path, [*value], node)
         if {"name", "value"} <= _get_properties(items).keys() and "name" not in value:
             return write(path, [{"name": name, "value": item} for name, item in value.items()])
-        return write(path, [value], text="it is a list: write a - before the first key, and indent the others")
+        return write(path, [value], text="make it a list: add a - before the first key and indent the other keys")
     if isinstance(value, list) and value and "object" in types and all(isinstance(item, Mapping) for item in value):
         if all(item.keys() == {"name", "value"} for item in value):
             return write(path, {str(item["name"]): item["value"] for item in value})
         merged = {key: part for item in value for key, part in item.items()}
-        return write(path, merged, text="it is a map, not a list: remove the -")
+        return write(path, merged, text="make it a map: remove the -")
     return write(path, item) if "object" in types and (item := _wrap_scalar(value, node)) != value else NONE
 
 
@@ -158,7 +158,7 @@ def _suggest_names_only(path: Path, names: Any, node: Mapping[str, Any]) -> Hint
         return NONE
     key_path = tuple(part for part in path if isinstance(part, str))
     reason = bundle.table("words")["names_only"].get(dotted(key_path), "")
-    text = f"write only the name{'s' * isinstance(names, list)}: {shown(names)}"
+    text = f"specify only the name{'s' * isinstance(names, list)}: {shown(names)}"
     return write(path, names, text=f"{text}; {reason}" if reason else text)
 
 
@@ -169,7 +169,7 @@ def single_value(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
     is_item = len(path) > 1 and isinstance(path[-1], int)
     # for example, an item of `paths` may hold its value under the key `path`
     keys = (*([str(path[-2]).removesuffix("s")] if is_item else []), *_VALUE_KEYS)
-    prefix = "write " if is_item else f"it is a single value: write {path[-1]}: "
+    prefix = "use " if is_item else f"use a single value: {path[-1]}: "
     for key in keys:
         if key in value and _is_valid_under(value[key], node):
             return write(path, value[key], text=prefix + shown(value[key]))
@@ -177,9 +177,9 @@ def single_value(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
         return _suggest_names_only(path, next(iter(value)), node)
     if isinstance(value.get("repository"), str) and "tag" in value:
         image = f"{value['repository']}:{value['tag']}"
-        return write(path, image, text=f"it is a single text: write {path[-1]}: {shown(image)}")
+        return write(path, image, text=f"use a single string: {path[-1]}: {shown(image)}")
     if {"repository", "tag", "registry"} & value.keys():
-        return Hint(f"it is a single text, such as {defaults()['global']['image']}")
+        return Hint(f"use a single string, such as {defaults()['global']['image']}")
     return NONE
 
 
@@ -254,18 +254,18 @@ def _get_properties(node: Mapping[str, Any]) -> Mapping[str, Any]:
 # ---------------------------------------------------------------- flags
 
 
-def in_flag(hint: str, path: Path, written: str) -> Hint | str:
-    """Adapt a hint to a value `written` in a `--set` flag, suggesting the corrected flag where possible."""
+def in_flag(hint: str, path: Path, flag_value: str) -> Hint | str:
+    """Adapt a hint to a value from a `--set` flag, suggesting the corrected flag where possible."""
     if path == ("consul",):
-        return Hint("leave out consul: only the values of a parent chart have it")
-    if not hint and written.startswith("{"):
-        return Hint("braces are a list in this flag: use --set-json")
+        return Hint("omit the consul. prefix, which only a parent chart's values have")
+    if not hint and flag_value.startswith("{"):
+        return Hint("this flag reads braces as a list; use --set-json for a map")
     # no flag removes a value
     alternatives = (
         [edits for edits in hint.ways if all(edit.value != REMOVED for edit in edits)] if isinstance(hint, Hint) else []
     )
     if alternatives and all(len(edits) == 1 and edits[0].path == path for edits in alternatives):
-        return Hint("write " + " or ".join(_format_set_flag(edits[0]) for edits in alternatives), alternatives)
+        return Hint("use " + " or ".join(_format_set_flag(edits[0]) for edits in alternatives), alternatives)
     return hint
 
 

@@ -1,7 +1,8 @@
 """Track which values a rule, template or condition reads.
 
-They receive the values as sections. A section records the path of each value read from it, but not the paths of parent
-sections. Reading a value that is marked invalid raises `SetAside`, so only the rules that need it are skipped.
+Rules and templates receive the values as sections. A section records the path of each value read from it, but not
+the paths of parent sections. Reading a value that is marked invalid raises `SetAside`, so only the rules that need it
+are skipped.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -20,7 +21,7 @@ class SetAside(Exception):
     """Raised when a rule or template reads the invalid value at `path`."""
 
     def __init__(self, path: Path) -> None:
-        super().__init__(f"{dotted(path)} is set aside")
+        super().__init__(f"{dotted(path)} is invalid")
         self.path = path
 
 
@@ -110,57 +111,59 @@ class Section(Mapping[str, "Any"]):
             if type(node) is not Section:
                 return ("below a value", depth)
             if key not in node._items:
-                return ("nothing", depth)
+                return ("missing", depth)
             node = node._items[str(key)]
         if type(node) is Section:
             return {key: node.content((key,)) for key in node._items}
-        return ("aside", node.path) if isinstance(node, _InvalidValue) else (node,)
+        return ("invalid", node.path) if isinstance(node, _InvalidValue) else (node,)
 
     def changed(self, other: "Section") -> set[Path]:
         """Return the paths of the values that differ from `other`, without recording a read."""
         paths = {(*self.path, key) for key in self._items.keys() ^ other._items.keys()}
         for key in self._items.keys() & other._items.keys():
-            mine, theirs = self._items[key], other._items[key]
-            if isinstance(mine, Section) and isinstance(theirs, Section):
-                paths |= mine.changed(theirs)
-            elif not tree.same(mine, theirs):
+            item, other_item = self._items[key], other._items[key]
+            if isinstance(item, Section) and isinstance(other_item, Section):
+                paths |= item.changed(other_item)
+            elif not tree.same(item, other_item):
                 paths.add((*self.path, key))
         return paths
 
 
 def view(
-    values: Mapping[str, Any], sections: Sections, aside: Collection[Path] = (), reads: Reads | None = None
+    values: Mapping[str, Any], sections: Sections, invalid_paths: Collection[Path] = (), reads: Reads | None = None
 ) -> Section:
-    """Wrap the values for rules and templates, marking those at or above the `aside` paths as invalid.
+    """Wrap the values for rules and templates, marking those at or above `invalid_paths` as invalid.
 
     `values` must have every key of the schema (`schema.complete`). A section that is not a map is always marked
     invalid. Pass `reads` to record reads together with another view.
     """
-    return _build_section(values, (), sections, reads or Reads(), frozenset(aside))
+    return _build_section(values, (), sections, reads or Reads(), frozenset(invalid_paths))
 
 
 def _build_section(
-    values: Mapping[str, Any], path: Path, sections: Sections, reads: Reads, aside: frozenset[Path]
+    values: Mapping[str, Any], path: Path, sections: Sections, reads: Reads, invalid_paths: frozenset[Path]
 ) -> Section:
     items: dict[str, Any] = dict(values)
-    for key, item in items.items() if aside else [(key, items[key]) for key in sections if key in items]:
+    for key, item in items.items() if invalid_paths else [(key, items[key]) for key in sections if key in items]:
         item_path = (*path, key)
-        invalid_below = frozenset(invalid_path for invalid_path in aside if invalid_path[: len(item_path)] == item_path)
+        invalid_below = frozenset(
+            invalid_path for invalid_path in invalid_paths if invalid_path[: len(item_path)] == item_path
+        )
         if key in sections and isinstance(item, Mapping) and item_path not in invalid_below:
             items[key] = _build_section(item, item_path, sections[key], reads, invalid_below)
         elif invalid_below or key in sections:
             items[key] = _InvalidValue(item_path)
-    for invalid_path in aside:
+    for invalid_path in invalid_paths:
         # the value is missing because its key is misspelled
         if len(invalid_path) == len(path) + 1:
             items.setdefault(str(invalid_path[-1]), _InvalidValue(invalid_path))
     return Section(items, path, reads)
 
 
-def touches(read: Path, changed: Path) -> bool:
+def touches(first: Path, second: Path) -> bool:
     """Return whether the paths are equal or one is a prefix of the other."""
-    shorter = min(len(read), len(changed))
-    return read[:shorter] == changed[:shorter]
+    shorter = min(len(first), len(second))
+    return first[:shorter] == second[:shorter]
 
 
 if TYPE_CHECKING:
@@ -171,5 +174,5 @@ else:
     class fact(property):
         """A property that its owner computes once and caches; see `Facts.memoize`."""
 
-        def __get__(self, owner: Any, kind: type) -> Any:
+        def __get__(self, owner: Any, owner_type: type) -> Any:
             return owner.memoize(self.fget)

@@ -43,7 +43,7 @@ def ignores(source: Source) -> tuple[list[Ignore], list[Finding]]:
     for span, directive in _comments(source):
         match = re.fullmatch(_IGNORE, directive)
         if match is None:
-            message = "chartgen does not understand this comment"
+            message = "invalid chartgen comment"
             warnings.append(Finding("bad-ignore", message, spans=(span,), found=directive))
             continue
         follows_value = span.text[: span.column - 1].strip()

@@ -16,9 +16,9 @@ MAX_BYTES = 10_000_000
 _STDIN = ("-", "/dev/stdin", "/dev/fd/0", "/proc/self/fd/0")
 # (magic bytes, description, hint)
 _BINARY_FORMATS = (
-    (b"\x1f\x8b", "a compressed archive", "name the values file in it"),
-    (b"PK\x03\x04", "a ZIP archive or a spreadsheet", "name a text file"),
-    (b"\0GITCRYPT\0", "encrypted with git-crypt", "decrypt it first: git-crypt unlock"),
+    (b"\x1f\x8b", "a compressed archive", "extract the values file and pass that instead"),
+    (b"PK\x03\x04", "a ZIP archive or a spreadsheet", "pass a YAML file"),
+    (b"\0GITCRYPT\0", "encrypted with git-crypt", "decrypt it first with `git-crypt unlock`"),
 )
 # cached pipe contents, because a pipe can be read only once; None outside `pipes_read_once`
 _pipes: dict[str, bytes] | None = None
@@ -41,13 +41,13 @@ def read(path: str) -> bytes:
     try:
         data = _read_content(path)
     except FileNotFoundError:
-        reject("file-not-found", f"there is no file {path}", name, hint=_hint_for_missing_file(path))
+        reject("file-not-found", f"file not found: {path}", name, hint=_hint_for_missing_file(path))
     except IsADirectoryError:
         reject("is-a-directory", f"{name} is a directory", name)
     except OSError as error:
-        reject("unreadable-file", f"{name} cannot be read: {error.strerror}", name)
+        reject("unreadable-file", f"cannot read {name}: {error.strerror}", name)
     except ValueError:
-        reject("file-not-found", "a file cannot have this name", name, found=ascii(path))
+        reject("file-not-found", "invalid file name", name, found=ascii(path))
     check_size(data, name)
     return data
 
@@ -66,9 +66,9 @@ def encoding_of(data: bytes) -> str:
 def decoded(data: bytes, name: str) -> str:
     """Decode a file's content, keeping a UTF-8 byte order mark. Raise `Rejected` if it is not text or too large."""
     check_size(data, name)
-    for magic, kind, hint in _BINARY_FORMATS:
+    for magic, description, hint in _BINARY_FORMATS:
         if data.startswith(magic):
-            reject("not-utf-8", f"{name} is {kind}, not text", name, hint=hint)
+            reject("not-utf-8", f"{name} is {description}, not a text file", name, hint=hint)
     encoding = encoding_of(data)
     try:
         text = data.decode(encoding)
@@ -80,7 +80,7 @@ def decoded(data: bytes, name: str) -> str:
         bad_offset = error.start
     spans = (Span(name, data.count(b"\n", 0, bad_offset) + 1, bad_offset - data.rfind(b"\n", 0, bad_offset)),)
     found, hint = f"the byte 0x{data[bad_offset]:02x}", "save the file as UTF-8"
-    return reject("not-utf-8", f"{name} is not UTF-8", name, spans=spans, found=found, hint=hint)
+    return reject("not-utf-8", f"{name} is not valid UTF-8", name, spans=spans, found=found, hint=hint)
 
 
 def is_pipe(path: str) -> bool:
@@ -135,19 +135,19 @@ def _read_limited(path: str) -> bytes:
 
 def _hint_for_missing_file(path: str) -> str:
     if re.match(r"[a-z][a-z0-9+.-]*://", path):
-        return f"values are read from files: download it first, for example with `curl -fsSLO {shlex.quote(path)}`"
+        return f"URLs are not supported; download the file first with `curl -fsSLO {shlex.quote(path)}`"
     if any(char in path for char in "*?[{"):
-        return "the shell did not expand the pattern: no file matches it, or it is in quotes"
+        return "the shell did not expand the pattern: it is quoted or matches no file"
     if path != path.strip():
-        return "its name begins or ends with a space"
+        return "the path starts or ends with a space"
     directory = Path(path).parent
     if os.access(directory, os.R_OK) and directory.is_dir():
-        # importing it takes 9 ms
+        # imported lazily: it takes 9 ms
         from difflib import get_close_matches
 
         if matches := get_close_matches(Path(path).name, [entry.name for entry in directory.iterdir()], n=1):
             return f"did you mean {directory / matches[0]}?"
-    return "paths are relative to the current folder" if not path.startswith("/") else ""
+    return "paths are relative to the current directory" if not path.startswith("/") else ""
 
 
 @contextmanager

@@ -21,16 +21,18 @@ def reject(code: str, message: str, name: str, **details: Any) -> NoReturn:
 def check_text(text: str, span: Span) -> None:
     """Raise `Rejected` if the string contains a placeholder delimiter or a lone surrogate."""
     if re.search(_FORBIDDEN_CHARACTERS, text):
-        message = "the text contains a character that Unicode allows in no file"
+        message = "the string contains an invalid Unicode character"
         reject("noncharacter", message, span.source, spans=(span,), found=ascii(text)[:80])
 
 
 def too_deep(span: Span) -> Finding:
     """Return the error for values nested deeper than `MAX_DEPTH`."""
-    return Finding("nesting-too-deep", f"values nest deeper than {MAX_DEPTH} levels", spans=(span,))
+    return Finding("nesting-too-deep", f"values are nested more than {MAX_DEPTH} levels deep", spans=(span,))
 
 
 def digits_lost(number: int, spans: tuple[Span, ...], path: Path = ()) -> Finding:
     """Return the warning for an integer that loses precision as a 64-bit float."""
-    message = f"Helm's numbers have 53 bits: {number} becomes {helm_scalar.rounded(number)}"
+    message = (
+        f"Helm will round {number} to {helm_scalar.rounded(number)}, because its numbers have 53 bits of precision"
+    )
     return Finding("digits-lost", message, path=path, spans=spans)

@@ -72,7 +72,7 @@ def is_ordinary(text: str) -> bool:
     return re.fullmatch(_ORDINARY, text) is not None and isinstance(plain(text), str)
 
 
-# the same keys and words are in many objects
+# cached, because many objects have the same keys and strings
 @lru_cache(4000)
 def is_plain(text: str) -> bool:
     """Return whether every YAML parser reads `text` as the same string without quotes."""
@@ -90,7 +90,7 @@ def tagged(text: str, tag: str) -> Scalar:
     if tag == "float" and isinstance(value, int) and not isinstance(value, bool) and value < 2**63:
         return float(value)
     if kind is None or kind != tag:
-        raise BadTag(f"{text!r} is not of the type that its tag names")
+        raise BadTag(f"{text!r} does not match its tag")
     return value
 
 
@@ -98,9 +98,9 @@ def _decode_binary(text: str) -> str:
     try:
         return base64.b64decode(text.replace("\n", "").replace("\r", ""), validate=True).decode()
     except UnicodeDecodeError:
-        raise BadTag("the bytes of !!binary are not text in UTF-8") from None
+        raise BadTag("the !!binary value does not decode to valid UTF-8") from None
     except ValueError:
-        raise BadTag("!!binary needs base64") from None
+        raise BadTag("the !!binary value is not valid base64") from None
 
 
 def rounded(number: int | float) -> int | float:
@@ -108,7 +108,7 @@ def rounded(number: int | float) -> int | float:
     if isinstance(number, int) and abs(number) <= 2**53:
         return number
     value = float(number)
-    return int(go_number(value, most=21)) if value.is_integer() and abs(value) < 1e21 else value
+    return int(go_number(value, max_exponent=21)) if value.is_integer() and abs(value) < 1e21 else value
 
 
 def key(text: str, value: Scalar) -> str | None:
@@ -148,10 +148,10 @@ def _format_go_item(value: Any) -> str:
     return "<nil>" if value is None else go_text(value)
 
 
-def go_number(value: float, *, least: int = -4, most: int = 6) -> str:
-    """Format a float64 with the fewest digits, using an exponent below `10**least` and from `10**most` up."""
+def go_number(value: float, *, min_exponent: int = -4, max_exponent: int = 6) -> str:
+    """Format a float64 with the fewest digits, in scientific notation if its exponent is outside the range."""
     shortest = Decimal(repr(value)).normalize()
-    if least <= shortest.adjusted() < most:
+    if min_exponent <= shortest.adjusted() < max_exponent:
         return f"{shortest:f}"
     digits, exponent = f"{shortest:e}".split("e")
     return f"{digits}e{int(exponent):+03d}"

@@ -56,7 +56,7 @@ class Inputs(NamedTuple):
         Warn about a pipe without values and, with `expected`, about a command line that specifies no values.
         """
         if expected and self == Inputs():
-            warning = _make_no_values_warning("no values are named", "", _hint_for_no_values())
+            warning = _make_no_values_warning("no values file given", "", _hint_for_no_values())
             return Read((source.Source("defaults", {}, warnings=(warning,)),))
         loaded = read_each(partial(self._read_file, number) for number in range(len(self.files)))
         for kind, text in self.flags:
@@ -68,42 +68,44 @@ class Inputs(NamedTuple):
     def _read_file(self, index: int) -> Source:
         path = self.files[index]
         if path == "-" and path in self.files[:index]:
-            reject("stdin-twice", "standard input is read only once", "<stdin>")
+            reject("stdin-twice", "standard input can be read only once", "<stdin>")
         loaded = source.read_file(path)
         warning = (
-            _check_empty_pipe(path, alone=self == Inputs((path,))) if not loaded.data and files.is_pipe(path) else None
+            _check_empty_pipe(path, is_only_source=self == Inputs((path,)))
+            if not loaded.data and files.is_pipe(path)
+            else None
         )
         return loaded._replace(warnings=(*loaded.warnings, warning)) if warning is not None else loaded
 
 
-def _check_empty_pipe(path: str, *, alone: bool) -> Finding | None:
+def _check_empty_pipe(path: str, *, is_only_source: bool) -> Finding | None:
     """Return a warning if a pipe is empty or contains only null. An empty map is accepted."""
     text = re.sub(rb"(?m)^\s*#.*$", b"", files.read(path)).strip().removeprefix(b"---").strip()
     name = files.display_name(path)
     if not text:
         return _make_no_values_warning(
-            f"{name} is empty", name, "see what the command before the pipe prints", alone=alone
+            f"{name} is empty", name, "check the output of the command before the pipe", is_only_source=is_only_source
         )
     if text in (b"null", b"~"):
-        hint = "yq and jq print null where a file has nothing at the path: check the path"
-        return _make_no_values_warning(f"{name} is null", name, hint, alone=alone)
+        hint = "check the query: yq and jq print null for a path that does not exist"
+        return _make_no_values_warning(f"{name} is null", name, hint, is_only_source=is_only_source)
     return None
 
 
-def _make_no_values_warning(reason: str, name: str, hint: str, *, alone: bool = True) -> Finding:
-    """Return the warning for a source without values. `alone` means that it is the only source."""
-    consequence = "the defaults are taken, with one server, without TLS and ACLs" if alone else "it sets no values"
-    return Finding("no-values", f"{reason}: {consequence}", spans=(Span(name, 0, 0),) if name else (), hint=hint)
+def _make_no_values_warning(reason: str, name: str, hint: str, *, is_only_source: bool = True) -> Finding:
+    """Return the warning for a source without values."""
+    consequence = "using the defaults (one server, no TLS, no ACLs)" if is_only_source else "it sets no values"
+    return Finding("no-values", f"{reason}; {consequence}", spans=(Span(name, 0, 0),) if name else (), hint=hint)
 
 
 def _hint_for_no_values() -> str:
     """Return the hint for a command line that specifies no values."""
     if FilePath("chartgen.yaml").is_file():
-        return "chartgen.yaml lists no charts: add them below `charts`, or name a file of values with -f"
+        return "chartgen.yaml lists no charts; add a chart under `charts`, or pass a values file with -f"
     if FilePath("chartgen.yml").is_file():
-        return "the build file is called chartgen.yaml: rename chartgen.yml"
+        return "rename chartgen.yml to chartgen.yaml"
     cwd = FilePath.cwd()
     for directory in (*cwd.parents, *sorted(path.parent for path in cwd.glob("*/chartgen.yaml"))):
         if (directory / "chartgen.yaml").is_file():
-            return f"there is a chartgen.yaml in {os.path.relpath(directory)}: run the command in that folder"
-    return "name a file of values with -f"
+            return f"found chartgen.yaml in {os.path.relpath(directory)}; run the command from that directory"
+    return "pass a values file with -f"

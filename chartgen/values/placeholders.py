@@ -65,7 +65,7 @@ def make_entries_key(text: str) -> str:
     return _ENTRIES + placeholder(text, plain=True)
 
 
-# a chart has a few expressions, many times each
+# cached, because a chart repeats a few expressions many times
 @lru_cache(2000)
 def expression(text: str) -> Expression:
     """Decode a string that is a single placeholder, or a key or list item returned by `entries`."""
@@ -122,9 +122,9 @@ def scalar_as_template(text: str) -> str:
     return as_template(text)
 
 
-def yields_more_than(what: str, text: str) -> bool:
-    """Return whether a placeholder in the string can yield more than `what`, one of `TEXTS`."""
-    return OPEN in text and any(TEXTS.index(decoded.yields) > TEXTS.index(what) for decoded in expressions(text))
+def yields_more_than(kind: str, text: str) -> bool:
+    """Return whether a placeholder in the string can yield more than `kind`, one of `TEXTS`."""
+    return OPEN in text and any(TEXTS.index(decoded.yields) > TEXTS.index(kind) for decoded in expressions(text))
 
 
 def go_text(text: str) -> str:

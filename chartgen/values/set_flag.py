@@ -34,17 +34,17 @@ class Blocked(ValueError):
         self.step, self.found, self.expected = step, found, expected
 
 
-def parse(kind: Kind, text: str, onto: Mapping[str, Any]) -> Source:
-    """Parse one flag as a source. `onto` holds the preceding values and is not modified.
+def parse(kind: Kind, text: str, base: Mapping[str, Any]) -> Source:
+    """Parse one flag as a source. `base` holds the preceding values and is not modified.
 
     Raise `Rejected` (`bad-set-syntax`, or a file error for `--set-file`) with the location in the flag.
     """
-    # a byte order mark gets into a flag with the content of a file: key=$(cat FILE)
+    # key=$(cat FILE) passes the file's byte order mark along
     text = text.replace("\ufeff", "")
     try:
-        return _FlagParser(kind, text).source(onto)
+        return _FlagParser(kind, text).parse(base)
     except Rejected as rejected:
-        raise Rejected(redact_findings(rejected.diagnostics, [text], [onto])) from None
+        raise Rejected(redact_findings(rejected.diagnostics, [text], [base])) from None
 
 
 def assign(data: dict[str, Any], edit: Edit) -> None:
@@ -81,12 +81,12 @@ class _FlagParser:
 
     def __init__(self, kind: Kind, text: str) -> None:
         self.kind, self.text, self.name = kind, text, f"--{kind} {shortened(redact_text(text), 120)}"
-        self.at = 0
+        self.offset = 0
         self.spans: dict[Path, Span] = {}
         self.value_spans: dict[Path, Span] = {}
         self.warnings: list[Finding] = []
 
-    def span(self, start: int, end: int) -> Span:
+    def make_span(self, start: int, end: int) -> Span:
         before = self.text[:start]
         begin = before.rfind("\n") + 1
         line = self.text[begin:].partition("\n")[0]
@@ -94,48 +94,48 @@ class _FlagParser:
         end_column = max(min(end - begin, len(line)) + 1, column + 1)
         return Span(self.name, before.count("\n") + 1, column, end_column, line)
 
-    def refuse(self, message: str, start: int, end: int, **details: Any) -> Rejected:
+    def make_error(self, message: str, start: int, end: int, **details: Any) -> Rejected:
         """Return a `bad-set-syntax` exception for the text between two offsets."""
-        return Rejected([Finding("bad-set-syntax", message, spans=(self.span(start, end),), **details)])
+        return Rejected([Finding("bad-set-syntax", message, spans=(self.make_span(start, end),), **details)])
 
     @property
-    def next(self) -> str:
+    def next_char(self) -> str:
         """The next character, or "" at the end."""
-        return self.text[self.at : self.at + 1]
+        return self.text[self.offset : self.offset + 1]
 
-    def source(self, onto: Mapping[str, Any]) -> Source:
-        """Parse the whole flag, validating its assignments against the preceding values `onto`."""
+    def parse(self, base: Mapping[str, Any]) -> Source:
+        """Parse the whole flag, validating its assignments against the preceding values in `base`."""
         if invalid := re.search("[\0\ud800-\udfff]", self.text):
-            message = "the flag contains a character that is not text"
-            raise self.refuse(message, *invalid.span(), found=ascii(invalid[0]))
+            message = "the flag contains an invalid character"
+            raise self.make_error(message, *invalid.span(), found=ascii(invalid[0]))
         if self.kind == "set-json" and self.text.lstrip().startswith("{"):
-            return self.whole_object()
+            return self.parse_json_object()
         data: dict[str, Any] = {}
         edits: list[Edit] = []
-        result = tree.copied(onto)
-        while self.at < len(self.text):
-            start = self.at
-            path, part_ranges = self.path()
+        result = tree.copied(base)
+        while self.offset < len(self.text):
+            start = self.offset
+            path, part_ranges = self.parse_path()
             if len(path) > MAX_DEPTH:
-                raise Rejected([too_deep(self.span(*part_ranges[MAX_DEPTH]))])
-            value_start = self.at
-            value = self.value(path)
-            end = self.at
-            if self.next not in ("", ","):
-                message, expected = "something else follows the value", "a comma, or the end"
-                raise self.refuse(message, end, len(self.text), found=self.next, expected=expected)
-            self.at += 1
+                raise Rejected([too_deep(self.make_span(*part_ranges[MAX_DEPTH]))])
+            value_start = self.offset
+            value = self.parse_value(path)
+            end = self.offset
+            if self.next_char not in ("", ","):
+                message, expected = "unexpected text after the value", "a comma or the end of the flag"
+                raise self.make_error(message, end, len(self.text), found=self.next_char, expected=expected)
+            self.offset += 1
             for length, part_range in enumerate(part_ranges, 1):
-                self.spans[path[:length]] = self.span(*part_range)
-            self.value_spans[path] = self.span(value_start, end)
+                self.spans[path[:length]] = self.make_span(*part_range)
+            self.value_spans[path] = self.make_span(value_start, end)
             if value == "" and value_start == len(self.text):
-                self.warn_of_loss(path, result, start)
+                self.warn_if_dropped(path, result, start)
             try:
                 assign(result, (path, tree.copied(value)))
             except Blocked as error:
                 blocked = dotted(path[: error.step + 1])
-                raise self.refuse(
-                    f"{blocked} is not {error.expected}, so {dotted(path)} cannot be set in it",
+                raise self.make_error(
+                    f"cannot set {dotted(path)} because {blocked} is not {error.expected}",
                     start,
                     part_ranges[-1][1],
                     path=path,
@@ -147,21 +147,21 @@ class _FlagParser:
             edits.append((path, value))
         return Source(self.name, data, self.spans, self.value_spans, tuple(edits), tuple(self.warnings))
 
-    def warn_of_loss(self, path: Path, onto: Mapping[str, Any], start: int) -> None:
+    def warn_if_dropped(self, path: Path, base: Mapping[str, Any], start: int) -> None:
         """Warn about a trailing empty value that Helm drops because its map is a new list item."""
         if self.kind != "set-literal" and any(
-            isinstance(part, int) and isinstance(following, str) and tree.at(onto, path[: step + 1]) is None
+            isinstance(part, int) and isinstance(following, str) and tree.at(base, path[: step + 1]) is None
             for step, (part, following) in enumerate(itertools.pairwise(path))
         ):
-            message = f"Helm drops {dotted(path)}, an empty value at the end of a flag"
-            spans = (self.span(start, len(self.text)),)
+            message = f"Helm will drop {dotted(path)} because it is an empty value at the end of the flag"
+            spans = (self.make_span(start, len(self.text)),)
             self.warnings.append(Finding("lost-by-helm", message, path=path, spans=spans))
 
-    def whole_object(self) -> Source:
+    def parse_json_object(self) -> Source:
         """Parse `--set-json '{…}'`, whose map is merged instead of assigned."""
-        data = self.json()
-        if self.text[self.at :].strip():
-            raise self.refuse("text follows the JSON object", self.at, len(self.text))
+        data = self.parse_json()
+        if self.text[self.offset :].strip():
+            raise self.make_error("unexpected text after the JSON object", self.offset, len(self.text))
         try:
             located = read_text(self.text, self.name)
         except Rejected:
@@ -169,94 +169,94 @@ class _FlagParser:
             return Source(self.name, data, warnings=tuple(self.warnings))
         return Source(self.name, data, located.spans, located.value_spans, warnings=located.warnings)
 
-    def word(self, stops: str) -> str:
+    def parse_word(self, stops: str) -> str:
         """Consume and unescape the text up to one of `stops` or the end."""
         chars = []
-        while self.next and self.next not in stops:
-            if self.next == "\\" and self.kind != "set-literal":
-                self.at += 1
-            chars.append(self.next)
-            self.at += 1
+        while self.next_char and self.next_char not in stops:
+            if self.next_char == "\\" and self.kind != "set-literal":
+                self.offset += 1
+            chars.append(self.next_char)
+            self.offset += 1
         return "".join(chars)
 
-    def path(self) -> tuple[Path, list[tuple[int, int]]]:
+    def parse_path(self) -> tuple[Path, list[tuple[int, int]]]:
         """Consume a key path and its `=`; return the path and the start and end offsets of each part."""
         path: list[str | int] = []
         parts: list[tuple[int, int]] = []
         for _ in range(MAX_DOTS + 1):
-            start = self.at
-            key = self.word("=[." if self.kind == "set-literal" else "=[,.")
-            if self.next in ("", ","):
-                written = self.text[start : self.at]
-                raise self.refuse(
-                    f"{written!r} has no value" if written else "a setting is missing before the comma",
+            start = self.offset
+            key = self.parse_word("=[." if self.kind == "set-literal" else "=[,.")
+            if self.next_char in ("", ","):
+                raw_key = self.text[start : self.offset]
+                raise self.make_error(
+                    f"key {raw_key!r} has no value" if raw_key else "missing key=value before the comma",
                     start,
-                    max(self.at, start + 1),
+                    max(self.offset, start + 1),
                     expected="key=value",
-                    hint="a comma inside a value is written \\," if self.spans else "",
+                    hint="escape a comma inside a value as \\," if self.spans else "",
                 )
             if not key:
-                raise self.refuse("a key is missing", start, start + 1, expected=f"a name before {self.next!r}")
+                raise self.make_error("missing key", start, start + 1, expected=f"a key before {self.next_char!r}")
             path.append(key)
-            parts.append((start, self.at))
-            while self.next == "[":
-                opened = self.at
-                path.append(self.index())
-                parts.append((opened, self.at))
-                if self.next not in ("=", "[", "."):
-                    message, found = "something else follows the index of a list", self.next or "the end"
-                    raise self.refuse(message, self.at, self.at + 1, found=found, expected="=, [ or .")
-            self.at += 1
-            if self.text[self.at - 1] == "=":
+            parts.append((start, self.offset))
+            while self.next_char == "[":
+                bracket_offset = self.offset
+                path.append(self.parse_index())
+                parts.append((bracket_offset, self.offset))
+                if self.next_char not in ("=", "[", "."):
+                    message, found = "unexpected text after the list index", self.next_char or "the end"
+                    raise self.make_error(message, self.offset, self.offset + 1, found=found, expected="=, [ or .")
+            self.offset += 1
+            if self.text[self.offset - 1] == "=":
                 return tuple(path), parts
-        raise self.refuse(f"the path has more than {MAX_DOTS} dots, which Helm refuses", start, self.at)
+        raise self.make_error(f"the key exceeds Helm's limit of {MAX_DOTS} dots", start, self.offset)
 
-    def index(self) -> int:
+    def parse_index(self) -> int:
         """Consume a list index in brackets."""
-        start = self.at + 1
+        start = self.offset + 1
         end = self.text.find("]", start)
         if end < 0:
-            raise self.refuse("the index of a list is not closed", self.at, len(self.text), expected="]")
+            raise self.make_error("unclosed list index", self.offset, len(self.text), expected="]")
         digits = self.text[start:end]
         if not _INTEGER.fullmatch(digits):
-            message, hint = "the index of a list is a whole number", "to use [ in a name, write \\["
-            raise self.refuse(message, start, end, found=digits or "nothing", hint=hint)
+            message, hint = "a list index must be an integer", "escape a [ inside a key as \\["
+            raise self.make_error(message, start, end, found=digits or "nothing", hint=hint)
         number = int(digits) if len(digits) < 10 else MAX_INDEX + 1
         if not 0 <= number <= MAX_INDEX:
-            raise self.refuse("there can be no such index", start, end, found=digits, expected=f"0 to {MAX_INDEX}")
-        self.at = end + 1
+            raise self.make_error("list index out of range", start, end, found=digits, expected=f"0 to {MAX_INDEX}")
+        self.offset = end + 1
         return number
 
-    def value(self, path: Path) -> Any:
+    def parse_value(self, path: Path) -> Any:
         """Consume the value for a path, up to the next comma."""
-        start = self.at
+        start = self.offset
         if self.kind == "set-literal":
-            self.at = len(self.text)
+            self.offset = len(self.text)
             return self.text[start:]
         if self.kind == "set-json":
-            return None if self.next in ("", ",") else self.json()
-        if self.next == "{":
-            return self.items(path)
-        word = self.word(",")
-        return "" if self.kind == "set-file" and not word and not self.next else self.typed(word, start)
+            return None if self.next_char in ("", ",") else self.parse_json()
+        if self.next_char == "{":
+            return self.parse_list(path)
+        word = self.parse_word(",")
+        return "" if self.kind == "set-file" and not word and not self.next_char else self.convert_word(word, start)
 
-    def items(self, path: Path) -> list[Any]:
+    def parse_list(self, path: Path) -> list[Any]:
         """Consume a list in braces."""
-        opened = self.at
+        bracket_offset = self.offset
         items: list[Any] = []
-        while self.next != "}":
-            self.at += 1
-            start = self.at
-            word = self.word(",}")
-            if not self.next:
-                raise self.refuse("the list is not closed", opened, len(self.text), expected="}")
+        while self.next_char != "}":
+            self.offset += 1
+            start = self.offset
+            word = self.parse_word(",}")
+            if not self.next_char:
+                raise self.make_error("unclosed list", bracket_offset, len(self.text), expected="}")
             item_path = (*path, len(items))
-            self.spans[item_path] = self.value_spans[item_path] = self.span(start, self.at)
-            items.append(self.typed(word, start))
-        self.at += 1
+            self.spans[item_path] = self.value_spans[item_path] = self.make_span(start, self.offset)
+            items.append(self.convert_word(word, start))
+        self.offset += 1
         return items
 
-    def typed(self, word: str, start: int) -> Any:
+    def convert_word(self, word: str, start: int) -> Any:
         """Convert the word between `start` and the current offset to a value. For `--set-file`, read that file."""
         if self.kind == "set-string":
             return word
@@ -265,7 +265,9 @@ class _FlagParser:
                 # Helm does not remove a byte order mark, and programs reject certificates and JSON that begin with one
                 return files.decoded(files.read(word), word).removeprefix("\ufeff")
             except Rejected as rejected:
-                raise Rejected([rejected.diagnostics[0]._replace(spans=(self.span(start, self.at),))]) from None
+                raise Rejected(
+                    [rejected.diagnostics[0]._replace(spans=(self.make_span(start, self.offset),))]
+                ) from None
         folded = word.casefold()
         if folded in _KEYWORDS and len(folded) == len(word):
             return _KEYWORDS[folded]
@@ -274,28 +276,28 @@ class _FlagParser:
             return number if -(2**63) <= number < 2**63 else word
         return word
 
-    def json(self) -> Any:
+    def parse_json(self) -> Any:
         """Consume a JSON value and the whitespace around it."""
-        start = self.after_space()
+        start = self.find_next_nonspace()
         try:
-            value, self.at = json.JSONDecoder().raw_decode(self.text, start)
+            value, self.offset = json.JSONDecoder().raw_decode(self.text, start)
         except (ValueError, RecursionError) as error:
-            at, found = start, "nested too deep, or no number of JSON"
+            at, found = start, "excessive nesting or an invalid number"
             if isinstance(error, json.JSONDecodeError):
                 at, found = error.pos, error.msg
             at = min(at, max(len(self.text) - 1, 0))
-            hint = 'text needs double quotes: key="text"; or use --set-string'
-            raise self.refuse("the value is not JSON", at, len(self.text), found=found, hint=hint) from None
-        self.at = self.after_space()
+            hint = 'put strings in double quotes (key="value"), or use --set-string'
+            raise self.make_error("the value is not valid JSON", at, len(self.text), found=found, hint=hint) from None
+        self.offset = self.find_next_nonspace()
         try:
             parsed = from_mapping({"value": value}, self.name)
         except Rejected as rejected:
             first = rejected.diagnostics[0]
-            raise self.refuse(first.message, start, self.at, found=first.found) from None
-        spans = (self.span(start, self.at),)
+            raise self.make_error(first.message, start, self.offset, found=first.found) from None
+        spans = (self.make_span(start, self.offset),)
         self.warnings += [warning._replace(path=(), spans=spans) for warning in parsed.warnings]
         return parsed.data["value"]
 
-    def after_space(self) -> int:
+    def find_next_nonspace(self) -> int:
         """Return the offset of the next character that is not JSON whitespace."""
-        return len(self.text) - len(self.text[self.at :].lstrip(" \t\r\n"))
+        return len(self.text) - len(self.text[self.offset :].lstrip(" \t\r\n"))

@@ -96,9 +96,9 @@ def _build_source(reader: Reader, data: Any, *, any_shape: bool = False) -> Sour
             f"{text.name} is not a map of values",
             text.name,
             spans=(reader.value_spans[()],),
-            found="a list" if isinstance(data, list) else "one value",
-            hint="a space has to follow the colon of a key" if ":" in str(data) else "",
-            expected="keys such as `server:` at the top",
+            found="a list" if isinstance(data, list) else "a single value",
+            hint="add a space after the colon that follows a key" if ":" in str(data) else "",
+            expected="top-level keys such as `server:`",
         )
     warnings = tuple(finding for finding in reader.findings if finding.severity != "error")
     return Source(text.name, data, reader.spans, reader.value_spans, warnings=warnings, lines=text.lines)
@@ -129,7 +129,7 @@ def _normalize(value: Any, name: str, path: Path, warnings: list[Finding]) -> An
         return copy
     if isinstance(value, (list, tuple)):
         return [_normalize(item, name, (*path, index), warnings) for index, item in enumerate(value)]
-    return reject("bad-value", f"{dotted(path)} is a {type(value).__name__}", name, expected="data that JSON has")
+    return reject("bad-value", f"{dotted(path)} is a {type(value).__name__}", name, expected="JSON-compatible data")
 
 
 def _number(value: int | float, name: str, path: Path, warnings: list[Finding]) -> int | float:
@@ -138,7 +138,7 @@ def _number(value: int | float, name: str, path: Path, warnings: list[Finding]) 
     except (OverflowError, ValueError):
         number = math.inf
     if not math.isfinite(number):
-        reject("bad-number", f"{dotted(path)} is not a number that values can have", name, found=str(value)[:80])
+        reject("bad-number", f"{dotted(path)} is not a finite number", name, found=str(value)[:80])
     if isinstance(value, int) and number != value:
         warnings.append(digits_lost(value, (), path))
     return number
@@ -150,5 +150,5 @@ def _key(key: Any, name: str, path: Path) -> str:
         return str(key)
     text = helm_scalar.key(str(key), key) if isinstance(key, (bool, int, float)) else None
     if text is None:
-        reject("bad-key", f"a key of {dotted(path) or 'the values'} is not text", name, found=repr(key)[:80])
+        reject("bad-key", f"a key in {dotted(path) or 'the values'} is not a string", name, found=repr(key)[:80])
     return text

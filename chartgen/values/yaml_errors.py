@@ -16,7 +16,7 @@ from chartgen.findings import Finding, Span, running_command
 from chartgen.values.findings import too_deep
 from chartgen.values.yaml_text import YamlText, parser
 
-BRACES = "text that begins with {{ needs quotes"
+BRACES = "quote strings that start with {{"
 # a line that is a template action, or has one as its value
 _BARE_ACTION = r"(?P<before>\s*(?:-\s+)?(?:[\w./$\"'-]+:\s+)?)(?:\{(?:\{|%|#)|%\{|\$\{[^{}]*\}\s*$)"
 _ACTION = r"\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}|[%$]\{.*?\}"
@@ -41,21 +41,21 @@ def syntax_error(text: YamlText, error: Any) -> list[Finding]:
         return findings
     if "<document start>" in problem:
         return _check_first_key_indent(text, span) or [
-            Finding("several-documents", "there is text after the end of the document", spans=(span,))
+            Finding("several-documents", "unexpected content after the end of the document", spans=(span,))
         ]
     spans = (span,) if context_mark is None or context_mark.line == mark.line else (span, text.span(context_mark))
-    return [Finding("yaml-syntax", f"not YAML: {problem}", spans=spans, hint=_hint_for_syntax_error(problem, span))]
+    return [Finding("yaml-syntax", f"invalid YAML: {problem}", spans=spans, hint=_hint_for_syntax_error(problem, span))]
 
 
 def _hint_for_syntax_error(problem: str, span: Span) -> str:
     rest = span.text[span.column - 1 :]
     indentation = span.text[: len(span.text) - len(span.text.lstrip())]
     if rest.startswith("\t") or indentation.endswith("\t"):
-        return "YAML indents with spaces: there is a tab here"
+        return "indent with spaces; YAML does not allow tabs"
     if placeholder := re.match(r"([@%]+)[\w.-]+\1", rest):
-        return f"another tool fills {placeholder[0]} in: check what it makes of the file"
+        return f"another tool must substitute {placeholder[0]} first; pass its output instead"
     if rest[:1] in ("@", "`", "%", "|", ">") and "cannot start" in problem:
-        return f"text that begins with {rest[0]} needs quotes"
+        return f"quote strings that start with {rest[0]}"
     if "{{" in span.text:
         return BRACES
     return next(
@@ -70,7 +70,7 @@ def other_file(text: YamlText) -> list[Finding]:
         if re.match(row["start"], text.text, re.IGNORECASE):
             span, hint = Span(text.name, 1, 1, 0, text.lines[0]), row["hint"]
             if row["code"] == "encrypted-values":
-                hint = running_command.piped(hint.format(file=file), file, "decrypt them on the way: ")
+                hint = running_command.piped(hint.format(file=file), file, "decrypt the values first: ")
             return [Finding(row["code"], row["message"], spans=(span,), hint=hint)]
     return []
 
@@ -79,7 +79,7 @@ def _copied_along(text: YamlText) -> list[Finding]:
     """Return errors for stray pasted characters, if the text is valid YAML without them."""
     findings = []
     repaired = text.text
-    for row in bundle.table("yaml_mistakes")["copied_along"]:
+    for row in bundle.table("yaml_mistakes")["pasted_text"]:
         if match := re.search(row["pattern"], text.text):
             line, column = text.line_and_column(match.start("it"))
             span = Span(text.name, line, column, column + 1, text.lines[line - 1])
@@ -96,7 +96,7 @@ def _check_first_key_indent(text: YamlText, span: Span) -> list[Finding]:
         if line.strip() and not line.lstrip().startswith(("#", "---", "%"))
     )
     indent, span_indent = (len(line) - len(line.lstrip(" ")) for line in (first, span.text))
-    message = f"line {number} is indented by {indent}, this line by {span_indent}"
+    message = f"line {number} has an indentation of {indent}, but this line has {span_indent}"
     spans = (span, Span(text.name, number, indent + 1, len(first) + 1, first))
     return [Finding("first-key-indented", message, spans=spans)] if indent > span_indent else []
 
@@ -112,7 +112,7 @@ def unrendered_template(text: YamlText) -> list[Finding]:
         match = re.match(_BARE_ACTION, line)
         if match and not re.search(_HELM_OBJECTS, line):
             action_rows.append(number)
-            # a statement has its line to itself; an expression is in the place of a value
+            # a statement is on its own line; an expression stands for a value
             line = match["before"] + "x" if match["before"].strip() else ""
         lines[number] = re.sub(_ACTION, "x", line)
     if not action_rows or not _is_yaml(lines):
@@ -128,12 +128,12 @@ def unrendered_template(text: YamlText) -> list[Finding]:
     is_statement = re.match(_STATEMENT, line) is not None
     column = len(line) - len(line.lstrip()) + 1 if is_statement else line.index("{") + 1
     is_terraform = not is_statement and line[max(column - 2, 0)] in "%$"
-    expected = "what that tool makes of it, such as helmfile's or Ansible's output"
+    expected = "rendered YAML, such as the output of helmfile or Ansible"
     if is_terraform:
-        expected = "what Terraform's templatefile() makes of it"
-    message = "this file is a template that another tool has to fill in first"
+        expected = "rendered YAML, such as the output of Terraform's templatefile()"
+    message = "this file is an unrendered template"
     spans = (Span(text.name, first + 1, column - is_terraform, len(line.rstrip()) + 1, line),)
-    hint = "check the file that the tool writes; if Helm is to fill it in, put the text in quotes"
+    hint = "render the file first and pass the output; if the template is for Helm, quote the string"
     return [Finding("unrendered-template", message, spans=spans, expected=expected, hint=hint)]
 
 
@@ -145,9 +145,9 @@ def placeholder_in_comment(span: Span) -> Finding | None:
     match = re.compile(r"\s+(#\{\{[^{}]+\}\}|#\{[^{}]+\}#?)\s*$").match(span.text, span.column - 1)
     if match is None:
         return None
-    message = f"{match[1]} is a comment in YAML, so there is no value here"
+    message = f"YAML reads {match[1]} as a comment, so this key has no value"
     spans = (span._replace(column=match.start(1) + 1, end_column=match.end(1) + 1),)
-    hint = "another tool fills it in: check what it makes of the file"
+    hint = "another tool must substitute it first; pass its output instead"
     return Finding("unrendered-template", message, "unwise", spans=spans, hint=hint)
 
 
@@ -155,8 +155,8 @@ def look_alike(value: str, span: Span) -> Finding | None:
     """Return a warning if an unquoted string has a character that only resembles YAML syntax."""
     for row in bundle.table("yaml_mistakes")["look_alikes"]:
         if match := re.match(row["pattern"], value):
-            message = f"U+{ord(match['it']):04X} is no {row['name']} in YAML, and becomes part of the text"
-            hint = f"write {row['right']}; a text that is meant to have it needs quotes"
+            message = f"U+{ord(match['it']):04X} only looks like a {row['name']}; YAML reads it as part of the string"
+            hint = f"use {row['replacement']}, or quote the string if the character is intended"
             return Finding("look-alike", message, spans=(span,), found=value[:80], hint=hint)
     return None
 

@@ -28,7 +28,7 @@ PlaceholderReader = Callable[[str, str | None], str]
 
 _TAG_PREFIX = "tag:yaml.org,2002:"
 _SCALAR_TAGS = ("str", "int", "float", "bool", "null", "binary")
-_TAG_HINT = "remove it, or run the tool that it is meant for first"
+_TAG_HINT = "remove the tag, or first run the tool that handles it"
 
 
 @dataclass(slots=True, eq=False, repr=False)
@@ -88,13 +88,13 @@ class Reader:
         text = self.text
         if "\ufeff" in text.text:
             spans = (text.place_of("\ufeff"),)
-            reject("byte-order-mark", "there is a byte order mark inside the text", text.name, spans=spans)
+            reject("byte-order-mark", "unexpected byte order mark inside the file", text.name, spans=spans)
         try:
             self._read_events(parser(text.text).get_event)
         except MarkedYAMLError as error:
             raise Rejected(yaml_errors.syntax_error(text, error)) from None
         except (YAMLError, ValueError) as error:
-            message = f"not YAML: {str(error).splitlines()[0]}"
+            message = f"invalid YAML: {str(error).splitlines()[0]}"
             span = text.place_of("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
             reject("yaml-syntax", message, text.name, spans=(span,))
         return self._root
@@ -113,13 +113,15 @@ class Reader:
             elif isinstance(event, yaml.DocumentStartEvent):
                 if event.version and event.version != (1, 1):
                     found = "%YAML " + ".".join(map(str, event.version))
-                    self._fail("yaml-version", "Helm reads YAML 1.1 only", event, found=found)
+                    self._fail("yaml-version", "Helm only supports YAML 1.1", event, found=found)
                 documents += 1
                 if documents > 1 and not _is_empty(next_event()):
-                    hint = "split the file: some versions of Helm take the first document only, some merge all"
+                    hint = "split the file: some Helm versions read only the first document, and others merge them all"
                     if re.search(r"(?m)^kind:", self.text.text):
-                        hint = "these are Kubernetes objects: `chartgen diff` reads them, and a file of patches lists them below objects"
-                    self._fail("several-documents", "a values file is one YAML document", event, hint=hint)
+                        hint = "pass manifests to `chartgen diff`, or list them under `objects` in a patches file"
+                    self._fail(
+                        "several-documents", "a values file must contain only one YAML document", event, hint=hint
+                    )
                     return
 
     # Collections
@@ -130,7 +132,7 @@ class Reader:
             span = self.text.span(event.start_mark)
             if findings := yaml_errors.unrendered_template(self.text):
                 raise Rejected(findings)
-            message, hint = "a key is text, a number or a boolean", yaml_errors.BRACES if "{{" in span.text else ""
+            message, hint = "a key must be a string, number or boolean", yaml_errors.BRACES if "{{" in span.text else ""
             reject("bad-key", message, self.text.name, spans=(span,), found="a map or list", hint=hint)
         allowed = ("map", "set") if is_map else ("seq", "omap", "pairs")
         span = self.text.span(event.start_mark)
@@ -196,11 +198,11 @@ class Reader:
             return
         key = helm_scalar.key(event.value, value)
         if key is None:
-            message, found = "Helm cannot take this key as it is written", "null" if value is None else "a number"
-            self._fail("bad-key", message, event, found=found, hint="put it in quotes")
+            message, found = "Helm will reject or alter this key", "null" if value is None else "a number"
+            self._fail("bad-key", message, event, found=found, hint="quote it")
             key = event.value
         elif isinstance(value, bool) and event.value.lower() not in ("true", "false"):
-            message = f"Helm reads the key {event.value} as {key}"
+            message = f"Helm will read the key {event.value} as {key}"
             self._warn("key-read-as-boolean", message, (self._get_span(event),))
         if event.anchor:
             self._anchors[event.anchor] = _AnchoredValue(value, None)
@@ -212,7 +214,7 @@ class Reader:
         span = self._get_span(event)
         if key in parent.keys and "duplicate-key" not in self.ignored_codes:
             parent.duplicates[key] = len(self.findings)
-            message, hint = f"{dotted(path)} is there twice", "keep one of the two: Helm would silently take the last"
+            message, hint = f"duplicate key {dotted(path)}", "remove one; Helm will silently use the last value"
             spans = (span, parent.keys[key])
             self.findings.append(Finding("duplicate-key", message, path=path, spans=spans, hint=hint))
         self.spans[path] = parent.keys[key] = span
@@ -224,9 +226,9 @@ class Reader:
         if index is None:
             return
         if value in (None, {}):
-            hint = "remove the second: it is empty, and in Helm it removes all values of the first"
+            hint = "remove the second key: it is empty, so Helm will discard all values of the first"
         elif parent.data.get(key) in (None, {}):
-            hint = "remove the first: it is empty"
+            hint = "remove the first key: it is empty"
         else:
             return
         self.findings[index] = self.findings[index]._replace(hint=hint)
@@ -236,16 +238,16 @@ class Reader:
     def _read_alias(self, event: Any) -> None:
         anchored = self._anchors.get(event.anchor)
         if not isinstance(anchored, _AnchoredValue):
-            reason = "is inside the value that it names" if anchored else "has no anchor before it"
+            reason = "refers to a value that contains it" if anchored else "has no preceding anchor"
             self._fail("unknown-anchor", f"the alias *{event.anchor} {reason}", event)
             anchored = _AnchoredValue(None, None)
         if self._is_expecting_key():
             if not isinstance(anchored.value, str):
-                self._fail("bad-key", "an alias that is a key has to name text", event)
+                self._fail("bad-key", "an alias used as a key must refer to a string", event)
             self._add_key(str(anchored.value), event)
             return
         if self._open and self._open[-1].merges and not isinstance(anchored.value, dict):
-            self._fail("bad-merge", f"<< takes a map or a list of maps, and *{event.anchor} is neither", event)
+            self._fail("bad-merge", f"<< requires a map or a list of maps, but *{event.anchor} is neither", event)
             anchored = _AnchoredValue({}, None)
         self._check_depth(anchored.depth, event)
         self._count_nodes(event, anchored.nodes, aliased=True)
@@ -266,7 +268,7 @@ class Reader:
                 entries = {**{key: (item, map_path) for key, item in merged_map.items()}, **entries}
                 continue
             spans = (self.value_spans[map_path],)
-            self.findings.append(Finding("bad-merge", "<< takes a map or a list of maps", spans=spans))
+            self.findings.append(Finding("bad-merge", "<< requires a map or a list of maps", spans=spans))
         for key, (item, map_path) in entries.items():
             if key in parent.keys and parent.data[key] != item:
                 self._warn(
@@ -289,8 +291,8 @@ class Reader:
     def _read_scalar(self, event: Any) -> None:
         self._count_nodes(event, 1)
         if not event.style and "?" in event.value and self._open and self._open[-1].is_flow:
-            message = "Helm's YAML ends text at a ? between brackets"
-            self._fail("yaml-syntax", message, event, hint="put it in quotes")
+            message = "Helm does not allow ? in an unquoted string inside brackets or braces"
+            self._fail("yaml-syntax", message, event, hint="quote it")
         if self._is_expecting_key():
             self._read_key(event)
             return
@@ -307,7 +309,7 @@ class Reader:
 
     def _convert_number(self, value: int | float, event: Any) -> int | float | None:
         if not math.isfinite(value):
-            self._fail("bad-number", "values cannot have this number", event, found=event.value)
+            self._fail("bad-number", "Helm does not support infinity or NaN", event, found=event.value)
             return None
         number = helm_scalar.rounded(value)
         if isinstance(value, int) and number != value:
@@ -326,7 +328,9 @@ class Reader:
         if event.style == '"' and "/" in text:
             raw = self.text.text[event.start_mark.index : event.end_mark.index]
             if "\\/" in re.sub(r"\\\\", "", raw):
-                self._fail("yaml-syntax", "Helm's YAML has no escape \\/", event, hint="write a plain /")
+                self._fail(
+                    "yaml-syntax", "Helm does not support the escape \\/", event, hint="use / without the backslash"
+                )
         if event.tag and (event.tag != "!" or not text):
             return self._parse_tagged(event)
         return text if event.tag or event.style else helm_scalar.plain(text)
@@ -360,7 +364,7 @@ class Reader:
             code, message = "too-many-values", f"{self.text.name} contains more than {self.max_nodes:,} values"
         else:
             return
-        hint = "write the values out, or split the file"
+        hint = "replace the aliases with their values, or split the file"
         reject(code, message, self.text.name, spans=(self._get_span(event),), hint=hint)
 
     def _get_span(self, event: Any) -> Span:

@@ -256,7 +256,7 @@ def test_what_another_setting_makes_matter_is_left_to_people() -> None:
 def test_each_answer_says_what_to_do() -> None:
     """In words, or by the path that takes over."""
     assert [dotted(one.entry) for one in removed.entries().values() if not one.why] == []
-    assert [dotted(one.entry) for one in removed.entries().values() if bool(one.today) == bool(one.to)] == []
+    assert [dotted(one.entry) for one in removed.entries().values() if bool(one.advice) == bool(one.to)] == []
 
 
 def test_a_file_with_every_removed_value_is_migrated_or_answered() -> None:
