@@ -197,7 +197,7 @@ class Evaluator:
             case go.Call():
                 return self._evaluate_call(operand, (), dot, ())
             case go.Fields():
-                return self._evaluate_fields(self._evaluate_operand(operand.of, dot), operand)
+                return self._evaluate_fields(self._evaluate_operand(operand.receiver, dot), operand)
 
     def _evaluate_fields(self, value: Any, operand: go.Fields) -> Any:
         """Evaluate a field chain such as `.a.b` on a value."""

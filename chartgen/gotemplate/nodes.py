@@ -40,10 +40,10 @@ class Call(NamedTuple):
 
 
 class Fields(NamedTuple):
-    """A field chain such as `.a.b` on the operand `of`, which is `Dot` for a bare `.a.b`."""
+    """A field chain such as `.a.b` on the operand `receiver`, which is `Dot` for a bare `.a.b`."""
 
     at: int
-    of: "Operand"
+    receiver: "Operand"
     names: tuple[str, ...]
 
 
@@ -122,12 +122,12 @@ class Template(NamedTuple):
         for command in self.commands():
             for operand in command:
                 match operand:
-                    case Fields(of=Dot() | Variable(), names=("Values", _, *_)):
+                    case Fields(receiver=Dot() | Variable(), names=("Values", _, *_)):
                         yield operand.names[1:]
             match command:
                 case (
                     Call(name="get" | "hasKey" | "index"),
-                    Fields(of=Dot() | Variable(), names=("Values", *above)),
+                    Fields(receiver=Dot() | Variable(), names=("Values", *above)),
                     *keys,
                 ):
                     literals: list[Any] = [getattr(key, "value", None) for key in keys]
@@ -146,6 +146,6 @@ def _walk_commands(pipeline: Pipeline) -> Iterator[tuple[Operand, ...]]:
     for command in pipeline.commands:
         yield command
         for operand in command:
-            inner = operand.of if isinstance(operand, Fields) else operand
+            inner = operand.receiver if isinstance(operand, Fields) else operand
             if isinstance(inner, Pipeline):
                 yield from _walk_commands(inner)

@@ -205,7 +205,7 @@ class _Parser:
         if isinstance(operand, (go.Literal, go.Dot)):
             raise Malformed(f".{names[0]} cannot follow {token.text}", token.at)
         if isinstance(operand, go.Fields):
-            return go.Fields(operand.at, operand.of, (*operand.names, *names))
+            return go.Fields(operand.at, operand.receiver, (*operand.names, *names))
         return go.Fields(token.at, operand, tuple(names))
 
     def parse_term(self, token: Token) -> go.Operand:

@@ -1,4 +1,4 @@
-# Fixed when this chart was compiled: to change one, compile again.
+# Values are baked into this chart. To change one, build a new version.
 global:
   installK8sNetworkingCRDs: true
   enabled: true

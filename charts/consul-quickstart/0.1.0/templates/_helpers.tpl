@@ -1,10 +1,10 @@
-{{/* The chart's name, and the `app` label of every object: under an alias in a parent chart, the alias. */}}
+{{/* The chart name, used as the `app` label of every object. In a parent chart, the alias if there is one. */}}
 {{- define "consul.name" -}}
 {{- $compiled := index .Chart.Annotations "chartgen/name" }}
 {{- .Values.nameOverride | default (eq .Chart.Name $compiled | ternary "consul" .Chart.Name) | toString | trunc 63 | trimSuffix "-" }}
 {{- end }}
 
-{{/* What the name of every object starts with; at most 63 characters, as Kubernetes asks. */}}
+{{/* The prefix of every object name, truncated to Kubernetes' limit of 63 characters. */}}
 {{- define "consul.fullname" -}}
 {{- $given := .Values.fullnameOverride | default .Values.global.name }}
 {{- $given | default (printf "%s-%s" .Release.Name (include "consul.name" .)) | toString | trunc 63 | trimSuffix "-" }}

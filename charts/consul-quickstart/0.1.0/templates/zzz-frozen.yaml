@@ -1,8 +1,8 @@
-{{- /* Helm renders the files of a chart from Z to A. This one is the first, so no other template fails on a changed value.
+{{- /* Helm renders a chart's files from Z to A. This file comes first, so no other template fails on a changed value.
 
-In frozen.json a section is a map. Each value is a list of what is accepted for it: the compiled value, and the same
-with the original image names. A null counts as a missing key, and top-level keys that start with x- only hold YAML anchors. A parent
-chart passes its `global` to all its dependencies, so it may have keys there that this chart does not have. */}}
+In frozen.json, a section is a map, and each value is a list of its accepted forms: the compiled value,
+and the same value with the original image names. A null counts as a missing key, and top-level keys that start with x-
+only hold YAML anchors. A parent chart passes `global` to all of its dependencies, so it may contain unknown keys. */}}
 {{- define "consul.quoted" }}
 {{- /* The value as JSON, or only its length if it might contain a secret. */}}
 {{- $path := join "." .path }}
@@ -21,26 +21,26 @@ chart passes its `global` to all its dependencies, so it may have keys there tha
 {{- $given := index $.given $key }}
 {{- if kindIs "slice" $frozen }}
 {{- if not (has $given $frozen) }}
-  {{ join "." $path }} would be {{ include "consul.quoted" (dict "path" $path "value" $given) }} and is {{ include "consul.quoted" (dict "path" $path "value" (first $frozen)) }} in the chart
+  {{ join "." $path }} is set to {{ include "consul.quoted" (dict "path" $path "value" $given) }} but is {{ include "consul.quoted" (dict "path" $path "value" (first $frozen)) }} in the chart
 {{- end }}
 {{- else if kindIs "string" $frozen }}
-{{- /* a setting that can still change, which values.schema.json describes */}}
+{{- /* an install-time value, which values.schema.json validates */}}
 {{- else if kindIs "map" $given }}
 {{- include "consul.changes" (dict "path" $path "frozen" $frozen "given" $given "alone" $.alone) }}
 {{- else if or (not (kindIs "invalid" $given)) (include "consul.changes" (dict "path" $path "frozen" $frozen "given" dict "alone" $.alone)) }}
-  {{ join "." $path }} would be {{ include "consul.quoted" (dict "path" $path "value" $given) }} and has settings in the chart
+  {{ join "." $path }} is set to {{ include "consul.quoted" (dict "path" $path "value" $given) }} but is a map in the chart
 {{- end }}
 {{- end }}
 {{- if or .alone (not (has "global" .path)) }}
 {{- range $key := keys .given | sortAlpha }}
 {{- if not (or (hasKey $.frozen $key) (and (empty $.path) (hasPrefix "x-" $key))) }}
-  {{ append $.path $key | join "." }} would be {{ include "consul.quoted" (dict "path" (append $.path $key) "value" (index $.given $key)) }} and is not in the chart
+  {{ append $.path $key | join "." }} is set to {{ include "consul.quoted" (dict "path" (append $.path $key) "value" (index $.given $key)) }} but is not in the chart
 {{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- $frozen := .Files.Get "frozen.json" | fromJson }}
-{{- /* as JSON, large numbers are as exact as in the file */}}
+{{- /* round-trip through JSON, so that large numbers have the same precision as in the file */}}
 {{- $given := .Values | toJson | fromJson }}
 {{- include "consul.dropNulls" $given }}
 {{- /* `enabled` may be the condition of a dependency: Helm renders the chart only if it is true */}}
@@ -49,8 +49,8 @@ chart passes its `global` to all its dependencies, so it may have keys there tha
 {{- end }}
 {{- $changes := include "consul.changes" (dict "path" list "frozen" $frozen "given" $given "alone" .Chart.IsRoot) }}
 {{- if trim $changes }}
-{{- $where := .Chart.IsRoot | ternary "" " of the parent chart, which passes its `global` to all its dependencies" }}
-{{- $last := .Release.IsUpgrade | ternary " If you have set none, Helm has taken them from the last installation: leave out --reuse-values, and if that is not enough, add --reset-values." "" }}
-{{- $sources := empty .Chart.Sources | ternary "" (join ", " .Chart.Sources | printf " It is made from %s.") }}
-{{- fail (printf "the values of %s are fixed: chartgen compiled them into this chart, version %s. It cannot be installed with others:%s\nRemove them from the values%s.%s To change a value, compile the chart again: its README.md has the command.%s" .Chart.Name .Chart.Version $changes $where $last $sources) }}
+{{- $where := .Chart.IsRoot | ternary "" " of the parent chart, which passes `global` to all of its dependencies" }}
+{{- $reuse := .Release.IsUpgrade | ternary " If you did not set them, Helm reused them from the previous revision: omit --reuse-values and, if that is not enough, pass --reset-values." "" }}
+{{- $sources := empty .Chart.Sources | ternary "" (join ", " .Chart.Sources | printf " Chart source: %s.") }}
+{{- fail (printf "the values of %s are baked into the chart (version %s) and cannot be overridden:%s\nRemove these keys from the values%s.%s To change a value, build a new chart version with chartgen; see the chart's README.md.%s" .Chart.Name .Chart.Version $changes $where $reuse $sources) }}
 {{- end }}
