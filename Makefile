@@ -10,7 +10,7 @@ WORKBENCH := tests/editors/vscode
 # the tests with a cluster that CI runs
 CORE := lifecycle releases custom_resources refused patched own_objects pods restricted existing_definitions clusters autoscaling monitoring argocd whole_way
 
-.PHONY: official chart test test-all test-browser test-editors test-vscode test-workbench test-registry test-cluster test-cluster-whole test-consul lint generate cases lock bench clean
+.PHONY: official chart docs test test-all test-browser test-editors test-vscode test-workbench test-registry test-cluster test-cluster-whole test-consul lint generate cases lock bench clean
 
 chart: $(VENV)/.installed
 	$(BIN)/chartgen build -f examples/quickstart.yaml --name consul-quickstart
@@ -23,11 +23,16 @@ test: $(VENV)/.installed-test
 	$(PYTEST) -n auto -m "not slow"
 
 # all tests, as CI runs them; the parts whose programs are missing here say so
-test-all: test
+test-all: test docs
 	$(PYTEST) -n auto -m slow --ignore tests/journeys/test_cluster.py
 	@if command -v chromium; then $(MAKE) test-browser; else echo "no Chromium here: pages are not tested in a browser"; fi
 	@if command -v npm; then $(MAKE) test-editors test-vscode; else echo "no Node here: editors are not tested"; fi
 	@if command -v go; then $(MAKE) test-registry test-cluster; else echo "no Go here: clusters are not tested"; fi
+
+# the documentation site, in build/site; fails on a broken link or anchor
+docs: $(VENV)/.installed-docs
+	$(BIN)/python -m tools.site
+	$(BIN)/zensical build --clean --strict
 
 # pages and pictures in a real Chromium
 test-browser: $(VENV)/.installed-test
@@ -88,7 +93,7 @@ cases: $(VENV)/.installed-test
 # the newest versions that pyproject.toml allows, for Python 3.11 and later; run `make test` before you commit them
 lock: | $(VENV)/bin/python
 	$(BIN)/python -m pip install --quiet --disable-pip-version-check uv
-	$(BIN)/uv pip compile pyproject.toml --upgrade --universal --python-version 3.11 --extra test \
+	$(BIN)/uv pip compile pyproject.toml --upgrade --universal --python-version 3.11 --extra test --extra docs \
 	  --no-emit-index-url --no-emit-find-links --no-annotate --quiet \
 	  --custom-compile-command "make lock" --output-file constraints.txt
 
@@ -107,6 +112,10 @@ $(VENV)/.installed: pyproject.toml constraints.txt | $(VENV)/bin/python
 $(VENV)/.installed-test: pyproject.toml constraints.txt | $(VENV)/bin/python
 	$(INSTALL) -e '.[test]'
 	$(BIN)/python -m compileall -q chartgen
+	touch $@
+
+$(VENV)/.installed-docs: pyproject.toml constraints.txt | $(VENV)/bin/python
+	$(INSTALL) -e '.[docs]'
 	touch $@
 
 $(VENV)/.installed-editors: pyproject.toml constraints.txt | $(VENV)/bin/python

@@ -37,7 +37,7 @@ OLD, NEW = list(consul_versions.all_releases())[-2:]
 def documented_way_back() -> str:
     """What docs/guides/consul-upgrades.md says to run before the rollback."""
     page = (ROOT / "docs" / "guides" / "consul-upgrades.md").read_text("utf-8")
-    section = page.partition("### Back to 2.0")[2]
+    section = page.partition("### Roll back to 2.0")[2]
     found = re.search(r"^```sh\n(.*?)^```", section, re.M | re.S)
     assert found
     return found[1]

@@ -159,7 +159,7 @@ def test_upgrade_to_2_1_and_back(tmp_path: Path) -> None:
             assert mesh.lost() == []
         mesh.restart()
         assert mesh.lost() == []
-        mesh.follow_page("guides/consul-upgrades.md", "Back to 2.0")
+        mesh.follow_page("guides/consul-upgrades.md", "Roll back to 2.0")
         assert mesh.lost() == []
         mesh.restart()
         assert mesh.lost() == []

@@ -48,7 +48,7 @@ def test_coming_from_the_official_chart(cluster: Cluster, tmp_path: Path) -> Non
     try:
         reader.run(f"helm install consul {chart} --namespace consul --create-namespace -f official.yaml")
         then = at_rest(cluster.api, running, NAMESPACE)
-        for block in blocks("docs/guides/upgrades.md", "From the official chart"):
+        for block in blocks("docs/getting-started/adopt-a-release.md"):
             # the page says to add the release of Consul, and the images that run
             reader.run(block.replace("chartgen build", f"chartgen build --consul 2.0 --set {images}"))
         assert at_rest(cluster.api, running, NAMESPACE).pods == then.pods

@@ -27,7 +27,7 @@ def test_a_pull_request_that_corrects_the_values(reader: Reader) -> None:
     reader.write("values.yaml", "server: {replcias: 5}\n")
     reader.run(f"git init -q .\n{GIT} add .\n{GIT} commit -qm first\ngit update-ref refs/remotes/origin/main HEAD")
     reader.write("values.yaml", "server: {replicas: 5}\n")
-    (block,) = blocks("docs/guides/ci.md", "CI")
+    (block,) = blocks("docs/guides/ci.md", "Any CI system")
     # the gate does not trust invalid old values until it is told to, as its hint says
     with pytest.raises(AssertionError, match="pass --lenient"):
         reader.run(block)
@@ -36,7 +36,7 @@ def test_a_pull_request_that_corrects_the_values(reader: Reader) -> None:
 
 
 def test_charts_in_git(reader: Reader) -> None:
-    (block,) = blocks("docs/guides/ci.md", "Charts in git")
+    (block,) = blocks("docs/guides/ci.md", "Commit charts to git")
     reader.write(".gitignore", "charts/*.tgz\ncharts/index.yaml\n")
     reader.write("values.yaml", "server: {replicas: 3}\n")
     reader.run(f"git init -q .\n{block}\n{GIT} add .\n{GIT} commit -qm first")

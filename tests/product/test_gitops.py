@@ -1,4 +1,4 @@
-"""The objects on the page about Argo CD and Flux: valid, of one release, and about the chart that is built."""
+"""The objects on the pages about Argo CD and Flux: valid, of one release, and about the chart that is built."""
 
 import re
 import shutil
@@ -29,7 +29,7 @@ DEFINITIONS = {
 
 
 def objects() -> list[dict[str, Any]]:
-    text = (ROOT / "docs" / "guides" / "argo-cd.md").read_text(encoding="utf-8")
+    text = "".join((ROOT / "docs/guides" / page).read_text(encoding="utf-8") for page in ("argo-cd.md", "flux.md"))
     blocks = re.findall(r"```yaml\n(.*?)```", text, re.S)
     return [one for block in blocks for one in yaml.safe_load_all(block) if "kind" in one]
 

@@ -62,7 +62,7 @@ def test_the_workflow_for_github(tmp_path):
 
 
 def test_the_page_about_publishing(tmp_path, gpg_home):
-    (build_file,) = blocks(PUBLISHING, "From CI", "yaml")
+    (build_file,) = blocks(PUBLISHING, "Publish from CI", "yaml")
     with server.running(tmp_path / "registry", tls=True) as registry:
         machine = Machine(tmp_path / "first", registry, "server: {replicas: 3}", GNUPGHOME=gpg_home)
         machine.write("chartgen.yaml", build_file)
@@ -70,7 +70,7 @@ def test_the_page_about_publishing(tmp_path, gpg_home):
             machine.run(block)
         machine = Machine(tmp_path / "second", registry, "server: {replicas: 3, logLevel: debug}")
         machine.write("chartgen.yaml", build_file)
-        for block in blocks(PUBLISHING, "From CI"):
+        for block in blocks(PUBLISHING, "Publish from CI"):
             machine.run(block)
         machine.run("helm pull oci://registry.example.com/charts/consul")
         assert (machine.reader.folder / "consul-0.1.1.tgz").is_file()
