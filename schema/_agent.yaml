@@ -1,13 +1,13 @@
-# The configuration of a Consul agent, as server.extraConfig and client.extraConfig hold it: every key by its name, with
-# what it takes. The agent does not start with a key that it does not know, or a value of a different type.
+# Consul agent options for server.extraConfig and client.extraConfig, with the type of each option. The agent fails to
+# start if it finds an unknown option or a value of the wrong type.
 #
-#   any             a plug-in or Consul Enterprise defines the form
-#   map of KIND     keys that the user chooses, each with a value of that kind
-#   , since X       releases before Consul X do not know it
-#   , gone to X     deprecated: it still works, and X takes its place
-#   , gone          deprecated, and nothing takes its place
+#   any             the format is defined by a plugin or by Consul Enterprise
+#   map of TYPE     user-defined keys, each with a value of that type
+#   , since X       added in Consul X
+#   , gone to X     deprecated in favor of X; it still works
+#   , gone          deprecated without a replacement
 #
-# The agent takes a list of sections wherever it takes a section.
+# Wherever the agent accepts a section, it also accepts a list of sections.
 acl:
   default_policy: text
   down_policy: text
@@ -60,7 +60,7 @@ alt_domain: text
 audit:
   enabled: bool
   rpc_enabled: bool
-  # the sinks, each by a name that the user chooses
+  # audit sinks, keyed by a user-defined name
   sink: map
 auto_config:
   authorization:
@@ -189,7 +189,7 @@ enable_debug: bool
 enable_local_script_checks: bool
 enable_script_checks: bool
 enable_syslog: bool
-# Consul's reference names it at the top, its code in `performance` alone
+# Consul's documentation lists it at the top level, but its code only reads it under `performance`
 enable_xds_load_balancing: bool, gone to performance.enable_xds_load_balancing
 encrypt: text
 encrypt_verify_incoming: bool
@@ -236,7 +236,7 @@ license_update_base_time: duration
 license_update_max_time: duration
 limits:
   http_max_conns_per_client: int
-  # the notes of 2.1 bring it; whether a 2.0 has it is not known, so it is allowed there, too
+  # first listed in the 2.1 release notes; also accepted for 2.0, which may support it
   http_max_request_body_size: int
   https_handshake_timeout: duration
   kv_max_value_size: int

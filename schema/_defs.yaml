@@ -1,24 +1,23 @@
-# Shapes that several settings share; `$ref: "#/$defs/<name>"` in the other files of this folder points here.
-# Each is the shape of a whole setting: where the official chart takes text in its place (often evaluated as a
-# Helm template), text is allowed beside the native form, and null stands for "nothing".
+# Definitions shared by several values; other files in this directory refer to them with `$ref: "#/$defs/<name>"`. Where
+# the official chart expects a YAML string (often evaluated as a Helm template), a definition accepts both the string
+# and the native map or list. null means unset.
 
 switch:
-  title: switch
-  description: >-
-    true, false, or "-" to follow the parent switch (usually global.enabled).
+  title: boolean or inherit
+  description: true, false, or "-" to inherit from the parent value (usually `global.enabled`).
   enum: [true, false, "-"]
 
 nullableString:
-  title: text or nothing
+  title: optional string
   type: [string, "null"]
 
 name:
   title: Kubernetes name
-  description: The name of a Kubernetes object, in lower-case letters, digits, `-` and `.`.
+  description: The name of a Kubernetes object, in lowercase letters, digits, `-` and `.`.
   type: [string, "null"]
   maxLength: 253
   pattern: '^([a-z0-9][a-z0-9.-]*)?$'
-  patternErrorMessage: lower-case letters, digits, "-" and "." (a Kubernetes object name)
+  patternErrorMessage: lowercase letters, digits, "-" and "." (a Kubernetes object name)
 
 consulName:
   title: Consul name
@@ -26,7 +25,7 @@ consulName:
   type: string
   maxLength: 64
   pattern: '^[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?$'
-  patternErrorMessage: letters, digits and "-" (a name in Consul)
+  patternErrorMessage: letters, digits and "-" (a Consul name)
 
 consulNamespace:
   title: Consul namespace
@@ -34,125 +33,124 @@ consulNamespace:
   type: [string, "null"]
   maxLength: 64
   pattern: '^([A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)?$'
-  patternErrorMessage: letters, digits and "-" inside (a Consul namespace)
+  patternErrorMessage: letters, digits and inner "-" (a Consul namespace)
 
 namespaces:
   title: Kubernetes namespaces
-  description: Names of Kubernetes namespaces; `*` stands for all.
+  description: Kubernetes namespace names; `*` matches all namespaces.
   type: [array, "null"]
   items:
     type: string
     maxLength: 63
     pattern: '^([*]|[a-z0-9]([a-z0-9-]*[a-z0-9])?)?$'
-    patternErrorMessage: a Kubernetes namespace (lower-case letters, digits and "-"), or * for all
+    patternErrorMessage: a Kubernetes namespace (lowercase letters, digits and "-"), or * for all
 
 secretName:
   title: Secret or Vault path
-  description: Name of a Secret in the release's namespace, or with Vault as secrets backend a path in Vault.
+  description: Name of a Secret in the release namespace, or a Vault path if Vault is the secrets backend.
   type: [string, "null"]
   pattern: '^[^ \t\r\n]*$'
-  patternErrorMessage: the name of a Secret, or a path in Vault, without spaces
+  patternErrorMessage: a Secret name or a Vault path, without spaces
 
 secretKey:
   title: key in a Secret
   description: Key in the Secret, or field of the Vault secret.
   type: [string, "null"]
   pattern: '^[A-Za-z0-9._-]*$'
-  patternErrorMessage: letters, digits, ".", "_" and "-" (a key of a Secret)
+  patternErrorMessage: letters, digits, ".", "_" and "-" (a Secret key)
 
 vaultRole:
   title: Vault role
-  description: Name of a role of Vault's Kubernetes auth method.
+  description: Name of a role in Vault's Kubernetes auth method.
   type: [string, "null"]
   pattern: '^[^ \t\r\n/]*$'
-  patternErrorMessage: the name of a role, without spaces or slashes
+  patternErrorMessage: a role name without spaces or slashes
 
 vaultPath:
   title: Vault path
   description: Path of a mount or a namespace in Vault.
   type: [string, "null"]
   pattern: '^[^ \t\r\n]*$'
-  patternErrorMessage: a path in Vault, without spaces
+  patternErrorMessage: a Vault path, without spaces
 
 url:
   title: URL
-  description: An address with its scheme, `http://` or `https://`.
+  description: A URL, including the `http://` or `https://` scheme.
   type: [string, "null"]
   pattern: '^(https?://[^ \t\r\n]+)?$'
-  patternErrorMessage: a URL that begins with http:// or https://
+  patternErrorMessage: a URL that starts with http:// or https://
 
-# cloud auto-join, a command of go-netaddrs and go-sockaddr's templates have spaces in them, and are text of their own
+# cloud auto-join strings, go-netaddrs commands and go-sockaddr templates may contain spaces
 joinAddress:
-  title: address of servers
+  title: server address
   description: >-
-    A host name or IP address, or what finds some: cloud auto-join (`provider=…`), a command (`exec=…`) or a
-    go-sockaddr template.
+    A hostname, an IP address, a cloud auto-join string (`provider=…`), a command (`exec=…`) or a go-sockaddr template.
   type: string
   pattern: '^((provider|exec)=.+|.*[{][{].*|[^ \t\r\n/]+)$'
-  patternErrorMessage: a host name or address without scheme or spaces, or provider=... for cloud auto-join
+  patternErrorMessage: a hostname or address without scheme or spaces, or provider=... for cloud auto-join
 
-# the agent finds the word provider= wherever it is
+# the agent recognizes provider= anywhere in the string
 agentAddress:
-  title: address of servers
-  description: A host name or IP address, or cloud auto-join (`provider=…`) or a go-sockaddr template, which find some.
+  title: server address
+  description: A hostname, an IP address, a cloud auto-join string (`provider=…`) or a go-sockaddr template.
   type: string
   pattern: '^(.*provider=.+|exec=.+|.*[{][{].*|[^ \t\r\n/]+)$'
-  patternErrorMessage: a host name or address without scheme or spaces, or provider=... for cloud auto-join
+  patternErrorMessage: a hostname or address without scheme or spaces, or provider=... for cloud auto-join
 
 hostOrUrl:
   title: address
-  description: A host name or address, with a port and a scheme where it needs them.
+  description: A hostname or IP address, with an optional scheme and port.
   type: [string, "null"]
   pattern: '^[^ \t\r\n]*$'
   patternErrorMessage: an address without spaces, such as https://k8s.example.com:443
 
 certificate:
   title: certificate
-  description: A certificate in PEM, its lines in a block.
+  description: A PEM-encoded certificate, written as a block scalar.
   type: [string, "null"]
   pattern: '(^$|-----BEGIN ([A-Z]+ )*CERTIFICATE-----)'
-  patternErrorMessage: PEM text that begins with -----BEGIN CERTIFICATE-----
+  patternErrorMessage: a PEM certificate that starts with -----BEGIN CERTIFICATE-----
 
 dnsName:
   title: DNS name
-  description: A host name; a leading `*.` matches one more label.
+  description: A hostname; a leading `*.` matches one subdomain level.
   type: string
   pattern: '^([*][.])?[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?([.][A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?)*[.]?$'
-  patternErrorMessage: a host name such as consul.example.com or *.example.com
+  patternErrorMessage: a hostname such as consul.example.com or *.example.com
 
 absolutePath:
   title: absolute path
-  description: A path from the root of a file system, or of a URL.
+  description: An absolute file system path or URL path.
   type: [string, "null"]
   pattern: '^(/[^\n]*)?$'
-  patternErrorMessage: a path that begins with /
+  patternErrorMessage: a path that starts with /
 
 hostPath:
-  title: path on nodes
-  description: A path from the root of a node's file system, without `..`.
+  title: host path
+  description: An absolute path on the node, without `..`.
   type: string
   pattern: '^(/([^/.\n][^/\n]*|\.([^/.\n][^/\n]*)?|\.\.[^/\n]+)?)+$'
-  patternErrorMessage: a path that begins with /, without ..
+  patternErrorMessage: a path that starts with /, without ..
 
 optionalHostPath:
-  title: path on nodes or nothing
-  description: A path from the root of a node's file system, without `..`; null for none.
+  title: optional host path
+  description: An absolute path on the node, without `..`; null for none.
   type: [string, "null"]
   pattern: '^(/([^/.\n][^/\n]*|\.([^/.\n][^/\n]*)?|\.\.[^/\n]+)?)*$'
-  patternErrorMessage: a path that begins with /, without ..
+  patternErrorMessage: a path that starts with /, without ..
 
 namespaceName:
   title: Kubernetes namespace
-  description: The name of a Kubernetes namespace, in lower-case letters, digits and `-`.
+  description: The name of a Kubernetes namespace, in lowercase letters, digits and `-`.
   type: [string, "null"]
   maxLength: 63
   pattern: '^([a-z0-9]([a-z0-9-]*[a-z0-9])?)?$'
-  patternErrorMessage: a Kubernetes namespace (lower-case letters, digits and "-")
+  patternErrorMessage: a Kubernetes namespace (lowercase letters, digits and "-")
 
 quantity:
   title: Kubernetes quantity
   description: >-
-    An amount such as `500m` (CPU: thousandths of a core), `2`, `256Mi` or `10Gi` (bytes, in powers of 1024).
+    A quantity such as `500m` (CPU, in thousandths of a core), `2`, `256Mi` or `10Gi` (bytes, in powers of 1024).
   type: [string, number, "null"]
   minimum: 0
   pattern: '^[+]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$'
@@ -161,18 +159,18 @@ quantity:
 
 duration:
   title: Go duration
-  description: A length of time with its unit, such as `500ms`, `30s`, `5m` or `1h30m`.
+  description: A duration with a unit, such as `500ms`, `30s`, `5m` or `1h30m`.
   type: [string, "null"]
   pattern: '^(0|[+-]?(([0-9]+(\.[0-9]*)?|\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+)?$'
-  patternErrorMessage: a duration with its unit, such as 500ms, 30s, 5m or 1h30m
+  patternErrorMessage: a duration with a unit, such as 500ms, 30s, 5m or 1h30m
   examples: [30s, 5m, 1h30m]
 
 cidr:
   title: CIDR block
-  description: A block of IP addresses such as `10.0.0.0/8` or `fd00::/8`.
+  description: A CIDR block such as `10.0.0.0/8` or `fd00::/8`.
   type: string
   pattern: '^((25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])(\.(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])){3}/(3[0-2]|[12]?[0-9])|(([0-9A-Fa-f]{1,4}:){7}[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,7}:|([0-9A-Fa-f]{1,4}:){1,6}:[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,5}(:[0-9A-Fa-f]{1,4}){1,2}|([0-9A-Fa-f]{1,4}:){1,4}(:[0-9A-Fa-f]{1,4}){1,3}|([0-9A-Fa-f]{1,4}:){1,3}(:[0-9A-Fa-f]{1,4}){1,4}|([0-9A-Fa-f]{1,4}:){1,2}(:[0-9A-Fa-f]{1,4}){1,5}|[0-9A-Fa-f]{1,4}:(:[0-9A-Fa-f]{1,4}){1,6}|:(:[0-9A-Fa-f]{1,4}){1,7}|::)/(12[0-8]|1[01][0-9]|[1-9]?[0-9]))$'
-  patternErrorMessage: an address block such as 10.0.0.0/8 or fd00::/8
+  patternErrorMessage: a CIDR block such as 10.0.0.0/8 or fd00::/8
 
 ipAddress:
   title: IP address
@@ -189,16 +187,16 @@ port:
   maximum: 65535
 
 optionalPort:
-  title: port or nothing
+  title: optional port
   description: A TCP or UDP port number, 1 to 65535; null for none.
   type: [integer, "null"]
   minimum: 1
   maximum: 65535
 
-# a port that becomes an argument or an annotation works as text too
+# a port that is rendered into an argument or an annotation may also be a string
 portOrText:
   title: port
-  description: A TCP or UDP port number, 1 to 65535, as a number or as text.
+  description: A TCP or UDP port number, 1 to 65535, as an integer or a string.
   type: [integer, string, "null"]
   minimum: 1
   maximum: 65535
@@ -206,19 +204,19 @@ portOrText:
   patternErrorMessage: a port number
 
 intOrPercent:
-  title: number or per cent
-  description: A number of pods, or a share of them such as `25%`.
+  title: integer or percentage
+  description: A number of pods, or a percentage such as `25%`.
   type: [integer, string, "null"]
   minimum: 0
   maximum: 2147483647
   pattern: '^((100|[0-9]{1,2})%)?$'
-  patternErrorMessage: a whole number, or per cent of at most 100, such as 25%
+  patternErrorMessage: an integer, or a percentage up to 100%, such as 25%
 
 nodePort:
   title: node port
   description: >-
-    The port that every node opens for a Service of type NodePort or LoadBalancer. It must lie in the cluster's range
-    (30000 to 32767 unless the API server was told otherwise); null lets Kubernetes pick one.
+    The port that every node opens for a NodePort or LoadBalancer Service. Must be in the cluster's node port range
+    (30000 to 32767 by default); null lets Kubernetes choose.
   type: [integer, "null"]
   minimum: 1
   maximum: 65535
@@ -232,8 +230,8 @@ imageReference:
   patternErrorMessage: an image reference such as registry.example.com/consul:{version}
 
 optionalImage:
-  title: image reference or nothing
-  description: A container image that replaces the global one; null keeps the global one.
+  title: optional image reference
+  description: A container image that overrides the global image; null uses the global image.
   type: [string, "null"]
   pattern: '^([A-Za-z0-9][A-Za-z0-9._-]*(:[0-9]+)?(/[a-z0-9]+(([.]|_{1,2}|-+)[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@[A-Za-z0-9+._-]+:[A-Fa-f0-9]{32,})?)?$'
   patternErrorMessage: an image reference such as registry.example.com/consul:{version}
@@ -241,7 +239,7 @@ optionalImage:
 
 imagePullSecrets:
   title: pull secrets
-  description: Secrets in the release's namespace with credentials for private registries.
+  description: Secrets in the release namespace with credentials for private registries.
   type: [array, "null"]
   items:
     type: object
@@ -254,23 +252,24 @@ imagePullSecrets:
 
 pullPolicy:
   title: image pull policy
-  description: When the kubelet fetches an image; empty leaves it to Kubernetes (Always for `latest`, else IfNotPresent).
+  description: >-
+    When the kubelet pulls an image; empty uses the Kubernetes default (Always for `latest`, otherwise IfNotPresent).
   type: string
   enum: ["", IfNotPresent, Always, Never]
 
 logLevel:
   title: log level
-  description: The least severe messages that are logged; empty takes over the level of the section above.
+  description: Minimum severity of logged messages; empty inherits the level of the parent section.
   enum: ["", trace, debug, info, warn, error, TRACE, DEBUG, INFO, WARN, ERROR, null]
 
 serviceType:
   title: Service type
-  description: How Kubernetes exposes a Service; null stands for ClusterIP.
+  description: How Kubernetes exposes a Service; null means ClusterIP.
   enum: [ClusterIP, NodePort, LoadBalancer, ExternalName, "", null]
 
 dnsPolicy:
   title: DNS policy
-  description: How pods resolve names (`dnsPolicy` of a pod); null lets the chart choose.
+  description: DNS policy of the pods (`dnsPolicy`); null lets the chart choose.
   enum: [ClusterFirst, ClusterFirstWithHostNet, Default, "", null]
 
 replicas:
@@ -282,13 +281,12 @@ replicas:
 
 secretRef:
   title: secret reference
-  description: A Kubernetes Secret (or a Vault path) and the key in it; give both or none.
+  description: A Kubernetes Secret (or Vault path) and a key in it; set both or neither.
   type: object
   properties:
     secretName:
       $ref: "#/$defs/secretName"
-      description: >-
-        Name of the Secret in the release's namespace; with Vault as secrets backend, the path of the secret in Vault.
+      description: Name of the Secret in the release namespace, or the secret's path if Vault is the secrets backend.
     secretKey:
       $ref: "#/$defs/secretKey"
       description: Key in the Secret (or field of the Vault secret) that holds the value.
@@ -297,7 +295,7 @@ secretRef:
 
 annotations:
   title: annotations
-  description: Annotations as a map, or as text that holds YAML.
+  description: Annotations as a map or a YAML string.
   type: [object, string, "null"]
   propertyNames: &annotationKey
     pattern: '^([A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?)*/)?[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$'
@@ -313,7 +311,7 @@ annotations:
 serviceAccountAnnotations:
   title: ServiceAccount annotations
   description: >-
-    Annotations of the ServiceAccount as a map, or as text that holds YAML; cloud providers read them to grant an
+    Annotations for the ServiceAccount, as a map or a YAML string. Cloud providers use them to grant a workload
     identity.
   type: [object, string, "null"]
   propertyNames: *annotationKey
@@ -332,7 +330,7 @@ labels:
     type: string
     maxLength: 63
     pattern: '^([A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?)?$'
-    patternErrorMessage: letters, digits, "-", "_" and ".", with a letter or digit at both ends (a label's value)
+    patternErrorMessage: letters, digits, "-", "_" and ".", starting and ending with a letter or digit (a label value)
   examples:
     - {team: platform}
 
@@ -342,19 +340,19 @@ env:
   type: [object, "null"]
   propertyNames:
     pattern: '^[ -<>-~]+$'
-    patternErrorMessage: printable ASCII without "=" (the name of an environment variable)
+    patternErrorMessage: printable ASCII without "=" (an environment variable name)
   additionalProperties: {type: [string, number, boolean, "null"]}
   examples:
     - {HTTPS_PROXY: "http://proxy.example.com:3128", NO_PROXY: "127.0.0.1,10.0.0.0/8,.svc"}
 
 nodeMeta:
   title: node metadata
-  description: Metadata of nodes in Consul, as a map; keys of letters, digits, `_` and `-`.
+  description: Consul node metadata, as a map. Keys may contain letters, digits, `_` and `-`.
   type: [object, "null"]
   propertyNames: &metaKey
     maxLength: 128
     pattern: '^[A-Za-z0-9_-]+$'
-    patternErrorMessage: letters, digits, "_" and "-" (a key of a node's metadata)
+    patternErrorMessage: letters, digits, "_" and "-" (a node metadata key)
   additionalProperties:
     type: [string, number, boolean, "null"]
     maxLength: 512
@@ -363,9 +361,7 @@ nodeMeta:
 
 nodeSelector:
   title: node selector
-  description: >-
-    Labels that a node must carry for the pods to be placed on it (`nodeSelector` of a pod), as a map or as text that
-    holds YAML.
+  description: Node labels required for scheduling the pods (`nodeSelector`), as a map or a YAML string.
   type: [object, string, "null"]
   propertyNames: *labelKey
   additionalProperties: *labelValue
@@ -378,8 +374,7 @@ nodeSelector:
 
 tolerations:
   title: tolerations
-  description: >-
-    Taints that the pods put up with (`tolerations` of a pod), as a list or as text that holds YAML.
+  description: Tolerations for the pods (`tolerations`), as a list or a YAML string.
   type: [array, string, "null"]
   items: {$ref: "#/$defs/toleration"}
   examples:
@@ -393,11 +388,11 @@ toleration:
   title: toleration
   type: object
   properties:
-    key: {type: string, description: Key of the taint; left out together with operator Exists it matches every taint.}
-    operator: {enum: [Exists, Equal, Lt, Gt], description: How value is compared with the taint's; Equal when left out.}
+    key: {type: string, description: Taint key; omit it and use operator Exists to match every taint.}
+    operator: {enum: [Exists, Equal, Lt, Gt], description: How the value is compared with the taint's value; defaults to Equal.}
     value: {type: string, description: Value of the taint.}
-    effect: {enum: [NoSchedule, PreferNoSchedule, NoExecute, ""], description: Effect of the taint; all when left out.}
-    tolerationSeconds: {type: integer, description: Seconds that a pod stays after a NoExecute taint; for ever when left out.}
+    effect: {enum: [NoSchedule, PreferNoSchedule, NoExecute, ""], description: Taint effect to match; omit it to match all effects.}
+    tolerationSeconds: {type: integer, description: Seconds that the pod stays on a node with a NoExecute taint; unlimited if omitted.}
 
 labelSelector: &labelSelector
   title: label selector
@@ -405,11 +400,11 @@ labelSelector: &labelSelector
   properties:
     matchLabels:
       type: object
-      description: Labels that must all be there with these values.
+      description: Labels that must all match.
       additionalProperties: {type: string}
     matchExpressions:
       type: array
-      description: Conditions that must all hold.
+      description: Requirements that must all be met.
       items:
         type: object
         required: [key, operator]
@@ -421,7 +416,7 @@ labelSelector: &labelSelector
 selectorOrText:
   <<: *labelSelector
   title: label selector
-  description: A label selector, or text that holds one as YAML.
+  description: A label selector, as a map or a YAML string.
   type: [object, string, "null"]
 
 nodeSelectorTerm:
@@ -438,7 +433,7 @@ nodeSelectorRequirements:
     required: [key, operator]
     properties:
       key: {type: string, description: Key of the label or path of the field.}
-      operator: {enum: [In, NotIn, Exists, DoesNotExist, Gt, Lt], description: How it is compared.}
+      operator: {enum: [In, NotIn, Exists, DoesNotExist, Gt, Lt], description: How the label or field is compared.}
       values: {type: array, items: {type: string}, description: Values to compare with.}
 
 podAffinityTerm:
@@ -446,12 +441,12 @@ podAffinityTerm:
   type: object
   required: [topologyKey]
   properties:
-    labelSelector: {$ref: "#/$defs/labelSelector", description: The pods to be near to or away from.}
+    labelSelector: {$ref: "#/$defs/labelSelector", description: Selects the pods that the rule applies to.}
     matchLabelKeys: {type: array, items: {type: string}, description: Labels whose values must equal the new pod's.}
     mismatchLabelKeys: {type: array, items: {type: string}, description: Labels whose values must differ from the new pod's.}
-    namespaceSelector: {$ref: "#/$defs/labelSelector", description: Namespaces to look for those pods in.}
-    namespaces: {type: array, items: {type: string}, description: Names of namespaces to look for those pods in.}
-    topologyKey: {type: string, description: Node label whose value says what counts as one place.}
+    namespaceSelector: {$ref: "#/$defs/labelSelector", description: Selects the namespaces to search for matching pods.}
+    namespaces: {type: array, items: {type: string}, description: Namespaces to search for matching pods.}
+    topologyKey: {type: string, description: Node label that defines the topology domain.}
 
 podAffinity:
   title: pod affinity
@@ -459,48 +454,47 @@ podAffinity:
   properties:
     requiredDuringSchedulingIgnoredDuringExecution:
       type: array
-      description: Rules without which a pod is not placed.
+      description: Rules that must be met for the pod to be scheduled.
       items: {$ref: "#/$defs/podAffinityTerm"}
     preferredDuringSchedulingIgnoredDuringExecution:
       type: array
-      description: Wishes, by weight.
+      description: Weighted scheduling preferences.
       items:
         type: object
         required: [weight, podAffinityTerm]
         properties:
-          weight: {type: integer, minimum: 1, maximum: 100, description: Weight of the wish.}
-          podAffinityTerm: {$ref: "#/$defs/podAffinityTerm", description: The rule.}
+          weight: {type: integer, minimum: 1, maximum: 100, description: Weight of the preference.}
+          podAffinityTerm: {$ref: "#/$defs/podAffinityTerm", description: The preferred pod affinity term.}
 
 affinity:
   title: affinity
-  description: >-
-    Where the pods may and would rather run (`affinity` of a pod), as a map or as text that holds YAML.
+  description: Affinity rules for the pods (`affinity`), as a map or a YAML string.
   type: [object, string, "null"]
   properties:
     nodeAffinity:
       type: [object, "null"]
-      description: Rules about the nodes' labels.
+      description: Scheduling rules based on node labels.
       properties:
         requiredDuringSchedulingIgnoredDuringExecution:
           type: object
-          description: Rules without which a pod is not placed.
+          description: Rules that must be met for the pod to be scheduled.
           required: [nodeSelectorTerms]
           properties:
             nodeSelectorTerms:
               type: array
-              description: Terms of which one must hold.
+              description: Terms of which at least one must match.
               items: {$ref: "#/$defs/nodeSelectorTerm"}
         preferredDuringSchedulingIgnoredDuringExecution:
           type: array
-          description: Wishes, by weight.
+          description: Weighted scheduling preferences.
           items:
             type: object
             required: [weight, preference]
             properties:
-              weight: {type: integer, minimum: 1, maximum: 100, description: Weight of the wish.}
-              preference: {$ref: "#/$defs/nodeSelectorTerm", description: The rule.}
-    podAffinity: {$ref: "#/$defs/podAffinity", description: Pods to be near to.}
-    podAntiAffinity: {$ref: "#/$defs/podAffinity", description: Pods to be away from.}
+              weight: {type: integer, minimum: 1, maximum: 100, description: Weight of the preference.}
+              preference: {$ref: "#/$defs/nodeSelectorTerm", description: The preferred node selector term.}
+    podAffinity: {$ref: "#/$defs/podAffinity", description: Rules for scheduling near other pods.}
+    podAntiAffinity: {$ref: "#/$defs/podAffinity", description: Rules for scheduling away from other pods.}
   examples:
     - podAntiAffinity:
         preferredDuringSchedulingIgnoredDuringExecution:
@@ -519,20 +513,20 @@ affinity:
                   - {key: "${1:role}", operator: In, values: ["${2:consul}"]}
 
 minReplicas:
-  title: least number of pods
+  title: minimum replicas
   type: [integer, "null"]
   minimum: 1
   maximum: 2147483647
 
 maxReplicas:
-  title: largest number of pods
+  title: maximum replicas
   type: integer
   minimum: 1
   maximum: 2147483647
 
 autoscalingMetrics:
-  title: metrics of an autoscaler
-  description: What decides the number of pods (`metrics` of a HorizontalPodAutoscaler, autoscaling/v2).
+  title: autoscaler metrics
+  description: Metrics that determine the replica count (`metrics` of an autoscaling/v2 HorizontalPodAutoscaler).
   type: array
   items:
     type: object
@@ -548,21 +542,20 @@ autoscalingMetrics:
 topologySpreadConstraints:
   title: topology spread constraints
   description: >-
-    How evenly the pods are spread over zones or nodes (`topologySpreadConstraints` of a pod), as a list or as text
-    that holds YAML.
+    Constraints for spreading the pods across zones or nodes (`topologySpreadConstraints`), as a list or a YAML string.
   type: [array, string, "null"]
   items:
     type: object
     required: [maxSkew, topologyKey, whenUnsatisfiable]
     properties:
-      maxSkew: {type: integer, minimum: 1, maximum: 2147483647, description: Largest difference in pods between two places.}
-      topologyKey: {type: string, description: Node label whose value says what counts as one place.}
-      whenUnsatisfiable: {enum: [DoNotSchedule, ScheduleAnyway], description: What happens when the spread cannot be kept.}
+      maxSkew: {type: integer, minimum: 1, maximum: 2147483647, description: Maximum difference in pod count between two topology domains.}
+      topologyKey: {type: string, description: Node label that defines the topology domain.}
+      whenUnsatisfiable: {enum: [DoNotSchedule, ScheduleAnyway], description: What the scheduler does if the constraint cannot be met.}
       labelSelector: {$ref: "#/$defs/labelSelector", description: The pods that are counted.}
       matchLabelKeys: {type: array, items: {type: string}, description: Labels whose values must equal the new pod's to count.}
-      minDomains: {type: integer, minimum: 1, maximum: 2147483647, description: Least number of places.}
-      nodeAffinityPolicy: {enum: [Honor, Ignore], description: Whether node affinity limits the places that count.}
-      nodeTaintsPolicy: {enum: [Honor, Ignore], description: Whether taints limit the places that count.}
+      minDomains: {type: integer, minimum: 1, maximum: 2147483647, description: Minimum number of eligible domains.}
+      nodeAffinityPolicy: {enum: [Honor, Ignore], description: Whether node affinity limits the eligible domains.}
+      nodeTaintsPolicy: {enum: [Honor, Ignore], description: Whether taints limit the eligible domains.}
   examples:
     - - maxSkew: 1
         topologyKey: topology.kubernetes.io/zone
@@ -581,46 +574,47 @@ resources: &resources
   title: resources
   x-subject: the container
   description: >-
-    CPU and memory of a container (`resources`) as a map; in a few places also as text that holds YAML. Setting one
-    amount keeps the other defaults; null removes one.
+    CPU and memory requests and limits of a container (`resources`), as a map; some values also accept a YAML string.
+    Setting one quantity keeps the other defaults; null removes a default.
   type: [object, string, "null"]
   properties:
     requests:
       type: [object, "null"]
-      description: What the scheduler sets aside on a node for each pod.
+      description: Resources that the scheduler reserves for each pod.
       properties:
         memory:
           $ref: "#/$defs/quantity"
-          description: Memory that is set aside on a node for {subject}; where no node has it, the pod stays pending.
+          description: Memory request for {subject}. The pod stays Pending if no node has this much available.
           examples: [256Mi]
         cpu:
           $ref: "#/$defs/quantity"
-          description: CPU that is set aside on a node for {subject}; 100m is a tenth of a core.
+          description: CPU request for {subject}; 100m is a tenth of a core.
           examples: [100m]
         ephemeral-storage:
           $ref: "#/$defs/quantity"
-          description: Local disk space that is set aside on a node for {subject}.
+          description: Local ephemeral storage request for {subject}.
           examples: [1Gi]
-      # devices and the like carry a domain, so a misspelt amount is told from them
+      # extended resources have a domain prefix, which distinguishes them from misspelled keys
       patternProperties:
         '^([a-z0-9.-]+/[A-Za-z0-9._-]+|hugepages-[0-9A-Za-z]+)$': {$ref: "#/$defs/quantity"}
     limits:
       type: [object, "null"]
-      description: What a container may use at most.
+      description: Maximum resources that the container may use.
       properties:
         memory:
           $ref: "#/$defs/quantity"
-          description: Memory above which {subject} is killed (OOMKilled) and restarted; null sets no limit.
+          description: >-
+            Memory limit for {subject}. Above it, the container is OOM-killed and restarted; null sets no limit.
           examples: [512Mi]
         cpu:
           $ref: "#/$defs/quantity"
-          description: CPU beyond which {subject} is slowed down; null lets it use what its node has free.
+          description: CPU limit for {subject}. Above it, the container is throttled; null sets no limit.
           examples: ["1"]
         ephemeral-storage:
           $ref: "#/$defs/quantity"
-          description: Local disk space above which the pod of {subject} is evicted.
+          description: Local ephemeral storage limit for {subject}. Above it, the pod is evicted.
           examples: [2Gi]
-      # devices and the like carry a domain, so a misspelt amount is told from them
+      # extended resources have a domain prefix, which distinguishes them from misspelled keys
       patternProperties:
         '^([a-z0-9.-]+/[A-Za-z0-9._-]+|hugepages-[0-9A-Za-z]+)$': {$ref: "#/$defs/quantity"}
     claims:
@@ -642,7 +636,8 @@ resourcesMap:
   <<: *resources
   title: resources
   description: >-
-    CPU and memory of a container (`resources`). Setting one amount keeps the other defaults; null removes one.
+    CPU and memory requests and limits of a container (`resources`). Setting one quantity keeps the other defaults; null
+    removes a default.
   type: [object, "null"]
 
 seLinuxOptions:
@@ -667,26 +662,26 @@ windowsOptions:
   type: object
   properties:
     gmsaCredentialSpec: {type: string, description: Credential specification of a group managed service account.}
-    gmsaCredentialSpecName: {type: string, description: Name of that specification.}
-    hostProcess: {type: boolean, description: Whether the container runs as a process of the host.}
+    gmsaCredentialSpecName: {type: string, description: Name of the credential specification.}
+    hostProcess: {type: boolean, description: Whether the container runs as a host process.}
     runAsUserName: {type: string, description: Windows user.}
 
 podSecurityContext:
   title: pod security context
   x-subject: the container
-  description: Users, groups and profiles of all containers of the pods (`securityContext` of a pod).
+  description: Pod-level security context (`securityContext`), which applies to all containers.
   type: [object, "null"]
   properties:
-    runAsNonRoot: {type: [boolean, "null"], description: "Whether the kubelet refuses to start {subject} as root."}
-    runAsGroup: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: "Group ID that the processes of {subject} run under."}
-    runAsUser: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: "User ID that the processes of {subject} run under."}
-    fsGroup: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: "Group ID that owns the volumes of {subject}, so that it may write to them."}
+    runAsNonRoot: {type: [boolean, "null"], description: "Whether {subject} must run as a non-root user to be started."}
+    runAsGroup: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: "Group ID that the processes of {subject} run as."}
+    runAsUser: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: "User ID that the processes of {subject} run as."}
+    fsGroup: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: "Group ID that owns the volumes of {subject}, making them writable."}
     fsGroupChangePolicy: {enum: [OnRootMismatch, Always], description: When the ownership of a volume is changed.}
-    supplementalGroups: {type: array, items: {type: integer, minimum: 0, maximum: 2147483647}, description: Further group IDs of the processes.}
-    supplementalGroupsPolicy: {enum: [Merge, Strict], description: Whether groups of the image are added.}
+    supplementalGroups: {type: array, items: {type: integer, minimum: 0, maximum: 2147483647}, description: Additional group IDs of the processes.}
+    supplementalGroupsPolicy: {enum: [Merge, Strict], description: Whether groups defined in the image are added.}
     seLinuxOptions: {$ref: "#/$defs/seLinuxOptions", description: SELinux labels.}
     seLinuxChangePolicy: {enum: [Recursive, MountOption], description: How a volume gets its SELinux label.}
-    seccompProfile: {$ref: "#/$defs/securityProfile", description: System calls that are allowed.}
+    seccompProfile: {$ref: "#/$defs/securityProfile", description: Seccomp profile that restricts system calls.}
     appArmorProfile: {$ref: "#/$defs/securityProfile", description: AppArmor profile.}
     sysctls:
       type: array
@@ -696,31 +691,31 @@ podSecurityContext:
         required: [name]
         properties:
           name: {type: string, description: Name of the parameter.}
-          value: {type: string, description: Its value.}
-    windowsOptions: {$ref: "#/$defs/windowsOptions", description: Settings for Windows nodes.}
+          value: {type: string, description: Value of the parameter.}
+    windowsOptions: {$ref: "#/$defs/windowsOptions", description: Options for Windows nodes.}
 
 containerSecurityContext:
   title: container security context
-  description: User, capabilities and profiles of one container (`securityContext` of a container).
+  description: Container-level security context (`securityContext`).
   type: [object, "null"]
   properties:
     allowPrivilegeEscalation: {type: boolean, description: Whether a process may gain more privileges than its parent.}
     privileged: {type: boolean, description: Whether the container has all privileges of the host.}
-    readOnlyRootFilesystem: {type: boolean, description: Whether the image's file system is read-only.}
-    runAsNonRoot: {type: [boolean, "null"], description: Whether the kubelet refuses to start the container as root.}
+    readOnlyRootFilesystem: {type: boolean, description: Whether the root file system is read-only.}
+    runAsNonRoot: {type: [boolean, "null"], description: Whether the container must run as a non-root user to be started.}
     runAsGroup: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: Group ID of the processes.}
     runAsUser: {type: [integer, "null"], minimum: 0, maximum: 2147483647, description: User ID of the processes.}
     capabilities:
       type: object
-      description: Linux capabilities beyond or short of the container runtime's own set.
+      description: Linux capabilities to add to or drop from the container runtime's default set.
       properties:
         add: {type: array, items: {type: string}, description: Capabilities to add.}
-        drop: {type: array, items: {type: string}, description: Capabilities to drop; ALL drops every one.}
+        drop: {type: array, items: {type: string}, description: Capabilities to drop; ALL drops every capability.}
     procMount: {enum: [Default, Unmasked], description: How /proc is mounted.}
     seLinuxOptions: {$ref: "#/$defs/seLinuxOptions", description: SELinux labels.}
     seccompProfile: {$ref: "#/$defs/securityProfile", description: System calls that are allowed.}
     appArmorProfile: {$ref: "#/$defs/securityProfile", description: AppArmor profile.}
-    windowsOptions: {$ref: "#/$defs/windowsOptions", description: Settings for Windows nodes.}
+    windowsOptions: {$ref: "#/$defs/windowsOptions", description: Options for Windows nodes.}
   examples:
     - allowPrivilegeEscalation: false
       capabilities: {drop: [ALL]}
@@ -728,7 +723,7 @@ containerSecurityContext:
       seccompProfile: {type: RuntimeDefault}
   defaultSnippets:
     - label: restricted
-      description: What the restricted Pod Security Standard asks for
+      description: Meets the restricted Pod Security Standard
       body:
         allowPrivilegeEscalation: false
         capabilities: {drop: [ALL]}
@@ -738,8 +733,8 @@ containerSecurityContext:
 volume:
   title: extra volume
   description: >-
-    A Secret or ConfigMap that is mounted at `/consul/userconfig/<name>`, and read by the agent as configuration where
-    `load` is set.
+    A Secret or ConfigMap to mount at `/consul/userconfig/<name>`. With `load`, the agent reads its files as
+    configuration.
   type: object
   properties:
     type: {enum: [secret, configMap], description: Kind of the object to mount.}
@@ -747,16 +742,16 @@ volume:
       type: string
       minLength: 1
       pattern: '^[a-z0-9][a-z0-9.-]*$'
-      patternErrorMessage: lower-case letters, digits, "-" and "." (a Kubernetes object name)
+      patternErrorMessage: lowercase letters, digits, "-" and "." (a Kubernetes object name)
       description: Name of the Secret or ConfigMap.
     items:
       type: [array, "null"]
-      description: Keys to mount; all when left out.
+      description: Keys to mount; all keys if omitted.
       items:
         type: object
         properties:
           key: {type: string, description: Key in the object.}
-          path: {type: string, description: File name below the mount.}
+          path: {type: string, description: File path relative to the mount point.}
     load: {type: [boolean, "null"], description: Whether Consul reads the mounted files as configuration.}
   required: [type, name]
   examples:
@@ -772,7 +767,7 @@ httpHeaders:
     type: object
     properties:
       name: {type: string, description: Name of the header.}
-      value: {type: string, description: Its value.}
+      value: {type: string, description: Value of the header.}
 
 probeHandlers:
   title: action
@@ -783,13 +778,13 @@ probeHandlers:
       description: Run a command in the container.
       properties:
         command: {type: array, items: {type: string}, description: The command and its arguments.}
-    httpGet: {$ref: "#/$defs/httpGet", description: Ask over HTTP.}
+    httpGet: {$ref: "#/$defs/httpGet", description: Send an HTTP GET request.}
     tcpSocket: {$ref: "#/$defs/tcpSocket", description: Open a TCP connection.}
     sleep:
       type: object
-      description: Wait.
+      description: Pause for a fixed time.
       properties:
-        seconds: {type: integer, description: How long.}
+        seconds: {type: integer, description: Seconds to sleep.}
 
 httpGet:
   type: object
@@ -797,7 +792,7 @@ httpGet:
   properties:
     path: {type: string, description: Path of the URL.}
     port: {type: [integer, string], description: Number or name of the port.}
-    host: {type: string, description: Host to ask; the pod's address when left out.}
+    host: {type: string, description: Host to connect to; defaults to the pod IP.}
     scheme: {enum: [HTTP, HTTPS], description: Protocol.}
     httpHeaders: {$ref: "#/$defs/httpHeaders", description: Headers of the request.}
 
@@ -806,11 +801,11 @@ tcpSocket:
   required: [port]
   properties:
     port: {type: [integer, string], description: Number or name of the port.}
-    host: {type: string, description: Host to connect to; the pod's address when left out.}
+    host: {type: string, description: Host to connect to; defaults to the pod IP.}
 
 probe:
   title: probe
-  description: How the kubelet finds out about a container's health.
+  description: How the kubelet checks a container's health.
   type: [object, "null"]
   properties:
     exec:
@@ -818,21 +813,21 @@ probe:
       description: Run a command in the container; exit code 0 is healthy.
       properties:
         command: {type: array, items: {type: string}, description: The command and its arguments.}
-    httpGet: {$ref: "#/$defs/httpGet", description: Ask over HTTP; 200 to 399 is healthy.}
+    httpGet: {$ref: "#/$defs/httpGet", description: Send an HTTP GET request; a status from 200 to 399 is healthy.}
     tcpSocket: {$ref: "#/$defs/tcpSocket", description: Open a TCP connection.}
     grpc:
       type: object
-      description: Ask the gRPC health service.
+      description: Call the gRPC health service.
       required: [port]
       properties:
         port: {type: integer, description: Port of the service.}
-        service: {type: string, description: Name of the service to ask about.}
+        service: {type: string, description: Name of the service to check.}
     initialDelaySeconds: {type: integer, minimum: 0, maximum: 2147483647, description: Seconds from the start of the container to the first probe.}
-    periodSeconds: {type: integer, minimum: 1, maximum: 2147483647, description: Seconds from one probe to the next.}
-    timeoutSeconds: {type: integer, minimum: 1, maximum: 2147483647, description: Seconds after which a probe without an answer has failed.}
-    failureThreshold: {type: integer, minimum: 1, maximum: 2147483647, description: Failed probes in a row until the container counts as unhealthy.}
-    successThreshold: {type: integer, minimum: 1, maximum: 2147483647, description: Good probes in a row until the container counts as healthy again.}
-    terminationGracePeriodSeconds: {type: integer, minimum: 1, description: Seconds that the container gets to stop after a failed liveness probe.}
+    periodSeconds: {type: integer, minimum: 1, maximum: 2147483647, description: Seconds between probes.}
+    timeoutSeconds: {type: integer, minimum: 1, maximum: 2147483647, description: Seconds after which a probe times out.}
+    failureThreshold: {type: integer, minimum: 1, maximum: 2147483647, description: Consecutive failures after which the container is considered unhealthy.}
+    successThreshold: {type: integer, minimum: 1, maximum: 2147483647, description: Consecutive successes after which the container is considered healthy again.}
+    terminationGracePeriodSeconds: {type: integer, minimum: 1, description: Grace period in seconds for stopping the container after a failed liveness probe.}
   examples:
     - {tcpSocket: {port: 8301}, initialDelaySeconds: 60, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 5}
 
@@ -841,7 +836,7 @@ envVar:
   required: [name]
   properties:
     name: {type: string, description: Name of the variable.}
-    value: {type: string, description: Its value.}
+    value: {type: string, description: Value of the variable.}
     valueFrom:
       type: object
       description: Where the value comes from.
@@ -854,43 +849,43 @@ envVar:
             fieldPath: {type: string, description: Path of the field.}
         resourceFieldRef:
           type: object
-          description: An amount of a container's resources.
+          description: A resource request or limit of a container.
           properties:
             containerName: {type: string, description: Name of the container.}
-            resource: {type: string, description: Which amount.}
+            resource: {type: string, description: The request or limit to select.}
             divisor: {$ref: "#/$defs/quantity", description: Unit of the result.}
         configMapKeyRef: {$ref: "#/$defs/keyRef", description: A key of a ConfigMap.}
         secretKeyRef: {$ref: "#/$defs/keyRef", description: A key of a Secret.}
         fileKeyRef:
           type: object
-          description: A key of a file of variables.
+          description: A key in an environment file.
           required: [key, path, volumeName]
           properties:
             key: {type: string, description: Name of the variable in the file.}
             path: {type: string, description: Path of the file in the volume.}
             volumeName: {type: string, description: Name of the volume.}
-            optional: {type: boolean, description: Whether it may be missing.}
+            optional: {type: boolean, description: Whether the file or key may be missing.}
 
 keyRef:
   type: object
   required: [key]
   properties:
     name: {type: string, description: Name of the object.}
-    key: {type: string, description: Key in it.}
-    optional: {type: boolean, description: Whether it may be missing.}
+    key: {type: string, description: Key in the object.}
+    optional: {type: boolean, description: Whether the object or key may be missing.}
 
 container:
   title: container
-  description: One more container in each pod, as in the `containers` of a pod.
+  description: An additional container for each pod, in the format of a pod's `containers`.
   type: object
   required: [name]
   properties:
-    name: {type: string, description: Name of the container; different from all others in the pod.}
+    name: {type: string, description: Name of the container; must be unique in the pod.}
     image: {type: string, description: Image to run.}
     imagePullPolicy: {$ref: "#/$defs/pullPolicy"}
-    command: {type: array, items: {type: string}, description: Program in place of the image's entry point.}
-    args: {type: array, items: {type: string}, description: Arguments of the program.}
-    workingDir: {type: string, description: Folder that the program starts in.}
+    command: {type: array, items: {type: string}, description: Command that overrides the image's entrypoint.}
+    args: {type: array, items: {type: string}, description: Arguments for the command.}
+    workingDir: {type: string, description: Working directory of the container.}
     env: {type: array, items: {$ref: "#/$defs/envVar"}, description: Environment variables.}
     envFrom:
       type: array
@@ -898,7 +893,7 @@ container:
       items:
         type: object
         properties:
-          prefix: {type: string, description: Text put before each name.}
+          prefix: {type: string, description: Prefix for each variable name.}
           configMapRef: {$ref: "#/$defs/objectRef", description: A ConfigMap.}
           secretRef: {$ref: "#/$defs/objectRef", description: A Secret.}
     ports:
@@ -910,25 +905,25 @@ container:
         properties:
           name: {type: string, maxLength: 15, description: Name of the port.}
           containerPort: {$ref: "#/$defs/port"}
-          hostPort: {$ref: "#/$defs/port", description: Port of the node that leads to it.}
-          hostIP: {type: string, description: Address of the node that leads to it.}
+          hostPort: {$ref: "#/$defs/port", description: Node port that is mapped to the container port.}
+          hostIP: {type: string, description: Node IP address that the host port binds to.}
           protocol: {enum: [TCP, UDP, SCTP], description: Protocol.}
     resources: {$ref: "#/$defs/resourcesMap"}
     securityContext: {$ref: "#/$defs/containerSecurityContext"}
     volumeMounts: &volumeMounts
       type: array
-      description: Where volumes of the pod appear in the container.
+      description: Volumes to mount in the container.
       items:
         type: object
         required: [name, mountPath]
         properties:
           name: {type: string, description: Name of the volume.}
           mountPath: {type: string, description: Path in the container.}
-          mountPropagation: {enum: [None, HostToContainer, Bidirectional], description: Whether later mounts are shared.}
+          mountPropagation: {enum: [None, HostToContainer, Bidirectional], description: How mounts propagate between the host and the container.}
           readOnly: {type: boolean, description: Whether the mount is read-only.}
-          recursiveReadOnly: {enum: [Disabled, IfPossible, Enabled], description: Whether mounts below it are read-only too.}
+          recursiveReadOnly: {enum: [Disabled, IfPossible, Enabled], description: Whether nested mounts are also read-only.}
           subPath: {type: string, description: Path in the volume.}
-          subPathExpr: {type: string, description: Path in the volume with environment variables.}
+          subPathExpr: {type: string, description: "Path in the volume, with environment variables expanded."}
     volumeDevices:
       type: array
       description: Block devices of the container.
@@ -938,46 +933,46 @@ container:
         properties:
           name: {type: string, description: Name of the volume.}
           devicePath: {type: string, description: Path in the container.}
-    livenessProbe: {$ref: "#/$defs/probe", description: When the container is restarted.}
-    readinessProbe: {$ref: "#/$defs/probe", description: When the pod gets traffic.}
-    startupProbe: {$ref: "#/$defs/probe", description: When the other probes begin.}
+    livenessProbe: {$ref: "#/$defs/probe", description: Probe that restarts the container when it fails.}
+    readinessProbe: {$ref: "#/$defs/probe", description: Probe that determines whether the pod receives traffic.}
+    startupProbe: {$ref: "#/$defs/probe", description: Probe that must succeed before the other probes start.}
     lifecycle:
       type: object
-      description: What runs after the start and before the end.
+      description: Hooks that run after the container starts and before it stops.
       properties:
-        postStart: {$ref: "#/$defs/probeHandlers", description: Right after the start.}
-        preStop: {$ref: "#/$defs/probeHandlers", description: Before the container is stopped.}
+        postStart: {$ref: "#/$defs/probeHandlers", description: Hook that runs right after the container starts.}
+        preStop: {$ref: "#/$defs/probeHandlers", description: Hook that runs before the container is stopped.}
         stopSignal: {type: string, description: Signal that stops the container.}
     restartPolicy: {enum: [Always, OnFailure, Never], description: When the container is restarted.}
     restartPolicyRules:
       type: array
-      description: Restarts by exit code.
+      description: Restart rules based on the exit code.
       items:
         type: object
         required: [action]
         properties:
-          action: {enum: [Restart, RestartAllContainers], description: What is done.}
+          action: {enum: [Restart, RestartAllContainers], description: Action to take if the rule matches.}
           exitCodes:
             type: object
-            description: Exit codes that the rule is for.
+            description: Exit codes that the rule matches.
             required: [operator]
             properties:
               operator: {enum: [In, NotIn], description: How the exit code is compared.}
               values: {type: array, items: {type: integer, minimum: 0, maximum: 255}, description: Exit codes.}
     resizePolicy:
       type: array
-      description: Which amounts change without a restart.
+      description: Whether resizing a resource restarts the container.
       items:
         type: object
         required: [resourceName, restartPolicy]
         properties:
-          resourceName: {enum: [cpu, memory], description: Which amount.}
-          restartPolicy: {enum: [NotRequired, RestartContainer], description: Whether a change of it restarts the container.}
+          resourceName: {enum: [cpu, memory], description: The resource that the policy applies to.}
+          restartPolicy: {enum: [NotRequired, RestartContainer], description: Whether resizing the resource restarts the container.}
     stdin: {type: boolean, description: Whether standard input stays open.}
     stdinOnce: {type: boolean, description: Whether standard input closes after the first session.}
     tty: {type: boolean, description: Whether the container has a terminal.}
-    terminationMessagePath: {type: string, description: File that holds the last message.}
-    terminationMessagePolicy: {enum: [File, FallbackToLogsOnError], description: Where the last message comes from.}
+    terminationMessagePath: {type: string, description: File that the termination message is read from.}
+    terminationMessagePolicy: {enum: [File, FallbackToLogsOnError], description: Where the termination message comes from.}
   examples:
     - {name: sidecar, image: "busybox:1.36", command: [sleep, infinity]}
 
@@ -985,20 +980,20 @@ objectRef:
   type: object
   properties:
     name: {type: string, description: Name of the object.}
-    optional: {type: boolean, description: Whether it may be missing.}
+    optional: {type: boolean, description: Whether the object may be missing.}
 
 updateStrategy:
   title: update strategy
-  description: How pods of a DaemonSet are replaced (`updateStrategy`), as a map or as text that holds YAML.
+  description: Update strategy of a DaemonSet (`updateStrategy`), as a map or a YAML string.
   type: [object, string, "null"]
   properties:
-    type: {enum: [RollingUpdate, OnDelete], description: Whether the controller replaces pods itself.}
+    type: {enum: [RollingUpdate, OnDelete], description: Whether pods are replaced automatically or only when deleted.}
     rollingUpdate:
       type: object
-      description: Pace of a rolling update.
+      description: Rolling update parameters.
       properties:
-        maxUnavailable: {$ref: "#/$defs/intOrPercent", description: "Pods, or per cent of them, that may be down at once."}
-        maxSurge: {$ref: "#/$defs/intOrPercent", description: "Pods, or per cent of them, that may run in addition."}
+        maxUnavailable: {$ref: "#/$defs/intOrPercent", description: Number or percentage of pods that may be unavailable at once.}
+        maxSurge: {$ref: "#/$defs/intOrPercent", description: Number or percentage of extra pods that may run during the update.}
   examples:
     - type: RollingUpdate
       rollingUpdate: {maxUnavailable: 20%}
@@ -1008,63 +1003,61 @@ updateStrategy:
       body: {type: RollingUpdate, rollingUpdate: {maxUnavailable: "${1:20%}"}}
 
 additionalSpec:
-  title: further Service fields
-  description: >-
-    Fields that are added to the Service's `spec`, as a map or as text that holds YAML.
+  title: additional Service fields
+  description: Additional fields for the Service's `spec`, as a map or a YAML string.
   type: [object, string, "null"]
   properties:
     allocateLoadBalancerNodePorts: {type: boolean, description: Whether a load balancer Service also gets node ports.}
-    clusterIP: {type: string, pattern: '^(None|(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])(\.(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])){3}|([0-9A-Fa-f]{1,4}:){7}[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,7}:|([0-9A-Fa-f]{1,4}:){1,6}:[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,5}(:[0-9A-Fa-f]{1,4}){1,2}|([0-9A-Fa-f]{1,4}:){1,4}(:[0-9A-Fa-f]{1,4}){1,3}|([0-9A-Fa-f]{1,4}:){1,3}(:[0-9A-Fa-f]{1,4}){1,4}|([0-9A-Fa-f]{1,4}:){1,2}(:[0-9A-Fa-f]{1,4}){1,5}|[0-9A-Fa-f]{1,4}:(:[0-9A-Fa-f]{1,4}){1,6}|:(:[0-9A-Fa-f]{1,4}){1,7}|::)?$', patternErrorMessage: "an IP address, or None", description: Fixed address of the Service in the cluster.}
-    clusterIPs: {type: array, items: {type: string}, description: Fixed addresses in the cluster.}
-    externalIPs: {type: array, items: {type: string}, description: Addresses at which nodes also take traffic for the Service.}
-    externalName: {type: string, description: DNS name that an ExternalName Service stands for.}
-    externalTrafficPolicy: {enum: [Cluster, Local], description: Local keeps client addresses and only uses pods of the node.}
-    healthCheckNodePort: {$ref: "#/$defs/nodePort", description: Port of the load balancer's health check with policy Local.}
-    internalTrafficPolicy: {enum: [Cluster, Local], description: Whether traffic from the cluster stays on its node.}
+    clusterIP: {type: string, pattern: '^(None|(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])(\.(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])){3}|([0-9A-Fa-f]{1,4}:){7}[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,7}:|([0-9A-Fa-f]{1,4}:){1,6}:[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,5}(:[0-9A-Fa-f]{1,4}){1,2}|([0-9A-Fa-f]{1,4}:){1,4}(:[0-9A-Fa-f]{1,4}){1,3}|([0-9A-Fa-f]{1,4}:){1,3}(:[0-9A-Fa-f]{1,4}){1,4}|([0-9A-Fa-f]{1,4}:){1,2}(:[0-9A-Fa-f]{1,4}){1,5}|[0-9A-Fa-f]{1,4}:(:[0-9A-Fa-f]{1,4}){1,6}|:(:[0-9A-Fa-f]{1,4}){1,7}|::)?$', patternErrorMessage: "an IP address, or None", description: Static cluster IP of the Service.}
+    clusterIPs: {type: array, items: {type: string}, description: Static cluster IPs of the Service.}
+    externalIPs: {type: array, items: {type: string}, description: Additional IP addresses on which nodes accept traffic for the Service.}
+    externalName: {type: string, description: DNS name that an ExternalName Service resolves to.}
+    externalTrafficPolicy: {enum: [Cluster, Local], description: Local preserves the client IP and routes only to pods on the receiving node.}
+    healthCheckNodePort: {$ref: "#/$defs/nodePort", description: Node port for the load balancer's health check when the traffic policy is Local.}
+    internalTrafficPolicy: {enum: [Cluster, Local], description: Whether in-cluster traffic stays on its node.}
     ipFamilies: {type: array, items: {enum: [IPv4, IPv6]}, description: Address families.}
-    ipFamilyPolicy: {enum: [SingleStack, PreferDualStack, RequireDualStack], description: Whether both families are asked for.}
+    ipFamilyPolicy: {enum: [SingleStack, PreferDualStack, RequireDualStack], description: Whether the Service is single-stack or dual-stack.}
     loadBalancerClass: {type: string, description: Load balancer implementation.}
-    loadBalancerIP: {$ref: "#/$defs/ipAddress", description: Address of the load balancer where the provider allows to choose it.}
-    loadBalancerSourceRanges: {type: array, items: {$ref: "#/$defs/cidr"}, description: Clients that may use the load balancer.}
+    loadBalancerIP: {$ref: "#/$defs/ipAddress", description: "Static IP address of the load balancer, if the provider supports it."}
+    loadBalancerSourceRanges: {type: array, items: {$ref: "#/$defs/cidr"}, description: CIDR blocks that may connect to the load balancer.}
     ports:
       type: array
-      description: Ports in place of the chart's.
+      description: Ports that replace the chart's ports.
       items:
         type: object
         required: [port]
         properties:
-          name: {type: string, description: "Name of the port, different from all others."}
+          name: {type: string, description: Name of the port; must be unique in the Service.}
           port: {$ref: "#/$defs/port", description: Port of the Service.}
-          targetPort: {type: [integer, string], description: Number or name of the port of the pods; that of the Service when left out.}
-          nodePort: {$ref: "#/$defs/nodePort", description: Port on every node.}
+          targetPort: {type: [integer, string], description: Number or name of the pod port; defaults to the Service port.}
+          nodePort: {$ref: "#/$defs/nodePort", description: Node port.}
           protocol: {enum: [TCP, UDP, SCTP], description: Protocol.}
-          appProtocol: {type: string, description: "Protocol inside, such as kubernetes.io/h2c."}
+          appProtocol: {type: string, description: "Application protocol, such as kubernetes.io/h2c."}
     publishNotReadyAddresses: {type: boolean, description: Whether pods that are not ready get traffic.}
-    selector: {type: object, additionalProperties: {type: string}, description: Pods in place of the chart's.}
-    sessionAffinity: {enum: [None, ClientIP], description: Whether a client keeps its pod.}
+    selector: {type: object, additionalProperties: {type: string}, description: Pod selector that replaces the chart's selector.}
+    sessionAffinity: {enum: [None, ClientIP], description: Whether a client is always routed to the same pod.}
     sessionAffinityConfig:
       type: object
       description: Details of session affinity.
       properties:
         clientIP:
           type: object
-          description: What holds for the affinity ClientIP.
+          description: Options for ClientIP affinity.
           properties:
-            timeoutSeconds: {type: integer, minimum: 1, maximum: 86400, description: Seconds that a client keeps its pod without a connection.}
+            timeoutSeconds: {type: integer, minimum: 1, maximum: 86400, description: Seconds that an idle client stays bound to its pod.}
     trafficDistribution: {type: string, description: Which pods are preferred.}
     type: {$ref: "#/$defs/serviceType"}
   examples:
     - {externalTrafficPolicy: Local}
   defaultSnippets:
     - label: keep client addresses
-      description: Only pods of the node that a request reached
+      description: Route only to pods on the receiving node
       body: {externalTrafficPolicy: Local}
 
 extraConfig:
   title: extra agent configuration
-  description: >-
-    Further Consul agent configuration as a map, or as text that holds it as JSON.
-  # the options themselves are in _agent.yaml
+  description: Additional Consul agent configuration, as a map or a JSON string.
+  # the options are defined in _agent.yaml
   $ref: "#/$defs/agent"
   type: [object, string]
   x-holds: json
@@ -1081,7 +1074,7 @@ podVolume:
   type: object
   required: [name]
   properties:
-    name: {type: string, description: Name of the volume; different from all others in the pods.}
+    name: {type: string, description: Name of the volume; must be unique in the pod.}
     configMap:
       type: object
       description: Files from a ConfigMap.
@@ -1090,25 +1083,25 @@ podVolume:
         name: {type: string, description: Name of the ConfigMap.}
         items: &keysAsFiles
           type: array
-          description: Keys to mount; all when left out.
+          description: Keys to mount; all keys if omitted.
           items:
             type: object
             required: [key, path]
             properties:
               key: {type: string, description: Key in the object.}
-              path: {type: string, description: File name below the mount.}
+              path: {type: string, description: File path relative to the mount point.}
               mode: {type: integer, description: Permissions of the file.}
         defaultMode: {type: integer, description: Permissions of the files.}
-        optional: {type: boolean, description: Whether it may be missing.}
-    csi: {type: object, description: A volume from a storage driver.}
-    downwardAPI: {type: object, description: Files with facts about the pod.}
-    emptyDir: {type: object, description: An empty folder that lives as long as the pod.}
+        optional: {type: boolean, description: Whether the ConfigMap may be missing.}
+    csi: {type: object, description: A volume from a CSI driver.}
+    downwardAPI: {type: object, description: Files with pod metadata from the downward API.}
+    emptyDir: {type: object, description: An empty directory that lives as long as the pod.}
     ephemeral: {type: object, description: A volume that is created and deleted with the pod.}
-    hostPath: {type: object, description: A path of the node.}
+    hostPath: {type: object, description: A path on the node.}
     image: {type: object, description: The files of an image.}
-    nfs: {type: object, description: A folder of an NFS server.}
-    persistentVolumeClaim: {type: object, description: A volume that is claimed already.}
-    projected: {type: object, description: Several sources in one folder.}
+    nfs: {type: object, description: An NFS share.}
+    persistentVolumeClaim: {type: object, description: An existing PVC.}
+    projected: {type: object, description: Several sources in one directory.}
     secret:
       type: object
       description: Files from a Secret.
@@ -1117,80 +1110,80 @@ podVolume:
         secretName: {type: string, description: Name of the Secret.}
         items: *keysAsFiles
         defaultMode: {type: integer, description: Permissions of the files.}
-        optional: {type: boolean, description: Whether it may be missing.}
+        optional: {type: boolean, description: Whether the Secret may be missing.}
 
 pod:
-  title: settings of pods
+  title: pod options
   type: [object, "null"]
   properties:
     nodeSelector: &podNodeSelector
       $ref: "#/$defs/nodeSelector"
       type: [object, "null"]
-      description: Labels that a node must have for the pods to run there.
+      description: Node labels required for scheduling the pods.
     tolerations: &podTolerations
       $ref: "#/$defs/tolerations"
       type: [array, "null"]
-      description: Taints of nodes on which the pods may run all the same. They are added to those that the pods have.
+      description: Tolerations to add to the pods' existing tolerations.
     affinity:
       $ref: "#/$defs/affinity"
       type: [object, "null"]
-      description: Nodes and pods that the pods have to run near to, or away from.
+      description: Node affinity, pod affinity and pod anti-affinity rules for the pods.
     topologySpreadConstraints:
       $ref: "#/$defs/topologySpreadConstraints"
       type: [array, "null"]
-      description: How evenly the pods are spread over zones or nodes.
+      description: Constraints for spreading the pods across zones or nodes.
     priorityClassName:
       $ref: "#/$defs/name"
       description: PriorityClass of the pods.
       examples: [system-cluster-critical]
     securityContext:
       $ref: "#/$defs/podSecurityContext"
-      description: Users, groups and profiles of all containers in the pods.
+      description: Pod-level security context, which applies to all containers.
       examples:
         - {seccompProfile: {type: RuntimeDefault}}
     containerSecurityContext:
       $ref: "#/$defs/containerSecurityContext"
-      description: User, capabilities and profiles of each container.
+      description: Security context for each container.
     resources: &podResources
       $ref: "#/$defs/resourcesMap"
-      description: CPU and memory of each container.
+      description: CPU and memory for each container.
       examples:
         - {requests: {cpu: 50m, memory: 100Mi}, limits: {memory: 100Mi}}
     imagePullPolicy:
       $ref: "#/$defs/pullPolicy"
       type: [string, "null"]
       enum: [IfNotPresent, Always, Never, null]
-      description: When nodes pull the images of the containers.
+      description: Image pull policy for the containers.
       examples: [Always]
     labels:
       $ref: "#/$defs/labels"
-      description: Labels of the pods. Those by which workloads and Services find their pods cannot be changed.
+      description: Labels for the pods. Labels used in workload and Service selectors cannot be overridden.
     annotations:
       $ref: "#/$defs/annotations"
       type: [object, "null"]
-      description: Annotations of the pods.
+      description: Annotations for the pods.
     env:
       type: [array, "null"]
       items: {$ref: "#/$defs/envVar"}
-      description: Environment variables of each container, as in a pod.
+      description: Environment variables for each container, in the format of a container's `env`.
       examples:
         - - {name: HTTPS_PROXY, value: "http://proxy.example.com:3128"}
           - {name: NO_PROXY, value: "127.0.0.1,10.0.0.0/8,.svc"}
     volumes:
       type: [array, "null"]
       items: {$ref: "#/$defs/podVolume"}
-      description: More volumes, as in a pod.
+      description: Additional volumes, in the format of a pod's `volumes`.
       examples:
         - [{name: company-ca, configMap: {name: company-ca}}]
     volumeMounts:
       <<: *volumeMounts
       type: [array, "null"]
-      description: Where volumes appear in each container.
+      description: Volumes to mount in each container.
       examples:
         - [{name: company-ca, mountPath: /etc/company-ca, readOnly: true}]
 
 apiGatewayPod:
-  title: settings of API gateways' pods
+  title: API gateway pod options
   type: [object, "null"]
   properties:
     nodeSelector: *podNodeSelector

@@ -1,4 +1,4 @@
-# Accepted at its defaults, so that a full copy of the official chart's values passes.
+# Accepted only at its defaults, so that a full copy of the official chart's values passes validation.
 since: "2.1"
 not_built: true
 doNotSuggest: true

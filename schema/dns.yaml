@@ -5,79 +5,73 @@ properties:
     $ref: "#/$defs/switch"
     default: "-"
     description: >-
-      Makes a Service that answers Consul DNS, to which the cluster's DNS can forward; "-" follows
-      connectInject.transparentProxy.defaultEnabled.
+      Creates a Service for Consul DNS that the cluster DNS can forward to; "-" inherits
+      `connectInject.transparentProxy.defaultEnabled`.
   enableRedirection:
     $ref: "#/$defs/switch"
     default: "-"
     description: >-
-      Sidecars with transparent proxy catch their pod's DNS and ask Consul first (`-enable-consul-dns`); "-" follows
-      connectInject.transparentProxy.defaultEnabled.
+      Redirects DNS queries from transparent proxy pods to Consul first (`-enable-consul-dns`); "-" inherits
+      `connectInject.transparentProxy.defaultEnabled`.
   type:
     $ref: "#/$defs/serviceType"
     default: ClusterIP
     description: >-
-      Type of the Service that answers Consul DNS. ClusterIP is what the cluster's own DNS needs; LoadBalancer or
-      NodePort open it to machines outside.
+      Type of the Consul DNS Service. ClusterIP is enough for the cluster DNS; LoadBalancer or NodePort exposes it
+      outside the cluster.
   clusterIP:
     type: [string, "null"]
     pattern: '^(None|(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])(\.(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])){3}|([0-9A-Fa-f]{1,4}:){7}[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,7}:|([0-9A-Fa-f]{1,4}:){1,6}:[0-9A-Fa-f]{1,4}|([0-9A-Fa-f]{1,4}:){1,5}(:[0-9A-Fa-f]{1,4}){1,2}|([0-9A-Fa-f]{1,4}:){1,4}(:[0-9A-Fa-f]{1,4}){1,3}|([0-9A-Fa-f]{1,4}:){1,3}(:[0-9A-Fa-f]{1,4}){1,4}|([0-9A-Fa-f]{1,4}:){1,2}(:[0-9A-Fa-f]{1,4}){1,5}|[0-9A-Fa-f]{1,4}:(:[0-9A-Fa-f]{1,4}){1,6}|:(:[0-9A-Fa-f]{1,4}){1,7}|::)?$'
     patternErrorMessage: an IP address such as 10.96.0.53, or None
     default: null
     description: >-
-      Fixed address of the DNS Service in the cluster, so that the cluster's DNS can name it as a stub; null lets
-      Kubernetes pick one. `None` makes the Service headless: its name then stands for the addresses of the pods.
-      It cannot be changed later.
+      Static cluster IP of the DNS Service, for use in a stub domain of the cluster DNS; null lets Kubernetes choose.
+      `None` makes the Service headless, so its name resolves to the pod IPs. The field is immutable.
     examples: [10.96.0.53]
   annotations:
     $ref: "#/$defs/annotations"
     x-templated: true
     default: null
-    description: >-
-      Annotations of the DNS Service, and of the DNS proxy's pods and Service, as a map or as text that holds
-      YAML.
+    description: Annotations for the DNS Service, and for the DNS proxy's pods and Service, as a map or a YAML string.
   additionalSpec:
     $ref: "#/$defs/additionalSpec"
     x-templated: true
     default: null
-    description: Further fields of the DNS Service's `spec`, as a map or as text that holds YAML.
+    description: Additional fields for the DNS Service's `spec`, as a map or a YAML string.
     examples:
       - {externalTrafficPolicy: Local}
   proxy:
-    description: >-
-      A Deployment of consul-dataplane that only answers DNS, asking the servers for it.
+    description: A consul-dataplane Deployment that only serves DNS, by forwarding queries to the servers.
     properties:
       enabled:
         $ref: "#/$defs/switch"
         default: false
-        description: Runs the DNS proxy; the DNS Service then leads to it. "-" follows global.enabled.
+        description: Deploys the DNS proxy and points the DNS Service at it; "-" inherits `global.enabled`.
       replicas:
         $ref: "#/$defs/replicas"
         default: 1
-        description: >-
-          Number of DNS proxy pods; use at least 2 where workloads depend on Consul names.
+        description: Number of DNS proxy pods. Use at least 2 if workloads depend on Consul DNS.
         examples: [2]
       port:
         $ref: "#/$defs/port"
         default: 53
         description: >-
-          Port that the DNS proxy listens on, TCP and UDP, in its pods and Service. Below 1024 the container needs the
-          NET_BIND_SERVICE capability, which is given.
+          TCP and UDP port of the DNS proxy's pods and Service. Ports below 1024 require the NET_BIND_SERVICE
+          capability, which the chart grants.
         examples: [53, 8053]
       logLevel:
         $ref: "#/$defs/logLevel"
-        description: Log level of the DNS proxy; global.logLevel when it is left out.
+        description: Log level of the DNS proxy; defaults to `global.logLevel`.
       aclToken:
         $ref: "#/$defs/secretRef"
-        description: A token for the DNS proxy that exists already.
+        description: An existing ACL token for the DNS proxy.
         default: {secretName: null, secretKey: null}
         properties:
           secretName:
             description: >-
-              Secret with the ACL token that the DNS proxy asks the servers with; null lets it log in for one of its
-              own when ACLs are on. Give it with secretKey.
+              Secret with the ACL token that the DNS proxy uses to query the servers. Requires `secretKey`. If null and
+              ACLs are enabled, the proxy logs in to get its own token.
             examples: [consul-dns-token]
           secretKey:
-            description: >-
-              Key of the DNS proxy's token in that Secret, or field in Vault.
+            description: Key of the DNS proxy's token in the Secret, or field in Vault.
             examples: [token]

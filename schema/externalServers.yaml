@@ -1,62 +1,60 @@
 description: >-
-  Consul servers outside this release, on virtual machines or in another cluster. Components then use them, and
-  server.enabled must be off.
+  Consul servers outside this release, on virtual machines or in another cluster. To use them, disable `server.enabled`.
 type: object
 properties:
   enabled:
     type: boolean
     default: false
-    description: >-
-      Uses servers outside this release. Excludes servers in it: set server.enabled to false too.
+    description: Connects the components to servers outside this release. Also set `server.enabled` to false.
   hosts:
     type: [array, "null"]
     items:
       $ref: "#/$defs/joinAddress"
       not: {pattern: '^provider='}
       errorMessage: >-
-        Expected an address, a name or exec= with a command that prints addresses: provider= is known to client.join only
+        Expected an IP address, a hostname, or exec= with a command that prints addresses; provider= only works in
+        client.join
     default: []
     description: >-
-      Where the servers are: a host name, an IP address, or `exec=` with a command that prints addresses
-      (`CONSUL_ADDRESSES`, as go-netaddrs reads it). Only the first entry is used.
+      Server address: a hostname, an IP address, or `exec=` with a command that prints addresses (`CONSUL_ADDRESSES`, in
+      go-netaddrs format). Only the first entry is used.
     examples:
       - [consul.example.com]
       - ["exec=discover -q addrs provider=aws region=us-west-2 tag_key=consul-server tag_value=true"]
   httpsPort:
     $ref: "#/$defs/port"
     default: 8501
-    description: Port of the servers' HTTP API (`CONSUL_HTTP_PORT`), also where it is plain HTTP.
+    description: Port of the servers' HTTP API (`CONSUL_HTTP_PORT`), with or without TLS.
     examples: [8501, 443]
   grpcPort:
     $ref: "#/$defs/port"
     default: 8502
-    description: Port of the servers' gRPC (`CONSUL_GRPC_PORT`), which sidecars and gateways get their configuration from.
+    description: The servers' gRPC port (`CONSUL_GRPC_PORT`), from which sidecars and gateways get their configuration.
     examples: [8502, 8503]
   tlsServerName:
     type: [string, "null"]
     pattern: '^[A-Za-z0-9._-]*$'
-    patternErrorMessage: a host name such as server.dc1.consul
+    patternErrorMessage: a hostname such as server.dc1.consul
     default: null
     description: >-
-      Name that the servers' certificate must carry (`CONSUL_TLS_SERVER_NAME`), where it is not the name that they are
-      reached by.
+      Name to verify in the server certificate (`CONSUL_TLS_SERVER_NAME`), if it differs from the address in `hosts`.
     examples: [server.dc1.consul]
   useSystemRoots:
     type: boolean
     default: false
     description: >-
-      Checks the servers' certificate with the images' own CA roots rather than with global.tls.caCert, for servers
-      with a certificate of a public CA.
+      Verifies the server certificate against the system roots instead of `global.tls.caCert`. Use it if a public CA
+      issued the certificate.
   k8sAuthMethodHost:
     $ref: "#/$defs/hostOrUrl"
     default: null
     description: >-
-      Address of this cluster's API server as the servers reach it. Needed with ACLs: the servers check ServiceAccount
-      tokens there (`host` of the auth method).
+      Address of this cluster's Kubernetes API server, as reachable from the Consul servers (the auth method's `host`).
+      Required with ACLs, because the servers use it to validate ServiceAccount tokens.
     examples: ["https://kubernetes.example.com:6443"]
   skipServerWatch:
     type: boolean
     default: false
     description: >-
-      Keeps using the hosts as given rather than the addresses that the servers announce (`CONSUL_SKIP_SERVER_WATCH`).
-      Set it for servers behind a load balancer.
+      Always connects to `hosts` instead of the addresses that the servers advertise (`CONSUL_SKIP_SERVER_WATCH`).
+      Enable it for servers behind a load balancer.

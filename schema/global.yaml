@@ -1,39 +1,38 @@
 description: >-
-  Settings that several components share: names, images, security, federation, metrics.
+  Values shared by several components: names, images, security, federation and metrics.
 type: object
 properties:
   installK8sNetworkingCRDs:
     type: boolean
     default: true
     description: >-
-      Installs the CRDs of the Kubernetes Gateway API that Consul's API gateway needs. Switch it off where the cluster
-      or another chart already brings them, as two owners of one CRD get into each other's way.
+      Installs the Kubernetes Gateway API CRDs that Consul's API gateway requires. Disable it if the cluster or another
+      chart already provides them, because two owners of one CRD conflict.
   enabled:
     type: boolean
     default: true
     description: >-
-      The parent of every switch that is "-": servers, UI and others follow it. The injector has a switch of its own
-      (connectInject.enabled), so false here alone still installs the injector.
+      Default for components whose `enabled` is "-", such as the servers and the UI. The injector is controlled
+      separately by `connectInject.enabled`, so it is still installed if only this value is false.
   logLevel:
     $ref: "#/$defs/logLevel"
     default: info
     description: >-
-      Log level of every component that does not set its own (`-log-level`), from trace to error. debug and trace
-      are for looking into a fault: busy clusters log a great deal.
+      Default log level for all components (`-log-level`), from trace to error. Use debug and trace only for
+      troubleshooting; they are very verbose on busy clusters.
     examples: [info, debug]
   logJSON:
     type: boolean
     default: false
     description: >-
-      Writes the logs of all components but Consul's agents as JSON, one object a line (`-log-json`), for log collectors.
-      Servers and client agents have an option of their own: `log_json: true` in `server.extraConfig` and
-      `client.extraConfig`.
+      Enables JSON logs, one object per line (`-log-json`), for all components except Consul agents. For servers and
+      client agents, set `log_json: true` in `server.extraConfig` and `client.extraConfig`.
   name:
     $ref: "#/$defs/name"
     default: null
     description: >-
-      Prefix of the names of all objects. null takes it from the release name; a change later renames every object,
-      and so makes new ones.
+      Name prefix for all objects; null derives it from the release name. Changing it later renames, and therefore
+      recreates, every object.
     examples: [consul]
   domain:
     type: string
@@ -41,82 +40,80 @@ properties:
     patternErrorMessage: a DNS domain such as consul or consul.example.com
     default: consul
     description: >-
-      DNS domain that Consul answers for (`domain` of the agent); the servers' certificates carry it. Names then read
-      `<service>.service.<domain>`.
+      DNS domain that Consul serves (the agent's `domain`), which is also part of the server certificates. Services
+      resolve as `<service>.service.<domain>`.
   peering:
-    description: Cluster peering, which joins the meshes of independent Consul clusters.
+    description: Cluster peering, which connects the service meshes of independent Consul clusters.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Turns on cluster peering in the servers, and the controllers of PeeringAcceptor and PeeringDialer objects in
-          the injector. Needs TLS, the injector and a mesh gateway.
+          Enables cluster peering on the servers, and the PeeringAcceptor and PeeringDialer controllers in the injector.
+          Requires TLS, the injector and a mesh gateway.
   adminPartitions:
-    description: Admin partitions (Consul Enterprise), which give tenants separate parts of one Consul cluster.
+    description: Admin partitions (Consul Enterprise), which isolate tenants within one Consul cluster.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Puts this Kubernetes cluster in an admin partition. Needs Consul Enterprise and enableConsulNamespaces, and
-          excludes federation; it also exposes the servers unless server.exposeService says otherwise.
+          Places this Kubernetes cluster in an admin partition. Requires Consul Enterprise and `enableConsulNamespaces`,
+          and cannot be combined with federation. Also exposes the servers unless `server.exposeService` is disabled.
       name:
         type: string
         pattern: '^[A-Za-z0-9]([A-Za-z0-9-]*[A-Za-z0-9])?$'
-        patternErrorMessage: letters, digits and "-" (a partition's name)
+        patternErrorMessage: letters, digits and "-" (a partition name)
         maxLength: 64
         default: default
         description: >-
-          The partition of this Kubernetes cluster. It must be `default` where the servers run; another name makes a
-          job create the partition, and needs externalServers.
+          Admin partition of this Kubernetes cluster. Must be `default` in the cluster that runs the servers. Any other
+          partition is created by a Job and requires `externalServers`.
   image:
     $ref: "#/$defs/imageReference"
     default: hashicorp/consul:{version}
-    description: >-
-      Image of the Consul servers and clients (`consul` itself). A change rolls the servers, one at a time.
+    description: Consul image for the servers and client agents. Changing it triggers a rolling update of the servers.
     examples: ["hashicorp/consul-enterprise:{version}-ent"]
   imagePullSecrets:
     $ref: "#/$defs/imagePullSecrets"
     default: []
     description: >-
-      Secrets with credentials for private registries. Every ServiceAccount gets them, so all pods may use them.
+      Secrets with credentials for private registries. They are added to every ServiceAccount, so all pods can use them.
   imageK8S:
     $ref: "#/$defs/imageReference"
     default: hashicorp/consul-k8s-control-plane:{control_plane}
     description: >-
-      Image of the control plane: the injector, catalog sync, the CNI installer and all jobs. Keep its version with
-      that of `image`.
+      Control plane image for the injector, catalog sync, the CNI installer and all Jobs. Keep its version compatible
+      with `image`.
   imagePullPolicy:
     $ref: "#/$defs/pullPolicy"
     default: ""
     description: >-
-      When the kubelet fetches images (`imagePullPolicy` of the containers, also of sidecars and API gateways); empty
-      leaves it to Kubernetes: Always for `latest`, otherwise IfNotPresent.
+      Image pull policy for all containers, including sidecars and API gateways (`imagePullPolicy`). Empty uses the
+      Kubernetes default: Always for `latest`, otherwise IfNotPresent.
   datacenter:
     type: string
     pattern: '^[A-Za-z0-9_-]+$'
-    patternErrorMessage: letters, digits, "_" and "-" (a datacenter name as Consul takes it)
+    patternErrorMessage: letters, digits, "_" and "-" (a Consul datacenter name)
     default: dc1
     description: >-
-      Name of the Consul datacenter (`datacenter` of the agents). Names in Consul DNS and the servers' certificates
-      hold it, so a running datacenter cannot be renamed.
+      Name of the Consul datacenter (the agent's `datacenter`). It is part of Consul DNS names and the server
+      certificates, so a running datacenter cannot be renamed.
     examples: [dc1, eu-west]
   enablePodSecurityPolicies:
     type: boolean
     default: false
-    description: >-
-      Makes a PodSecurityPolicy for each component, with the RBAC rule that allows its use.
+    description: Creates a PodSecurityPolicy for each component, and the RBAC rule to use it.
     deprecated: true
     deprecationMessage: >-
-      Kubernetes 1.25 removed PodSecurityPolicy; use Pod Security Admission, with the labels of the namespace.
+      Kubernetes 1.25 removed PodSecurityPolicy; use Pod Security Admission labels on the namespace instead.
   secretsBackend:
-    description: Where secrets come from other than Kubernetes.
+    description: External secret stores to use instead of Kubernetes Secrets.
     properties:
       vault:
         description: >-
-          Vault as the source of certificates, tokens and keys. Pods get them from the Vault agent that the Vault
-          injector adds, so that has to run in the cluster.
+          Vault as the source of certificates, tokens and keys. Pods receive them through a Vault agent sidecar, so the
+          Vault injector must run in the cluster.
         properties:
           vaultNamespace:
             $ref: "#/$defs/vaultPath"
@@ -128,116 +125,112 @@ properties:
             type: boolean
             default: false
             description: >-
-              Reads secrets from Vault: each secretName is then a Vault path and each secretKey a field. Needs the
-              roles below for every component that is on.
+              Reads secrets from Vault: each `secretName` is then a Vault path and each `secretKey` a field. Requires a
+              Vault role for every enabled component.
           consulServerRole:
             $ref: "#/$defs/vaultRole"
             default: ""
             description: >-
-              Vault role of the server pods (`vault.hashicorp.com/role`). Its policy must allow every secret that the
-              servers read. Required with Vault where servers run.
+              Vault role for the server pods (`vault.hashicorp.com/role`). Its policy must grant access to every secret
+              that the servers read. Required if Vault and the servers are enabled.
             examples: [consul-server]
           consulClientRole:
             $ref: "#/$defs/vaultRole"
             default: ""
             description: >-
-              Vault role of the client pods (`vault.hashicorp.com/role`). Its policy must allow the gossip key
-              and, with TLS, the CA certificate. Required with Vault where clients run.
+              Vault role for the client pods (`vault.hashicorp.com/role`). Its policy must grant access to the gossip
+              key and, with TLS, the CA certificate. Required if Vault and client agents are enabled.
             examples: [consul-client]
           manageSystemACLsRole:
             $ref: "#/$defs/vaultRole"
             default: ""
             description: >-
-              Vault role of the job that sets up ACLs. It reads and writes the bootstrap token. Required with Vault and
-              acls.manageSystemACLs.
+              Vault role for the ACL init Job, which reads and writes the bootstrap token. Required if Vault and
+              `global.acls.manageSystemACLs` are enabled.
             examples: [consul-server-acl-init]
           adminPartitionsRole:
             $ref: "#/$defs/vaultRole"
             default: ""
             description: >-
-              Vault role of the job that creates the admin partition. Its policy must allow the bootstrap token.
+              Vault role for the Job that creates the admin partition. Its policy must grant access to the bootstrap
+              token.
             examples: [consul-partition-init]
           connectInjectRole:
             $ref: "#/$defs/vaultRole"
             default: ""
             description: >-
-              Vault role of the injector, for its webhook certificate. Give it together with connectInject.tlsCert and
-              connectInject.caCert below, or none of the three.
+              Vault role that the injector uses to get its webhook certificate. Set it together with this section's
+              `connectInject.tlsCert` and `connectInject.caCert`, or set none of the three.
             examples: [consul-connect-injector]
           featureGateSetRole:
             since: "2.1"
             $ref: "#/$defs/vaultRole"
             default: ""
             description: >-
-              Vault role of a job that the official chart runs for `ai.enabled`. chartgen has no such job, and the role no
-              effect.
+              Vault role for a Job that the official chart runs for `ai.enabled`. It has no effect, because chartgen
+              does not build that Job.
           consulCARole:
             $ref: "#/$defs/vaultRole"
             default: ""
             description: >-
-              Vault role of pods that only need the servers' CA certificate: injector, gateways, catalog sync.
-              Required with Vault and TLS.
+              Vault role for pods that only need the server CA certificate: the injector, gateways and catalog sync.
+              Required if Vault and TLS are enabled.
             examples: [consul-ca]
           agentAnnotations:
             $ref: "#/$defs/annotations"
             x-templated: true
             default: null
-            description: >-
-              Further annotations of every pod that gets a Vault agent, such as those which tune the agent.
+            description: Additional annotations for every pod with a Vault agent, for example to configure the agent.
             examples:
               - {vault.hashicorp.com/agent-extra-secret: vault-ca}
           ca:
-            description: The CA that signed Vault's own certificate, for the Vault agents to check it.
+            description: The CA that Vault agents use to verify the Vault server's certificate.
             properties:
               secretName:
                 $ref: "#/$defs/secretName"
                 default: ""
-                description: >-
-                  Kubernetes Secret with the CA certificate of Vault itself; empty where the system's roots do.
+                description: Kubernetes Secret with the Vault server's CA certificate; empty uses the system roots.
                 examples: [vault-ca]
               secretKey:
                 $ref: "#/$defs/secretKey"
                 default: ""
-                description: >-
-                  Key of Vault's CA certificate in that Kubernetes Secret; give it with secretName.
+                description: Key of Vault's CA certificate in the Kubernetes Secret. Requires `secretName`.
                 examples: [tls.crt]
           connectCA:
             description: >-
-              Vault as the certificate authority of the service mesh (`connect.ca_provider: vault` of the servers).
+              Vault as the service mesh certificate authority (`connect.ca_provider: vault` on the servers).
             properties:
               address:
                 $ref: "#/$defs/url"
                 default: ""
-                description: >-
-                  URL at which the servers reach Vault (`address` of the CA configuration).
+                description: URL at which the servers reach Vault (`address` of the CA configuration).
                 examples: ["https://vault.vault.svc:8200"]
               authMethodPath:
                 $ref: "#/$defs/vaultPath"
                 default: kubernetes
                 description: >-
-                  Path in Vault of the Kubernetes auth method that the servers log in through (`mount_path`).
+                  Mount path of the Kubernetes auth method that the servers use to log in to Vault (`mount_path`).
               rootPKIPath:
                 $ref: "#/$defs/vaultPath"
                 default: ""
-                description: Path in Vault of the PKI engine that holds the root certificate (`root_pki_path`).
+                description: Vault path of the PKI engine that holds the root certificate (`root_pki_path`).
                 examples: [connect_root]
               intermediatePKIPath:
                 $ref: "#/$defs/vaultPath"
                 default: ""
-                description: >-
-                  Path in Vault of the PKI engine that signs the leaf certificates (`intermediate_pki_path`).
+                description: Vault path of the PKI engine that signs the leaf certificates (`intermediate_pki_path`).
                 examples: [dc1/connect_inter]
               additionalConfig:
                 $ref: "#/$defs/extraConfig"
                 x-templated: true
                 default: "{}\n"
                 description: >-
-                  Further server configuration as JSON that is loaded beside the CA's own, for instance CA options such
-                  as `leaf_cert_ttl`.
+                  Additional server configuration in JSON that is loaded with the CA configuration, for options such as
+                  `leaf_cert_ttl`.
                 examples:
                   - '{"connect": [{"ca_config": [{"leaf_cert_ttl": "36h"}]}]}'
           connectInject:
-            description: Where in Vault the injector's webhook certificate comes from.
+            description: Vault paths for the injector's webhook certificate.
             properties:
               caCert:
                 description: The CA of the webhook certificate.
@@ -246,8 +239,8 @@ properties:
                     $ref: "#/$defs/secretName"
                     default: null
                     description: >-
-                      Vault path of the CA certificate that the Kubernetes API server checks the injector's webhook
-                      with. Needs tlsCert and connectInjectRole too.
+                      Vault path of the CA certificate that the Kubernetes API server uses to verify the injector's
+                      webhook. Requires `tlsCert` and `connectInjectRole`.
                     examples: [pki/cert/ca]
               tlsCert:
                 description: The webhook certificate.
@@ -256,70 +249,68 @@ properties:
                     $ref: "#/$defs/secretName"
                     default: null
                     description: >-
-                      Vault path that issues the certificate of the injector's webhook. Needs caCert and
-                      connectInjectRole too; webhook-cert-manager is then left out.
+                      Vault path that issues the injector's webhook certificate, replacing webhook-cert-manager.
+                      Requires `caCert` and `connectInjectRole`.
                     examples: [pki/issue/connect-injector]
   gossipEncryption:
     description: >-
-      Encryption of gossip (Serf) between all servers and clients with one symmetric key. Either generate a key or name
-      one.
+      Gossip (Serf) encryption between all servers and client agents, using one symmetric key. Either generate a key or
+      reference an existing one.
     properties:
       autoGenerate:
         type: boolean
         default: false
         description: >-
-          Makes a job generate the key and keep it in a Secret. Excludes secretName and secretKey, and does not work
-          with Vault.
+          Runs a Job that generates the gossip key and stores it in a Secret. Cannot be combined with `secretName`,
+          `secretKey` or Vault.
       secretName:
         $ref: "#/$defs/secretName"
         default: ""
         description: >-
-          Secret (or Vault path) that holds the key, as `openssl rand -base64 32` prints it. Give it with secretKey; all members
-          of the cluster need the same key.
+          Secret (or Vault path) with the gossip key, in the format that `openssl rand -base64 32` prints. Requires
+          `secretKey`. All cluster members must use the same gossip key.
         examples: [consul-gossip-encryption-key]
       secretKey:
         $ref: "#/$defs/secretKey"
         default: ""
-        description: >-
-          Key of the gossip key in that Secret, or field in Vault; give it with secretName.
+        description: Key in the Secret (or field in Vault) that holds the gossip key. Requires `secretName`.
         examples: [key]
       logLevel:
         $ref: "#/$defs/logLevel"
         default: ""
-        description: Log level of the job that generates the key; empty takes global.logLevel.
+        description: Log level of the Job that generates the key; empty uses `global.logLevel`.
   recursors:
     type: [array, "null"]
     items: {$ref: "#/$defs/joinAddress"}
     default: []
-    description: >-
-      DNS servers that agents ask for names outside Consul's domain (`-recursor`), in this order.
+    description: Upstream DNS servers for names outside Consul's domain (`-recursor`), tried in order.
     examples:
       - [1.1.1.1, 8.8.8.8]
   tls:
-    description: TLS on the servers' HTTP, gRPC and RPC, and the certificates for it.
+    description: TLS for the servers' HTTP, gRPC and RPC ports, and its certificates.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Encrypts traffic to and between Consul's agents. Certificates are generated unless caCert, server.serverCert
-          or Vault bring them; the HTTP API moves to port 8501.
+          Encrypts traffic to and between Consul agents, and moves the HTTP API to port 8501. Certificates are generated
+          unless `caCert`, `server.serverCert` or Vault provides them.
       logLevel:
         $ref: "#/$defs/logLevel"
         default: ""
-        description: Log level of the jobs that make and remove certificates; empty takes global.logLevel.
+        description: Log level of the Jobs that create and delete certificates; empty uses `global.logLevel`.
       enableAutoEncrypt:
         type: boolean
         default: false
         description: >-
-          Clients get their certificates from the servers (`auto_encrypt`) rather than from a CA key that is mounted in
-          their pods. Must be on for Vault with clients.
+          Makes client agents request their certificates from the servers (`auto_encrypt`) instead of mounting the CA
+          key in their pods. Required for client agents with Vault.
       serverAdditionalDNSSANs:
         type: [array, "null"]
         items: {$ref: "#/$defs/dnsName"}
         default: []
         description: >-
-          Further DNS names in the servers' generated certificate, such as that of an ingress in front of the UI.
+          Additional DNS names for the generated server certificate, such as the hostname of the UI's Ingress.
         examples:
           - [consul.example.com]
       serverAdditionalIPSANs:
@@ -329,74 +320,72 @@ properties:
         default: ["::1"]
         before: {"2.0": {default: []}}
         description: >-
-          Further IP addresses in the servers' generated certificate, such as that of a load balancer. 127.0.0.1 is
-          always in it.
+          Additional IP addresses for the generated server certificate, such as a load balancer's. 127.0.0.1 is always
+          included.
         examples:
           - ["::1", 10.0.0.10]
       verify:
         type: boolean
         default: true
         description: >-
-          Agents check each other's certificates (`verify_outgoing`, `verify_server_hostname`,
-          `internal_rpc.verify_incoming`). Switch it off only while an existing cluster is moved to TLS.
+          Makes agents verify each other's certificates (`verify_outgoing`, `verify_server_hostname`,
+          `internal_rpc.verify_incoming`). Disable it only while migrating an existing cluster to TLS.
       httpsOnly:
         type: boolean
         default: true
         description: >-
-          Closes the plain HTTP port 8500 of the agents (`ports.http: -1`). false leaves both open, for tools that
-          cannot use TLS yet.
+          Disables the agents' plain HTTP port 8500 (`ports.http: -1`). Set it to false to serve both HTTP and HTTPS,
+          for tools that do not support TLS yet.
       caCert:
         $ref: "#/$defs/secretRef"
-        description: The CA certificate that everything checks the servers with, where it is not generated.
+        description: An existing CA certificate for verifying the servers, instead of a generated CA.
         default: {secretName: null, secretKey: null}
         properties:
           secretName:
             description: >-
-              Secret (or Vault path) with the CA certificate. Give caKey as well, or server.serverCert; otherwise the
-              servers' certificate comes from another CA.
+              Secret (or Vault path) with the CA certificate. Also set `caKey` or `server.serverCert`; otherwise the
+              server certificate is signed by a different CA.
             examples: [consul-ca-cert]
           secretKey:
-            description: Key of the CA certificate in that Secret; null stands for `tls.crt`.
+            description: Key of the CA certificate in the Secret; null means `tls.crt`.
             examples: [tls.crt]
       caKey:
         $ref: "#/$defs/secretRef"
-        description: The private key of that CA.
+        description: The private key of the existing CA.
         default: {secretName: null, secretKey: null}
         properties:
           secretName:
             description: >-
-              Secret with the CA's private key, which the job signs the servers' certificate with. With auto-encrypt
-              clients do not need it.
+              Secret with the CA's private key, which the TLS init Job uses to sign the server certificate. Client
+              agents do not need it with auto-encrypt.
             examples: [consul-ca-key]
           secretKey:
-            description: Key of the private key in that Secret; null stands for `tls.key`.
+            description: Key of the private key in the Secret; null means `tls.key`.
             examples: [tls.key]
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
-        description: >-
-          Annotations of the pods of the TLS jobs, for instance to keep another mesh's sidecar out of them.
+        description: Annotations for the pods of the TLS Jobs, for example to disable another mesh's sidecar injection.
   enableConsulNamespaces:
     type: boolean
     default: false
     description: >-
-      Uses Consul namespaces (Enterprise): the injector, catalog sync and gateways register services in the namespaces
-      that their consulNamespaces say. A running installation cannot go back.
+      Enables Consul namespaces (Consul Enterprise). The injector, catalog sync and gateways register services in the
+      namespaces that their `consulNamespaces` values specify. Cannot be disabled on a running release.
   acls:
-    description: Access control lists of Consul, and the jobs that set them up.
+    description: Consul access control lists (ACLs), and the Jobs that configure them.
     properties:
       manageSystemACLs:
         type: boolean
         default: false
         description: >-
-          Turns ACLs on with default deny, makes a bootstrap token and gives every component a token of its own.
-          Needs servers in this release or externalServers.
+          Enables ACLs with a default deny policy, creates a bootstrap token and gives each component its own token.
+          Requires servers in this release or `externalServers`.
       logLevel:
         $ref: "#/$defs/logLevel"
         default: ""
-        description: >-
-          Log level of the jobs that set up ACLs and clean up after them; empty takes global.logLevel.
+        description: Log level of the ACL init and cleanup Jobs; empty uses `global.logLevel`.
       authMethod:
         since: "2.1"
         description: The auth methods that Consul's components and mesh workloads log in with.
@@ -405,125 +394,118 @@ properties:
             type: [string, "null"]
             default: ""
             pattern: '^[A-Za-z0-9_-]*$'
-            patternErrorMessage: letters, digits, "_" and "-" (part of the name of an auth method)
+            patternErrorMessage: letters, digits, "_" and "-" (part of an auth method name)
             description: >-
-              Prefix of the auth methods `NAME-k8s-component-auth-method` and `NAME-k8s-auth-method`; empty uses the prefix of
-              the chart's objects. Clusters that share servers and an admin partition each need their own.
+              Prefix of the auth methods `NAME-k8s-component-auth-method` and `NAME-k8s-auth-method`; empty uses the
+              prefix of the chart's objects. Clusters that share servers and an admin partition each need their own.
             examples: [east]
           create:
             type: boolean
             default: true
             description: >-
-              Lets the ACL Job create and update the auth methods. With false they must exist before the installation, and the
-              Job manages only policies, roles and binding rules.
+              Lets the ACL Job create and update the auth methods. If false, they must exist before you install the
+              chart, and the Job manages only policies, roles and binding rules.
       bootstrapToken:
         $ref: "#/$defs/secretRef"
-        description: A bootstrap token that exists already; without it the job makes one and keeps it in a Secret.
+        description: An existing bootstrap token. If unset, the ACL init Job creates a token and stores it in a Secret.
         default: {secretName: null, secretKey: null}
         properties:
           secretName:
             description: >-
-              Secret (or Vault path) with the bootstrap token. The job fills an empty one; in Vault, the path
-              has to exist. Give it with secretKey.
+              Secret (or Vault path) with the bootstrap token. If it is empty, the ACL init Job writes a new token to
+              it; a Vault path must already exist. Requires `secretKey`.
             examples: [consul-bootstrap-token]
           secretKey:
-            description: >-
-              Key of the bootstrap token in that Secret, or field in Vault.
+            description: Key of the bootstrap token in the Secret, or field in Vault.
             examples: [token]
       createReplicationToken:
         type: boolean
         default: false
         description: >-
-          Makes a token for ACL replication, in the primary datacenter of a federation. The federation secret carries
-          it to the secondaries. Needs manageSystemACLs.
+          Creates an ACL replication token in the primary datacenter of a federation. The federation Secret passes it to
+          the secondary datacenters. Requires `manageSystemACLs`.
       replicationToken:
         $ref: "#/$defs/secretRef"
-        description: The token with which a secondary datacenter replicates ACLs from the primary.
+        description: The token that a secondary datacenter uses to replicate ACLs from the primary.
         default: {secretName: null, secretKey: null}
         properties:
           secretName:
             description: >-
-              Secret (or Vault path) with the replication token, in a secondary datacenter. Usually that of the
-              federation secret. Give it with secretKey.
+              Secret (or Vault path) with the replication token in a secondary datacenter, usually the federation
+              Secret. Requires `secretKey`.
             examples: [consul-federation]
           secretKey:
-            description: >-
-              Key of the replication token in that Secret, or field in Vault.
+            description: Key of the replication token in the Secret, or field in Vault.
             examples: [replicationToken]
       resources:
         $ref: "#/$defs/resourcesMap"
-        x-subject: each ACL job
-        description: CPU and memory of the ACL jobs' containers.
+        x-subject: each ACL Job
+        description: CPU and memory for the ACL Jobs' containers.
         default:
           requests: {memory: 50Mi, cpu: 50m}
           limits: {memory: 50Mi, cpu: 50m}
       partitionToken:
         $ref: "#/$defs/secretRef"
-        description: The token for a cluster that only holds an admin partition.
+        description: The ACL token for a cluster that runs a non-default admin partition.
         default: {secretName: null, secretKey: null}
         properties:
           secretName:
             description: >-
-              Secret (or Vault path) with the token that creates and manages this cluster's partition. Give it with
-              secretKey.
+              Secret (or Vault path) with the token that creates and manages this cluster's partition. Requires
+              `secretKey`.
             examples: [consul-partitions-acl-token]
           secretKey:
-            description: >-
-              Key of the partition token in that Secret, or field in Vault.
+            description: Key of the partition token in the Secret, or field in Vault.
             examples: [token]
       tolerations:
         $ref: "#/$defs/tolerations"
         x-templated: true
         default: ""
-        description: >-
-          Taints that the pods of the ACL jobs put up with, and those of the jobs that make and remove the API
-          gateway's objects.
+        description: Tolerations for the ACL Jobs, and for the Jobs that create and delete the API gateway resources.
       nodeSelector:
         $ref: "#/$defs/nodeSelector"
         x-templated: true
         default: null
-        description: >-
-          Labels that a node must carry to run the ACL jobs, as a map or as text that holds YAML.
+        description: Node selector for the ACL Jobs, as a map or a YAML string.
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
         description: >-
-          Annotations of the pods of the ACL jobs, as a map or as text that holds YAML; to keep a mesh of another
-          kind out of them, for instance.
+          Annotations for the pods of the ACL Jobs, as a map or a YAML string, for example to disable another mesh's
+          sidecar injection.
   argocd:
-    description: Installation by Argo CD.
+    description: Argo CD integration.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Makes the ACL job a Sync hook of Argo CD (`argocd.argoproj.io/hook`), which removes it when it has succeeded.
-          Set it where Argo CD installs the chart.
+          Marks the ACL init Job as an Argo CD Sync hook (`argocd.argoproj.io/hook`) that is deleted after it succeeds.
+          Enable it if Argo CD installs the chart.
   enterpriseLicense:
-    description: The licence of Consul Enterprise.
+    description: The Consul Enterprise license.
     properties:
       secretName:
         $ref: "#/$defs/secretName"
         default: null
         description: >-
-          Secret (or Vault path) that holds the licence. Give it with secretKey; an Enterprise image does not start
-          without one.
+          Secret (or Vault path) with the license. Requires `secretKey`. An Enterprise image will not start without a
+          license.
         examples: [consul-license]
       secretKey:
         $ref: "#/$defs/secretKey"
         default: null
-        description: >-
-          Key of the licence in that Secret, or field in Vault.
+        description: Key of the license in the Secret, or field in Vault.
         examples: [key]
       enableLicenseAutoload:
         type: boolean
         default: true
         description: >-
-          Servers and clients read the licence at start (`CONSUL_LICENSE_PATH`), as Consul 1.10 and later want. false
-          leaves it to a job that calls the licence API of older versions.
+          Makes servers and client agents load the license at startup (`CONSUL_LICENSE_PATH`), as Consul 1.10 and later
+          require. If false, a Job applies it through the license API of older versions.
         deprecated: true
-        deprecationMessage: Consul 1.10 and later take a licence only at their start; leave this on.
+        deprecationMessage: Consul 1.10 and later only load a license at startup; keep this enabled.
   federation:
     description: WAN federation of datacenters over mesh gateways.
     properties:
@@ -531,219 +513,218 @@ properties:
         type: boolean
         default: false
         description: >-
-          Joins this datacenter to others through mesh gateways (`connect.enable_mesh_gateway_wan_federation`). Needs
-          TLS and meshGateway, and excludes admin partitions.
+          Federates this datacenter with others through mesh gateways (`connect.enable_mesh_gateway_wan_federation`).
+          Requires TLS and `meshGateway`, and cannot be combined with admin partitions.
       createFederationSecret:
         type: boolean
         default: false
         description: >-
-          In the primary datacenter, makes a job write a Secret with what secondaries need: the CA, gateway addresses,
-          gossip key and replication token. Copy it into their clusters.
+          Runs a Job in the primary datacenter that creates the federation Secret, with the CA, gateway addresses,
+          gossip key and replication token. Copy the Secret to the secondary clusters.
       primaryDatacenter:
         type: [string, "null"]
         pattern: '^[A-Za-z0-9_-]*$'
-        patternErrorMessage: letters, digits, "_" and "-" (a datacenter name as Consul takes it)
+        patternErrorMessage: letters, digits, "_" and "-" (a Consul datacenter name)
         default: null
         description: >-
-          Name of the primary datacenter (`primary_datacenter`), in a secondary. null or this datacenter's own name
-          means that this is the primary.
+          Name of the primary datacenter (`primary_datacenter`); set it in secondary datacenters. null or this
+          datacenter's own name makes this datacenter the primary.
         examples: [dc1]
       primaryGateways:
         type: [array, "null"]
         items: {$ref: "#/$defs/joinAddress"}
         default: []
         description: >-
-          Addresses of the primary's mesh gateways as host:port (`primary_gateways`), in a secondary. The federation
-          secret holds them too.
+          Addresses of the primary datacenter's mesh gateways as host:port (`primary_gateways`); set it in secondary
+          datacenters. The federation Secret also contains them.
         examples:
           - ["1.1.1.1:443", "gateway.example.com:443"]
       k8sAuthMethodHost:
         $ref: "#/$defs/hostOrUrl"
         default: null
         description: >-
-          Address of this cluster's API server as the primary datacenter reaches it, in a secondary with ACLs: the
-          primary's servers check ServiceAccount tokens there.
+          Address of this cluster's Kubernetes API server, as reachable from the primary datacenter, whose servers use
+          it to validate ServiceAccount tokens. Set it in secondary datacenters with ACLs.
         examples: ["https://k8s-dc2.example.com:443"]
       logLevel:
         $ref: "#/$defs/logLevel"
         default: ""
-        description: Log level of the job that makes the federation secret; empty takes global.logLevel.
+        description: Log level of the Job that creates the federation Secret; empty uses `global.logLevel`.
   metrics:
-    description: Metrics of agents, gateways and sidecars, and who collects them.
+    description: Metrics for agents, gateways and sidecars, and integrations that collect them.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          The parent of all metrics settings: gateways and, through "-", sidecars and the UI expose Prometheus metrics.
-          Servers and clients also need enableAgentMetrics.
+          Enables Prometheus metrics for gateways, and for sidecars and the UI if their own values are "-". Servers and
+          client agents also require `enableAgentMetrics`.
       enableAgentMetrics:
         type: boolean
         default: false
         description: >-
-          Servers and clients expose metrics at `/v1/agent/metrics` (`telemetry.prometheus_retention_time`), with
-          annotations that Prometheus finds them by. Needs enabled.
+          Exposes server and client agent metrics at `/v1/agent/metrics` (`telemetry.prometheus_retention_time`) and
+          adds Prometheus scrape annotations. Requires `global.metrics.enabled`.
       disableAgentHostName:
         type: boolean
         default: false
         description: >-
-          Leaves the host name out of the agents' metric names (`telemetry.disable_hostname`). Needs enabled and
-          enableAgentMetrics.
+          Omits the hostname from agent metric names (`telemetry.disable_hostname`). Requires `global.metrics.enabled`
+          and `enableAgentMetrics`.
       enableHostMetrics:
         type: boolean
         default: false
         description: >-
-          Adds metrics of the machine itself (`telemetry.enable_host_metrics`) to the agents'. Has no effect without
-          enabled and enableAgentMetrics.
+          Adds host metrics to the agent metrics (`telemetry.enable_host_metrics`). Has no effect without
+          `global.metrics.enabled` and `enableAgentMetrics`.
       agentMetricsRetentionTime:
         $ref: "#/$defs/duration"
         default: 1m
         description: >-
-          How long agents keep a metric for Prometheus to fetch (`telemetry.prometheus_retention_time`). Use at least
+          How long agents retain metrics for Prometheus to scrape (`telemetry.prometheus_retention_time`). Use at least
           twice the scrape interval.
         examples: [1m, 30s]
       enableGatewayMetrics:
         type: boolean
         default: true
         description: >-
-          Mesh, ingress, terminating and API gateways expose Envoy's metrics on port 20200 with annotations for
-          Prometheus. Needs enabled.
+          Exposes Envoy metrics on port 20200 of mesh, ingress, terminating and API gateways, and adds Prometheus scrape
+          annotations. Requires `global.metrics.enabled`.
       enableTelemetryCollector:
         type: boolean
         default: false
         description: >-
-          Sidecars and gateways send their metrics to the telemetry collector. Switch telemetryCollector.enabled on
-          too.
+          Makes sidecars and gateways send their metrics to the telemetry collector. Also set
+          `telemetryCollector.enabled`.
       prefixFilter:
-        description: Which of the servers' metrics are kept (`telemetry.prefix_filter`).
+        description: Filters server metrics by name prefix (`telemetry.prefix_filter`).
         properties:
           allowList:
             type: [array, "null"]
             items: {type: string}
             default: []
             description: >-
-              Prefixes of metric names that the agents keep; each becomes a `+` entry of
-              `telemetry.prefix_filter`. An entry here wins over the same in blockList.
+              Metric name prefixes to keep; each becomes a `+` entry in `telemetry.prefix_filter`. Takes precedence over
+              the same prefix in `blockList`.
             examples:
               - [consul.rpc.server.call]
           blockList:
             type: [array, "null"]
             items: {type: string}
             default: []
-            description: >-
-              Prefixes of metric names that the agents drop; each becomes a `-` entry of
-              `telemetry.prefix_filter`.
+            description: Metric name prefixes to drop; each becomes a `-` entry in `telemetry.prefix_filter`.
             examples:
               - [consul.http]
       podMonitors:
-        description: >-
-          PodMonitor objects, which the Prometheus Operator reads, also that of kube-prometheus-stack.
+        description: PodMonitors for the Prometheus Operator, including kube-prometheus-stack.
         properties:
           enabled:
             type: boolean
             default: false
             description: >-
-              Adds a PodMonitor for each component that has metrics, in place of a ServiceMonitor, which would scrape each
-              server twice. The cluster needs the operator's definitions. Also set enabled and enableAgentMetrics above.
+              Creates a PodMonitor for each component that exposes metrics (a ServiceMonitor would scrape each server
+              twice). Requires the Prometheus Operator CRDs. Also set `global.metrics.enabled` and `enableAgentMetrics`.
           labels:
             $ref: "#/$defs/labels"
             default: {}
             description: >-
-              Labels of the PodMonitors. Prometheus selects PodMonitors by label: kube-prometheus-stack by `release`
-              with the name of its own release.
+              Labels for the PodMonitors, which Prometheus selects by label. kube-prometheus-stack expects a `release`
+              label with its own Helm release name.
             examples:
               - {release: kube-prometheus-stack}
           interval:
             type: [string, "null"]
             pattern: '^([0-9]+d)?([0-9]+h)?([0-9]+m)?([0-9]+s)?([0-9]+ms)?$'
-            patternErrorMessage: whole numbers with their units, such as 30s or 1m30s
+            patternErrorMessage: integers with units, such as 30s or 1m30s
             default: null
             description: >-
-              How often Prometheus scrapes each pod; null takes the interval of Prometheus. agentMetricsRetentionTime must
-              be at least twice as long.
+              Scrape interval for each pod; null uses the Prometheus default. `agentMetricsRetentionTime` must be at
+              least twice as long.
             examples: [30s]
           tokenSecret:
             description: >-
-              The ACL token with which Prometheus reads the metrics of servers and client agents. Needed with ACLs.
+              The ACL token that Prometheus uses to scrape servers and client agents. Required if ACLs are enabled.
             properties:
               secretName:
                 $ref: "#/$defs/name"
                 default: null
                 description: >-
-                  Kubernetes Secret with the token, in the release's namespace. The token needs the policy
-                  `agent_prefix "" { policy = "read" }`.
+                  Kubernetes Secret with the token, in the release namespace. The token needs the policy `agent_prefix
+                  "" { policy = "read" }`.
                 examples: [consul-metrics-token]
               secretKey:
                 $ref: "#/$defs/secretKey"
                 default: token
-                description: Key of Prometheus's ACL token in that Secret.
+                description: Key of Prometheus's ACL token in the Secret.
                 examples: [token]
           caSecret:
             description: >-
-              The CA certificate with which Prometheus verifies the servers. Needed if the CA is in Vault; otherwise
-              PodMonitors use the CA of the chart.
+              The CA certificate that Prometheus uses to verify the servers. Required if the CA is in Vault; otherwise
+              the PodMonitors use the chart's CA.
             properties:
               secretName:
                 $ref: "#/$defs/name"
                 default: null
-                description: Kubernetes Secret with the certificate, in the release's namespace.
+                description: Kubernetes Secret with the certificate, in the release namespace.
                 examples: [consul-ca]
               secretKey:
                 $ref: "#/$defs/secretKey"
                 default: tls.crt
-                description: Key of the CA certificate for Prometheus in that Secret.
+                description: Key of the CA certificate for Prometheus in the Secret.
                 examples: [tls.crt]
       datadog:
-        description: Collection of the servers' metrics by Datadog.
+        description: Datadog integration for server metrics.
         properties:
           enabled:
             type: boolean
             default: false
             description: >-
-              Adds what the Datadog agent needs to find the servers: annotations, unified service tags and RBAC. Needs
-              enabled and enableAgentMetrics above.
+              Adds the annotations, unified service tags and RBAC rules that the Datadog agent needs to discover the
+              servers. Requires `global.metrics.enabled` and `enableAgentMetrics`.
           openMetricsPrometheus:
-            description: Collection by scraping.
+            description: Metrics collection with Datadog's OpenMetrics check.
             properties:
               enabled:
                 type: boolean
                 default: false
                 description: >-
-                  Datadog scrapes the servers' Prometheus endpoint (its OpenMetrics check). Excludes dogstatsd.
+                  Makes Datadog scrape the servers' Prometheus endpoint with its OpenMetrics check. Cannot be combined
+                  with `dogstatsd`.
           otlp:
-            description: Collection through the telemetry collector.
+            description: Metrics collection through the telemetry collector (OTLP).
             properties:
               enabled:
                 type: boolean
                 default: false
                 description: >-
-                  The telemetry collector forwards metrics to the Datadog agent on its node over OTLP. Needs
-                  telemetryCollector.enabled.
+                  The telemetry collector forwards metrics to the Datadog agent on its node over OTLP. Requires
+                  `telemetryCollector.enabled`.
               protocol:
                 enum: [http, grpc, HTTP, GRPC]
                 default: http
                 description: >-
-                  Protocol in which the telemetry collector sends OTLP to the Datadog agent: http uses its port
-                  4318 and grpc 4317.
+                  OTLP protocol that the telemetry collector uses to reach the Datadog agent: http on port 4318, or grpc
+                  on port 4317.
           dogstatsd:
-            description: Collection by pushing (DogStatsD).
+            description: Metrics collection with DogStatsD.
             properties:
               enabled:
                 type: boolean
                 default: false
                 description: >-
-                  Servers push metrics to the Datadog agent (`telemetry.dogstatsd_addr`). Excludes
-                  openMetricsPrometheus.
+                  Makes the servers push metrics to the Datadog agent (`telemetry.dogstatsd_addr`). Cannot be combined
+                  with `openMetricsPrometheus`.
               socketTransportType:
                 enum: [UDS, UDP]
                 default: UDS
                 description: >-
-                  UDS mounts the agent's Unix socket from the node in the server pods; UDP sends to a network address.
+                  DogStatsD transport. UDS mounts the Datadog agent's Unix socket from the node into the server pods;
+                  UDP sends to a network address.
               dogstatsdAddr:
                 type: string
                 default: /var/run/datadog/dsd.socket
                 description: >-
-                  Where metrics go: the path of the socket on the node for UDS, otherwise a host name or address.
+                  DogStatsD destination: the socket path on the node for UDS, or a hostname or IP address for UDP.
                 examples: [/var/run/datadog/dsd.socket, datadog.default.svc.cluster.local]
               dogstatsdPort:
                 type: integer
@@ -751,97 +732,93 @@ properties:
                 maximum: 65535
                 default: 0
                 description: >-
-                  UDP port of the Datadog agent, appended to dogstatsdAddr; 0 appends none. It has no meaning with
-                  UDS.
+                  UDP port of the Datadog agent, appended to `dogstatsdAddr`; 0 appends no port. Ignored with UDS.
                 examples: [8125]
               dogstatsdTags:
                 type: [array, "null"]
                 items: {type: string}
                 default: ["source:consul", "consul_service:consul-server"]
-                description: Tags on every metric that is pushed (`telemetry.dogstatsd_tags`), as `key:value`.
+                description: Tags to add to every pushed metric (`telemetry.dogstatsd_tags`), as `key:value`.
                 examples: [["source:consul", "consul_service:consul-server", "env:prod"]]
           namespace:
             $ref: "#/$defs/namespaceName"
             default: default
             description: >-
-              Kubernetes namespace of the Datadog agent. Its ServiceAccount there may read the metrics token when ACLs
-              are on.
+              Kubernetes namespace of the Datadog agent. If ACLs are enabled, the agent's ServiceAccount in this
+              namespace is allowed to read the metrics token.
   networkPolicies:
-    description: NetworkPolicy objects, for clusters whose network plug-in enforces them.
+    description: NetworkPolicies, for clusters whose network plugin enforces them.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Adds a NetworkPolicy for each component that accepts connections. It allows the ports that the component needs with
-          these values, and closes all others.
+          Creates a NetworkPolicy for each component that accepts connections. Each policy allows only the ports that
+          the component needs with the current values.
   imageConsulDataplane:
     $ref: "#/$defs/imageReference"
     default: hashicorp/consul-dataplane:{dataplane}
     description: >-
-      Image of consul-dataplane, which runs Envoy in every sidecar, gateway and the DNS proxy. A change reaches
-      sidecars when their pods restart.
+      Image of consul-dataplane, which runs Envoy in every sidecar, gateway and the DNS proxy. Sidecars pick up a change
+      when their pods restart.
   imageApplyManifests:
     since: "2.1"
     $ref: "#/$defs/optionalImage"
     default: ""
     description: >-
-      Image of the job that applies the saved manifests after an upgrade (generateManifests); it needs kubectl and a
-      shell. Empty takes bitnami/kubectl:latest, on OpenShift its own command line.
+      Image of the Job that applies the saved manifests after an upgrade (`generateManifests`); it must contain kubectl
+      and a shell. Empty uses bitnami/kubectl:latest, or the OpenShift CLI image on OpenShift.
     examples: [registry.example.com/kubectl:1.35]
   generateManifests:
     type: boolean
     default: false
     description: >-
-      Runs a job that saves the manifests of the cluster's gateways and routes to a volume, and after an upgrade one
-      that applies them again, for moves between Gateway API groups.
+      Runs one Job that saves the manifests of the cluster's gateways and routes to a volume, and another that reapplies
+      them after an upgrade. Use it to migrate between Gateway API groups.
   generateManifestsStorageClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: >-
-      StorageClass of the volume that the manifests of gateways and routes are saved to; empty takes the cluster's
-      default.
+    description: StorageClass of the volume for the saved gateway and route manifests; empty uses the cluster's default.
     examples: [standard]
   generateManifestsStorage:
     $ref: "#/$defs/quantity"
     default: 1Gi
     examples: [1Gi]
-    description: >-
-      Size of the volume that the manifests of gateways and routes are saved to; they are text, so little is
-      needed.
+    description: Size of the volume for the saved gateway and route manifests, which need very little space.
   crds:
-    description: CRDs of the API gateway outside OpenShift.
+    description: API gateway CRDs on clusters other than OpenShift.
     properties:
       existing:
         type: [string, "null"]
         default: null
         description: >-
-          The CRDs that the cluster has from somebody else, one on a line, as `kubectl get crd --output name` prints them.
-          Of the Kubernetes Gateway API, the chart then brings only what is missing.
+          CRDs that already exist in the cluster with another owner, one per line, as `kubectl get crd --output name`
+          prints them. The chart then installs only the missing Kubernetes Gateway API CRDs.
         examples: ["gateways.gateway.networking.k8s.io\nhttproutes.gateway.networking.k8s.io\n"]
       enableTcpRoute:
         type: boolean
         default: true
         description: >-
-          Installs the CRD of TCPRoute, which is in the Gateway API's experimental channel; the injector then watches
-          such routes.
+          Installs the TCPRoute CRD from the Gateway API's experimental channel, and makes the injector watch TCPRoutes.
       consulapi:
-        description: The Gateway API under an API group of Consul's own.
+        description: The Gateway API in Consul's own API group.
         properties:
           enabled:
             type: boolean
             default: false
             description: >-
-              Installs the gateway CRDs in Consul's own API group beside the Kubernetes ones, for clusters whose
-              Gateway API belongs to somebody else.
+              Installs the gateway CRDs in Consul's own API group in addition to the Kubernetes Gateway API, for
+              clusters where something else manages the Gateway API CRDs.
   globalRegistry:
     since: "2.1"
-    description: The global registry of Consul Operations Hub, which receives cluster data from the servers (Consul Enterprise).
+    description: >-
+      The global registry of Consul Operations Hub, which receives cluster data from the servers (Consul Enterprise).
     properties:
       enabled:
         type: boolean
         default: false
-        description: Makes the servers send cluster data to the global registry. Requires an address, a cluster ID and a token.
+        description: >-
+          Makes the servers send cluster data to the global registry. Requires an address, a cluster ID and a token.
       address:
         $ref: "#/$defs/url"
         default: null
@@ -857,22 +834,22 @@ properties:
       tokenSecretName:
         $ref: "#/$defs/secretName"
         default: null
-        description: Kubernetes Secret in the release's namespace that holds the registry token, even if Vault is enabled.
+        description: Kubernetes Secret in the release namespace that holds the registry token, even if Vault is enabled.
         examples: [global-registry-token]
       tokenSecretKey:
         $ref: "#/$defs/secretKey"
         default: null
-        description: Key of the registry token in that Secret.
+        description: Key of the registry token in the Secret.
         examples: [token]
   podSecurityContext:
-    description: The security context of the job that writes manifests (generateManifests).
+    description: The pod security context of the `generateManifests` Job.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Gives the job of generateManifests a group that owns its volume (`fsGroup`), for storage that only root could
-          write otherwise. Other pods are not affected.
+          Sets `fsGroup` on the `generateManifests` Job, for storage that would otherwise be writable only by root.
+          Other pods are not affected.
   openshift:
     description: Red Hat OpenShift.
     properties:
@@ -880,57 +857,56 @@ properties:
         type: boolean
         default: false
         description: >-
-          Adapts to OpenShift: SecurityContextConstraints are made and fixed user IDs left out, as the platform assigns
-          them. On OpenShift transparent proxy also needs connectInject.cni.
+          Creates SecurityContextConstraints and omits fixed user IDs, which OpenShift assigns itself. On OpenShift,
+          transparent proxy also requires `connectInject.cni`.
       upgradeTo419From418:
         type: boolean
         default: false
         description: >-
-          Set it for the one upgrade that accompanies the move from OpenShift 4.18 to 4.19, which brings Gateway API
-          CRDs of its own: both sets of gateway CRDs are then kept.
+          Keeps both sets of gateway CRDs. Enable it only for the Helm upgrade that accompanies the move from OpenShift
+          4.18 to 4.19, which ships its own Gateway API CRDs.
       isOcpGreaterthan4_18:
         type: boolean
         default: false
         description: >-
-          Says that the cluster is OpenShift 4.19 or later. The platform owns the Gateway API CRDs there, so this chart
-          leaves them out.
+          Indicates that the cluster runs OpenShift 4.19 or later. The platform then owns the Gateway API CRDs, so the
+          chart omits them.
       crds:
-        description: CRDs of the API gateway on OpenShift.
+        description: API gateway CRDs on OpenShift.
         properties:
           enableTcpRoute:
             type: boolean
             default: false
             description: >-
-              Installs the definition of TCPRoute on OpenShift, which does not bring it;
-              global.crds.enableTcpRoute has no meaning there.
+              Installs the TCPRoute CRD, which OpenShift does not ship. On OpenShift, `global.crds.enableTcpRoute` is
+              ignored.
           consulapi:
-            description: The Gateway API under an API group of Consul's own, on OpenShift.
+            description: The Gateway API in Consul's own API group, on OpenShift.
             properties:
               enabled:
                 type: boolean
                 default: false
                 description: >-
-                  Installs the gateway definitions in Consul's own API group on OpenShift, beside those that the
-                  platform owns; global.crds.consulapi has no meaning there.
+                  Installs the gateway CRDs in Consul's own API group in addition to the CRDs that OpenShift owns. On
+                  OpenShift, `global.crds.consulapi` is ignored.
   consulAPITimeout:
     $ref: "#/$defs/duration"
     default: 5s
     description: >-
-      How long the control plane waits for one answer of Consul's HTTP API (`-api-timeout`), in jobs and controllers.
+      Timeout for each Consul HTTP API request from the control plane's Jobs and controllers (`-api-timeout`).
     examples: [5s, 30s]
   extraLabels:
     $ref: "#/$defs/labels"
     default: {}
     description: >-
-      Labels of every pod of this release, on top of those of its component. Pods of the mesh are not this
-      release's and do not get them.
+      Additional labels for every pod in this release. Mesh workloads are not part of the release and do not get them.
   trustedCAs:
     type: [array, "null"]
     items: {$ref: "#/$defs/certificate"}
     default: []
     description: >-
-      CA certificates in PEM that servers trust beside the image's own (`SSL_CERT_DIR`), such as the one of a private
-      Vault or snapshot store.
+      PEM-encoded CA certificates that the servers trust in addition to the system roots (`SSL_CERT_DIR`), for example
+      for a private Vault or snapshot store.
     examples:
       - ["-----BEGIN CERTIFICATE-----\nMIIC…\n-----END CERTIFICATE-----\n"]
   experiments:
@@ -938,16 +914,17 @@ properties:
     items: {type: string}
     default: []
     description: >-
-      Names of experiments that the servers turn on (`experiments` of the agent). They may change or go in any version.
+      Experimental features to enable on the servers (the agent's `experiments`). They may change or be removed in any
+      Consul version.
     examples:
       - [resource-apis]
   dualStack:
     since: "2.0"
-    description: IPv4 and IPv6 together.
+    description: IPv4/IPv6 dual-stack networking.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Makes agents, sidecars and gateways listen on IPv6 addresses as well as IPv4 ones. The cluster's network must
-          be dual-stack.
+          Makes agents, sidecars and gateways listen on both IPv4 and IPv6 addresses. Requires a dual-stack cluster
+          network.

@@ -1,137 +1,138 @@
 description: >-
-  Mesh gateways carry mesh traffic between datacenters, partitions and peers. They need connectInject, and federation and
-  peering need them.
+  Mesh gateways carry mesh traffic between datacenters, partitions and peers. They require `connectInject`, and are
+  required for federation and peering.
 type: object
 properties:
   enabled:
     type: boolean
     default: false
     description: >-
-      Deploys the mesh gateways. Needs connectInject.enabled; global.federation and global.peering need them. Which
-      services use them is set with a ProxyDefaults, ServiceDefaults or Mesh resource, not here.
+      Deploys the mesh gateways. Requires `connectInject.enabled`, and is required by `global.federation` and
+      `global.peering`. To route services through the gateways, use a ProxyDefaults, ServiceDefaults or Mesh resource.
   logLevel:
     $ref: "#/$defs/logLevel"
     default: ""
-    description: >-
-      Log level of the mesh gateways (`-log-level` of consul-dataplane); empty takes global.logLevel.
+    description: Log level of the mesh gateways (`-log-level` of consul-dataplane); empty uses `global.logLevel`.
   replicas:
     $ref: "#/$defs/replicas"
     default: 1
-    description: Number of gateway pods. Use two or more where traffic must survive the loss of a node.
+    description: Number of gateway pods. Use at least 2 to keep serving traffic if a node fails.
   autoscaling:
     description: >-
-      A HorizontalPodAutoscaler for the mesh gateways. The cluster needs a metrics server. The official chart has none of these settings.
+      A HorizontalPodAutoscaler for the mesh gateways. Requires a metrics server in the cluster. Not available in the
+      official chart.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Lets Kubernetes choose the number of pods of the mesh gateways. The Deployment then has no `replicas`, so that an upgrade does not
-          reset the number.
+          Enables autoscaling for the mesh gateways. The Deployment then omits `replicas`, so that an upgrade does not
+          reset the replica count.
       minReplicas:
         $ref: "#/$defs/minReplicas"
         default: null
-        description: Least number of pods of the mesh gateways; null takes replicas.
+        description: Minimum number of pods for the mesh gateways; null uses `replicas`.
       maxReplicas:
         $ref: "#/$defs/maxReplicas"
         default: 5
-        description: Largest number of pods of the mesh gateways.
+        description: Maximum number of pods for the mesh gateways.
       metrics:
         $ref: "#/$defs/autoscalingMetrics"
         default: [{resource: {name: cpu, target: {averageUtilization: 80, type: Utilization}}, type: Resource}]
         description: >-
-          What decides the number of pods of the mesh gateways. A use in per cent (`Utilization`) needs a request for the same resource.
+          Metrics that determine the number of pods for the mesh gateways. A `Utilization` target requires a request for
+          the same resource.
   wanAddress:
-    description: The address under which other datacenters reach these gateways, as registered in Consul.
+    description: The WAN address that the gateways register in Consul for other datacenters to connect to.
     properties:
       source:
         enum: [Service, NodeIP, NodeName, Static]
         default: Service
         description: >-
-          Where the address comes from: the gateway's Kubernetes Service, the IP or the name of the pod's node, or
-          wanAddress.static.
+          Source of the WAN address: the gateway's Kubernetes Service, the IP address or name of the pod's node, or
+          `wanAddress.static`.
         enumDescriptions:
           - The Service's external address (LoadBalancer), cluster IP (ClusterIP) or the node's address (NodePort)
-          - The address of the node; open it with meshGateway.hostPort or hostNetwork
-          - The name of the node; open it with meshGateway.hostPort or hostNetwork
-          - What wanAddress.static says
+          - The node's IP address; expose the gateway with meshGateway.hostPort or hostNetwork
+          - The node's name; expose the gateway with meshGateway.hostPort or hostNetwork
+          - The value of wanAddress.static
       port:
         $ref: "#/$defs/portOrText"
         default: 443
         description: >-
-          Port that is registered beside the address. With source Service it is not used: the Service's own port (or node
-          port) is.
+          WAN port to register in Consul. Ignored if `source` is Service, which registers the Service's port (or node
+          port).
       static:
         type: [string, "null"]
         pattern: '^[^ \t\r\n/]*$'
-        patternErrorMessage: a host name or an IP address
+        patternErrorMessage: a hostname or an IP address
         default: ""
         description: >-
-          Address or DNS name of the gateways that is registered with source Static, which needs it. It is used as
-          it is, so it has to lead to the gateways from the other datacenters.
+          IP address or DNS name to register; required if `source` is Static. It is used verbatim, so other datacenters
+          must be able to reach the gateways at this address.
         examples: [mesh.dc1.example.com, 203.0.113.10]
   service:
-    description: The Kubernetes Service in front of the gateways.
+    description: The Kubernetes Service for the gateways.
     properties:
       type:
         $ref: "#/$defs/serviceType"
         default: LoadBalancer
-        description: Type of the gateways' Service. With NodePort and wanAddress.source Service, nodePort must be set.
+        description: >-
+          Type of the gateways' Service. `nodePort` is required if the type is NodePort and `wanAddress.source` is
+          Service.
       port:
         $ref: "#/$defs/port"
         default: 443
         description: >-
-          Port on which the gateways' Service listens, and that other datacenters connect to with
-          wanAddress.source Service; it leads to containerPort.
+          Port of the gateways' Service, which targets `containerPort`. Other datacenters connect to it if
+          `wanAddress.source` is Service.
       nodePort:
         $ref: "#/$defs/nodePort"
         default: null
         description: >-
-          Port of the gateways' Service on every node; null lets Kubernetes choose. With type NodePort and
-          wanAddress.source Service it has to be given, as it is registered in Consul.
+          Node port of the gateways' Service; null lets Kubernetes choose. Required if the type is NodePort and
+          `wanAddress.source` is Service, because it is registered in Consul.
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
         description: >-
-          Annotations of the gateways' Service, as a map or as text that holds YAML, such as those by which a
-          cloud chooses its load balancer.
+          Annotations for the gateways' Service, as a map or a YAML string, such as cloud load balancer options.
       additionalSpec:
         $ref: "#/$defs/additionalSpec"
         x-templated: true
         default: null
-        description: >-
-          Further fields of the mesh gateways' Service (`spec`), as a map or as text that holds YAML.
+        description: Additional fields for the mesh gateways' Service (`spec`), as a map or a YAML string.
         examples: [{externalTrafficPolicy: Local}]
   hostNetwork:
     type: [boolean, "null"]
     default: false
-    description: Runs the gateway pods in their node's network; set dnsPolicy to ClusterFirstWithHostNet along with it.
+    description: Runs the gateway pods on the host network. Also set `dnsPolicy` to ClusterFirstWithHostNet.
   dnsPolicy:
     $ref: "#/$defs/dnsPolicy"
     default: null
-    description: How the gateway pods resolve names (`dnsPolicy`); null leaves Kubernetes' own choice, ClusterFirst.
+    description: DNS policy of the gateway pods (`dnsPolicy`); null uses the Kubernetes default, ClusterFirst.
   consulServiceName:
     type: string
     default: mesh-gateway
     maxLength: 64
     pattern: '^([A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?$'
-    patternErrorMessage: letters, digits and "-" (a name in Consul)
+    patternErrorMessage: letters, digits and "-" (a Consul name)
     description: >-
-      Name under which the gateways register in Consul. It must stay `mesh-gateway` with global.acls.manageSystemACLs, as
-      the token is granted for that name only.
+      Consul service name of the gateways. Must be `mesh-gateway` with `global.acls.manageSystemACLs`, because the ACL
+      token is only valid for that name.
   containerPort:
     $ref: "#/$defs/optionalPort"
     default: 8443
     description: >-
-      Port on which the gateway listens in its pod; the Service and hostPort lead here. With hostNetwork it is
-      taken on the node.
+      Port that the gateway container listens on, and that the Service and `hostPort` target. With `hostNetwork`, it is
+      bound on the node.
   hostPort:
     $ref: "#/$defs/optionalPort"
     default: null
     description: >-
-      Port of the node that leads to the gateway (`hostPort`), so that at most one gateway pod fits on a node; null opens
-      none. Use it with wanAddress.source NodeIP or NodeName.
+      Host port for the gateway (`hostPort`), which limits each node to one gateway pod; null for none. Use it if
+      `wanAddress.source` is NodeIP or NodeName.
   serviceAccount:
     description: The gateways' ServiceAccount.
     properties:
@@ -139,12 +140,12 @@ properties:
         $ref: "#/$defs/serviceAccountAnnotations"
         x-templated: true
         default: null
-        description: Annotations of the gateways' ServiceAccount, as a map or as text that holds YAML.
+        description: Annotations for the gateways' ServiceAccount, as a map or a YAML string.
   resources:
     $ref: "#/$defs/resources"
     x-subject: each mesh gateway
     x-templated: true
-    description: CPU and memory of the gateway's container, as a map or as text that holds YAML.
+    description: CPU and memory for the gateway's container, as a map or a YAML string.
     default:
       requests: {memory: 100Mi, cpu: 100m}
       limits: {memory: 100Mi, cpu: 100m}
@@ -154,7 +155,7 @@ properties:
       resources:
         $ref: "#/$defs/resourcesMap"
         x-subject: the init container of each mesh gateway
-        description: CPU and memory of the gateway's init container.
+        description: CPU and memory for the gateway's init container.
         default:
           requests: {memory: 50Mi, cpu: 50m}
           limits: {memory: 50Mi, cpu: 50m}
@@ -162,31 +163,28 @@ properties:
     $ref: "#/$defs/affinity"
     x-templated: true
     default: null
-    description: >-
-      Where the gateway pods may and would rather run, as a map or as text that holds YAML; null sets no rule.
+    description: Affinity rules for the gateway pods, as a map or a YAML string.
   tolerations:
     $ref: "#/$defs/tolerations"
     x-templated: true
     default: null
-    description: Taints that the gateway pods put up with, as a list or as text that holds YAML.
+    description: Tolerations for the gateway pods, as a list or a YAML string.
   topologySpreadConstraints:
     $ref: "#/$defs/topologySpreadConstraints"
     x-templated: true
     default: ""
-    description: How evenly the gateway pods are spread over zones or nodes, as a list or as text that holds YAML.
+    description: Topology spread constraints for the gateway pods, as a list or a YAML string.
   nodeSelector:
     $ref: "#/$defs/nodeSelector"
     x-templated: true
     default: null
-    description: Labels of the nodes that the gateways may run on, as a map or as text that holds YAML.
+    description: Node selector for the gateways, as a map or a YAML string.
   priorityClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: >-
-      Priority class of the mesh gateway pods (`priorityClassName`); empty for none.
+    description: PriorityClass of the mesh gateway pods (`priorityClassName`); empty for none.
   annotations:
     $ref: "#/$defs/annotations"
     x-templated: true
     default: null
-    description: >-
-      Annotations of the mesh gateway pods, as a map or as text that holds YAML.
+    description: Annotations for the mesh gateway pods, as a map or a YAML string.

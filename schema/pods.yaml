@@ -1,106 +1,106 @@
 description: >-
-  Settings for every pod that the chart makes, those of jobs included: nodeSelector, tolerations, resources, labels and
-  more. `defaults` is for all pods, and each other key for one workload, where it wins over all other settings. See
+  Pod options for every workload in the chart, including Jobs: node selectors, tolerations, resources, labels and more.
+  `defaults` applies to all pods. Each other key applies to one workload and takes precedence over all other values. See
   docs/guides/pod-settings.md.
 properties:
   restricted:
     type: boolean
     description: >-
-      For a namespace that enforces the Pod Security Standard `restricted`: gives all containers the security context
-      that it requires, where they have none, and reports the pods that cannot meet it.
+      Applies the security context required by the `restricted` Pod Security Standard to all containers that have none,
+      and reports pods that cannot comply.
     examples: [true]
   defaults:
     $ref: "#/$defs/pod"
     description: >-
-      Settings for all pods. They add what a pod does not have. What its own settings say stays, such as
-      server.nodeSelector, and so do the chart's defaults.
+      Options for all pods. They only fill in what a pod lacks: component values such as `server.nodeSelector` and the
+      chart's defaults take precedence.
     examples:
       - {nodeSelector: {kubernetes.io/arch: amd64}}
   server:
     $ref: "#/$defs/pod"
-    description: Settings for the Consul servers.
+    description: Pod options for the Consul servers.
   client:
     $ref: "#/$defs/pod"
-    description: Settings for the client agents.
+    description: Pod options for the client agents.
   connectInject:
     $ref: "#/$defs/pod"
-    description: Settings for the injector.
+    description: Pod options for the injector.
   webhookCertManager:
     $ref: "#/$defs/pod"
-    description: Settings for the manager of the injector's certificate.
+    description: Pod options for webhook-cert-manager.
   cni:
     $ref: "#/$defs/pod"
-    description: Settings for the CNI plugin.
+    description: Pod options for the CNI plugin.
   meshGateway:
     $ref: "#/$defs/pod"
-    description: Settings for the mesh gateways.
+    description: Pod options for the mesh gateways.
   ingressGateways:
     $ref: "#/$defs/pod"
-    description: Settings for all ingress gateways.
+    description: Pod options for all ingress gateways.
   terminatingGateways:
     $ref: "#/$defs/pod"
-    description: Settings for all terminating gateways.
+    description: Pod options for all terminating gateways.
   syncCatalog:
     $ref: "#/$defs/pod"
-    description: Settings for the catalog sync.
+    description: Pod options for catalog sync.
   dnsProxy:
     $ref: "#/$defs/pod"
-    description: Settings for the DNS proxy.
+    description: Pod options for the DNS proxy.
   telemetryCollector:
     $ref: "#/$defs/pod"
-    description: Settings for the telemetry collector.
+    description: Pod options for the telemetry collector.
   prometheus:
     $ref: "#/$defs/pod"
-    description: Settings for the demonstration Prometheus.
+    description: Pod options for the demo Prometheus server.
   serverAclInit:
     $ref: "#/$defs/pod"
-    description: Settings for the job that sets up ACLs.
+    description: Pod options for the Job that sets up ACLs.
     examples:
       - {resources: {limits: {memory: 200Mi}}}
   serverAclInitCleanup:
     $ref: "#/$defs/pod"
-    description: Settings for the job that removes the job for ACLs.
+    description: Pod options for the Job that deletes the completed ACL init Job.
   serverAclInitRemoval:
     $ref: "#/$defs/pod"
-    description: Settings for the job that removes an old job for ACLs before an upgrade or rollback.
+    description: Pod options for the Job that deletes an old ACL init Job before an upgrade or rollback.
   tlsInit:
     $ref: "#/$defs/pod"
-    description: Settings for the job that creates certificates.
+    description: Pod options for the Job that creates certificates.
   tlsInitCleanup:
     $ref: "#/$defs/pod"
-    description: Settings for the job that removes these certificates on an uninstall.
+    description: Pod options for the Job that deletes the generated certificates on uninstall.
   gossipEncryptionAutogenerate:
     $ref: "#/$defs/pod"
-    description: Settings for the job that creates the gossip key.
+    description: Pod options for the Job that creates the gossip key.
   partitionInit:
     $ref: "#/$defs/pod"
-    description: Settings for the job that creates the admin partition.
+    description: Pod options for the Job that creates the admin partition.
   createFederationSecret:
     $ref: "#/$defs/pod"
-    description: Settings for the job that creates the Secret for other datacenters.
+    description: Pod options for the Job that creates the federation Secret.
   enterpriseLicense:
     $ref: "#/$defs/pod"
-    description: Settings for the job that applies the license.
+    description: Pod options for the Job that applies the license.
   gatewayResources:
     $ref: "#/$defs/pod"
-    description: Settings for the job that creates the gateway classes.
+    description: Pod options for the Job that creates the GatewayClasses.
   gatewayCleanup:
     $ref: "#/$defs/pod"
-    description: Settings for the job that removes the gateway classes.
+    description: Pod options for the Job that deletes the GatewayClasses.
   generateManifests:
     $ref: "#/$defs/pod"
-    description: Settings for the jobs that save and restore gateways around an upgrade.
+    description: Pod options for the Jobs that save and restore gateways around an upgrade.
   syncCatalogCleanup:
     $ref: "#/$defs/pod"
-    description: Settings for the jobs that remove synced services.
+    description: Pod options for the Jobs that remove synced services.
   uninstall:
     $ref: "#/$defs/pod"
-    description: Settings for the job that prepares an uninstall.
+    description: Pod options for the Job that prepares an uninstall.
   tests:
     $ref: "#/$defs/pod"
-    description: Settings for the pods of `helm test`.
+    description: Pod options for `helm test`.
   apiGateway:
     $ref: "#/$defs/apiGatewayPod"
     description: >-
-      Settings for the pods of API gateways. Consul makes these pods, and lets the chart choose only nodeSelector,
-      tolerations and resources.
+      Pod options for API gateways. Consul creates these pods, so only `nodeSelector`, `tolerations` and `resources` can
+      be set.

@@ -1,60 +1,60 @@
-description: The Consul servers, a StatefulSet with a volume for each.
+description: The Consul servers, a StatefulSet with one persistent volume per server.
 type: object
 properties:
   enabled:
     $ref: "#/$defs/switch"
     default: "-"
     description: >-
-      Runs Consul servers in this release; "-" follows global.enabled. Switch it off where externalServers or another
-      cluster's servers are used.
+      Runs Consul servers in this release; "-" inherits `global.enabled`. Disable it to use `externalServers` or another
+      cluster's servers.
   logLevel:
     $ref: "#/$defs/logLevel"
     default: ""
-    description: Log level of the servers (`log_level`); empty takes global.logLevel.
+    description: Log level of the servers (`log_level`); empty uses `global.logLevel`.
   image:
     $ref: "#/$defs/optionalImage"
     default: null
     description: >-
-      Image of the servers, in place of global.image, to run them on another version than the clients during an
-      upgrade.
+      Image for the servers; overrides `global.image`. Use it to run the servers on a different version than the client
+      agents during an upgrade.
   replicas:
     $ref: "#/$defs/replicas"
-    # each is an address that every agent is given
+    # every agent's configuration lists one address per server
     maximum: 1000
     default: 1
     description: >-
-      Number of servers. Use 3 or 5: an even number tolerates no more failures than one fewer. Grow by changing it;
-      before shrinking, mind the quorum.
+      Number of servers. Use 3 or 5; an even number tolerates no more failures than the odd number below it. Scaling up
+      is safe, but scaling down can lose quorum.
     examples: [3, 5]
   bootstrapExpect:
     type: [integer, "null"]
     minimum: 0
     default: null
     description: >-
-      Number of servers that must have joined before they elect a leader (`bootstrap_expect`); null takes replicas.
-      It must not be below replicas, and only servers from outside justify more.
+      Number of servers that must join before a leader is elected (`bootstrap_expect`); null uses `replicas`. Must be at
+      least `replicas`, and higher only if servers outside this release also join.
     examples: [3]
   serverCert:
-    description: A certificate for the servers that exists already.
+    description: An existing server certificate.
     properties:
       secretName:
         $ref: "#/$defs/secretName"
         default: null
         description: >-
-          Secret of type `kubernetes.io/tls` with the servers' certificate and key, or the Vault path that issues it.
-          Nothing is generated then, so global.tls.caCert is needed. Names in it: `server.<datacenter>.<domain>`,
-          those of the servers' Service, and all below these.
+          Secret of type `kubernetes.io/tls` with the server certificate and key, or the Vault path that issues them. No
+          certificates are then generated, so `global.tls.caCert` is required. The certificate must cover
+          `server.<datacenter>.<domain>`, the server Service's names, and their subdomains.
         examples: [consul-server-cert, pki_int/issue/consul-server]
   exposeGossipAndRPCPorts:
     type: boolean
     default: false
     description: >-
-      Opens the gossip, RPC and gRPC ports of the servers on their nodes (`hostPort` 8300 to 8302 and 8502) and
-      announces the node's address, so that agents outside the cluster can join. With connectInject or syncCatalog, which
-      then ask the servers there too, also that of the HTTP API: 8501, or 8500 without TLS. Only one server fits on a
-      node.
+      Exposes the servers' gossip, RPC and gRPC ports on their nodes (`hostPort` 8300 to 8302 and 8502) and advertises
+      the node IP, so that agents outside the cluster can join. With `connectInject` or `syncCatalog`, which then
+      connect to the node IP, the HTTP API port is also exposed (8501, or 8500 without TLS). Only one server fits on
+      each node.
   ports:
-    description: Ports of the servers that may be moved.
+    description: Configurable server ports.
     properties:
       serflan:
         description: Gossip within the datacenter.
@@ -63,47 +63,47 @@ properties:
             $ref: "#/$defs/port"
             default: 8301
             description: >-
-              Port of LAN gossip, TCP and UDP (`ports.serf_lan`). Move it where clients with host ports share nodes with
-              exposed servers.
+              TCP and UDP port for LAN gossip (`ports.serf_lan`). Change it if exposed servers share nodes with client
+              agents that use host ports.
             examples: [9301]
   storage:
     $ref: "#/$defs/quantity"
     default: 10Gi
     description: >-
-      Size of each server's volume. Kubernetes cannot change it in a StatefulSet that exists: resize the claims
-      themselves.
+      Size of each server's volume. It is immutable in an existing StatefulSet; resize the PVCs directly instead.
     examples: [10Gi, 100Gi]
   storageClass:
     $ref: "#/$defs/name"
     default: null
     description: >-
-      StorageClass of the servers' volumes; null takes the cluster's default. It cannot be changed later.
+      StorageClass of the server volumes; null uses the cluster's default. It is immutable in an existing StatefulSet.
     examples: [ssd]
   persistentVolumeClaimRetentionPolicy:
     type: [object, "null"]
     default: null
     description: >-
-      What becomes of the servers' volumes when the StatefulSet is deleted or made smaller
-      (`persistentVolumeClaimRetentionPolicy`); null keeps them. Needs Kubernetes 1.23.
+      What happens to the server PVCs when the StatefulSet is deleted or scaled down
+      (`persistentVolumeClaimRetentionPolicy`); null retains them. Requires Kubernetes 1.23 or later.
     properties:
       whenDeleted:
         enum: [Retain, Delete]
-        description: What becomes of the volumes when the StatefulSet is deleted. Delete loses the data of Consul.
+        description: What happens to the PVCs when the StatefulSet is deleted. Delete destroys Consul's data.
       whenScaled:
         enum: [Retain, Delete]
-        description: What becomes of the volumes of servers that are scaled away.
+        description: What happens to the PVCs of removed servers when the StatefulSet is scaled down.
     examples:
       - {whenDeleted: Retain, whenScaled: Delete}
   connect:
     type: boolean
     default: true
     description: >-
-      Turns on the service mesh's certificate authority in the servers (`connect.enabled`). Injection and gateways need
-      it.
+      Enables the service mesh certificate authority on the servers (`connect.enabled`). Required by sidecar injection
+      and gateways.
   enableAgentDebug:
     type: boolean
     default: false
-    description: Opens the servers' profiling endpoints (`enable_debug`). extraConfig must not set the same key.
+    description: >-
+      Enables the servers' profiling endpoints (`enable_debug`). Do not also set `enable_debug` in `extraConfig`.
   serviceAccount:
     description: The servers' ServiceAccount.
     properties:
@@ -111,16 +111,14 @@ properties:
         $ref: "#/$defs/serviceAccountAnnotations"
         x-templated: true
         default: null
-        description: >-
-          Annotations of the servers' ServiceAccount, such as those by which a cloud grants it an identity (for
-          auto-join or snapshots).
+        description: Annotations for the server ServiceAccount, such as a cloud identity for auto-join or snapshots.
   resources:
     $ref: "#/$defs/resources"
     x-subject: each server
     x-templated: true
     description: >-
-      CPU and memory of the server container, as a map or as text that holds YAML. The defaults suit a trial; production
-      servers want several cores and GiB, as they hold all state in memory.
+      CPU and memory for the server container, as a map or a YAML string. The defaults are only suitable for evaluation.
+      Servers keep all state in memory, and need several cores and several GiB in production.
     default:
       requests: {memory: 200Mi, cpu: 100m}
       limits: {memory: 200Mi, cpu: 100m}
@@ -129,65 +127,66 @@ properties:
     x-subject: each server
     additionalProperties: false
     description: >-
-      Users and groups of the server pods. Left out on OpenShift, which assigns them. The group must be able to write
-      the volume.
+      Security context of the server pods. The group must have write access to the data volume. Omitted on OpenShift,
+      which assigns user and group IDs itself.
     default: {runAsNonRoot: true, runAsGroup: 1000, runAsUser: 100, fsGroup: 1000}
   containerSecurityContext:
-    description: Security contexts of single containers; each replaces what the chart would set.
+    description: Security contexts for individual containers; each replaces the chart's default.
     type: [object, "null"]
     properties:
       server:
         $ref: "#/$defs/containerSecurityContext"
         default: null
-        description: Security context of the server container; null lets the chart choose a restricted one.
+        description: Security context of the server container; null uses a restricted default.
       aclInit:
         $ref: "#/$defs/containerSecurityContext"
         default: null
-        description: >-
-          Security context of the containers of the ACL jobs; null lets the chart choose a restricted one.
+        description: Security context of the containers of the ACL Jobs; null uses a restricted default.
       tlsInit:
         $ref: "#/$defs/containerSecurityContext"
         default: null
         description: >-
-          Security context of the containers of the jobs that make and remove certificates; null lets the chart
-          choose a restricted one.
+          Security context of the containers in the Jobs that create and delete certificates; null uses a restricted
+          default.
   updatePartition:
     type: integer
     minimum: 0
     maximum: 2147483647
     default: 0
     description: >-
-      Holds back the roll-out: only servers with an ordinal from this number on are updated
-      (`rollingUpdate.partition`). Above 0 the ACL jobs wait too; lower it step by step during an upgrade.
+      Stages a rolling update: only servers with an ordinal of at least this number are updated
+      (`rollingUpdate.partition`). The ACL Jobs do not run while it is above 0. Lower it step by step during an upgrade.
     examples: [2]
   disruptionBudget:
-    description: How many servers may be down at once during voluntary disruptions (PodDisruptionBudget).
+    description: The PodDisruptionBudget that limits voluntary disruptions of the servers.
     properties:
       enabled:
         type: boolean
         default: true
-        description: Makes a PodDisruptionBudget for the servers, so that draining nodes keeps the quorum.
+        description: Creates a PodDisruptionBudget for the servers, so that node drains preserve quorum.
       maxUnavailable:
         type: [integer, "null"]
         minimum: 0
         maximum: 2147483647
         default: null
         description: >-
-          Servers that may be down at once; null works it out from replicas so that a quorum stays. 0 counts as unset.
+          Number of servers that may be unavailable at once. null or 0 derives it from `replicas`, so that quorum is
+          preserved.
   extraConfig:
     $ref: "#/$defs/extraConfig"
     x-templated: true
     default: "{}\n"
     description: >-
-      Further agent configuration of the servers, loaded after the chart's own, as JSON text or as a map. Keys that have
-      a value of their own here (such as `enable_debug` or `telemetry.prefix_filter`) are refused.
+      Additional Consul configuration for the servers, as a map or a JSON string. Loaded after the chart's
+      configuration. Options that have a dedicated value, such as `enable_debug` or `telemetry.prefix_filter`, are
+      rejected.
   extraVolumes:
     type: [array, "null"]
     items: {$ref: "#/$defs/volume"}
     default: []
     description: >-
-      Secrets and ConfigMaps to mount in the servers at `/consul/userconfig/<name>`; with `load`, their files become
-      agent configuration.
+      Secrets and ConfigMaps to mount in the servers at `/consul/userconfig/<name>`; with `load`, their files are loaded
+      as agent configuration.
     examples:
       - [{type: secret, name: consul-federation, load: true, items: [{key: serverConfigJSON, path: config.json}]}]
   extraContainers:
@@ -195,8 +194,8 @@ properties:
     items: {$ref: "#/$defs/container"}
     default: []
     description: >-
-      Further containers in each server pod, written as in a pod, to back up data or ship logs for instance. They
-      share the pod's network and may mount its volumes.
+      Additional containers for each server pod, in the format of a pod's `containers`, for example for backups or log
+      shipping. They share the pod's network and can mount its volumes.
     examples:
       - [{name: sidecar, image: "busybox:1.36", command: [sleep, infinity]}]
   affinity:
@@ -212,129 +211,126 @@ properties:
                 component: server
             topologyKey: kubernetes.io/hostname
     description: >-
-      Where the servers may run. By default no two share a node, so a cluster with fewer nodes than replicas leaves some
-      pending; null lifts that.
+      Affinity rules for the server pods. The default allows one server per node, so some servers stay Pending if there
+      are fewer nodes than replicas; null removes the rule.
   tolerations:
     $ref: "#/$defs/tolerations"
     x-templated: true
     default: ""
-    description: >-
-      Taints that the server pods put up with, as a list or as text that holds YAML, for nodes that are kept for
-      them.
+    description: Tolerations for the server pods, as a list or a YAML string, for example to run on dedicated nodes.
   topologySpreadConstraints:
     $ref: "#/$defs/topologySpreadConstraints"
     x-templated: true
     default: ""
     description: >-
-      How evenly the servers are spread over zones or nodes, as a list or as text that holds YAML. Spread over
-      three zones, three servers survive the loss of one.
+      Topology spread constraints for the server pods, as a list or a YAML string. Three servers in three zones survive
+      the loss of a zone.
   nodeSelector:
     $ref: "#/$defs/nodeSelector"
     x-templated: true
     default: null
     description: >-
-      Labels that a node must carry to run a server, as a map or as text that holds YAML. A volume that is bound
-      to a node or zone narrows it further.
+      Node selector for the server pods, as a map or a YAML string. A volume that is bound to a node or zone restricts
+      scheduling further.
   priorityClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: PriorityClass of the server pods; empty leaves them at the cluster's default priority.
+    description: PriorityClass of the server pods; empty uses the cluster's default priority.
     examples: [system-cluster-critical]
   extraLabels:
     $ref: "#/$defs/labels"
     default: null
     description: >-
-      Further labels of the server pods, on top of global.extraLabels. A change rolls the servers.
+      Additional labels for the server pods, merged with `global.extraLabels`. Changing them triggers a rolling update
+      of the servers.
   annotations:
     $ref: "#/$defs/annotations"
     x-templated: true
     default: null
     description: >-
-      Annotations of the server pods, as a map or as text that holds YAML. A change rolls the servers.
+      Annotations for the server pods, as a map or a YAML string. Changing them triggers a rolling update of the
+      servers.
   exposeService:
-    description: A Service through which clients and partitions outside this cluster reach the servers.
+    description: A Service that exposes the servers to client agents and admin partitions outside this cluster.
     properties:
       enabled:
         $ref: "#/$defs/switch"
         default: "-"
         description: >-
-          Makes a Service beside the usual ones through which partitions, dataplanes and agents outside the
-          cluster reach the servers; "-" follows global.adminPartitions.enabled.
+          Creates an additional Service that exposes the servers to admin partitions, dataplanes and agents outside the
+          cluster; "-" inherits `global.adminPartitions.enabled`.
       type:
         $ref: "#/$defs/serviceType"
         default: LoadBalancer
-        description: Type of the Service. Use LoadBalancer or NodePort, as it is meant for the outside.
+        description: >-
+          Type of the Service that exposes the servers. Use LoadBalancer or NodePort for access from outside the
+          cluster.
       nodePort:
-        description: Fixed node ports with type NodePort; null lets Kubernetes pick one.
+        description: Static node ports for a NodePort Service; null lets Kubernetes choose.
         properties:
           http:
             $ref: "#/$defs/nodePort"
             default: null
             description: >-
-              Port on every node for the servers' HTTP API (8500), where plain HTTP is open; null lets Kubernetes
-              choose.
+              Node port for the servers' HTTP API (8500), if plain HTTP is enabled; null lets Kubernetes choose.
             examples: [30500]
           https:
             $ref: "#/$defs/nodePort"
             default: null
-            description: >-
-              Port on every node for the servers' HTTPS API (8501), with TLS; null lets Kubernetes choose.
+            description: Node port for the servers' HTTPS API (8501), if TLS is enabled; null lets Kubernetes choose.
             examples: [30501]
           serf:
             $ref: "#/$defs/nodePort"
             default: null
             description: >-
-              Port on every node for LAN gossip (8301), which client agents outside the cluster need; null lets
-              Kubernetes choose.
+              Node port for LAN gossip (8301), which client agents outside the cluster need; null lets Kubernetes
+              choose.
             examples: [30301]
           rpc:
             $ref: "#/$defs/nodePort"
             default: null
             description: >-
-              Port on every node for the servers' RPC (8300), which client agents outside the cluster need; null
-              lets Kubernetes choose.
+              Node port for the servers' RPC (8300), which client agents outside the cluster need; null lets Kubernetes
+              choose.
             examples: [30300]
           grpc:
             $ref: "#/$defs/nodePort"
             default: null
             description: >-
-              Port on every node for gRPC (8502), which dataplanes outside the cluster use; null lets Kubernetes
-              choose.
+              Node port for gRPC (8502), which dataplanes outside the cluster use; null lets Kubernetes choose.
             examples: [30502]
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
-        description: Annotations of that Service, such as those that configure a cloud's load balancer.
+        description: Annotations for the Service that exposes the servers, such as cloud load balancer options.
   service:
-    description: The headless Service through which pods find the servers.
+    description: The headless Service that pods use to discover the servers.
     properties:
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
-        description: >-
-          Annotations of the servers' headless Service, as a map or as text that holds YAML.
+        description: Annotations for the servers' headless Service, as a map or a YAML string.
   extraEnvironmentVars:
     $ref: "#/$defs/env"
     default: {}
-    description: Environment variables of the server container, such as proxy settings or cloud credentials.
+    description: Environment variables for the server container, such as proxy settings or cloud credentials.
   snapshotAgent:
     description: >-
-      The snapshot agent (Consul Enterprise), a container beside each server that saves Consul's state at intervals.
+      The snapshot agent (Consul Enterprise), a sidecar in each server pod that periodically backs up Consul's state.
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Runs the snapshot agent in the server pods. Needs an Enterprise image and licence, and usually configSecret
-          to say where snapshots go.
+          Runs the snapshot agent in the server pods. Requires an Enterprise image and license, and usually
+          `configSecret` to specify the snapshot destination.
       interval:
         $ref: "#/$defs/duration"
         default: 1h
         description: >-
-          Time from one snapshot to the next (`-interval`), with its unit. What changed since the last one is lost
-          in a disaster.
+          Time between snapshots (`-interval`), with a unit. Changes made since the last snapshot cannot be restored.
         examples: [1h, 30m]
       configSecret:
         $ref: "#/$defs/secretRef"
@@ -343,17 +339,16 @@ properties:
         properties:
           secretName:
             description: >-
-              Secret (or Vault path) with the snapshot agent's configuration as JSON. Give it with secretKey; null saves
-              to the local disk.
+              Secret (or Vault path) with the snapshot agent's JSON configuration. Requires `secretKey`. If null,
+              snapshots are saved to the local disk.
             examples: [consul-snapshot-agent]
           secretKey:
-            description: >-
-              Key of the snapshot agent's configuration in that Secret, or field in Vault.
+            description: Key of the snapshot agent's configuration in the Secret, or field in Vault.
             examples: [config]
       resources:
         $ref: "#/$defs/resourcesMap"
         x-subject: the snapshot agent
-        description: CPU and memory of the snapshot agent's container.
+        description: CPU and memory for the snapshot agent's container.
         default:
           requests: {memory: 50Mi, cpu: 50m}
           limits: {memory: 50Mi, cpu: 50m}
@@ -361,38 +356,37 @@ properties:
         $ref: "#/$defs/certificate"
         default: null
         description: >-
-          CA certificate in PEM that the snapshot agent trusts in addition, such as that of an S3-compatible store of
-          your own.
+          Additional PEM-encoded CA certificate for the snapshot agent to trust, for example for a self-hosted
+          S3-compatible store.
         examples: ["-----BEGIN CERTIFICATE-----\nMIIC…\n-----END CERTIFICATE-----\n"]
       extraEnvironmentVars:
         $ref: "#/$defs/env"
         default: {}
         description: >-
-          Environment variables of the snapshot agent's container, such as the credentials or the region of a
-          cloud store.
+          Environment variables for the snapshot agent's container, such as the credentials or the region of a cloud
+          store.
       extraVolumes:
         type: [array, "null"]
         items: {$ref: "#/$defs/volume"}
         default: []
-        description: >-
-          Secrets and ConfigMaps to mount in the snapshot agent's container at `/consul/userconfig/<name>`.
+        description: Secrets and ConfigMaps to mount in the snapshot agent's container at `/consul/userconfig/<name>`.
         examples:
           - [{type: secret, name: storage-credentials}]
   auditLogs:
-    description: Audit logs of Consul Enterprise.
+    description: Audit logging (Consul Enterprise).
     properties:
       enabled:
         type: boolean
         default: false
         description: >-
-          Servers record who did what (`audit.enabled`). Needs Enterprise and global.acls.manageSystemACLs, and at least
-          one sink to write to.
+          Enables audit logging on the servers (`audit.enabled`). Requires Consul Enterprise,
+          `global.acls.manageSystemACLs` and at least one sink.
       sinks:
         type: [array, "null"]
         default: []
         description: >-
-          Where audit logs go; each becomes an entry of `audit.sink` under its name. The path must lie on a volume that
-          the servers can write.
+          Audit log destinations; each becomes a named entry in `audit.sink`. The path must be on a volume that the
+          servers can write to.
         items:
           type: object
           required: [name]
@@ -402,13 +396,13 @@ properties:
               description: Name of the sink.
             type:
               enum: [file]
-              description: Kind of the sink; Consul knows files only.
+              description: Type of the sink; Consul supports only `file`.
             format:
               enum: [json]
-              description: Format of the entries; Consul knows JSON only.
+              description: Format of the entries; Consul supports only `json`.
             delivery_guarantee:
               enum: [best-effort]
-              description: How hard Consul tries to write an entry.
+              description: Delivery guarantee for audit entries.
             path:
               $ref: "#/$defs/absolutePath"
               description: File that entries are written to.
@@ -420,14 +414,14 @@ properties:
             rotate_bytes:
               type: integer
               minimum: 0
-              description: Size in bytes at which a new file is begun.
+              description: Size in bytes at which the file is rotated.
             rotate_duration:
               $ref: "#/$defs/duration"
-              description: Time after which a new file is begun.
+              description: Time after which the file is rotated.
             rotate_max_files:
               type: integer
               minimum: 0
-              description: Number of old files that are kept; 0 keeps all.
+              description: Number of rotated files to keep; 0 keeps all files.
         examples:
           - - name: audit
               type: file
@@ -438,30 +432,30 @@ properties:
               rotate_max_files: 15
               rotate_bytes: 25165824
   limits:
-    description: Limits that keep servers from being overrun (`limits` of the agent).
+    description: Limits that protect the servers from overload (the agent's `limits`).
     properties:
       requestLimits:
-        description: Rate of requests from all clients together to one server (`limits.request_limits`).
+        description: Per-server rate limits for requests from all clients combined (`limits.request_limits`).
         properties:
           mode:
             enum: [disabled, permissive, enforce]
             default: disabled
             description: >-
-              What servers do with requests above the rates (`request_limits.mode`): disabled does not count them,
-              permissive only logs them, enforce refuses them. Try permissive first.
+              How servers handle requests above the rate limits (`request_limits.mode`): disabled ignores the limits,
+              permissive only logs the requests, and enforce rejects them. Start with permissive.
           readRate:
             type: [integer, number]
             minimum: -1
             default: -1
             description: >-
-              Requests per second that only read, which each server takes before requestLimits.mode acts
-              (`read_rate`); -1 for no limit.
+              Read requests per second that each server allows before `requestLimits.mode` applies (`read_rate`); -1
+              means no limit.
             examples: [500]
           writeRate:
             type: [integer, number]
             minimum: -1
             default: -1
             description: >-
-              Requests per second that write, which each server takes before requestLimits.mode acts
-              (`write_rate`); -1 for no limit.
+              Write requests per second that each server allows before `requestLimits.mode` applies (`write_rate`); -1
+              means no limit.
             examples: [200]

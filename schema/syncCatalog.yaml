@@ -1,159 +1,157 @@
 description: >-
-  A program that copies services between Kubernetes and Consul, in one or both directions, so that each side can look up
-  the other's.
+  Catalog sync, which syncs services between Kubernetes and Consul in one or both directions, so that each side can
+  discover the other's services.
 type: object
 properties:
   enabled:
     $ref: "#/$defs/switch"
     default: false
     description: >-
-      Deploys the program that copies services between Kubernetes and Consul; "-" follows global.enabled. Which
-      directions it works in, toConsul and toK8S say.
+      Deploys catalog sync; "-" inherits `global.enabled`. `toConsul` and `toK8S` control the sync directions.
   cleanupNodeOnRemoval:
     type: boolean
     default: false
     description: >-
-      Removes the synced services and their node from Consul when the release is uninstalled, or when sync is switched off
-      by an upgrade (a hook job each).
+      Runs a hook Job that deregisters the synced services and their node from Consul when the release is uninstalled or
+      an upgrade disables catalog sync.
   image:
     $ref: "#/$defs/optionalImage"
     default: null
-    description: >-
-      Image of the sync program, in place of global.imageK8S. Keep its version with that of the servers.
+    description: Image for catalog sync; overrides `global.imageK8S`. Keep its version compatible with the servers.
   default:
     type: boolean
     default: true
     description: >-
-      Whether Services are copied to Consul unless annotated otherwise. With false only Services with the annotation
-      `consul.hashicorp.com/service-sync` set to true are (`-k8s-default-sync`).
+      Syncs every Service to Consul unless an annotation opts out (`-k8s-default-sync`). If false, only Services
+      annotated with `consul.hashicorp.com/service-sync: "true"` are synced.
   priorityClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: >-
-      Priority class of the sync pod (`priorityClassName`); empty for none.
+    description: PriorityClass of the catalog sync pod (`priorityClassName`); empty for none.
   toConsul:
     type: boolean
     default: true
-    description: Copies Kubernetes Services to Consul; false switches this direction off (`-to-consul`).
+    description: Syncs Kubernetes Services to Consul (`-to-consul`).
   toK8S:
     type: boolean
     default: true
     description: >-
-      Copies Consul services to Kubernetes, as Services of type ExternalName; false switches this direction off
-      (`-to-k8s`) and takes away the right to write Services.
+      Syncs Consul services to Kubernetes as ExternalName Services (`-to-k8s`). If false, catalog sync also loses
+      permission to write Services.
   k8sPrefix:
     type: [string, "null"]
     pattern: '^([a-z][a-z0-9-]*)?$'
-    patternErrorMessage: lower-case letters, digits and "-" (the beginning of a Service name)
+    patternErrorMessage: lowercase letters, digits and "-" (a Service name prefix)
     default: null
-    description: Prefix of the names of Services that are copied from Consul to Kubernetes (`-k8s-service-prefix`).
+    description: Name prefix for Services synced from Consul to Kubernetes (`-k8s-service-prefix`).
     examples: [consul-]
   k8sAllowNamespaces:
     $ref: "#/$defs/namespaces"
     default: ["*"]
     description: >-
-      Kubernetes namespaces whose Services are copied to Consul; `*` stands for all (`-allow-k8s-namespace`). With an empty
-      list none are. k8sDenyNamespaces wins over it.
+      Kubernetes namespaces whose Services are synced to Consul (`-allow-k8s-namespace`); `*` matches all namespaces,
+      and an empty list matches none. `k8sDenyNamespaces` takes precedence.
     examples: [["*"], [shop, billing]]
   k8sDenyNamespaces:
     $ref: "#/$defs/namespaces"
     default: [kube-system, kube-public]
     description: >-
-      Kubernetes namespaces whose Services are never copied to Consul, even if they are allowed (`-deny-k8s-namespace`).
+      Kubernetes namespaces whose Services are never synced to Consul, even if they are allowed (`-deny-k8s-namespace`).
     examples: [[kube-system, kube-public, monitoring]]
   k8sSourceNamespace:
     $ref: "#/$defs/namespaceName"
     default: null
     deprecated: true
-    deprecationMessage: "use k8sAllowNamespaces and k8sDenyNamespaces"
+    deprecationMessage: use k8sAllowNamespaces and k8sDenyNamespaces
     description: >-
-      The one Kubernetes namespace to copy Services from (`-k8s-source-namespace`); null copies from all that
-      k8sAllowNamespaces and k8sDenyNamespaces let through.
+      A single Kubernetes namespace to sync Services from (`-k8s-source-namespace`); null syncs from all namespaces that
+      `k8sAllowNamespaces` and `k8sDenyNamespaces` permit.
     examples: [shop]
   consulNamespaces:
     description: >-
-      Which Consul namespace a Kubernetes Service goes to. Consul Enterprise, with global.enableConsulNamespaces.
+      How synced Services map to Consul namespaces. Requires Consul Enterprise and `global.enableConsulNamespaces`.
     properties:
       consulDestinationNamespace:
         $ref: "#/$defs/consulNamespace"
         default: default
         description: >-
-          Consul namespace that receives all synced Services while mirroringK8S is off (`-consul-destination-namespace`).
-          It is created if missing; `system`, `universal`, `operator` and `root` are reserved.
+          Consul namespace for all synced Services when `mirroringK8S` is disabled (`-consul-destination-namespace`). It
+          is created if missing; `system`, `universal`, `operator` and `root` are reserved.
       mirroringK8S:
         type: boolean
         default: true
         description: >-
-          Puts each Service into the Consul namespace of the same name as its Kubernetes namespace, and creates it if
-          missing (`-enable-k8s-namespace-mirroring`). consulDestinationNamespace is then not used.
+          Syncs each Service to a Consul namespace named after its Kubernetes namespace, creating it if missing
+          (`-enable-k8s-namespace-mirroring`). `consulDestinationNamespace` is then ignored.
       mirroringK8SPrefix:
         type: [string, "null"]
         pattern: '^([A-Za-z0-9][A-Za-z0-9-]*)?$'
-        patternErrorMessage: letters, digits and "-" (the beginning of a Consul namespace)
+        patternErrorMessage: letters, digits and "-" (a Consul namespace prefix)
         default: ""
         description: >-
-          Prefix of the mirrored Consul namespaces: with `k8s-`, Services of `team` go to `k8s-team`
-          (`-k8s-namespace-mirroring-prefix`).
+          Prefix for the mirrored Consul namespaces of synced Services (`-k8s-namespace-mirroring-prefix`). For example,
+          `k8s-` maps the Kubernetes namespace `team` to `k8s-team`.
         examples: [k8s-]
   addK8SNamespaceSuffix:
     type: boolean
     default: true
     description: >-
-      Appends `-` and the Kubernetes namespace to the Consul name of each Service, so that Services of the same name in two
-      namespaces stay apart (`-add-k8s-namespace-suffix`).
+      Appends `-` and the Kubernetes namespace to each Service's name in Consul, so that Services with the same name in
+      different namespaces do not collide (`-add-k8s-namespace-suffix`).
   consulPrefix:
     type: [string, "null"]
     default: null
-    description: Prefix of the Consul names of Services that are copied to Consul (`-consul-service-prefix`).
+    description: Name prefix for services synced from Kubernetes to Consul (`-consul-service-prefix`).
     examples: [k8s-]
   k8sTag:
     type: [string, "null"]
     default: null
     description: >-
-      Consul tag of Services that come from Kubernetes, `k8s` when null (`-consul-k8s-tag`). The program knows its own
-      services by it, so a change leaves the old ones behind.
+      Consul tag for services synced from Kubernetes (`-consul-k8s-tag`); null means `k8s`. Catalog sync identifies its
+      services by this tag, so changing it orphans the existing services.
     examples: [k8s-fra1]
   consulNodeName:
     type: [string, "null"]
     maxLength: 128
     pattern: '^[^ \t\r\n/]*$'
-    patternErrorMessage: a node name in Consul, without spaces or slashes
+    patternErrorMessage: a Consul node name, without spaces or slashes
     default: k8s-sync
     description: >-
-      Name of the Consul node that synced Services are registered on (`-consul-node-name`). Give each cluster its own where
-      several sync to one datacenter.
+      Consul node that synced Services are registered on (`-consul-node-name`). Use a different name for each cluster
+      that syncs to the same datacenter.
   syncClusterIPServices:
     type: boolean
     default: true
     description: >-
-      Copies Services of type ClusterIP too (`-sync-clusterip-services`). Switch it off where pod addresses are not
-      reachable from outside the cluster.
+      Also syncs ClusterIP Services (`-sync-clusterip-services`). Disable it if pod IPs are not reachable from outside
+      the cluster.
   syncLoadBalancerEndpoints:
     type: boolean
     default: false
     description: >-
-      Registers the pods' addresses of LoadBalancer Services instead of the load balancer's (`-sync-lb-services-endpoints`).
+      Registers the pod IPs of LoadBalancer Services instead of the load balancer address
+      (`-sync-lb-services-endpoints`).
   metrics:
-    description: Metrics of the sync program for Prometheus.
+    description: Prometheus metrics for catalog sync.
     properties:
       enabled:
         $ref: "#/$defs/switch"
         default: false
-        description: Serves metrics and annotates the pod for Prometheus to scrape it; "-" follows global.metrics.enabled.
+        description: >-
+          Exposes catalog sync metrics and adds Prometheus scrape annotations; "-" inherits `global.metrics.enabled`.
       port:
         $ref: "#/$defs/portOrText"
         default: null
-        description: >-
-          Port of the sync pod for metrics (`-metrics-port`); null is 20300.
+        description: Metrics port of the catalog sync pod (`-metrics-port`); null means 20300.
         examples: [20300]
       path:
         $ref: "#/$defs/absolutePath"
         default: null
         description: >-
-          Path of the sync pod's metrics, written to the annotation `prometheus.io/path`; null is `/metrics`.
+          Metrics path of the catalog sync pod, written to the annotation `prometheus.io/path`; null means `/metrics`.
         examples: [/metrics]
   ingress:
-    description: Whether an Ingress stands in for the Service behind it.
+    description: Syncing of Ingress addresses instead of Service addresses.
     properties:
       enabled:
         type: boolean
@@ -164,57 +162,54 @@ properties:
         type: boolean
         default: false
         description: >-
-          Registers the address of the Ingress' load balancer rather than its host (`-loadBalancer-ips`). Needs
-          ingress.enabled.
+          Registers the Ingress's load balancer IP instead of its host (`-loadBalancer-ips`). Requires
+          `ingress.enabled`.
   nodePortSyncType:
     enum: [ExternalOnly, InternalOnly, ExternalFirst]
     default: ExternalFirst
-    description: >-
-      Which node addresses are registered for NodePort Services (`-node-port-sync-type`).
+    description: Which node addresses are registered for NodePort Services (`-node-port-sync-type`).
     enumDescriptions:
-      - Only the external address of a node; a node without one is left out
-      - Only the internal address of a node
-      - The external address, or the internal one of a node without an external one
+      - Only the node's external IP; nodes without an external IP are skipped
+      - Only the node's internal IP
+      - The node's external IP, falling back to its internal IP
   aclSyncToken:
     $ref: "#/$defs/secretRef"
-    description: >-
-      The sync program's ACL token (`CONSUL_ACL_TOKEN`), where ACLs are not managed by global.acls.manageSystemACLs.
+    description: The ACL token for catalog sync (`CONSUL_ACL_TOKEN`), if `global.acls.manageSystemACLs` is disabled.
     properties:
       secretName:
         description: >-
-          Secret in the release's namespace with the ACL token of the sync program, for clusters whose ACLs are
-          not managed here. Give it with secretKey.
+          Secret in the release namespace with the ACL token for catalog sync, for ACLs that the chart does not manage.
+          Requires `secretKey`.
       secretKey:
-        description: >-
-          Key of the sync program's token in that Secret.
+        description: Key of the catalog sync token in the Secret.
     default: {secretName: null, secretKey: null}
   nodeSelector:
     $ref: "#/$defs/nodeSelector"
     x-templated: true
     default: null
-    description: Labels of the nodes that the sync pod may run on, as a map or as text that holds YAML.
+    description: Node selector for the catalog sync pod, as a map or a YAML string.
   affinity:
     $ref: "#/$defs/affinity"
     x-templated: true
     default: null
-    description: Where the sync pod may and would rather run, as a map or as text that holds YAML.
+    description: Affinity rules for the catalog sync pod, as a map or a YAML string.
   tolerations:
     $ref: "#/$defs/tolerations"
     x-templated: true
     default: null
-    description: Taints that the sync pod puts up with, as a list or as text that holds YAML.
+    description: Tolerations for the catalog sync pod, as a list or a YAML string.
   serviceAccount:
-    description: The sync program's ServiceAccount.
+    description: The catalog sync ServiceAccount.
     properties:
       annotations:
         $ref: "#/$defs/serviceAccountAnnotations"
         x-templated: true
         default: null
-        description: Annotations of the sync program's ServiceAccount, as a map or as text that holds YAML.
+        description: Annotations for the catalog sync ServiceAccount, as a map or a YAML string.
   resources:
     $ref: "#/$defs/resourcesMap"
-    x-subject: the sync program
-    description: CPU and memory of the sync container.
+    x-subject: catalog sync
+    description: CPU and memory for the catalog sync container.
     default:
       requests: {memory: 50Mi, cpu: 50m}
       limits: {memory: 50Mi, cpu: 50m}
@@ -222,21 +217,17 @@ properties:
     $ref: "#/$defs/logLevel"
     default: ""
     description: >-
-      Log level of the sync program (`-log-level`); empty takes global.logLevel. debug shows each service that is
-      copied.
+      Log level of catalog sync (`-log-level`); empty uses `global.logLevel`. The debug level logs each synced service.
   consulWriteInterval:
     $ref: "#/$defs/duration"
     default: null
-    description: >-
-      Time between two writes of changes to Consul (`-consul-write-interval`), with its unit; null is 30 seconds.
+    description: Interval between writes to Consul (`-consul-write-interval`), with a unit; null means 30 seconds.
   extraLabels:
     $ref: "#/$defs/labels"
     default: null
-    description: >-
-      Further labels of the sync pod, as a map, on top of global.extraLabels.
+    description: Additional labels for the catalog sync pod, merged with `global.extraLabels`.
   annotations:
     $ref: "#/$defs/annotations"
     x-templated: true
     default: null
-    description: >-
-      Annotations of the sync pod, as a map or as text that holds YAML.
+    description: Annotations for the catalog sync pod, as a map or a YAML string.

@@ -1,54 +1,53 @@
 description: >-
-  A Deployment that receives the telemetry of the mesh's proxies and forwards it over OTLP. It joins the mesh itself, so it
-  needs connectInject.
+  A Deployment that receives telemetry from the mesh proxies and forwards it over OTLP. It runs in the mesh, so it
+  requires `connectInject`.
 type: object
 properties:
   enabled:
     type: boolean
     default: false
     description: >-
-      Deploys the collector and tells the injector to send the proxies' telemetry there. Needs connectInject.enabled;
-      global.metrics.datadog.otlp needs it.
+      Deploys the telemetry collector and configures injected proxies to send telemetry to it. Requires
+      `connectInject.enabled`, and is required by `global.metrics.datadog.otlp`.
   logLevel:
     $ref: "#/$defs/logLevel"
     default: ""
-    description: Log level of the collector's proxy and init container; empty takes global.logLevel.
+    description: Log level of the collector's proxy and init container; empty uses `global.logLevel`.
   image:
     $ref: "#/$defs/imageReference"
     default: hashicorp/consul-telemetry-collector:0.0.2
-    description: Image of the collector. There is no other image to fall back on, so it must be set.
+    description: Image for the telemetry collector. Must not be empty, because there is no global fallback.
     minLength: 1
   resources:
     $ref: "#/$defs/resourcesMap"
     x-subject: the collector
-    description: CPU and memory of the collector's container.
+    description: CPU and memory for the collector's container.
     default:
       requests: {memory: 512Mi, cpu: 1000m}
       limits: {memory: 512Mi, cpu: 1000m}
   replicas:
     $ref: "#/$defs/replicas"
     default: 1
-    description: >-
-      Number of collector pods. Sidecars send to any of them; one is enough for most clusters.
+    description: Number of collector pods. Sidecars send to any replica; one is enough for most clusters.
   customExporterConfig:
     type: [object, string, "null"]
     default: null
     x-templated: true
     x-holds: json
     description: >-
-      Configuration of the collector as JSON text (or a map), kept in a ConfigMap and mounted into its pods: for example
-      the endpoint of an OpenTelemetry collector of your own.
+      Collector configuration, as a map or a JSON string, such as the endpoint of your own OpenTelemetry collector. It
+      is stored in a ConfigMap and mounted into the pods.
     examples:
       - |
         {"http_collector_endpoint": "http://otel-collector.observability:4318"}
   service:
-    description: The Kubernetes Service in front of the collector.
+    description: The Kubernetes Service for the collector.
     properties:
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
-        description: Annotations of the collector's Service, as a map or as text that holds YAML.
+        description: Annotations for the collector's Service, as a map or a YAML string.
   serviceAccount:
     description: The collector's ServiceAccount.
     properties:
@@ -56,7 +55,7 @@ properties:
         $ref: "#/$defs/serviceAccountAnnotations"
         x-templated: true
         default: null
-        description: Annotations of the collector's ServiceAccount, as a map or as text that holds YAML.
+        description: Annotations for the collector's ServiceAccount, as a map or a YAML string.
   initContainer:
     description: The init container that registers the collector in Consul.
     type: [object, "null"]
@@ -65,18 +64,18 @@ properties:
         $ref: "#/$defs/resourcesMap"
         x-subject: the collector's init container
         default: {}
-        description: CPU and memory of the collector's init container; an empty map sets none.
+        description: CPU and memory for the collector's init container; an empty map sets none.
         examples: [{requests: {memory: 25Mi, cpu: 50m}, limits: {memory: 150Mi}}]
   nodeSelector:
     $ref: "#/$defs/nodeSelector"
     x-templated: true
     default: null
-    description: Labels of the nodes that the collector may run on, as a map or as text that holds YAML.
+    description: Node selector for the collector, as a map or a YAML string.
   priorityClassName:
     $ref: "#/$defs/name"
     default: ""
-    description: Priority class of the collector's pods (`priorityClassName`); empty for none.
+    description: PriorityClass of the collector's pods (`priorityClassName`); empty for none.
   extraEnvironmentVars:
     $ref: "#/$defs/env"
     default: {}
-    description: Further environment variables of the collector's container, as a map of name to value.
+    description: Additional environment variables for the collector's container, as a map of name to value.

@@ -1,56 +1,56 @@
 description: >-
-  Terminating gateways let the mesh reach services outside it, as a TerminatingGateway resource says.
-  They need connectInject.
+  Terminating gateways connect the mesh to external services, as configured by a TerminatingGateway resource. Requires
+  `connectInject`.
 type: object
 properties:
   enabled:
     type: boolean
     default: false
-    description: Deploys the terminating gateways listed under gateways. Needs connectInject.enabled.
+    description: Deploys the terminating gateways listed in `gateways`. Requires `connectInject.enabled`.
   logLevel:
     $ref: "#/$defs/logLevel"
     default: ""
-    description: >-
-      Log level of the terminating gateways (`-log-level` of consul-dataplane); empty takes global.logLevel.
+    description: Log level of the terminating gateways (`-log-level` of consul-dataplane); empty uses `global.logLevel`.
   defaults:
-    description: Settings of every gateway in the list that does not set them itself.
+    description: Defaults for every entry in `gateways`.
     properties:
       replicas:
         $ref: "#/$defs/replicas"
         default: 1
         description: >-
-          Number of pods of each terminating gateway. Use two or more where traffic must survive the loss of a
-          node.
+          Number of pods for each terminating gateway. Use at least 2 to keep serving traffic if a node fails.
       autoscaling:
         description: >-
-          A HorizontalPodAutoscaler for each terminating gateway. The cluster needs a metrics server. The official chart has none of these settings.
+          A HorizontalPodAutoscaler for each terminating gateway. Requires a metrics server in the cluster. Not
+          available in the official chart.
         properties:
           enabled:
             type: boolean
             default: false
             description: >-
-              Lets Kubernetes choose the number of pods of each terminating gateway. The Deployment then has no `replicas`, so that an upgrade does not
-              reset the number.
+              Enables autoscaling for each terminating gateway. The Deployment then omits `replicas`, so that an upgrade
+              does not reset the replica count.
           minReplicas:
             $ref: "#/$defs/minReplicas"
             default: null
-            description: Least number of pods of each terminating gateway; null takes replicas.
+            description: Minimum number of pods for each terminating gateway; null uses `replicas`.
           maxReplicas:
             $ref: "#/$defs/maxReplicas"
             default: 5
-            description: Largest number of pods of each terminating gateway.
+            description: Maximum number of pods for each terminating gateway.
           metrics:
             $ref: "#/$defs/autoscalingMetrics"
             default: [{resource: {name: cpu, target: {averageUtilization: 80, type: Utilization}}, type: Resource}]
             description: >-
-              What decides the number of pods of each terminating gateway. A use in per cent (`Utilization`) needs a request for the same resource.
+              Metrics that determine the number of pods for each terminating gateway. A `Utilization` target requires a
+              request for the same resource.
       extraVolumes:
         type: array
         default: []
         items: {$ref: "#/$defs/volume"}
         description: >-
-          Secrets and ConfigMaps to mount into the pods of each gateway at `/consul/userconfig/<name>`, such as certificates for the
-          services that it leads to.
+          Secrets and ConfigMaps to mount in each gateway's pods at `/consul/userconfig/<name>`, such as certificates
+          for the external services.
         examples: [[{type: secret, name: backend-certs, items: [{key: ca.crt, path: ca.pem}]}]]
       credentialInjection:
         since: "2.1"
@@ -79,63 +79,53 @@ properties:
             $ref: "#/$defs/serviceAccountAnnotations"
             x-templated: true
             default: null
-            description: >-
-              Annotations of each terminating gateway's ServiceAccount, as a map or as text that holds YAML.
+            description: Annotations for each terminating gateway's ServiceAccount, as a map or a YAML string.
       resources:
         $ref: "#/$defs/resourcesMap"
         x-subject: each terminating gateway
         default: {requests: {memory: 100Mi, cpu: 100m}, limits: {memory: 100Mi, cpu: 100m}}
-        description: >-
-          CPU and memory of the container of each gateway.
+        description: CPU and memory for each gateway's container.
       affinity:
         $ref: "#/$defs/affinity"
         x-templated: true
         default: null
-        description: >-
-          Where the pods of each terminating gateway may and would rather run, as a map or as text that holds
-          YAML.
+        description: Affinity rules for the pods of each terminating gateway, as a map or a YAML string.
       tolerations:
         $ref: "#/$defs/tolerations"
         x-templated: true
         default: null
-        description: >-
-          Taints that the pods of each terminating gateway put up with, as a list or as text that holds YAML.
+        description: Tolerations for the pods of each terminating gateway, as a list or a YAML string.
       topologySpreadConstraints:
         $ref: "#/$defs/topologySpreadConstraints"
         x-templated: true
         default: ""
-        description: >-
-          How evenly the pods of each terminating gateway are spread over zones or nodes, as a list or as text
-          that holds YAML.
+        description: Topology spread constraints for the pods of each terminating gateway, as a list or a YAML string.
       nodeSelector:
         $ref: "#/$defs/nodeSelector"
         x-templated: true
         default: null
-        description: >-
-          Labels of the nodes that each terminating gateway may run on, as a map or as text that holds YAML.
+        description: Node selector for each terminating gateway, as a map or a YAML string.
       priorityClassName:
         $ref: "#/$defs/name"
         default: ""
-        description: >-
-          Priority class of the pods of each terminating gateway (`priorityClassName`); empty for none.
+        description: PriorityClass of the pods of each terminating gateway (`priorityClassName`); empty for none.
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
-        description: >-
-          Annotations of the pods of each terminating gateway, as a map or as text that holds YAML.
+        description: Annotations for the pods of each terminating gateway, as a map or a YAML string.
       consulNamespace:
         $ref: "#/$defs/consulNamespace"
         default: default
         description: >-
-          Consul namespace that each terminating gateway registers in. Consul Enterprise, with
-          global.enableConsulNamespaces.
+          Consul namespace that each terminating gateway registers in. Requires Consul Enterprise and
+          `global.enableConsulNamespaces`.
   gateways:
     type: array
     default: [{name: terminating-gateway}]
     description: >-
-      The terminating gateways, each with a Deployment of its own. An item needs a name, different from all others; what it does
-      not set comes from defaults. A list here replaces the default list with its one gateway.
+      The terminating gateways, each with its own Deployment. Every entry requires a unique name and inherits unset
+      values from `defaults`. Setting this list replaces the default gateway.
     items:
       type: object
       description: One gateway.
@@ -146,38 +136,40 @@ properties:
           minLength: 1
           maxLength: 63
           pattern: '^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$'
-          patternErrorMessage: lower-case letters, digits and "-" (part of a Kubernetes object name)
+          patternErrorMessage: lowercase letters, digits and "-" (part of a Kubernetes object name)
           description: >-
-            Name of the gateway as a Consul service, and the end of the names of its Kubernetes objects. No ingress gateway may have the name either, even with ingress gateways off.
+            Consul service name of the gateway, and the name suffix of its Kubernetes objects. Must differ from all
+            ingress gateway names, even if ingress gateways are disabled.
         replicas:
           $ref: "#/$defs/replicas"
-          description: >-
-            Number of pods of this gateway. In place of the default of all gateways.
+          description: Number of pods for this gateway. Overrides `defaults`.
         autoscaling:
           description: >-
-            A HorizontalPodAutoscaler for this gateway. The cluster needs a metrics server. What is not set comes from the defaults.
+            A HorizontalPodAutoscaler for this gateway. Requires a metrics server in the cluster. Unset values are
+            inherited from `defaults`.
           properties:
             enabled:
               type: boolean
               description: >-
-                Lets Kubernetes choose the number of pods of this gateway. The Deployment then has no `replicas`, so that an upgrade does not
-                reset the number.
+                Enables autoscaling for this gateway. The Deployment then omits `replicas`, so that an upgrade does not
+                reset the replica count.
             minReplicas:
               $ref: "#/$defs/minReplicas"
-              description: Least number of pods of this gateway.
+              description: Minimum number of pods for this gateway.
             maxReplicas:
               $ref: "#/$defs/maxReplicas"
-              description: Largest number of pods of this gateway.
+              description: Maximum number of pods for this gateway.
             metrics:
               $ref: "#/$defs/autoscalingMetrics"
               description: >-
-                What decides the number of pods of this gateway. A use in per cent (`Utilization`) needs a request for the same resource.
+                Metrics that determine the number of pods for this gateway. A `Utilization` target requires a request
+                for the same resource.
         extraVolumes:
           type: [array, "null"]
           items: {$ref: "#/$defs/volume"}
           description: >-
-            Secrets and ConfigMaps to mount into the pods of this gateway at `/consul/userconfig/<name>`, such as certificates for the
-            services that it leads to. In place of the default of all gateways.
+            Secrets and ConfigMaps to mount in this gateway's pods at `/consul/userconfig/<name>`, such as certificates
+            for the external services. Overrides `defaults`.
           examples: [[{type: secret, name: backend-certs, items: [{key: ca.crt, path: ca.pem}]}]]
         serviceAccount:
           description: The ServiceAccount of this gateway.
@@ -186,42 +178,41 @@ properties:
               $ref: "#/$defs/serviceAccountAnnotations"
               x-templated: true
               description: >-
-                Annotations of the ServiceAccount, as a map or as text that holds YAML. They are added to the default ones.
+                Annotations for the ServiceAccount, as a map or a YAML string. Merged with the annotations in
+                `defaults`.
         resources:
           $ref: "#/$defs/resourcesMap"
-          description: >-
-            CPU and memory of the container of this gateway. In place of the default of all gateways.
+          description: CPU and memory for this gateway's container. Overrides `defaults`.
         affinity:
           $ref: "#/$defs/affinity"
           x-templated: true
-          description: >-
-            Where the pods of this gateway may and would rather run, as a map or as text that holds YAML. In place of the default of all gateways.
+          description: Affinity rules for the pods of this gateway, as a map or a YAML string. Overrides `defaults`.
         tolerations:
           $ref: "#/$defs/tolerations"
           x-templated: true
-          description: >-
-            Taints that the pods of this gateway put up with, as a list or as text that holds YAML. In place of the default of all gateways.
+          description: Tolerations for the pods of this gateway, as a list or a YAML string. Overrides `defaults`.
         topologySpreadConstraints:
           $ref: "#/$defs/topologySpreadConstraints"
           x-templated: true
           description: >-
-            How evenly the pods of this gateway are spread over zones or nodes, as a list or as text that holds YAML. In place of the default of all gateways.
+            Topology spread constraints for the pods of this gateway, as a list or a YAML string. Overrides `defaults`.
         nodeSelector:
           $ref: "#/$defs/nodeSelector"
           x-templated: true
-          description: >-
-            Labels of the nodes that this gateway may run on, as a map or as text that holds YAML. In place of the default of all gateways.
+          description: Node selector for this gateway, as a map or a YAML string. Overrides `defaults`.
         priorityClassName:
           $ref: "#/$defs/name"
           description: >-
-            Priority class of the pods of this gateway (`priorityClassName`); empty for none. In place of the default of all gateways.
+            PriorityClass of the pods of this gateway (`priorityClassName`); empty for none. Overrides `defaults`.
         annotations:
           $ref: "#/$defs/annotations"
           x-templated: true
           description: >-
-            Annotations of the pods of this gateway, as a map or as text that holds YAML. They are added to the default ones.
+            Annotations for the pods of this gateway, as a map or a YAML string. Merged with the annotations in
+            `defaults`.
         consulNamespace:
           $ref: "#/$defs/consulNamespace"
           description: >-
-            Consul namespace that this gateway registers in. Consul Enterprise, with global.enableConsulNamespaces. In place of the default of all gateways.
+            Consul namespace that this gateway registers in. Requires Consul Enterprise and
+            `global.enableConsulNamespaces`. Overrides `defaults`.
     examples: [[{name: terminating-gateway}, {name: terminating-internal, replicas: 2}]]

@@ -5,5 +5,4 @@ properties:
     type: boolean
     default: true
     description: >-
-      Adds the test pod that `helm test` starts: it checks that the Consul servers answer. Nothing runs until the test is
-      asked for.
+      Adds a pod for `helm test` that checks that the Consul servers respond. It only runs when you run `helm test`.

@@ -1,10 +1,10 @@
-description: Consul's web UI, which the servers serve, and how it is reached.
+description: The Consul web UI, which the servers host, and how it is exposed.
 type: object
 properties:
   enabled:
     $ref: "#/$defs/switch"
     default: "-"
-    description: Turns the UI on in the servers (`ui_config.enabled`); "-" follows global.enabled.
+    description: Enables the UI on the servers (`ui_config.enabled`); "-" inherits `global.enabled`.
   service:
     description: The Service of the UI.
     properties:
@@ -12,14 +12,14 @@ properties:
         type: boolean
         default: true
         description: >-
-          Makes a Service for the UI, which stands on the servers. An Ingress needs it; without it the UI is
-          reached through the servers' own Service or a port-forward.
+          Creates a Service for the UI that selects the server pods. Required by the Ingress. Without it, reach the UI
+          through the server Service or port forwarding.
       type:
         $ref: "#/$defs/serviceType"
         default: null
         description: >-
-          Type of the UI's Service; null stands for ClusterIP. LoadBalancer opens the UI to the outside, so have ACLs
-          and TLS on.
+          Type of the UI Service; null means ClusterIP. LoadBalancer exposes the UI outside the cluster, so also enable
+          ACLs and TLS.
       port:
         description: Ports of the UI's Service.
         properties:
@@ -27,39 +27,34 @@ properties:
             $ref: "#/$defs/port"
             default: 80
             description: >-
-              Port of the UI's Service for plain HTTP, which exists unless TLS is on with httpsOnly. The Ingress
-              expects 80.
+              HTTP port of the UI Service; omitted if TLS and `httpsOnly` are enabled. The Ingress expects 80.
           https:
             $ref: "#/$defs/port"
             default: 443
-            description: >-
-              Port of the UI's Service for HTTPS, which exists with TLS. The Ingress expects 443.
+            description: HTTPS port of the UI Service, if TLS is enabled. The Ingress expects 443.
       nodePort:
-        description: Fixed node ports with type NodePort; null lets Kubernetes pick one.
+        description: Static node ports for a NodePort Service; null lets Kubernetes choose.
         properties:
           http:
             $ref: "#/$defs/nodePort"
             default: null
-            description: >-
-              Port on every node for the UI over plain HTTP, with service.type NodePort; null lets Kubernetes
-              choose.
+            description: Node port for the UI over HTTP, if `service.type` is NodePort; null lets Kubernetes choose.
             examples: [30080]
           https:
             $ref: "#/$defs/nodePort"
             default: null
-            description: >-
-              Port on every node for the UI over HTTPS, with service.type NodePort; null lets Kubernetes choose.
+            description: Node port for the UI over HTTPS, if `service.type` is NodePort; null lets Kubernetes choose.
             examples: [30443]
       annotations:
         $ref: "#/$defs/annotations"
         x-templated: true
         default: null
-        description: Annotations of the UI's Service, such as those that configure a cloud's load balancer.
+        description: Annotations for the UI Service, such as cloud load balancer options.
       additionalSpec:
         $ref: "#/$defs/additionalSpec"
         x-templated: true
         default: null
-        description: Further fields of the UI Service's `spec`, as a map or as text that holds YAML.
+        description: Additional fields for the UI Service's `spec`, as a map or a YAML string.
         examples:
           - {loadBalancerSourceRanges: [10.0.0.0/8]}
   ingress:
@@ -69,37 +64,35 @@ properties:
         type: boolean
         default: false
         description: >-
-          Makes an Ingress that leads to the UI's Service. Give at least one host, and an ingress controller has
-          to run in the cluster.
+          Creates an Ingress for the UI Service. Requires at least one host, and an ingress controller in the cluster.
       ingressClassName:
         $ref: "#/$defs/name"
         default: ""
-        description: Class of the Ingress (`ingressClassName`); empty takes the cluster's default.
+        description: Class of the Ingress (`ingressClassName`); empty uses the cluster's default.
         examples: [nginx]
       pathType:
         enum: [Prefix, Exact, ImplementationSpecific]
         default: Prefix
         description: >-
-          How the paths of the Ingress are compared (`pathType` of its rules): Prefix by path segments, Exact as a
-          whole, ImplementationSpecific as the ingress controller likes.
+          How the Ingress matches paths (`pathType`): Prefix matches by path segment, Exact matches the whole path, and
+          ImplementationSpecific depends on the ingress controller.
       hosts:
         type: [array, "null"]
         default: []
         description: >-
-          Hosts and paths that lead to the UI; each host gives one rule of the Ingress. Without paths a host leads
-          to the UI with `/`.
+          Hosts and paths that route to the UI; each host becomes one Ingress rule. A host without paths uses `/`.
         items:
           type: object
           properties:
             host:
               type: [string, "null"]
               pattern: '^(([*][.])?[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*)?$'
-              patternErrorMessage: a host name in lower case, such as consul.example.com or *.example.com
-              description: Host name; a leading `*.` matches one more label.
+              patternErrorMessage: a lowercase hostname, such as consul.example.com or *.example.com
+              description: Hostname; a leading `*.` matches one subdomain level.
             paths:
               type: [array, "null"]
               items: {$ref: "#/$defs/absolutePath"}
-              description: Paths of that host that lead to the UI; usually `/`.
+              description: Paths on this host that route to the UI; usually `/`.
         examples:
           - [{host: consul.example.com, paths: [/]}]
         defaultSnippets:
@@ -109,14 +102,14 @@ properties:
       tls:
         type: [array, "null"]
         default: []
-        description: Certificates of the Ingress and the hosts that they are for (`tls` of the Ingress).
+        description: TLS certificates for the Ingress and the hosts that they cover (the Ingress's `tls`).
         items:
           type: object
           properties:
             hosts:
               type: [array, "null"]
               items: {type: string}
-              description: Host names in the certificate.
+              description: Hostnames in the certificate.
             secretName:
               $ref: "#/$defs/name"
               description: Secret of type `kubernetes.io/tls` with the certificate.
@@ -127,31 +120,32 @@ properties:
         x-templated: true
         default: null
         description: >-
-          Annotations of the Ingress, such as those of its controller. With TLS on, tell it to speak HTTPS to the UI.
+          Annotations for the Ingress, such as ingress controller options. If TLS is enabled, configure the controller
+          to use HTTPS for the backend.
         examples:
           - {nginx.ingress.kubernetes.io/backend-protocol: HTTPS}
   metrics:
-    description: Graphs of services' metrics in the UI.
+    description: Service metrics graphs in the UI.
     properties:
       enabled:
         $ref: "#/$defs/switch"
         default: "-"
         description: >-
-          Lets the UI show charts of services, which it asks Prometheus for through the servers; "-" follows
-          global.metrics.enabled.
+          Shows service metrics in the UI, which queries Prometheus through the servers; "-" inherits
+          `global.metrics.enabled`.
       provider:
         type: [string, "null"]
         pattern: '^[a-z0-9_-]*$'
-        patternErrorMessage: lower-case letters, digits, "_" and "-"
+        patternErrorMessage: lowercase letters, digits, "_" and "-"
         default: prometheus
-        description: Where the UI gets metrics from (`ui_config.metrics_provider`); Consul itself knows prometheus.
+        description: Metrics provider for the UI (`ui_config.metrics_provider`); only `prometheus` is built in.
         examples: [prometheus]
       baseURL:
         $ref: "#/$defs/url"
         default: http://prometheus-server
         description: >-
-          URL of Prometheus as the servers reach it (`ui_config.metrics_proxy.base_url`); the UI's questions go through
-          the servers. The default fits the bundled one.
+          Prometheus URL, as reachable from the servers, which proxy the UI's queries
+          (`ui_config.metrics_proxy.base_url`). The default matches the demo Prometheus server.
         examples: ["http://prometheus-server.monitoring.svc:9090"]
   dashboardURLTemplates:
     description: Links from the UI to dashboards.
@@ -159,7 +153,7 @@ properties:
       service:
         type: [string, "null"]
         pattern: '^(https?://[^\n]+)?$'
-        patternErrorMessage: a URL that begins with http:// or https://
+        patternErrorMessage: a URL that starts with http:// or https://
         default: ""
         description: >-
           URL of a dashboard for a service (`ui_config.dashboard_url_templates.service`), with placeholders that the UI

@@ -1,22 +1,22 @@
 description: >-
-  The pod that makes the injector's webhook certificate and renews it before it runs out. It is deployed with
-  connectInject, unless Vault issues these certificates.
+  The pod that issues the injector's webhook certificate and renews it before it expires. It is deployed with
+  `connectInject`, unless Vault issues the certificate.
 type: object
 properties:
   tolerations:
     $ref: "#/$defs/tolerations"
     x-templated: true
     default: null
-    description: Taints that the certificate pod puts up with, as a list or as text that holds YAML.
+    description: Tolerations for the webhook-cert-manager pod, as a list or a YAML string.
   nodeSelector:
     $ref: "#/$defs/nodeSelector"
     x-templated: true
     default: null
-    description: Labels of the nodes that the certificate pod may run on, as a map or as text that holds YAML.
+    description: Node selector for the webhook-cert-manager pod, as a map or a YAML string.
   resources:
     $ref: "#/$defs/resourcesMap"
-    x-subject: the manager of webhook certificates
-    description: CPU and memory of the certificate pod's container.
+    x-subject: webhook-cert-manager
+    description: CPU and memory for the webhook-cert-manager container.
     default:
       requests: {memory: 50Mi, cpu: 100m}
       limits: {memory: 50Mi, cpu: 100m}

@@ -16,7 +16,7 @@ from chartgen.values import helm_scalar
 
 Node = dict[str, Any]
 
-TEMPLATED = "Text is evaluated as a Helm template."
+TEMPLATED = "A string is evaluated as a Helm template."
 
 _REF = "#/$defs/"
 # the JSON type of each Python type
@@ -118,7 +118,7 @@ def _explain_unknown_keys(
     # messages must be in `propertyNames`: for the value of an unknown key, the server always uses its own message
     conditions = [
         *(({"const": key}, {"pattern": "^$", "errorMessage": message}) for key, message in removed.items()),
-        *(({"const": word}, {"enum": [correct_key], "errorMessage": f"{word} is called {correct_key} here."})
+        *(({"const": word}, {"enum": [correct_key], "errorMessage": f"Use {correct_key} instead of {word}."})
           for word, correct_key in mistaken.items()),
     ]  # fmt: skip
     names = "|".join(map(re.escape, (*known, *removed, *mistaken)))

@@ -20,11 +20,11 @@ from chartgen.values.placeholders import expressions
 
 _VALUES_DIRECTORIES = ("examples", "tests/cases/compiled")
 _PAGE_HEADER = """\
-# Settings that can change at the installation
+# Install-time values reference
 
-With `chartgen build -f values.yaml --late SETTING`, a setting has an install-time value: `helm install` can set it
-([one chart for several clusters](../guides/install-time-values.md)). This page is generated: it lists the settings for which that works, and for all others
-what needs their value at the build.
+`chartgen build -f values.yaml --late KEY` makes `KEY` an [install-time value](../guides/install-time-values.md), which
+`helm install` can set. This generated page lists the values that support `--late`, and why each of the other values is
+required at build time.
 
 """
 
@@ -74,6 +74,9 @@ def outputs() -> dict[str, str]:
     reason_by_name = {dotted(path): _summarize_reasons(by_file.values()) for path, by_file in reasons().items()}
     allowed_items = "".join(f"- `{name}`\n" for name, reason in reason_by_name.items() if not reason)
     rejected_rows = "".join(f"| `{name}` | {reason} |\n" for name, reason in reason_by_name.items() if reason)
-    page = f"{_PAGE_HEADER}## Can be install-time values\n\n{allowed_items}\n## Must be known at the build\n\n| setting | why |\n|---|---|\n{rejected_rows}"
+    page = (
+        f"{_PAGE_HEADER}## Can be set at install time\n\n{allowed_items}\n"
+        f"## Must be set at build time\n\n| Value | Reason |\n|---|---|\n{rejected_rows}"
+    )
     data: Any = {name: reason for name, reason in reason_by_name.items() if reason}
     return {"schema/install_time.json": json.dumps(data, indent=1) + "\n", "docs/reference/late-keys.md": page}

@@ -190,7 +190,7 @@ def test_hover(editor: Editor, text: str, told: list[str]) -> None:
              "patternErrorMessage"])]),
         ("externalServers:\n  grpcPort: 70000\n", [(2, "Value is above the maximum of 65535.")]),
         ("server:\n  replica: 3\nclient:\n  enable: true\nglobal:\n  tls:\n    enabled: 1\n",
-         [(2, "Property replica is not allowed."), (4, "enable is called enabled here."),
+         [(2, "Property replica is not allowed."), (4, "Use enabled instead of enable."),
           (7, 'Incorrect type. Expected "boolean".')]),
     ],
     ids=lambda one: one.split("\n")[-2].strip() if isinstance(one, str) else "",
@@ -269,7 +269,7 @@ def test_a_value_that_is_gone_is_told_with_what_to_write_today(editor: Editor) -
                                + f"{'  ' * (len(path) - 1)}{path[-1]}: {{enabled: true}}\n")  # fmt: skip
         ((line, message),) = told
         assert line == len(path)
-        assert message.startswith(f"{'.'.join(path)} was removed after release {entries[path].last}: ")
+        assert message.startswith(f"{'.'.join(path)} was removed after chart version {entries[path].last}: ")
         assert " Instead: " in message
 
 
@@ -277,8 +277,8 @@ def test_a_value_that_is_gone_is_told_with_what_to_write_today(editor: Editor) -
     ("text", "told", "mended"),
     [
         # a word of other charts: the one name that it has here
-        ("server:\n  replicaCount: 3\n", "replicaCount is called replicas here.", ["server:\n  replicas: 3\n"]),
-        ("client:\n  enable: true\n", "enable is called enabled here.", ["client:\n  enabled: true\n"]),
+        ("server:\n  replicaCount: 3\n", "Use replicas instead of replicaCount.", ["server:\n  replicas: 3\n"]),
+        ("client:\n  enable: true\n", "Use enabled instead of enable.", ["client:\n  enabled: true\n"]),
         # dozens of keys are no choice
         ("server:\n  replica: 3\n", "Property replica is not allowed.", []),
         ("globl: {}\n", "Property globl is not allowed.", []),
