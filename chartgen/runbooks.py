@@ -6,7 +6,7 @@ reason why the runbook may not apply to the condition for that reason.
 
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import count
 from typing import Any, NamedTuple
 
@@ -21,11 +21,33 @@ from chartgen.target import Target
 from chartgen.target.text import describe_placeholders
 from chartgen.values import helm_scalar, tree
 
+CONSUL_PLACEHOLDER = "CONSUL_VERSION"
+PIPE_PLACEHOLDER = "PIPED_FILE"
+# `chartgen build` rejects these words, so a step that is pasted unchanged stops before it upgrades
+_PLACEHOLDER_NOTES = {
+    CONSUL_PLACEHOLDER: f"The release's Consul version is unknown: replace {CONSUL_PLACEHOLDER} with the version that "
+    "it runs (MAJOR.MINOR of APP VERSION in `helm list`), or print this runbook again with --consul.",
+    PIPE_PLACEHOLDER: f"The steps cannot read your pipe again: replace {PIPE_PLACEHOLDER} with a file that has the same "
+    "content.",
+}
 _DIRECTORY = "_runbooks"
 _SUFFIX = ".md.j2"
 _SECRET_IN_OPTIONS = (
     "the commands would print a secret from a --set option or from chartgen.yaml (move it to a values file)"
 )
+
+
+class Rebuild(NamedTuple):
+    """How a runbook's steps rebuild the running chart.
+
+    `arguments` are passed to `chartgen build`, and `late` has the keys of the install-time values. `is_compared` is
+    true if the previous chart version was found, and `difference` then says why the build would not reproduce it.
+    """
+
+    arguments: Sequence[str]
+    late: Sequence[str] = ()
+    difference: str = ""
+    is_compared: bool = False
 
 
 class Runbook(NamedTuple):
@@ -42,14 +64,8 @@ def all_names() -> list[str]:
     return sorted(file.name.removesuffix(_SUFFIX) for file in files)
 
 
-def runbook(
-    name: str, checked: Checked, target: Target, build_options: Sequence[str], late: Sequence[str] = ()
-) -> Runbook:
-    """Render a runbook for a Helm release with these values.
-
-    `build_options` are the options of `chartgen build` that specify the values; `late` are the keys of install-time
-    values.
-    """
+def runbook(name: str, checked: Checked, target: Target, rebuild: Rebuild) -> Runbook:
+    """Render a runbook for a Helm release with these values."""
     templates = environment.shared().overlay(finalize=lambda value: Markup(helm_scalar.go_text(value)))
     variables: dict[str, Any] = {
         "values": checked.view,
@@ -59,51 +75,46 @@ def runbook(
         "fullname": names.full(checked.view, target.printed_release),
         "release": target.printed_release,
         "namespace": target.printed_namespace,
-        "build_options": build_options,
+        "build_options": rebuild.arguments,
         "name": name,
-        "late": late,
+        "late": rebuild.late,
         "added": _extend_agent_config,
         "has_secret": _has_secret,
     }
     with target.use_consul():
         module: Any = templates.get_template(f"{_DIRECTORY}/{name}{_SUFFIX}").make_module(variables)
     unfit = tuple(reason for reason, applies in module.unfit.items() if applies)
-    if "chartgen build" in str(module) and any(map(_has_secret, build_options)):
+    has_build = "chartgen build" in str(module)
+    if has_build and any(map(_has_secret, rebuild.arguments)):
         unfit += (_SECRET_IN_OPTIONS,)
+    if has_build and rebuild.difference:
+        unfit += (rebuild.difference,)
     # the headings get their numbers here, because some steps are only for certain values
     numbers = count(1)
     text = re.sub(r"^## ", lambda _: f"## {next(numbers)}. ", str(module), flags=re.MULTILINE)
     paragraphs = (
         f"# {module.title}",
         describe_placeholders(target, text),
-        _describe_default_consul(target, text),
-        _describe_release_values(late, text),
+        *(_describe_rebuild(rebuild) if has_build else ()),
         text.strip(),
     )
     return Runbook(name, module.title, unfit, "\n\n".join(filter(None, paragraphs)) + "\n")
 
 
-def _describe_default_consul(target: Target, text: str) -> str:
-    if target.is_known("consul") or "chartgen build" not in text:
-        return ""
-    return (
-        f"These steps install charts for Consul {target.consul}, the default. If your release runs another Consul version, "
-        "print this runbook again with --consul."
-    )
-
-
-def _describe_release_values(late: Sequence[str], text: str) -> str:
-    if "chartgen build" not in text:
-        return ""
-    if late:
-        return (
+def _describe_rebuild(rebuild: Rebuild) -> Iterator[str]:
+    """Yield the paragraphs that explain the placeholders and assumptions of the build commands."""
+    yield from (note for word, note in _PLACEHOLDER_NOTES.items() if word in " ".join(rebuild.arguments))
+    if not rebuild.is_compared:
+        yield (
+            "No chart built from these values was found, so the upgrades keep only the values and flags shown below. If "
+            "the running chart was built with --set, --mirror, --digests, --patches or --late, print this runbook again "
+            "with the same flags."
+        )
+    if rebuild.late:
+        yield (
             "The upgrades keep the release's install-time values, but the other commands do not read them. If they "
             "change a name or the number of servers, print this runbook again with those values."
         )
-    return (
-        "The upgrades replace all values of the release with the values that this runbook was printed for. If the "
-        "running chart has install-time values, print this runbook again with the same --late options."
-    )
 
 
 def _has_secret(text: str) -> bool:

@@ -1,5 +1,7 @@
 """The command `runbook`."""
 
+import re
+
 import click
 
 from chartgen import runbooks
@@ -13,10 +15,14 @@ from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
 from chartgen.explain import page
 from chartgen.findings import Rejected, any_error, dotted
+from chartgen.project.build import Build
+from chartgen.project.previous_chart import find_previous_charts
+from chartgen.project.targets import TargetFinder
 from chartgen.render import scalar
 from chartgen.schema import suggest
-from chartgen.target import Candidate
+from chartgen.target import Candidate, Target
 from chartgen.values import tree
+from chartgen.values.files import is_pipe
 
 _MAX_WIDTH = 120
 
@@ -50,7 +56,14 @@ def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late
     if task and chart_input.chart_name is None:
         warn_about_unused_values(chart_input.inputs, output)
     loaded, options = chart_input.read(output)
+    build_file = read_build_file()
+    build = None
+    if chart_input.chart_name is not None:
+        build = single(build_file, chart_input.chart_name, chart_input.inputs, chart_input.adjustments, output)
+    previous = find_previous_charts(TargetFinder(build_file), build, chart_input.inputs.files)
     options = options._replace(late=(*options.late, *late))
+    if build is None and len(previous) == 1:
+        options = previous[0].inherit_flags(options)
     baseline = baseline_file.with_baseline(chart_input.inputs.files, options.alterations)
     target = options._replace(alterations=baseline).with_candidates(target_flags).resolve_target(loaded.sources)
     checked = pipeline.check(loaded, options)
@@ -61,19 +74,23 @@ def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late
         if any_error(checked.findings) or any(finding.about == "other file" for finding in errors):
             raise Rejected(errors)
         output.warn(checked.findings)
-    build_options = _list_build_arguments(chart_input, options._replace(consul=target.consul), output)
-    if target.is_known("consul") and "--consul" not in build_options:
-        # the steps build into an empty directory, where no previous version keeps the Consul version
-        build_options += ["--consul", target.consul]
+    arguments = _list_build_arguments(chart_input, build, options, target)
+    # values on the command line are deliberate, such as those that `diff` passes
+    overrides = loaded.sources[len(chart_input.inputs.files) :] if build is None else ()
+    with target.use_consul():
+        gaps = [
+            chart.describe_difference(checked, options._replace(alterations=baseline), overrides) for chart in previous
+        ]
+    rebuild = runbooks.Rebuild(arguments, options.late, gaps[0] if gaps and all(gaps) else "", bool(previous))
     if not task:
         rows = []
         for name in names:
-            guide = runbooks.runbook(name, checked, target, build_options, options.late)
+            guide = runbooks.runbook(name, checked, target, rebuild)
             reasons = f" (not for these values: {'; '.join(guide.unfit)})" if guide.unfit else ""
             rows.append((name, guide.title + reasons))
         output.write(table(("run-book", "what it is for"), rows) + "\n")
         return 0
-    guide = runbooks.runbook(task, checked, target, build_options, options.late)
+    guide = runbooks.runbook(task, checked, target, rebuild)
     if guide.unfit:
         reasons = "; ".join(guide.unfit)
         raise click.BadParameter(f"{task} is not for these values: {reasons}", param_hint="TASK")
@@ -84,24 +101,40 @@ def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late
     return 0
 
 
-def _list_build_arguments(chart_input: OneChart, options: Options, output: Output) -> list[str]:
+def _list_build_arguments(chart_input: OneChart, build: Build | None, options: Options, target: Target) -> list[str]:
     """Return the `chartgen build` arguments that reproduce the chart, such as `-f values.yaml --set a=5`."""
-    files, adjustments = chart_input.inputs.files, chart_input.adjustments
+    files, adjustments, baseline = chart_input.inputs.files, chart_input.adjustments, None
     flags: list[tuple[str, str]] = [*chart_input.inputs.flags]
-    if chart_input.chart_name is not None:
-        build = single(read_build_file(), chart_input.chart_name, chart_input.inputs, chart_input.adjustments, output)
+    if build is not None:
         files, adjustments = build.files, Adjustments(build.mirror, build.digests, build.patches)
+        # a build finds the baseline next to its values
+        baseline = build.baseline if build.baseline != baseline_file.path_for(files) else None
         flags = [
             ("set-json", f"{dotted(path)}={scalar.json_text(tree.at(source.data, path))}")
             for source in build.sets
             for path in tree.leaves(source.data)
         ]
+    images = options.alterations.images if options.alterations is not None else None
     pairs = [
-        *(("-f", file) for file in files),
-        *((f"--{kind}", text) for kind, text in flags),
-        ("--mirror", adjustments.mirror),
-        ("--digests", adjustments.digests),
-        *(("--patches", file) for file in adjustments.patches),
+        *(("-f", _replace_pipe(file)) for file in files),
+        *((f"--{kind}", _replace_pipe_in_assignment(text) if kind == "set-file" else text) for kind, text in flags),
+        ("--mirror", images.mirror if images is not None else None),
+        ("--digests", adjustments.digests and _replace_pipe(adjustments.digests)),
+        *(("--patches", _replace_pipe(file)) for file in adjustments.patches),
+        ("--baseline", baseline),
+        ("--kube-version", options.kube_version),
+        *(("--late", key) for key in sorted(set(options.late))),
     ]
-    words = [word for option, text in pairs if text is not None for word in (option, text)]
-    return [*words, *options._replace(alterations=None).flags]
+    words = [word for option, text in pairs if text for word in (option, text)]
+    # the steps build into an empty directory, where no previous version supplies the Consul version
+    consul = target.consul if target.is_known("consul") else runbooks.CONSUL_PLACEHOLDER
+    return [*words, *(() if options.strict else ("--lenient",)), "--consul", consul]
+
+
+def _replace_pipe(path: str) -> str:
+    """Return a placeholder for a pipe, which a later command cannot read again."""
+    return runbooks.PIPE_PLACEHOLDER if is_pipe(path) else path
+
+
+def _replace_pipe_in_assignment(assignment: str) -> str:
+    return re.sub(r"(?<==)[^,=]+", lambda path: _replace_pipe(path[0]), assignment)

@@ -33,36 +33,43 @@ class TargetFinder:
 
     def inspect_files(self, *file_lists: Sequence[str]) -> list[Candidate]:
         """Return the candidates for values files given on the command line, as one list of files per state."""
-        charts_first = sorted(file_lists, key=lambda files: not self._find_builds(files))
+        charts_first = sorted(file_lists, key=lambda files: not self.find_builds(files))
         return [*map(self.inspect_build_file, charts_first), *map(self._inspect_previous_version, file_lists)]
 
     def inspect_build_file(self, files: Sequence[str]) -> Candidate:
         """Return the target that all charts using the last file agree on, or `defaults` if no chart uses it."""
-        if builds := self._find_builds(files):
+        if builds := self.find_builds(files):
             return find_agreement([build.configured_target for build in builds])
         consul, release, namespace = (self._get_default(key) for key in ("consul", "release", "namespace"))
         return Candidate(Origin.BUILD_FILE, consul=consul, release=release, namespace=namespace)
 
     def _inspect_previous_version(self, files: Sequence[str]) -> Candidate:
-        if builds := self._find_builds(files):
+        if builds := self.find_builds(files):
             builds = [*map(self.add_previous_version, builds)]
             return find_agreement([candidate for build in builds for candidate in build.candidates])
-        return find_agreement([*self._inspect_charts_built_from(portable_names(files))])
+        previous = self.find_charts_built_from(files)
+        return find_agreement([metadata.inspect_chart(entry, Origin.PREVIOUS_VERSION) for _, entry in previous])
 
-    def _inspect_charts_built_from(self, files: tuple[str, ...]) -> Iterable[Candidate]:
-        output = self._get_default("output") or "charts"
+    def find_previous_version(self, build: Build) -> "Entry | None":
+        """Return the index entry of a chart's previous version in its output directory."""
+        return self._read_index(build.output).find_previous(build.name, build.version)
+
+    def find_charts_built_from(self, files: Sequence[str]) -> Iterable[tuple[str, "Entry"]]:
+        """Yield (output directory, index entry) for each chart whose newest version was built from these files."""
+        output, names = self._get_default("output") or "charts", portable_names(files)
         # without an index, the directory may hold any number of other people's charts
         is_indexed = os.path.isfile(os.path.join(self._root, output, "index.yaml"))
-        for entries in self._read_index(output).entries.values() if files and is_indexed else ():
-            if entries and metadata.values_files_in(entries[0].get("annotations") or {}) == files:
-                yield metadata.inspect_chart(entries[0], Origin.PREVIOUS_VERSION)
+        for entries in self._read_index(output).entries.values() if names and is_indexed else ():
+            if entries and metadata.values_files_in(entries[0].get("annotations") or {}) == names:
+                yield output, entries[0]
 
     def _get_default(self, key: str) -> str | None:
         """Return a key of `defaults`, unless it has path variables, which only a chart can fill in."""
         value: str | None = self._defaults.get(key)
         return None if value is None or patterns.variables(value) else value
 
-    def _find_builds(self, files: Sequence[str]) -> Sequence[Build]:
+    def find_builds(self, files: Sequence[str]) -> Sequence[Build]:
+        """Return the charts of `chartgen.yaml` that use the last file."""
         return self._builds_by_file.get(normal(os.path.relpath(files[-1], self._root)), ()) if any(files[-1:]) else ()
 
     @cached_property

@@ -7,6 +7,7 @@ import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
+from chartgen.schema import consul_versions
 from tests.support.paths import ROOT
 
 PLACE = "--release main --namespace mesh"
@@ -63,7 +64,8 @@ class Shell:
 
     def steps(self, name: str, after: Callable[[str], None] = lambda step: None) -> list[str]:
         """Runs the commands of each step, and then `after` with its text."""
-        text = self.run(f"chartgen runbook {name} -f values.yaml {PLACE} --format markdown")
+        consul = consul_versions.newest().name
+        text = self.run(f"chartgen runbook {name} -f values.yaml {PLACE} --consul {consul} --format markdown")
         steps = re.split(r"^## \d+\. ", text, flags=re.M)[1:]
         printed = []
         for step in steps:

@@ -10,6 +10,8 @@ from tests.support.commands import run_chartgen
 
 TOKEN = "9f1c2d3e-aaaa-bbbb-cccc-1234567890ab"
 TLS = ("--set", "global.tls.enabled=true")
+ACLS = ("--set", "global.acls.manageSystemACLs=true")
+GOSSIP = ("--set", "global.gossipEncryption.autoGenerate=true")
 UPGRADING = {
     "resize-storage": (),
     "enable-tls": (),
@@ -41,6 +43,8 @@ def run_step(directory: Path, step: str, failing: str = "") -> list[str]:
     """Run a step in which the calls that match the glob `failing` fail, and return all calls."""
     log = directory / "calls"
     log.write_text("")
+    for file in ("old.crt", "new.crt", "new.key"):
+        (directory / file).write_text("from an earlier step")
     script = f"FAILING='{failing}'{STAND_INS}{step}"
     subprocess.run(["bash", "-c", script], cwd=directory, capture_output=True, check=False, timeout=30)
     return log.read_text(errors="replace").splitlines()
@@ -110,3 +114,27 @@ def test_secrets_are_never_printed(arguments: str, fix: str, tmp_path: Path) -> 
     assert result.returncode == (2 if fix else 0), result.stderr
     assert fix in result.stderr
     assert TOKEN not in result.stdout + result.stderr
+
+
+@pytest.mark.parametrize(
+    ("name", "options"), [("rotate-ca", TLS), ("recover-bootstrap-token", ACLS), ("rotate-gossip", GOSSIP)]
+)
+def test_secret_is_not_emptied_if_an_earlier_step_failed(name: str, options: tuple[str, ...], tmp_path: Path) -> None:
+    text = run_chartgen("runbook", name, *options, "--format", "markdown", cwd=tmp_path).stdout
+    steps = re.findall(r"^```sh\n(.*?)^```", text, re.M | re.S)
+    step = next(step for step in steps if "kubectl patch secret" in step)
+    commands = step[: step.index("\n", step.index("kubectl patch secret"))]
+    assert not any("patch" in call for call in run_step(tmp_path, f"rm -f ./*.crt; unset NEW TOKEN\n{commands}"))
+
+
+@pytest.mark.parametrize(("failed", "is_deleted"), [(2, True), (0, False)])
+def test_server_is_replaced_only_if_the_others_have_quorum(failed: int, is_deleted: bool, tmp_path: Path) -> None:
+    text = run_chartgen(
+        "runbook", "replace-server", "--set", "server.replicas=3", "--format", "markdown", cwd=tmp_path
+    ).stdout
+    step = re.findall(r"^```sh\n(.*?)^```", text, re.M | re.S)[1]
+    members = "".join(
+        f"s-{n}  10.0.0.{n}:8301  {'failed' if n == failed else 'alive '}  server  2.1.1\n" for n in range(3)
+    )
+    calls = run_step(tmp_path, f"BACKUP=old.crt POD=s-2 LOST=2\nconsul() {{ echo '{members}'; }}\n{step}")
+    assert any(call.startswith("kubectl delete") for call in calls) == is_deleted
