@@ -4,6 +4,7 @@
 #
 #   consequence  of the upgrade: refused, loses-data, restarts or nothing
 #   words        the consequence in a few words, if the usual ones do not fit
+#   rollback_only  true if the upgrade itself is safe, and only its rollback is not
 #   about        the subject
 #   reason       what happens. If no procedure is safe, it says so
 #   steps        the procedure
@@ -202,6 +203,7 @@ advice:
 
   more-servers:
     consequence: restarts
+    rollback_only: true
     words: cannot be rolled back
     about: number of servers
     reason: >-
@@ -213,6 +215,7 @@ advice:
 
   more-servers-within-quorum:
     consequence: restarts
+    rollback_only: true
     words: needs an operator to roll back
     about: number of servers
     reason: >-

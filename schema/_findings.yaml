@@ -543,6 +543,15 @@ removed-value:
     Older chart versions had this key, but the current chart ignores it. The hint says which chart versions still need
     the key and what replaces it. `chartgen migrate --from CHART_VERSION` converts the keys that have a clear
     replacement.
+unsafe-fix:
+  weight: note
+  about: chart
+  text: >-
+    `chartgen fix` or `chartgen migrate` skipped an edit that would harm a running release, or whose effect is unknown.
+    Helm ignores a misspelled key, so correcting the key changes the release.
+  hint: >-
+    if the release is not installed yet, pass --unsafe-fixes. Otherwise, delete an ignored key to keep the release as it
+    is, or edit a copy of the file and compare both with `chartgen diff` to get the upgrade steps
 needs-newer-chart:
   weight: note
   about: chart

@@ -1,7 +1,5 @@
 """The commands `fix`, `migrate` and `tidy`, which rewrite values files."""
 
-import os
-from collections import Counter
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
@@ -12,31 +10,29 @@ import click
 
 from chartgen.cli import folders
 from chartgen.cli.command import command
-from chartgen.cli.options import CONSUL, SKIP_OTHERS, Command, output_options, separated, with_options
+from chartgen.cli.options import CONSUL, SKIP_OTHERS, Command, output_options, read_build_file, separated, with_options
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify, parent_values
-from chartgen.findings import Finding, Rejected, any_error, single
-from chartgen.findings import Path as KeyPath
+from chartgen.findings import Finding, Rejected, Span, any_error, single
 from chartgen.findings.hints import on_files
+from chartgen.project import BuildFile
 from chartgen.rewrite import fix as fixing
 from chartgen.rewrite import subchart
 from chartgen.rewrite import tidy as tidying
+from chartgen.rewrite.context import EditContext, read_sources
 from chartgen.rewrite.yaml_edits import NotEditable
 from chartgen.schema import chart_versions
-from chartgen.values import layer, source
+from chartgen.values import source
 from chartgen.values.files import display_name
-from chartgen.values.inputs import Inputs, Read
-from chartgen.values.source import Source
+from chartgen.values.inputs import Read
 from chartgen.values.writing import write_file
 
 # a file's new text, the fixed findings and the remaining findings
 Edited: TypeAlias = tuple[str, Sequence[Finding], Sequence[Finding]]
 # takes a file's text and name
 Edit: TypeAlias = Callable[[str, str], Edited]
-# takes a file's name and returns the key paths at which other files override a default
-ListOverrides: TypeAlias = Callable[[str], Sequence[KeyPath]]
 
 _FILES = click.argument(
     "files", nargs=-1, required=True, metavar="FILE...", type=click.Path(exists=True, allow_dash=True)
@@ -46,6 +42,11 @@ _OTHERS = click.option(
     "-f", "--values", "others", multiple=True, metavar="FILE", type=click.Path(), callback=separated,
     help="The chart's other values files. An old setting is removed if none of the files enables what it belongs to.",
 )  # fmt: skip
+_UNSAFE_FIXES = click.option(
+    "--unsafe-fixes",
+    is_flag=True,
+    help="Also apply fixes that would harm a running release. Use it if the release is not installed yet.",
+)
 
 
 def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | None) -> str | None:
@@ -76,30 +77,47 @@ def _edit_options(*options: Callable[[Command], Command]) -> Callable[[Command],
 
 
 @command()
-@_edit_options(_OTHERS)
+@_edit_options(_OTHERS, _UNSAFE_FIXES)
 def fix(
-    output: Output, files: Sequence[str], only_diff: bool, skip_others: bool, others: Sequence[str], since: str | None
+    output: Output,
+    files: Sequence[str],
+    only_diff: bool,
+    skip_others: bool,
+    others: Sequence[str],
+    since: str | None,
+    unsafe_fixes: bool,
 ) -> int:
-    """Fix mistakes that have only one solution.
+    """Fix mistakes that have exactly one solution.
 
-    For example a typo in a key, a number in quotes, or a key in the wrong place. Comments and order stay. It lists the findings
-    that it leaves to you. In a folder, it fixes the files that contain values of Consul's chart. With -, it reads standard input
-    and writes the fixed text to standard output.
+    Examples are a misspelled key, a quoted number and a misplaced key. Comments and order are preserved, and the
+    remaining findings are listed. For a directory, fix the Consul values files in it. For -, read standard input and
+    write to standard output.
+
+    Helm ignores a misspelled key, so correcting it changes a running release. A fix is skipped if that upgrade would
+    be rejected, lose data, break the cluster or need an operator.
 
     \b
       chartgen fix --diff values.yaml
       chartgen fix values.yaml
       chartgen fix .
+      chartgen fix --unsafe-fixes values.yaml
     """
     paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
-    edit = partial(_edit_with_other_files, partial(fixing.fixed, since=since), others, _index_overrides(paths))
+    context = EditContext(paths, others, _read_build_file(output), since)
+    edit = partial(_fix_in_context, fixing.fixed, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
 @command()
-@_edit_options(_OTHERS)
+@_edit_options(_OTHERS, _UNSAFE_FIXES)
 def migrate(
-    output: Output, files: Sequence[str], only_diff: bool, skip_others: bool, others: Sequence[str], since: str | None
+    output: Output,
+    files: Sequence[str],
+    only_diff: bool,
+    skip_others: bool,
+    others: Sequence[str],
+    since: str | None,
+    unsafe_fixes: bool,
 ) -> int:
     """Convert values of older charts to the current names.
 
@@ -116,7 +134,8 @@ def migrate(
     paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
     if since is None:
         output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
-    edit = partial(_edit_with_other_files, partial(fixing.migrate, since=since), others, _index_overrides(paths))
+    context = EditContext(paths, others, _read_build_file(output), since)
+    edit = partial(_fix_in_context, fixing.migrate, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
@@ -148,13 +167,16 @@ def tidy(
       chartgen tidy --from 2.0.3 --sort values.yaml
       chartgen tidy -f base.yaml production.yaml
     """
-    sources, paths = _read(below), _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
-    list_overrides = _index_overrides(() if below else paths)
+    sources = read_sources(below)
+    paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
+    context = EditContext(paths, (), _read_build_file(output), since)
 
-    def tidied(text: str, name: str) -> Edited:
-        return tidying.tidied(text, name, sources, ordered=ordered, set_elsewhere=list_overrides(name), since=since)
+    def edit(text: str, name: str) -> Edited:
+        overrides = () if below else context.list_overrides(name)
+        with context.use_consul(text, name):
+            return tidying.tidied(text, name, sources, ordered=ordered, set_elsewhere=overrides, since=since)
 
-    return _edit_files(paths, tidied, output, only_diff=only_diff, alone=not below)
+    return _edit_files(paths, edit, output, only_diff=only_diff, alone=not below)
 
 
 def suggest_fix(findings: Sequence[Finding]) -> str:
@@ -165,7 +187,8 @@ def suggest_fix(findings: Sequence[Finding]) -> str:
         if finding.fix and finding.spans
     }
     paths = sorted({file for file, _, _ in fixable if Path(file).is_file() and not classify.is_default(Path(file))})
-    edit = partial(_edit_with_other_files, fixing.fixed, (), _index_overrides(paths))
+    context = EditContext(paths, (), _read_build_file(Output(quiet=True)))
+    edit = partial(_fix_in_context, fixing.fixed, context, unsafe_fixes=False)
     corrected = []
     for file in paths:
         with suppress(Rejected):
@@ -174,54 +197,23 @@ def suggest_fix(findings: Sequence[Finding]) -> str:
     return f"{on_files('fix', corrected)} corrects {len(corrected)} of them" if corrected else ""
 
 
-def _index_overrides(paths: Sequence[str]) -> ListOverrides:
-    """Return a function that lists the defaults changed by the other files, which a given file may be merged over."""
-    changed = _find_changed_defaults(paths)
-    counts = Counter(path for key_paths in changed.values() for path in key_paths)
-
-    def list_overrides(file: str) -> list[KeyPath]:
-        own_paths = changed.get(os.path.realpath(file), ())
-        return [path for path, count in counts.items() if count > (path in own_paths)]
-
-    return list_overrides
+def _read_build_file(output: Output) -> BuildFile:
+    """Load chartgen.yaml. An invalid one is ignored, because values can be edited without it."""
+    try:
+        return read_build_file()
+    except Rejected as rejected:
+        output.info(f"warning: ignoring chartgen.yaml: {rejected.diagnostics[0].message}")
+        return BuildFile()
 
 
-def _find_changed_defaults(paths: Sequence[str]) -> dict[str, frozenset[KeyPath]]:
-    """Map each Consul values file among `paths` and their siblings to the key paths whose defaults it changes.
-
-    Siblings are included because they may be merged with these files.
-    """
-    files = [Path(path) for path in paths if path != "-"]
-    changed = {}
-    for file in sorted({*files, *(sibling for path in files for sibling in path.parent.glob("*.y*ml"))}):
-        try:
-            loaded = source.read_file(str(file))
-        except Rejected:
-            continue
-        if classify.of_file(file, loaded.data).verdict == "ours":
-            layers = [layer(chart_values.sources) for chart_values in parent_values.separated(Read((loaded,)))]
-            changed[os.path.realpath(file)] = frozenset().union(*map(tidying.changed_defaults, layers))
-    return changed
-
-
-def _edit_with_other_files(
-    edit: Callable[..., Edited], others: Sequence[str], list_overrides: ListOverrides, text: str, file: str
+def _fix_in_context(
+    fix_text: Callable[..., Edited], context: EditContext, text: str, file: str, *, unsafe_fixes: bool
 ) -> Edited:
-    """Edit a file's text, taking the chart's other values files into account.
-
-    If `others` is empty, those files are unknown, and `list_overrides` supplies the defaults that they may change.
-    """
-    real_path = os.path.realpath(file)
-    sources = _read([other for other in others if os.path.realpath(other) != real_path]) if others else None
-    overrides = list_overrides(file) if sources is None else tidying.changed_defaults(layer(sources))
-    return edit(text, file, others=sources, set_elsewhere=overrides)
-
-
-def _read(files: Sequence[str]) -> Sequence[Source]:
-    loaded = Inputs(tuple(files)).read()
-    if loaded.findings:
-        raise Rejected(loaded.findings)
-    return loaded.sources
+    """Fix or migrate a file's text, taking its other values files and its releases into account."""
+    others, overrides = context.read_others(file), context.list_overrides(file)
+    releases = () if unsafe_fixes else context.list_releases(file)
+    with context.use_consul(text, file):
+        return fix_text(text, file, others=others, since=context.since, set_elsewhere=overrides, releases=releases)
 
 
 def _find_files(files: Sequence[str], output: Output, *, skip_others: bool, only_diff: bool) -> Sequence[str]:
@@ -252,7 +244,7 @@ def _edit_files(paths: Sequence[str], edit: Edit, output: Output, *, only_diff: 
             output.info(f"{prefix}{'would do' if only_diff else 'done'}: {finding.message}; {finding.hint}")
         output.warn(remaining)
         all_fixed += fixed
-        all_remaining += remaining
+        all_remaining += [finding for finding in remaining if finding.code != fixing.UNSAFE_FIX]
     if len(paths) > len(unreadable):
         output.info(
             f"{len(all_fixed)} to fix, {len(all_remaining)} would be left; nothing is written"
@@ -294,24 +286,12 @@ def _edit_text(text: str, file: str, edit: Edit, inform: Callable[[str], object]
     name = display_name(file)
     loaded = source.read_text(text, name)
     if subchart_keys := parent_values.keys([loaded]):
-        after = text
-        fixed: list[Finding] = []
+        if alone and not parent_values.has_global(loaded.data):
+            return _edit_subcharts(text, name, subchart_keys, edit, inform)
+        reason = "the parent chart's `global` values also apply" if alone else "-f only supports top-level values"
         for key in subchart_keys:
-            if not alone or parent_values.has_global(loaded.data):
-                reason = "the parent's `global` counts too" if alone else "-f is for values at the top"
-                inform(f"{name}: the values below {key} stay as they are: {reason}")
-                continue
-            try:
-                after, applied = subchart.edited(after, key, lambda subchart_text: edit(subchart_text, name)[:2])
-                fixed += applied
-            except NotEditable:
-                inform(f"{name}: the values below {key} stay as they are: their YAML cannot be edited safely")
-        subcharts = parent_values.separated(Read((source.read_text(after, name),)))
-        return (
-            after,
-            fixed,
-            [finding for subchart in subcharts for finding in pipeline.check(subchart, Options()).findings],
-        )
+            inform(f"{name}: skipped the values under {key}: {reason}")
+        return text, (), _check_subcharts(text, name)
     after, applied, remaining = edit(text, name)
     if (
         after != text
@@ -321,3 +301,29 @@ def _edit_text(text: str, file: str, edit: Edit, inform: Callable[[str], object]
         inform(f"{file} stays as it is: {ownership.reason}")
         return text, (), fixing.findings(text, name)
     return after, applied, remaining
+
+
+def _edit_subcharts(text: str, name: str, keys: Sequence[str], edit: Edit, inform: Callable[[str], object]) -> Edited:
+    """Edit the subchart values under `keys` in a parent chart's values file."""
+    fixed: list[Finding] = []
+    unsafe: list[Finding] = []
+
+    def edit_subchart(subchart_text: str) -> tuple[str, Sequence[Finding]]:
+        new_text, applied, remaining = edit(subchart_text, name)
+        # their lines are those of the extracted text
+        whole_file = (Span(name, 0, 0),)
+        unsafe.extend(finding._replace(spans=whole_file) for finding in remaining if finding.code == fixing.UNSAFE_FIX)
+        return new_text, applied
+
+    for key in keys:
+        try:
+            text, applied = subchart.edited(text, key, edit_subchart)
+            fixed += applied
+        except NotEditable:
+            inform(f"{name}: skipped the values under {key}: their YAML cannot be edited safely")
+    return text, fixed, [*_check_subcharts(text, name), *unsafe]
+
+
+def _check_subcharts(text: str, name: str) -> list[Finding]:
+    subcharts = parent_values.separated(Read((source.read_text(text, name),)))
+    return [finding for values in subcharts for finding in pipeline.check(values, Options()).findings]

@@ -19,7 +19,8 @@ def create_advice(name: str, running: Servers | None = None, /, **words: object)
     row = bundle.table("consul_changes")["advice"][name]
     reason = Template(row["reason"]).substitute(words)
     steps = create_steps(row["steps"], running, **words)
-    return Advice(row["consequence"], row["about"], reason, steps, row["source"], row.get("words", ""))
+    advice = Advice(row["consequence"], row["about"], reason, steps, row["source"], row.get("words", ""))
+    return replace(advice, is_rollback_only=row.get("rollback_only", False))
 
 
 def create_steps(rows: Iterable[Any], running: Servers | None, /, **words: object) -> tuple[Step, ...]:

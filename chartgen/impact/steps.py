@@ -70,6 +70,8 @@ class Advice:
     before: tuple[Step, ...] = ()
     after: tuple[Step, ...] = ()
     rollback: tuple[Step, ...] = ()
+    # true if the upgrade itself is safe, and only its rollback is not
+    is_rollback_only: bool = False
 
 
 def parse_step(row: str | Mapping[str, Any], words: Mapping[str, Any]) -> Step:

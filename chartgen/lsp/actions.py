@@ -1,23 +1,24 @@
 """Provide code actions for findings: safe fixes and ignore comments."""
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from difflib import SequenceMatcher
+from functools import cache
 from itertools import accumulate, takewhile
 from typing import Any
 
 from lsprotocol import types as lsp
 
-from chartgen.findings import Finding, Fix, Span, dotted, shortened, single
-from chartgen.lsp import diagnostics as findings
+from chartgen.findings import Finding, Fix, Rejected, Span, shortened
+from chartgen.lsp import diagnostics
 from chartgen.lsp.analysis import Analysis
 from chartgen.lsp.text import Text
-from chartgen.rewrite import fix, yaml_edits
-from chartgen.secrets.redact import redact
+from chartgen.rewrite import fix, safety
 
 FIX_ALL = "source.fixAll.chartgen"
 # a fix may uncover a finding with a different fix
 _MAX_PASSES = 5
+_MAX_RISK_LENGTH = 120
 _IGNORE_COMMENT = re.compile(r"(#\s*chartgen:\s*ignore\[)([^\]]*)\]")
 # findings about the ignore comments themselves
 _IGNORE_COMMENT_CODES = frozenset(("ignore-unused", "bad-ignore"))
@@ -28,6 +29,7 @@ Analyse = Callable[[str], Analysis]
 def offered(analysis: Analysis, selection: lsp.Range, only: Sequence[str], analyse: Analyse) -> list[lsp.CodeAction]:
     """Return the code actions for the findings in a range, plus fix-all. `analyse` checks an edited text."""
     actions: list[lsp.CodeAction] = []
+    analyse = cache(analyse)
     if _is_requested(lsp.CodeActionKind.QuickFix, only):
         for finding in analysis.findings:
             spans = [span for part in (finding, *finding.parts) for span in part.spans]
@@ -35,7 +37,7 @@ def offered(analysis: Analysis, selection: lsp.Range, only: Sequence[str], analy
                 actions += _make_fix_actions(analysis, finding)
                 actions += _make_ignore_action(analysis, finding, analyse)
     if _is_requested(FIX_ALL, only) and (edit := fixed_all(analysis, analyse)) is not None:
-        actions.append(lsp.CodeAction("Fix all that is certain", kind=FIX_ALL, edit=edit))
+        actions.append(lsp.CodeAction("Apply all safe fixes", kind=FIX_ALL, edit=edit))
     return actions
 
 
@@ -52,37 +54,33 @@ def _is_in_range(analysis: Analysis, span: Span, selection: lsp.Range) -> bool:
 
 
 def _make_fix_actions(analysis: Analysis, finding: Finding) -> Iterator[lsp.CodeAction]:
-    """Yield an action for each safe fix of a finding."""
-    safe_fixes = [part.fix for part in single([finding]) if part.fix is not None]
-    for safe_fix in safe_fixes:
-        if edit := _make_workspace_edit(analysis, fix.apply(analysis.reading.text, [safe_fix])):
-            yield _make_quick_fix(title(safe_fix), edit, analysis, finding, is_preferred=len(safe_fixes) == 1)
+    """Yield an action for each fix of a finding. An unsafe fix states its risk and is never preferred."""
+    fixes = fix.list_fixes([finding])
+    for candidate in fixes:
+        new_text = fix.apply(analysis.reading.text, [candidate])
+        if edit := _make_workspace_edit(analysis, new_text):
+            description, risk = fix.describe_fix(candidate), _find_risk(analysis, new_text)
+            title = description[0].upper() + description[1:]
+            title += f" (unsafe for a running release: {shortened(risk, _MAX_RISK_LENGTH)})" if risk else ""
+            yield _make_quick_fix(title, edit, analysis, finding, is_preferred=len(fixes) == 1 and not risk)
+
+
+def _find_risk(analysis: Analysis, new_text: str) -> str:
+    """Return why an edit of the document is unsafe for a running release, or "" if it is safe."""
+    if analysis.release is None:
+        return ""
+    try:
+        return fix.find_risk(analysis.reading.text, new_text, [analysis.release])
+    except Rejected:
+        return "its effect cannot be determined because the file cannot be parsed"
 
 
 def _make_quick_fix(
     title: str, edit: lsp.WorkspaceEdit, analysis: Analysis, finding: Finding, **details: Any
 ) -> lsp.CodeAction:
-    diagnostics = [diagnostic for diagnostic in findings.shown(analysis) if diagnostic.code == finding.code]
+    related = [diagnostic for diagnostic in diagnostics.shown(analysis) if diagnostic.code == finding.code]
     kind = lsp.CodeActionKind.QuickFix
-    return lsp.CodeAction(title, kind=kind, diagnostics=diagnostics or None, edit=edit, **details)
-
-
-def title(change: Fix) -> str:
-    """Return the title of the code action for a fix."""
-    match change.action:
-        case "rename":
-            return f"Rename {change.path[-1]} to {change.to}"
-        case "move":
-            return f"Move {dotted(change.path)} to {dotted(change.to)}"
-        case "replace":
-            return f"Write {shortened(yaml_edits.inline(redact(change.to, change.path)), 60)}"
-        case "remove":
-            return f"Remove {dotted(change.path)}"
-        case "become":
-            entries = ", ".join(
-                f"{dotted(path)}: {yaml_edits.inline(redact(value, path))}" for path, value in change.to
-            )
-            return f"Write {shortened(entries, 80)} instead"
+    return lsp.CodeAction(title, kind=kind, diagnostics=related or None, edit=edit, **details)
 
 
 def _make_workspace_edit(analysis: Analysis, new_text: str) -> lsp.WorkspaceEdit | None:
@@ -128,7 +126,7 @@ def _is_suppressed(finding: Finding, after: Analysis) -> bool:
 
 def _find_line(analysis: Analysis, finding: Finding) -> int:
     """Return the line of the finding's key, else that of the finding, else 0."""
-    span = findings.span_here(analysis, finding)
+    span = diagnostics.span_here(analysis, finding)
     if analysis.source is not None:
         span = analysis.source.spans.get(finding.path, span)
     return span.line if span is not None else 0
@@ -154,14 +152,20 @@ def fixed_all(analysis: Analysis, analyse: Analyse) -> lsp.WorkspaceEdit | None:
     """Return the edit that applies all safe fixes, or None if there are none."""
     if analysis.source is None:
         return None
-    text, remaining = analysis.reading.text, analysis.findings
-    # findings that a fix uncovers have to wait until the whole text can be read
-    for _ in range(_MAX_PASSES if text == analysis.text.text else 1):
-        safe_fixes = [finding.fix for finding in single(remaining) if finding.fix is not None]
-        if (new_text := fix.apply(text, safe_fixes)) == text:
-            break
-        text, remaining = new_text, analyse(new_text).findings
-    return _make_workspace_edit(analysis, text)
+
+    def apply_passes(skipped: Collection[Fix]) -> str:
+        text, remaining = analysis.reading.text, analysis.findings
+        # findings that a fix uncovers are left until the whole text can be parsed
+        for _ in range(_MAX_PASSES if text == analysis.text.text else 1):
+            fixes = [candidate for candidate in fix.list_fixes(remaining) if candidate not in skipped]
+            if (new_text := fix.apply(text, fixes)) == text:
+                break
+            text, remaining = new_text, analyse(new_text).findings
+        return text
+
+    fixes = fix.list_fixes(analysis.findings)
+    risks = safety.find_unsafe_fixes(fixes, lambda skipped: _find_risk(analysis, apply_passes(skipped)))
+    return _make_workspace_edit(analysis, apply_passes([unsafe for unsafe, _ in risks]))
 
 
 def _compute_minimal_edits(before: str, after: str) -> Iterator[tuple[int, int, str]]:

@@ -24,6 +24,7 @@ from chartgen.project.build import Build
 from chartgen.project.entries import charts_in
 from chartgen.project.file_source import Disk
 from chartgen.project.targets import TargetFinder
+from chartgen.rewrite.safety import ReleaseContext
 from chartgen.schema import consul_versions
 from chartgen.target import Candidate
 from chartgen.values import files, source
@@ -157,7 +158,7 @@ class Analysis:
 
     `checked` is None if the document was not checked as a values file. `values` falls back to the last readable state
     where the text is currently unreadable. `consul` is the targeted Consul version. `is_ours` is false for a file that
-    is unrelated to this chart.
+    is unrelated to this chart. `release` is what a fix is assessed against.
     """
 
     where: Place
@@ -169,6 +170,7 @@ class Analysis:
     is_ours: bool = True
     values: Source | None = None
     consul: str | None = None
+    release: ReleaseContext | None = None
 
     def setting(self, path: Path) -> Setting | None:
         """Return the setting at a path (the whole document for an empty path), or None."""
@@ -204,6 +206,7 @@ def analyse(text: Text, context: Place, settings: ClientSettings, before: Analys
         other_layers,
         values=document_values,
         consul=options.resolve_target(loaded.sources).consul,
+        release=ReleaseContext(other_layers.below, other_layers.above, options=options),
     )
 
 

@@ -17,8 +17,7 @@ from pygls.exceptions import JsonRpcInvalidParams
 from pygls.lsp.server import LanguageServer
 
 from chartgen import project
-from chartgen.lsp import actions, completion, hover, navigation, outline
-from chartgen.lsp import diagnostics as findings
+from chartgen.lsp import actions, completion, diagnostics, hover, navigation, outline
 from chartgen.lsp.analysis import Analysis, ClientSettings, analyse, client_settings, place
 from chartgen.lsp.text import Text
 from chartgen.schema import consul_versions
@@ -70,12 +69,12 @@ class Server(LanguageServer):
         try:
             self.documents[uri] = analysis = self.analyse(uri, document.source)
             with consul_versions.use(analysis.consul):
-                diagnostics = findings.shown(analysis)
+                published = diagnostics.shown(analysis)
         except Exception:
             # keep serving: the next change may resolve the error
             log.exception("the check of %s failed", uri)
             return
-        self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, diagnostics, document.version))
+        self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, published, document.version))
 
     def analyse(self, uri: str, source: str) -> Analysis:
         """Analyze a document as if it had this text."""

@@ -5,7 +5,8 @@ The result is parsed again, and a fix is skipped if it does not produce the expe
 """
 
 import difflib
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from functools import cache
 from typing import Any
 
 from yaml.error import YAMLError
@@ -14,16 +15,18 @@ from chartgen import rules, schema, values
 from chartgen.compiler import checks, pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify
-from chartgen.findings import Finding, Fix, Path, Rejected, Span, single
-from chartgen.rewrite import changed_defaults, yaml_edits
+from chartgen.findings import Finding, Fix, Path, Rejected, Span, dotted, shortened, single
+from chartgen.rewrite import changed_defaults, safety, yaml_edits
+from chartgen.rewrite.safety import ReleaseContext
 from chartgen.schema import chart_versions, consul_versions, removed
-from chartgen.secrets.redact import redact_lines
+from chartgen.secrets.redact import redact, redact_lines
 from chartgen.values import files, merging, source, tree
 from chartgen.values.inputs import Read
 from chartgen.values.source import Source
 
 # a fix can lead to new findings, for example about the value of a key that now has the right name
 _MAX_PASSES = 5
+UNSAFE_FIX = "unsafe-fix"
 
 
 def read(path: str) -> str:
@@ -45,6 +48,7 @@ def fixed(
     since: str | None = None,
     convert: bool = False,
     set_elsewhere: Collection[Path] = (),
+    releases: Sequence[ReleaseContext] = (),
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
     """Return the fixed text, the findings that were fixed, and the findings in the new text.
 
@@ -56,31 +60,91 @@ def fixed(
     `set_elsewhere`. With `convert`, the removed values that chart `since` reads are converted for the current chart
     anyway.
 
+    A fix that is unsafe for one of the running `releases` is skipped, and reported as `unsafe-fix`.
+
     Raise `Rejected` if the text cannot be read.
     """
     base_sources = () if others is None else (source.from_mapping(removed.switches(), "defaults"), *others)
-    resolved: list[Finding] = []
-    current = findings(text, name, base_sources)
-    for _ in range(_MAX_PASSES):
-        is_truncated = any(candidate.code == "too-many-findings" for candidate in current)
-        candidates = [*single(_validate_without_limit(text, name, base_sources) if is_truncated else current)]
+
+    @cache
+    def check(version: str) -> tuple[Finding, ...]:
+        return findings(version, name, base_sources)
+
+    def list_fixable(version: str) -> list[Finding]:
+        is_truncated = any(finding.code == "too-many-findings" for finding in check(version))
+        candidates = [*single(_validate_without_limit(version, name, base_sources) if is_truncated else check(version))]
         if since is not None:
-            candidates = _reassess_removed(
-                candidates, [*base_sources, source.read_text(text, name)], since, convert=convert
-            )
-        candidates = [
+            sources = [*base_sources, source.read_text(version, name)]
+            candidates = _reassess_removed(candidates, sources, since, convert=convert)
+        return [
             candidate
             for candidate in candidates
-            if not (removed.is_about(candidate) and removed.is_overriding(candidate.path, set_elsewhere))
+            if candidate.fix
+            and (not codes or candidate.code in codes)
+            and not (removed.is_about(candidate) and removed.is_overriding(candidate.path, set_elsewhere))
         ]
-        fixable = [candidate for candidate in candidates if candidate.fix and (not codes or candidate.code in codes)]
-        new_text = apply(text, [candidate.fix for candidate in fixable if candidate.fix])
-        if new_text == text:
-            break
-        text, current = new_text, findings(new_text, name, base_sources)
-        remaining = {(candidate.code, candidate.path) for candidate in single(current)}
-        resolved += [candidate for candidate in fixable if (candidate.code, candidate.path) not in remaining]
-    return text, resolved, tuple(finding for finding in current if not base_sources or _is_in_file(finding, name))
+
+    def apply_passes(skipped: Collection[Fix]) -> tuple[str, list[Finding]]:
+        version, resolved = text, []
+        for _ in range(_MAX_PASSES):
+            fixable = [finding for finding in list_fixable(version) if finding.fix not in skipped]
+            previous, version = version, apply(version, list_fixes(fixable))
+            if version == previous:
+                break
+            remaining = {(finding.code, finding.path) for finding in single(check(version))}
+            resolved += [finding for finding in fixable if (finding.code, finding.path) not in remaining]
+        return version, resolved
+
+    initial = list_fixable(text)
+    # the running chart reads the old key, so its conversion activates nothing
+    conversions = list_fixes(
+        finding
+        for finding in initial
+        if since and removed.is_about(finding) and removed.is_read_by(finding.path, since)
+    )
+    running = apply(text, conversions)
+    risks = safety.find_unsafe_fixes(
+        [fix for fix in list_fixes(initial) if fix not in conversions],
+        lambda skipped: find_risk(running, apply_passes(skipped)[0], releases),
+    )
+    new_text, resolved = apply_passes([fix for fix, _ in risks])
+    remaining = [finding for finding in check(new_text) if not base_sources or _is_in_file(finding, name)]
+    return new_text, resolved, (*remaining, *(_report_unsafe_fix(fix, risk, new_text, name) for fix, risk in risks))
+
+
+def list_fixes(candidates: Iterable[Finding]) -> list[Fix]:
+    """Return the fixes of findings and their parts."""
+    return [finding.fix for finding in single(candidates) if finding.fix is not None]
+
+
+def find_risk(before: str, after: str, releases: Sequence[ReleaseContext]) -> str:
+    """Return why editing a values file is unsafe for one of the releases that use it, or "" if it is safe."""
+    if before == after or not releases:
+        return ""
+    old, new = (source.read_text(text, "").data for text in (before, after))
+    return next(filter(None, (safety.find_upgrade_risk(old, new, release) for release in releases)), "")
+
+
+def _report_unsafe_fix(fix: Fix, risk: str, text: str, name: str) -> Finding:
+    span = source.read_text(text, name).spans.get(fix.path, Span(name, 0, 0))
+    message = f"did not {describe_fix(fix)} (unsafe for a running release): {risk}"
+    return Finding(UNSAFE_FIX, message, path=fix.path, spans=(span,))
+
+
+def describe_fix(fix: Fix) -> str:
+    """Describe a fix as an imperative phrase, such as "rename server.replica to replicas"."""
+    match fix.action:
+        case "rename":
+            return f"rename {dotted(fix.path)} to {fix.to}"
+        case "move":
+            return f"move {dotted(fix.path)} to {dotted(fix.to)}"
+        case "replace":
+            return f"change {dotted(fix.path)} to {shortened(yaml_edits.inline(redact(fix.to, fix.path)), 60)}"
+        case "remove":
+            return f"remove {dotted(fix.path)}"
+        case "become":
+            entries = ", ".join(f"{dotted(path)}: {yaml_edits.inline(redact(value, path))}" for path, value in fix.to)
+            return f"replace {dotted(fix.path)} with {shortened(entries, 80)}"
 
 
 def _reassess_removed(
@@ -112,6 +176,7 @@ def migrate(
     *,
     since: str | None = None,
     set_elsewhere: Collection[Path] = (),
+    releases: Sequence[ReleaseContext] = (),
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
     """Convert values written for chart version `since` to the current chart.
 
@@ -120,9 +185,13 @@ def migrate(
     `fixed`.
     """
     codes = {"removed-value", *(slug for slug in rules.by_slug() if slug.startswith("removed-"))}
-    new_text, resolved, remaining = fixed(text, name, codes, others, since=since, set_elsewhere=set_elsewhere)
+    new_text, resolved, remaining = fixed(
+        text, name, codes, others, since=since, set_elsewhere=set_elsewhere, releases=releases
+    )
     if since is not None:
-        new_text, converted, remaining = fixed(new_text, name, codes, others, since=since, convert=True)
+        new_text, converted, remaining = fixed(
+            new_text, name, codes, others, since=since, convert=True, releases=releases
+        )
         resolved, remaining = [*resolved, *converted], (*remaining, *_report_oldest_chart(converted, name, since))
     old_user = values.layer([*(others or ()), source.read_text(text, name)])
     if old_user and (classify.no_values(old_user) or classify.of_data(old_user, chosen=True).verdict == "other"):

@@ -50,7 +50,7 @@ def test_hover_is_shown(said: dict[str, Any]) -> None:
 
 
 def test_actions_mend(said: dict[str, Any]) -> None:
-    assert said["actions"] == ["Rename replics to replicas", "Write warn"]
+    assert said["actions"] == ["Rename server.replics to replicas", "Change global.logLevel to warn"]
     assert said["text"] == "server:\n  replicas: 3\nglobal:\n  logLevel: warn"
     assert said["left"] == 0
 

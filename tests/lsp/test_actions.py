@@ -44,13 +44,13 @@ def offered(client: Client, text: str, only: list[str] | None = None) -> list[ls
 
 
 MENDED = [
-    ("server:\n  replic¦s: 3\n", "Rename replics to replicas", "server:\n  replicas: 3\n"),
-    ('server:\n  replicas: "3¦"\n', "Write 3", "server:\n  replicas: 3\n"),
-    ("server:\r\n  # why\r\n  replic¦s: 3\r\n", "Rename replics to replicas", "server:\r\n  # why\r\n  replicas: 3\r\n"),
-    ("global:\n  logLevel: warn¦ing # loud\n", "Write warn", "global:\n  logLevel: warn # loud\n"),
-    ("ü: 1\nserver: {replic¦s: 3}\n", "Rename replics to replicas", "ü: 1\nserver: {replicas: 3}\n"),
+    ("server:\n  replic¦s: 3\n", "Rename server.replics to replicas", "server:\n  replicas: 3\n"),
+    ('server:\n  replicas: "3¦"\n', "Change server.replicas to 3", "server:\n  replicas: 3\n"),
+    ("server:\r\n  # why\r\n  replic¦s: 3\r\n", "Rename server.replics to replicas", "server:\r\n  # why\r\n  replicas: 3\r\n"),
+    ("global:\n  logLevel: warn¦ing # loud\n", "Change global.logLevel to warn", "global:\n  logLevel: warn # loud\n"),
+    ("ü: 1\nserver: {replic¦s: 3}\n", "Rename server.replics to replicas", "ü: 1\nserver: {replicas: 3}\n"),
     # what cannot be read stays as it is
-    ("client:\n  enabled true\nserver:\n  replic¦s: 3\n", "Rename replics to replicas",
+    ("client:\n  enabled true\nserver:\n  replic¦s: 3\n", "Rename server.replics to replicas",
      "client:\n  enabled true\nserver:\n  replicas: 3\n"),
 ]  # fmt: skip
 
@@ -87,7 +87,7 @@ def test_what_nobody_takes_cannot_be_ignored(client: Client) -> None:
 
 
 def test_all_is_fixed_on_save(client: Client) -> None:
-    text = 'server:\n  replics: "3"\n  storageClas: fast # why\nglobal:\n  logLevel: INFOS¦\n'
+    text = 'server:\n  replics: "3"\n  priorityClassNam: fast # why\nglobal:\n  logLevel: INFOS¦\n'
     (action,) = offered(client, text, ["source.fixAll"])
     assert action.kind == "source.fixAll.chartgen"
     bare = text.replace(CURSOR, "")
@@ -197,3 +197,12 @@ def test_every_file_where_that_is_asked_for(tmp_path: Path) -> None:
             "unknown-key",
             "rules-wait",
         ]
+
+
+def test_unsafe_fix_is_labeled_and_left_out_of_fix_all(client: Client) -> None:
+    text = "fullnameover¦ride: mesh\nglobal:\n  datacenter: eu1\nserver:\n  replics: 3\n"
+    rename, *_, fix_all = offered(client, text)
+    assert "unsafe for a running release" in rename.title
+    assert not rename.is_preferred
+    fixed = applied(text.replace(CURSOR, ""), fix_all.edit, client.uri("values.yaml"))
+    assert fixed == "fullnameoverride: mesh\nglobal:\n  datacenter: eu1\nserver:\n  replicas: 3\n"

@@ -1,0 +1,115 @@
+"""Find the other values files, the target and the releases of a file that is being edited."""
+
+import os
+from collections import Counter
+from collections.abc import Sequence
+from contextlib import AbstractContextManager, nullcontext
+from functools import cached_property
+from pathlib import Path as FilePath
+
+from chartgen.compiler.options import Options
+from chartgen.discovery import classify, parent_values
+from chartgen.findings import Path, Rejected
+from chartgen.project import BuildFile
+from chartgen.project.file_source import Disk, ValuesFiles
+from chartgen.project.targets import TargetFinder
+from chartgen.rewrite import tidy
+from chartgen.rewrite.safety import ReleaseContext
+from chartgen.schema import consul_versions
+from chartgen.target import Origin
+from chartgen.values import layer, source
+from chartgen.values.inputs import Inputs, Read
+from chartgen.values.source import Source
+
+
+def read_sources(files: Sequence[str]) -> Sequence[Source]:
+    """Load values files. Raise `Rejected` if one cannot be read."""
+    loaded = Inputs(tuple(files)).read()
+    if loaded.findings:
+        raise Rejected(loaded.findings)
+    return loaded.sources
+
+
+class EditContext:
+    """The surroundings of the files at `paths`.
+
+    `others` are the release's other values files, if the user passed any. `since` is the deployed chart version.
+    """
+
+    def __init__(
+        self, paths: Sequence[str], others: Sequence[str], build_file: BuildFile, since: str | None = None
+    ) -> None:
+        self.since = since
+        self._others, self._finder, self._values_files = others, TargetFinder(build_file), ValuesFiles(Disk())
+        self._neighbors = _read_neighbors(paths)
+
+    def read_others(self, file: str) -> Sequence[Source] | None:
+        """Load the release's other values files, or return None if they are unknown."""
+        if not self._others:
+            return None
+        return read_sources([other for other in self._others if not _is_same_file(other, file)])
+
+    def list_overrides(self, file: str) -> list[Path]:
+        """Return the defaults that are changed by the files that `file` may be merged over."""
+        if (others := self.read_others(file)) is not None:
+            return [*tidy.changed_defaults(layer(others))]
+        own_paths = self._changed_defaults.get(os.path.realpath(file), ())
+        return [path for path, count in self._override_counts.items() if count > (path in own_paths)]
+
+    def list_releases(self, file: str) -> list[ReleaseContext]:
+        """Return the releases that use a file: that of the other files, those of `chartgen.yaml`, or an unknown one."""
+        options = self._get_options(file)
+        if (others := self.read_others(file)) is not None:
+            return [ReleaseContext(others, since=self.since, options=options)]
+        releases = []
+        for build in self._finder.find_builds([file]):
+            loaded = build.read(self._values_files)
+            index = next((i for i, other in enumerate(loaded.sources) if _is_same_file(other.name, file)), 0)
+            candidates = (build.configured_target, *self._finder.add_previous_version(build).candidates)
+            below, above = loaded.sources[:index], loaded.sources[index + 1 :]
+            releases.append(ReleaseContext(below, above, since=self.since, options=Options(candidates=candidates)))
+        real_path = os.path.realpath(file)
+        neighbors = [other for path, sources in self._neighbors.items() if path != real_path for other in sources]
+        return releases or [ReleaseContext(neighbors=neighbors, since=self.since, options=options)]
+
+    def use_consul(self, text: str, file: str) -> AbstractContextManager[None]:
+        """Activate the Consul version that `chartgen.yaml` or the previous chart version specifies for a file."""
+        target = self._get_options(file).resolve_target([source.read_text(text, file)])
+        is_configured = target.get_origin("consul") in (Origin.BUILD_FILE, Origin.PREVIOUS_VERSION)
+        return consul_versions.use(target.consul) if is_configured else nullcontext()
+
+    def _get_options(self, file: str) -> Options:
+        files = [*(other for other in self._others if not _is_same_file(other, file)), file]
+        return Options(candidates=tuple(self._finder.inspect_files(files)))
+
+    @cached_property
+    def _changed_defaults(self) -> dict[str, frozenset[Path]]:
+        return {
+            path: frozenset().union(*(tidy.changed_defaults(layer([values])) for values in sources))
+            for path, sources in self._neighbors.items()
+        }
+
+    @cached_property
+    def _override_counts(self) -> Counter[Path]:
+        return Counter(path for paths in self._changed_defaults.values() for path in paths)
+
+
+def _is_same_file(left: str, right: str) -> bool:
+    return os.path.realpath(left) == os.path.realpath(right)
+
+
+def _read_neighbors(paths: Sequence[str]) -> dict[str, list[Source]]:
+    """Load the Consul values in the files at `paths` and in their siblings, by real path."""
+    files = [FilePath(path) for path in paths if path != "-"]
+    neighbors = {}
+    for file in sorted({*files, *(sibling for path in files for sibling in path.parent.glob("*.y*ml"))}):
+        try:
+            loaded = source.read_file(str(file))
+        except Rejected:
+            continue
+        if classify.of_file(file, loaded.data).verdict == "ours":
+            charts = parent_values.separated(Read((loaded,)))
+            neighbors[os.path.realpath(file)] = [
+                source.from_mapping(layer(chart.sources), str(file)) for chart in charts
+            ]
+    return neighbors

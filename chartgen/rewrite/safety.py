@@ -1,0 +1,163 @@
+"""Decide whether an edit of values is safe for a running release.
+
+Helm ignores a misspelled key, so correcting it changes the release. The change is assessed as `chartgen diff` would.
+"""
+
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple, TypeAlias
+
+from chartgen import diff, schema, values
+from chartgen.compiler.options import Options
+from chartgen.diff import upgrade
+from chartgen.diff.consul_change import find_consul_change
+from chartgen.diff.state import State
+from chartgen.findings import Finding, Fix, Path, Rejected, dotted, single
+from chartgen.schema import chart_versions, removed
+from chartgen.values import helm_scalar, source, tree
+from chartgen.values.inputs import Read
+from chartgen.values.source import Source
+
+UserValues: TypeAlias = Mapping[str, Any]
+
+_UNDETERMINED = "its effect cannot be determined because the values have an error"
+
+
+class ReleaseContext(NamedTuple):
+    """What is known about a release that a values file is deployed with.
+
+    `below` and `above` are the layers around the file, and `neighbors` are files that may be layered below it. `since`
+    is the version of the official chart, or None if it may be any version.
+    """
+
+    below: Sequence[Source] = ()
+    above: Sequence[Source] = ()
+    neighbors: Sequence[Source] = ()
+    since: str | None = None
+    options: Options = Options()
+
+
+def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseContext | None = None) -> str:
+    """Return why changing a file's values from `before` to `after` is unsafe, or "" if it is safe.
+
+    A change is unsafe if the upgrade is rejected, loses data, breaks the cluster or needs an operator, or if its effect
+    cannot be determined. Nothing is compiled unless Helm reads a different value afterward.
+    """
+    release = release or ReleaseContext()
+    old, new = (values.layer([*release.below, source.from_mapping(data), *release.above]) for data in (before, after))
+    changed = _find_changed_paths(old, new)
+    if not changed:
+        return ""
+    try:
+        if risk := _assess_upgrade(old, new, changed, release.options):
+            return risk
+    except Rejected as rejected:
+        return f"{_UNDETERMINED}: {_list_errors(rejected)[0].message}"
+    for condition, inherited in _list_inherited_values([path for path in changed if not tree.has(old, path)], release):
+        layered = (values.layer([source.from_mapping(inherited), source.from_mapping(data)]) for data in (old, new))
+        try:
+            if risk := _assess_upgrade(next(layered), next(layered), changed, release.options):
+                return f"{condition}, {risk}"
+        except Rejected:
+            # the release cannot be running with these values
+            continue
+    return ""
+
+
+def find_unsafe_fixes(fixes: Sequence[Fix], assess: Callable[[Collection[Fix]], str]) -> list[tuple[Fix, str]]:
+    """Return the fixes to skip so that the others are safe together, with the risk of each.
+
+    `assess` takes the fixes to skip, and returns the risk of applying all others.
+    """
+    skipped, risks = list(fixes), []
+    batches = [fixes] if fixes else []
+    while batches:
+        batch = batches.pop()
+        rest = [fix for fix in skipped if fix not in batch]
+        if not (risk := assess(rest)):
+            skipped = rest
+        elif len(batch) == 1:
+            risks.append((batch[0], risk))
+        else:
+            batches += [batch[len(batch) // 2 :], batch[: len(batch) // 2]]
+    return risks
+
+
+def _find_changed_paths(old: UserValues, new: UserValues) -> list[Path]:
+    """Return the paths that are set to a different value, and the deleted paths that the current chart may read."""
+    old_leaves, new_leaves = tree.leaves(old), tree.leaves(new)
+    deleted = [path for path in old_leaves if not tree.has(new, path) and not removed.removed(path)]
+    return deleted + [
+        path
+        for path, value in new_leaves.items()
+        if path and not (path in old_leaves and _is_equivalent(old_leaves[path], value))
+    ]
+
+
+def _is_equivalent(old: Any, new: Any) -> bool:
+    """Return whether templates print two values alike and treat them alike in conditions, such as `"3"` and `3`."""
+    if isinstance(old, (str, int)) and isinstance(new, (str, int)):
+        return helm_scalar.go_text(old) == helm_scalar.go_text(new) and bool(old) == bool(new)
+    return tree.same(old, new)
+
+
+def _list_inherited_values(paths: Sequence[Path], release: ReleaseContext) -> Iterator[tuple[str, UserValues]]:
+    """Yield (condition, values) for what these unset paths may be today: a neighbor's values or an older default."""
+    alternatives = [
+        (f"if it is merged over {neighbor.name}", {path: tree.at(neighbor.data, path) for path in paths})
+        for neighbor in release.neighbors
+    ]
+    # images are excluded because every chart version has its own
+    keys = [path for path in paths if dotted(path) not in schema.referring("imageReference")]
+    for version in [release.since] if release.since else reversed(chart_versions.list_versions()):
+        defaults = {key: chart_versions.get_default(key, version) for key in keys}
+        alternatives.append((f"with the defaults of chart {version}", defaults))
+    seen: list[UserValues] = [{}]
+    for condition, leaves in alternatives:
+        inherited: UserValues = {}
+        for path, value in leaves.items():
+            if value is not None and not tree.same(value, tree.at(schema.defaults(), path)):
+                inherited = tree.replaced(inherited, path, value)
+        if inherited not in seen:
+            seen.append(inherited)
+            yield condition, inherited
+
+
+def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[Path], options: Options) -> str:
+    """Return why the upgrade is unsafe, or "". Raise `Rejected` if a side cannot be compiled."""
+    try:
+        old_state = _compile_state(old, options)
+    except Rejected as rejected:
+        # values that even the official chart rejects have never been deployed
+        for path in {tuple(error.path) for error in _list_errors(rejected) if error.path}:
+            is_edited = any(path[: len(key)] == key[: len(path)] for key in changed)
+            old, new = tree.removed(old, path), new if is_edited else tree.removed(new, path)
+        old_state = _compile_state(old, options)
+    new_state = _compile_state(new, options)
+    with new_state.target.use_consul():
+        changes = diff.compared_objects(old_state, new_state, new_state.target)
+        difference = upgrade.decided(changes, old_state, new_state)
+    if difference.harm:
+        return difference.harm
+    if change := find_consul_change(changes, old_state, new_state):
+        return f"the Consul version will change from {change.old} to {change.new}"
+    reasons = [
+        advice.reason for advice in difference.advice if advice.consequence != "nothing" and not advice.is_rollback_only
+    ]
+    reasons += [
+        f"{impact.change.title}: {effect.reason}"
+        for impact in difference.impacts
+        for effect in impact.effects
+        if effect.needs_operator
+    ]
+    return next(iter(reasons), "")
+
+
+def _compile_state(user: UserValues, options: Options) -> State:
+    """Compile values as the official chart reads them, ignoring unknown keys."""
+    sources = (source.from_mapping(user),)
+    return diff.of_values("values", Read(sources), options._replace(strict=False), options.resolve_target(sources))
+
+
+def _list_errors(rejected: Rejected) -> list[Finding]:
+    errors = [finding for finding in single(rejected.diagnostics) if finding.severity == "error"]
+    return errors or [*rejected.diagnostics]
