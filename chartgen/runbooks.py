@@ -1,7 +1,7 @@
 """Render runbooks: the steps of a task, as commands for the given values.
 
-Each runbook is a Markdown template in `templates/_runbooks/`. It starts by setting `title` and `unfit`, which maps each
-reason why the runbook may not apply to the condition for that reason.
+Each runbook is a Markdown template in `templates/_runbooks/`. It starts by setting `title` and `blockers`, which maps
+each reason why the runbook may not apply to the condition for that reason.
 """
 
 import json
@@ -27,13 +27,13 @@ PIPE_PLACEHOLDER = "PIPED_FILE"
 _PLACEHOLDER_NOTES = {
     CONSUL_PLACEHOLDER: f"The release's Consul version is unknown: replace {CONSUL_PLACEHOLDER} with the version that "
     "it runs (MAJOR.MINOR of APP VERSION in `helm list`), or print this runbook again with --consul.",
-    PIPE_PLACEHOLDER: f"The steps cannot read your pipe again: replace {PIPE_PLACEHOLDER} with a file that has the same "
-    "content.",
+    PIPE_PLACEHOLDER: f"The steps cannot read your pipe again: replace {PIPE_PLACEHOLDER} with a file that has the "
+    "same content.",
 }
 _DIRECTORY = "_runbooks"
 _SUFFIX = ".md.j2"
 _SECRET_IN_OPTIONS = (
-    "the commands would print a secret from a --set option or from chartgen.yaml (move it to a values file)"
+    "the commands would print a secret from a --set flag or from chartgen.yaml (move it to a values file)"
 )
 
 
@@ -78,18 +78,18 @@ def runbook(name: str, checked: Checked, target: Target, rebuild: Rebuild) -> Ru
         "build_options": rebuild.arguments,
         "name": name,
         "late": rebuild.late,
-        "added": _extend_agent_config,
+        "extend_config": _extend_agent_config,
         "has_secret": _has_secret,
     }
     with target.use_consul():
         module: Any = templates.get_template(f"{_DIRECTORY}/{name}{_SUFFIX}").make_module(variables)
-    unfit = tuple(reason for reason, applies in module.unfit.items() if applies)
+    unfit = tuple(reason for reason, applies in module.blockers.items() if applies)
     has_build = "chartgen build" in str(module)
     if has_build and any(map(_has_secret, rebuild.arguments)):
         unfit += (_SECRET_IN_OPTIONS,)
     if has_build and rebuild.difference:
         unfit += (rebuild.difference,)
-    # the headings get their numbers here, because some steps are only for certain values
+    # number the headings here, because some steps apply only to certain values
     numbers = count(1)
     text = re.sub(r"^## ", lambda _: f"## {next(numbers)}. ", str(module), flags=re.MULTILINE)
     paragraphs = (
@@ -106,9 +106,9 @@ def _describe_rebuild(rebuild: Rebuild) -> Iterator[str]:
     yield from (note for word, note in _PLACEHOLDER_NOTES.items() if word in " ".join(rebuild.arguments))
     if not rebuild.is_compared:
         yield (
-            "No chart built from these values was found, so the upgrades keep only the values and flags shown below. If "
-            "the running chart was built with --set, --mirror, --digests, --patches or --late, print this runbook again "
-            "with the same flags."
+            "No chart built from these values was found, so the upgrades keep only the values and flags shown below. "
+            "If the running chart was built with --set, --mirror, --digests, --patches or --late, print this runbook "
+            "again with the same flags."
         )
     if rebuild.late:
         yield (
@@ -121,10 +121,10 @@ def _has_secret(text: str) -> bool:
     return any(find_secrets(text))
 
 
-def _extend_agent_config(config: Any, settings: Mapping[str, Any]) -> str:
-    """Merge settings into an agent configuration and return JSON, or "" if the configuration is not JSON."""
+def _extend_agent_config(config: Any, options: Mapping[str, Any]) -> str:
+    """Merge options into an agent configuration and return JSON, or "" if the configuration is not JSON."""
     try:
         parsed = json.loads(config or "{}") if isinstance(config, str) else dict(config or {})
-        return json.dumps(always_merger.merge(parsed, tree.copied(settings)))
+        return json.dumps(always_merger.merge(parsed, tree.copied(options)))
     except ValueError:
         return ""

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# A cluster of its own admin partition (Consul Enterprise); the servers run in another cluster.
-# There, server.exposeService and global.adminPartitions are on, and the two Secrets below come from it.
+# A cluster in its own admin partition (Consul Enterprise); the servers run in another cluster.
+# That cluster enables server.exposeService and global.adminPartitions, and provides the two Secrets below.
 global:
   name: consul
   image: hashicorp/consul-enterprise:2.1.1-ent
   enableConsulNamespaces: true
   adminPartitions:
     enabled: true
-    # any name but "default", which is the servers' own; a job makes it
+    # any name but "default", which the servers use; a Job creates the partition
     name: team-1
   tls:
     enabled: true
@@ -23,7 +23,7 @@ server:
   enabled: false
 externalServers:
   enabled: true
-  # the address of the Service expose-servers in the servers' cluster
+  # the address of the expose-servers Service in the servers' cluster
   hosts:
     - partitions.consul.example.com
   tlsServerName: server.dc1.consul

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/values.schema.json
 # API gateways: the Kubernetes Gateway API, with two to four instances of each gateway.
-# A Gateway of class `consul` becomes a Deployment and a Service; HTTPRoute and TCPRoute say where it leads.
+# A Gateway of class `consul` becomes a Deployment and a Service; HTTPRoute and TCPRoute define its routes.
 global:
   name: consul
   tls:
@@ -13,7 +13,7 @@ connectInject:
   enabled: true
   apiGateway:
     managedGatewayClass:
-      # what each gateway's Service is
+      # the Service type of each gateway
       serviceType: LoadBalancer
       deployment:
         defaultInstances: 2

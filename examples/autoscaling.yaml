@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# Gateways with as many pods as their traffic needs. The cluster needs a metrics server.
+# Gateways that scale with their load. The cluster needs a metrics server.
 server:
   replicas: 3
 connectInject:
@@ -19,7 +19,7 @@ terminatingGateways:
   gateways:
     - name: databases
     - name: legacy
-      # one pod, always
+      # always one pod
       replicas: 1
       autoscaling:
         enabled: false

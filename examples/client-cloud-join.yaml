@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# Agents only: they join servers that run on machines outside the cluster, found by their tag in AWS.
+# Client agents only. They join servers on VMs outside the cluster, discovered by AWS tag.
 global:
-  # turns off everything whose switch is left at "-"
+  # disables every component whose `enabled` is "-"
   enabled: false
 client:
   enabled: true
-  # cloud auto-join, as `consul agent -retry-join` takes it: go-discover's providers and their keys
+  # cloud auto-join, in the go-discover syntax of `consul agent -retry-join`
   join:
     - provider=aws tag_key=consul-join tag_value=production
 connectInject:

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# gRPC on the agents of every node: what proxies of the mesh talk to where they use agents.
+# Client agents with gRPC enabled, for mesh proxies that connect through their node's agent.
 global:
   name: consul
 server:

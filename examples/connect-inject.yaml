@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# The service mesh: sidecars for pods that ask for them (examples/workloads has two), agents that serve gRPC.
+# The service mesh: sidecars for pods that opt in (see examples/workloads), and client agents with gRPC.
 global:
   name: consul
 server:
@@ -9,6 +9,6 @@ client:
   grpc: true
 connectInject:
   enabled: true
-  # pods ask for a sidecar with the annotation consul.hashicorp.com/connect-inject: "true"; with `true` here, all that do
-  # not object get one
+  # pods opt in with the annotation consul.hashicorp.com/connect-inject: "true"; with `true` here, every pod gets a
+  # sidecar unless it opts out
   default: false

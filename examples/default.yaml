@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# What the announcement of 2018 installed by default: three servers that form a cluster, an agent on every node.
-# Today's chart has neither agents nor three servers by default, and has the mesh on: this says it all.
+# The chart's original defaults from 2018: three servers and a client agent on every node, without the service mesh.
+# The current chart has different defaults, so this file sets each of them.
 global:
-  # the prefix of every object's name; without it, names begin with the release's
+  # the prefix of every object's name; without it, names start with the release name
   name: consul
 server:
-  # an odd number: a cluster of three goes on when one is lost
+  # an odd number: three servers tolerate one failure
   replicas: 3
 client:
-  # a DaemonSet, one agent a node; services on the node register at it
+  # a DaemonSet with one agent per node, which registers the node's services
   enabled: true
 connectInject:
   enabled: false

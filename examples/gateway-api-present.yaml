@@ -1,5 +1,5 @@
-# The cluster has the Kubernetes Gateway API already, from its cloud or from another product. `kubectl get crd --output name` prints
-# what it has. The chart brings only what is missing there, such as TCPRoute.
+# The cluster already has Gateway API CRDs, from its cloud provider or another product; `kubectl get crd --output name` lists
+# them. The chart installs only the missing CRDs, such as TCPRoute.
 global:
   crds:
     existing: |

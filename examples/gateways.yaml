@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# Gateways of all kinds: into the mesh, out of it, and to other meshes.
+# Ingress, terminating and mesh gateways, with cluster peering.
 global:
   name: consul
   tls:
@@ -7,22 +7,22 @@ global:
   acls:
     manageSystemACLs: true
   peering:
-    # two meshes that trust one another for chosen services, without being one datacenter
+    # share selected services with another mesh, without federating
     enabled: true
 server:
   replicas: 3
 connectInject:
   enabled: true
 meshGateway:
-  # the way in for peers and other datacenters; needs an address that they reach
+  # the entry point for peers and other datacenters; needs an address that they can reach
   enabled: true
   replicas: 2
   service:
     type: LoadBalancer
 terminatingGateways:
-  # the way out to services without a sidecar, such as a database on a machine
+  # egress to services without a sidecar, such as a database on a VM
   enabled: true
-  # what holds for all, unless a gateway says otherwise
+  # applies to every gateway that does not override it
   defaults:
     replicas: 2
   gateways:
@@ -30,7 +30,7 @@ terminatingGateways:
     - name: legacy
       replicas: 1
 ingressGateways:
-  # ways into the mesh at fixed ports; newer set-ups use API gateways (examples/api-gateway.yaml)
+  # ingress on fixed ports; newer setups use API gateways (examples/api-gateway.yaml)
   enabled: true
   defaults:
     service:

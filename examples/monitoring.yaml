@@ -1,4 +1,4 @@
-# Metrics for the Prometheus of kube-prometheus-stack, with TLS and ACLs: docs/guides/monitoring.md.
+# Metrics for kube-prometheus-stack, with TLS and ACLs: docs/guides/monitoring.md.
 global:
   name: consul
   tls:
@@ -8,11 +8,11 @@ global:
   metrics:
     enabled: true
     enableAgentMetrics: true
-    # the same names of metrics on all servers
+    # use the same metric names on all servers
     disableAgentHostName: true
     podMonitors:
       enabled: true
-      # the release that Prometheus belongs to
+      # the Helm release of Prometheus
       labels:
         release: kube-prometheus-stack
       # a token that you create after the first installation

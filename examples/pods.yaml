@@ -1,4 +1,4 @@
-# Nodes that are kept for Consul, a proxy, and room for jobs: settings for all pods in one place.
+# Dedicated nodes, an HTTP proxy and Job resources, configured for all pods in one place.
 global:
   tls:
     enabled: true
@@ -7,7 +7,7 @@ global:
 server:
   replicas: 3
 pods:
-  # for every pod, those of jobs and of `helm test` included
+  # for every pod, including Job and `helm test` pods
   defaults:
     nodeSelector:
       dedicated: consul
@@ -16,7 +16,7 @@ pods:
     priorityClassName: system-cluster-critical
     labels:
       team: platform
-  # for one workload; it wins over everything else
+  # for one workload; it has the highest precedence
   server:
     nodeSelector:
       disk: ssd
@@ -27,7 +27,7 @@ pods:
   connectInject:
     env:
       - {name: HTTPS_PROXY, value: "http://proxy.example.com:3128"}
-      # the networks of pods and services: without them, calls to the servers and to Kubernetes go to the proxy too
+      # the pod and Service CIDRs; without them, requests to the servers and to Kubernetes also go through the proxy
       - {name: NO_PROXY, value: "127.0.0.1,10.0.0.0/8,.svc"}
     volumes:
       - {name: company-ca, configMap: {name: company-ca}}

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# Three servers, an agent on every node and the UI: a small cluster to try Consul on.
+# Three servers, a client agent on every node and the UI: a small cluster for trying Consul.
 # `make chart` compiles this file.
 global:
   # the prefix of every object's name
   name: consul
-  # the name of this cluster of Consul; other datacenters know it by it
+  # the name by which other datacenters know this Consul cluster
   datacenter: dc1
 server:
   replicas: 3
@@ -12,5 +12,5 @@ client:
   enabled: true
 ui:
   service:
-    # gets an address from the cloud; on a laptop, `kubectl port-forward service/consul-ui 8500:80` does
+    # needs a cloud load balancer; on a laptop, use `kubectl port-forward service/consul-ui 8500:80`
     type: LoadBalancer

@@ -1,20 +1,20 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# Secure by default: TLS, ACLs, encrypted gossip and namespaces (which need an enterprise licence).
-# Without a licence leave out image, enableConsulNamespaces and enterpriseLicense.
+# Secure by default: TLS, ACLs, gossip encryption and namespaces (which require an Enterprise license).
+# Without a license, omit image, enableConsulNamespaces and enterpriseLicense.
 global:
   name: consul
   image: hashicorp/consul-enterprise:2.1.1-ent
   enableConsulNamespaces: true
   tls:
-    # a job makes the CA and the servers' certificate; to bring your own, see caCert and caKey
+    # a Job creates the CA and the server certificate; to bring your own, see caCert and caKey
     enabled: true
-    # no plain HTTP port is left open
+    # close the plain HTTP port
     httpsOnly: true
   acls:
-    # a job makes the bootstrap token, in the Secret consul-bootstrap-acl-token, and a role for each component
+    # a Job creates the bootstrap token (Secret consul-bootstrap-acl-token) and a role for each component
     manageSystemACLs: true
   gossipEncryption:
-    # a job makes the key, once
+    # a Job generates the key once
     autoGenerate: true
   enterpriseLicense:
     # kubectl create secret generic consul-license --from-file=key=consul.hclic
@@ -24,5 +24,5 @@ server:
   replicas: 3
 connectInject:
   enabled: true
-  # the webhook is asked for every new pod: more than one, so that it is always there
+  # every new pod goes through the webhook, so run more than one replica
   replicas: 3

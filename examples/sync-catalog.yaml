@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# Catalog sync both ways: Kubernetes services appear in Consul, Consul's in Kubernetes.
+# Two-way catalog sync between Kubernetes Services and Consul services.
 global:
   name: consul
 server:
   replicas: 3
 syncCatalog:
   enabled: true
-  # each service of Kubernetes is registered in Consul, unless annotated consul.hashicorp.com/service-sync: "false"
+  # each Kubernetes Service is registered in Consul, unless it is annotated consul.hashicorp.com/service-sync: "false"
   toConsul: true
-  # each service of Consul becomes an ExternalName service, so that pods resolve it by its plain name
+  # each Consul service becomes an ExternalName Service, so pods can resolve its short name
   toK8S: true
 connectInject:
   enabled: false

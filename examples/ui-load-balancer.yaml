@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/values.schema.json
-# Servers only, with the UI on an address of a load balancer.
-# Without ACLs the whole network may use it: examples/secure.yaml has them.
+# Servers only, with the UI behind a load balancer.
+# Without ACLs, anyone on the network can use it; examples/secure.yaml enables them.
 global:
   name: consul
 server:
@@ -9,5 +9,5 @@ connectInject:
   enabled: false
 ui:
   service:
-    # an address of the cloud's load balancer; ClusterIP (the default) keeps the UI inside the cluster
+    # a cloud load balancer; ClusterIP (the default) keeps the UI inside the cluster
     type: LoadBalancer

@@ -1,4 +1,4 @@
-"""The commands `fix`, `migrate` and `tidy`, which rewrite values files."""
+"""The `fix`, `migrate` and `tidy` commands, which rewrite values files."""
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -18,10 +18,10 @@ from chartgen.discovery import classify, parent_values
 from chartgen.findings import Finding, Rejected, Span, any_error, single
 from chartgen.findings.hints import on_files
 from chartgen.project import BuildFile
-from chartgen.rewrite import fix as fixing
+from chartgen.rewrite import fix as fixes
 from chartgen.rewrite import subchart
-from chartgen.rewrite import tidy as tidying
 from chartgen.rewrite.context import EditContext, read_sources
+from chartgen.rewrite.tidy import tidied
 from chartgen.rewrite.yaml_edits import NotEditable
 from chartgen.schema import chart_versions
 from chartgen.values import source
@@ -37,10 +37,10 @@ Edit: TypeAlias = Callable[[str, str], Edited]
 _FILES = click.argument(
     "files", nargs=-1, required=True, metavar="FILE...", type=click.Path(exists=True, allow_dash=True)
 )
-_DIFF = click.option("--diff", "only_diff", is_flag=True, help="Print the change and leave the file unchanged.")
+_DIFF = click.option("--diff", "only_diff", is_flag=True, help="Print a diff instead of writing the file.")
 _OTHERS = click.option(
     "-f", "--values", "others", multiple=True, metavar="FILE", type=click.Path(), callback=separated,
-    help="The chart's other values files. An old setting is removed if none of the files enables what it belongs to.",
+    help="Another values file of the same release. An obsolete value is removed only if no file enables its component.",
 )  # fmt: skip
 _UNSAFE_FIXES = click.option(
     "--unsafe-fixes",
@@ -64,7 +64,7 @@ def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | No
 
 _FROM = click.option(
     "--from", "since", metavar="CHART_VERSION", callback=_resolve_chart_version,
-    help="The version of the official chart that the values are deployed with, as `helm list` shows it. "
+    help="The deployed version of the official chart, as shown by `helm list`. "
     "Without it, values that any chart version needs are kept.",
 )  # fmt: skip
 
@@ -104,7 +104,7 @@ def fix(
     """
     paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
     context = EditContext(paths, others, _read_build_file(output), since)
-    edit = partial(_fix_in_context, fixing.fixed, context, unsafe_fixes=unsafe_fixes)
+    edit = partial(_fix_in_context, fixes.fixed, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
@@ -119,12 +119,12 @@ def migrate(
     since: str | None,
     unsafe_fixes: bool,
 ) -> int:
-    """Convert values of older charts to the current names.
+    """Convert values for an older chart to the current keys.
 
-    With --from, it converts the values that this chart version reads, and lists the defaults that have changed since. The result
-    may no longer work with that version. Without --from, it only makes changes that no chart version notices.
+    With --from, convert the values that this chart version reads, and list the defaults that have changed since. The
+    result may no longer work with that version. Without --from, make only changes that affect no chart version.
 
-    Comments and order stay. With -, it reads standard input and writes the new text to standard output.
+    Comments and order are preserved. For -, read standard input and write to standard output.
 
     \b
       chartgen migrate --from 0.49.8 --diff values.yaml
@@ -135,7 +135,7 @@ def migrate(
     if since is None:
         output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
     context = EditContext(paths, others, _read_build_file(output), since)
-    edit = partial(_fix_in_context, fixing.migrate, context, unsafe_fixes=unsafe_fixes)
+    edit = partial(_fix_in_context, fixes.migrate, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
@@ -143,9 +143,9 @@ def migrate(
 @_edit_options(
     click.option(
         "-f", "--values", "below", multiple=True, metavar="FILE", type=click.Path(), callback=separated,
-        help="A file that FILE is merged over. Values that repeat this file are removed, instead of those that repeat the default.",
+        help="A base file that FILE overrides. Values that repeat the base file are removed.",
     ),
-    click.option("--sort", "ordered", is_flag=True, help="Also sort the sections as the schema does."),
+    click.option("--sort", "ordered", is_flag=True, help="Also sort the sections in schema order."),
 )  # fmt: skip
 def tidy(
     output: Output,
@@ -158,9 +158,8 @@ def tidy(
 ) -> int:
     """Remove values that repeat the default.
 
-    A value stays if another chart version has a different default; --from rules out the versions before it. Comments directly
-    above and beside a removed value are removed with it; everything else stays as it is. With -, it reads standard input and
-    writes to standard output.
+    A value is kept if another chart version has a different default; --from excludes older versions. Comments directly
+    above or beside a removed value are removed too. For -, read standard input and write to standard output.
 
     \b
       chartgen tidy --diff values.yaml
@@ -174,7 +173,7 @@ def tidy(
     def edit(text: str, name: str) -> Edited:
         overrides = () if below else context.list_overrides(name)
         with context.use_consul(text, name):
-            return tidying.tidied(text, name, sources, ordered=ordered, set_elsewhere=overrides, since=since)
+            return tidied(text, name, sources, ordered=ordered, set_elsewhere=overrides, since=since)
 
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not below)
 
@@ -188,13 +187,13 @@ def suggest_fix(findings: Sequence[Finding]) -> str:
     }
     paths = sorted({file for file, _, _ in fixable if Path(file).is_file() and not classify.is_default(Path(file))})
     context = EditContext(paths, (), _read_build_file(Output(quiet=True)))
-    edit = partial(_fix_in_context, fixing.fixed, context, unsafe_fixes=False)
+    edit = partial(_fix_in_context, fixes.fixed, context, unsafe_fixes=False)
     corrected = []
     for file in paths:
         with suppress(Rejected):
-            _, fixed, _ = _edit_text(fixing.read(file), file, edit, lambda _: None, alone=True)
+            _, fixed, _ = _edit_text(fixes.read(file), file, edit, lambda _: None, alone=True)
             corrected += [file for finding in fixed if (file, finding.code, finding.path) in fixable]
-    return f"{on_files('fix', corrected)} corrects {len(corrected)} of them" if corrected else ""
+    return f"{on_files('fix', corrected)} fixes {len(corrected)} of them" if corrected else ""
 
 
 def _read_build_file(output: Output) -> BuildFile:
@@ -219,12 +218,12 @@ def _fix_in_context(
 def _find_files(files: Sequence[str], output: Output, *, skip_others: bool, only_diff: bool) -> Sequence[str]:
     """Return the files to edit, replacing each directory with the values files in it."""
     if "-" in files and len(files) > 1:
-        raise click.UsageError("- is standard input, and must be the only file.")
+        raise click.UsageError("- (standard input) cannot be combined with other files.")
     paths = folders.values_files(files, output, to_write=True, skip_others=skip_others).files
     # the exit code of --diff is a gate, except in a hook, which also gets the files of other charts
     if not paths and only_diff and not skip_others:
-        message = f"found no file in {', '.join(files)} that certainly has values for Consul"
-        raise Rejected([Finding("nothing-checked", message, hint="pass the values file itself")])
+        message = f"no Consul values files found in {', '.join(files)}"
+        raise Rejected([Finding("nothing-checked", message, hint="pass the values file explicitly")])
     return paths
 
 
@@ -241,19 +240,28 @@ def _edit_files(paths: Sequence[str], edit: Edit, output: Output, *, only_diff: 
             continue
         prefix = f"{file}: " if len(paths) > 1 else ""
         for finding in fixed:
-            output.info(f"{prefix}{'would do' if only_diff else 'done'}: {finding.message}; {finding.hint}")
+            output.info(f"{prefix}{'would fix' if only_diff else 'fixed'}: {_describe_change(finding)}")
         output.warn(remaining)
         all_fixed += fixed
-        all_remaining += [finding for finding in remaining if finding.code != fixing.UNSAFE_FIX]
+        all_remaining += [finding for finding in remaining if finding.code != fixes.UNSAFE_FIX]
     if len(paths) > len(unreadable):
         output.info(
-            f"{len(all_fixed)} to fix, {len(all_remaining)} would be left; nothing is written"
+            f"{len(all_fixed)} fixable, {len(all_remaining)} remaining; no files were changed"
             if only_diff
-            else f"{len(all_fixed)} fixed, {len(all_remaining)} left"
+            else f"{len(all_fixed)} fixed, {len(all_remaining)} remaining"
         )
     if unreadable:
         raise Rejected(unreadable)
     return int(any_error(all_remaining) or (only_diff and bool(all_fixed)))
+
+
+def _describe_change(finding: Finding) -> str:
+    """Describe the edit that resolved a finding."""
+    if finding.fix is None:
+        return finding.message
+    description = fixes.describe_fix(finding.fix, is_done=True)
+    # the reason for a rename or a new value is obvious, but not the reason for a removal or conversion
+    return description if finding.fix.action in ("rename", "replace") else f"{description} ({finding.message})"
 
 
 def _edit_file(
@@ -261,18 +269,17 @@ def _edit_file(
 ) -> tuple[Sequence[Finding], Sequence[Finding]]:
     """Edit a file and print the diff, or the new text for standard input. Return the fixed and remaining findings."""
     is_stdin = file == "-"
-    before = fixing.read(file)
+    before = fixes.read(file)
     if not is_stdin and classify.is_default(Path(file)):
         output.info(
-            f"{file} stays as it is: it has the defaults of the chart in its folder, which the chart's templates need. "
-            "Write your values into a file of your own."
+            f"skipped {file}: it holds the defaults of the chart in its directory. Put your values in a separate file."
         )
         return (), ()
     after, fixed, remaining = _edit_text(before, file, edit, output.info, alone=alone)
     if is_stdin and not only_diff:
         output.write(after)
     else:
-        output.write(fixing.unified_diff(before, after, file))
+        output.write(fixes.unified_diff(before, after, file))
         if after != before and not only_diff:
             write_file(file, after.encode())
     return fixed, remaining
@@ -298,8 +305,8 @@ def _edit_text(text: str, file: str, edit: Edit, inform: Callable[[str], object]
         and file != "-"
         and (ownership := classify.of_file(Path(file), loaded.data)).verdict in ("other", "none")
     ):
-        inform(f"{file} stays as it is: {ownership.reason}")
-        return text, (), fixing.findings(text, name)
+        inform(f"skipped {file}: {ownership.reason}")
+        return text, (), fixes.findings(text, name)
     return after, applied, remaining
 
 
@@ -312,7 +319,7 @@ def _edit_subcharts(text: str, name: str, keys: Sequence[str], edit: Edit, infor
         new_text, applied, remaining = edit(subchart_text, name)
         # their lines are those of the extracted text
         whole_file = (Span(name, 0, 0),)
-        unsafe.extend(finding._replace(spans=whole_file) for finding in remaining if finding.code == fixing.UNSAFE_FIX)
+        unsafe.extend(finding._replace(spans=whole_file) for finding in remaining if finding.code == fixes.UNSAFE_FIX)
         return new_text, applied
 
     for key in keys:

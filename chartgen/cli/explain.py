@@ -1,4 +1,4 @@
-"""The commands `explain` and `rules`, which describe values and findings."""
+"""The `explain` and `rules` commands, which describe values and findings."""
 
 from typing import Any
 
@@ -21,15 +21,14 @@ _MAX_WIDTH = 120
 @command()
 @one_chart_options
 @output_options(("text", "json"))
-@click.argument("what", metavar="[PATH|CODE|OBJECT]", default="", shell_complete=lambda _, __, typed: topics(typed))
+@click.argument("query", metavar="[PATH|CODE|OBJECT]", default="", shell_complete=lambda _, __, typed: topics(typed))
 @click.argument("field", metavar="[FIELD]", default="")
-def explain(chart_input: OneChart, output: Output, what: str, field: str) -> int:
-    """Explain a setting, a section, a finding's code or an object.
+def explain(chart_input: OneChart, output: Output, query: str, field: str) -> int:
+    """Explain a value, a section, a finding code or an object.
 
-    Without PATH, it lists the sections; for a part of a path, the settings that contain it.
-    For a setting: its type, default and effect, its value and what sets it (with -f and --set), and the objects that it changes.
-    For a section or a list: its keys. For an object of the chart, or a FIELD of it: the values that it comes from, and their
-    lines.
+    For a value, print its type, default and description, its effective value and source (with -f or --set), and the
+    objects that it affects. For a section or list, print its keys. For an object, or one FIELD of it, print the values
+    that produce it and where they are set. A partial path lists the matching keys, and no argument lists the sections.
 
     \b
       chartgen explain server.replicas
@@ -45,20 +44,20 @@ def explain(chart_input: OneChart, output: Output, what: str, field: str) -> int
     checked = pipeline.check(loaded, options._replace(strict=False, selection=Selection()))
     with options.resolve_target(loaded.sources).use_consul():
         if output.format == "json":
-            output.data((), explained=explanations.data(what, checked, field))
+            output.data((), explained=explanations.data(query, checked, field))
         else:
             width = min(output.columns(), _MAX_WIDTH)
-            output.write(explanations.answer(what, checked, field, width=width, colour=output.wants_colour()))
+            output.write(explanations.answer(query, checked, field, width=width, colour=output.wants_colour()))
     return 0
 
 
 @command()
 @output_options(("text", "json"), to_file=True)
 def rules(output: Output) -> int:
-    """List the codes of all findings.
+    """List all finding codes.
 
-    Each with its severity (in strict and in lenient mode, if they differ) and a short description. `chartgen explain CODE`
-    prints more.
+    Each code has a severity (strict / lenient, if they differ) and a short description. For details, run
+    `chartgen explain CODE`.
 
     \b
       chartgen rules
@@ -81,5 +80,5 @@ def rules(output: Output) -> int:
         (rule["code"], " / ".join(dict.fromkeys((rule["severity"], rule["lenient"]))), rule["meaning"])
         for rule in entries
     ]
-    output.write(table(("code", "severity", "meaning"), rows, output.columns()) + "\n")
+    output.write(table(("code", "severity", "description"), rows, output.columns()) + "\n")
     return 0

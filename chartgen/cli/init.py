@@ -1,4 +1,4 @@
-"""The commands `init` and `schema`, which write the starter files for a new project."""
+"""The `init` and `schema` commands, which write the starter files for a new project."""
 
 import shlex
 from pathlib import Path
@@ -17,19 +17,19 @@ from chartgen.values.writing import write_file
 
 @command()
 @click.argument("file", required=False, type=click.Path(dir_okay=False))
-@click.option("--full", is_flag=True, help="Every setting with its default and description.")
+@click.option("--full", is_flag=True, help="Include every value with its default and description.")
 @click.option(
     "--schema", "location", metavar="LOCATION",
-    help="Where editors find the schema: an address, or a file, which is written.",
+    help="The schema for editors: a URL, or the path of a file to create.",
 )  # fmt: skip
-@click.option("--force", is_flag=True, help="Replace FILE if it exists; with --schema, replace only the schema's file.")
+@click.option("--force", is_flag=True, help="Overwrite FILE; with --schema, overwrite only the schema file.")
 @CONSUL
 def init(file: str | None, full: bool, location: str | None, force: bool) -> int:
-    """Write a first file of values, or a first chartgen.yaml.
+    """Create a starter values file or chartgen.yaml.
 
-    With --schema, its first line names the schema for editors: an address, or a file, which is written. If FILE exists, it only
-    gets this line, and all else in it stays. Without --schema, the line names the consul-values.schema.json (or
-    chartgen.schema.json) beside FILE or in a folder above it in the repository, if there is one.
+    Without FILE, print the starter values. With --schema, a comment on the first line points editors to the schema; an
+    existing FILE only gets this comment. Without --schema, the comment points to the nearest consul-values.schema.json
+    (or chartgen.schema.json) in the repository, if there is one.
 
     \b
       chartgen init values.yaml
@@ -44,11 +44,11 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
     adds_line = bool(file and location and path.exists() and not full)
     if file and path.exists() and not force and not adds_line:
         raise click.UsageError(
-            f"{file} exists and stays as it is. --schema adds the schema for editors; --force replaces the file, and what is in it is lost."
+            f"{file} already exists. Pass --schema to add the schema comment, or --force to overwrite the file."
         )
     kind = starter.kind(path)
     if full and kind is starter.BUILD_FILE:
-        raise click.UsageError("--full is for values.")
+        raise click.UsageError("--full applies only to values files.")
     if adds_line and path.suffix == ".json":
         raise click.UsageError(
             f"{file} is JSON, which has no comments. Map the file to the schema in the editor's settings."
@@ -56,10 +56,10 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
     if location and "://" not in location:
         schema = Path(location)
         if force and schema.exists() and not starter.is_schema(schema):
-            raise click.UsageError(f"{schema} exists and is no schema. Name a new file for the schema.")
+            raise click.UsageError(f"{schema} exists and is not a JSON Schema. Pass another path to --schema.")
         if file and (force or not schema.exists()):
             write_file(schema, starter.schema_of(kind))
-            output.write(f"wrote {schema}, which editors read\n")
+            output.write(f"wrote {schema}\n")
         location = starter.relative_path(schema, path)
     elif location is None and (nearest_schema := starter.nearest_schema(kind, path.parent)):
         location = starter.relative_path(nearest_schema, path)
@@ -69,14 +69,14 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
         except Rejected as rejected:
             raise click.UsageError(str(rejected)) from None
         write_file(path, starter.with_schema(before, location).encode())
-        output.write(f"{path} names its schema at {location}; all else in it is as before\n")
+        output.write(f"updated {path} to use the schema {location}\n")
         return 0
     text = starter.text(kind, location, full=full)
     if file is None:
         output.write(text)
         return 0
     write_file(path, text.encode())
-    output.write(f"wrote {path}" + (f", with its schema at {location}" if location else "") + "\n")
+    output.write(f"wrote {path}" + (f" with the schema {location}" if location else "") + "\n")
     output.write(_format_next_commands(path, kind, with_schema=location is not None))
     return 0
 
@@ -98,9 +98,9 @@ def _format_next_commands(path: Path, kind: Kind, *, with_schema: bool) -> str:
 
 @command("schema")
 @CONSUL
-@click.option("--build-file", is_flag=True, help="The schema of the build file, chartgen.yaml.")
+@click.option("--build-file", is_flag=True, help="Print the schema of chartgen.yaml instead.")
 def print_schema(build_file: bool) -> int:
-    """Print the JSON Schema of the values.
+    """Print the JSON Schema for values files.
 
     \b
       chartgen schema > consul-values.schema.json

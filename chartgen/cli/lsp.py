@@ -1,4 +1,4 @@
-"""The command `lsp`."""
+"""The `lsp` command."""
 
 import click
 
@@ -7,11 +7,16 @@ from chartgen.cli.command import command
 
 
 @command()
-@click.option("--stdio", is_flag=True, hidden=True, help="The default. Many editors add this option.")
+@click.option(
+    "--stdio",
+    is_flag=True,
+    hidden=True,
+    help="Use standard input and output (the default). Many editors pass this flag.",
+)
 def lsp(stdio: bool) -> int:
-    """Check values in editors, while they are typed.
+    """Run the language server, which checks values as you type.
 
-    Editors start this command. It speaks the Language Server Protocol on standard input and output.
+    Editors start this command and talk to it over standard input and output.
 
     \b
       chartgen lsp
@@ -21,5 +26,5 @@ def lsp(stdio: bool) -> int:
     except ModuleNotFoundError as error:
         if error.name not in ("pygls", "lsprotocol"):
             raise
-        raise click.UsageError(f"The language server needs the extra lsp; {optional_deps.install('lsp')}") from None
+        raise click.UsageError(f"The language server requires the lsp extra; {optional_deps.install('lsp')}") from None
     return server.run()

@@ -1,4 +1,4 @@
-"""The command `runbook`."""
+"""The `runbook` command."""
 
 import re
 
@@ -37,10 +37,10 @@ _MAX_WIDTH = 120
     shell_complete=lambda _, __, typed: [name for name in runbooks.all_names() if name.startswith(typed)],
 )  # fmt: skip
 def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late: tuple[str, ...], task: str) -> int:
-    """Print the steps of a task on a running release.
+    """Print the steps for a maintenance task on a running release.
 
-    The steps are commands for these values, with all names in them. Each says how to see that it worked, what can go wrong, and
-    how to go back. Without TASK, it lists the run-books, and why some are not for these values.
+    The commands are filled in for your values. Each step explains how to verify it, what can go wrong and how to roll
+    back. Without TASK, list the runbooks and why some do not apply.
 
     \b
       chartgen runbook -f values.yaml
@@ -51,8 +51,8 @@ def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late
     names = runbooks.all_names()
     if task and task not in names:
         suggestion = suggest.closest(task, names)
-        hint = f"did you mean {suggestion}?" if suggestion else f"there are {', '.join(names)}"
-        raise click.BadParameter(f"there is no run-book {task}; {hint}", param_hint="TASK")
+        hint = f"did you mean {suggestion}?" if suggestion else f"choose from {', '.join(names)}"
+        raise click.BadParameter(f"unknown runbook {task}; {hint}", param_hint="TASK")
     if task and chart_input.chart_name is None:
         warn_about_unused_values(chart_input.inputs, output)
     loaded, options = chart_input.read(output)
@@ -78,22 +78,24 @@ def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late
     # values on the command line are deliberate, such as those that `diff` passes
     overrides = loaded.sources[len(chart_input.inputs.files) :] if build is None else ()
     with target.use_consul():
-        gaps = [
+        differences = [
             chart.describe_difference(checked, options._replace(alterations=baseline), overrides) for chart in previous
         ]
-    rebuild = runbooks.Rebuild(arguments, options.late, gaps[0] if gaps and all(gaps) else "", bool(previous))
+    rebuild = runbooks.Rebuild(
+        arguments, options.late, differences[0] if differences and all(differences) else "", bool(previous)
+    )
     if not task:
         rows = []
         for name in names:
             guide = runbooks.runbook(name, checked, target, rebuild)
-            reasons = f" (not for these values: {'; '.join(guide.unfit)})" if guide.unfit else ""
+            reasons = f" (does not apply: {'; '.join(guide.unfit)})" if guide.unfit else ""
             rows.append((name, guide.title + reasons))
-        output.write(table(("run-book", "what it is for"), rows) + "\n")
+        output.write(table(("runbook", "task"), rows) + "\n")
         return 0
     guide = runbooks.runbook(task, checked, target, rebuild)
     if guide.unfit:
         reasons = "; ".join(guide.unfit)
-        raise click.BadParameter(f"{task} is not for these values: {reasons}", param_hint="TASK")
+        raise click.BadParameter(f"{task} does not apply: {reasons}", param_hint="TASK")
     if output.format == "markdown":
         output.write(guide.text)
     else:

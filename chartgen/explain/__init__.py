@@ -1,4 +1,4 @@
-"""Describe a setting, section, finding code or object for `chartgen explain`."""
+"""Describe a key, section, finding code or object for `chartgen explain`."""
 
 import json
 import re
@@ -25,9 +25,9 @@ from chartgen.values.user_text import visible
 
 _LABEL_WIDTH = 11
 _CODE = re.compile("`[^`]+`")
-# how many settings with the same name are listed
+# the maximum number of suggested keys
 _MAX_CANDIDATES = 12
-# how many rules are listed for a setting; some booleans are read by hundreds
+# the maximum number of rules listed for a value; hundreds of rules read some booleans
 _MAX_RULES = 25
 
 
@@ -36,36 +36,36 @@ def kinds(node: Mapping[str, Any]) -> str:
     return describe.kind(node, schema.document()["$defs"]).replace("`", "")
 
 
-def rules_about(found: Setting) -> Iterator[tuple[str, str]]:
+def rules_about(setting: Setting) -> Iterator[tuple[str, str]]:
     """Yield (code, summary) for each rule that reads the value, part of it, or a section that contains it.
 
     Rules that read the fewest values come first.
     """
-    ancestors = {dotted(path) for path in tree.upwards(found.path)}
-    prefix = f"{dotted(found.path)}."
+    ancestors = {dotted(path) for path in tree.upwards(setting.path)}
+    prefix = f"{dotted(setting.path)}."
     for code, read_paths in sorted(bundle.table("rule_reads").items(), key=lambda entry: (len(entry[1]), entry[0])):
         if not ancestors.isdisjoint(read_paths) or any(path.startswith(prefix) for path in read_paths):
             yield code, rules.kinds()[code].text
 
 
-def answer(what: str, checked: Checked, field: str = "", *, width: int = 100, colour: bool = False) -> str:
-    """Describe a setting, section, finding code or object as text. An empty query lists the sections.
+def answer(query: str, checked: Checked, field: str = "", *, width: int = 100, colour: bool = False) -> str:
+    """Describe a key, section, finding code or object as text. An empty query lists the sections.
 
     Raise `Rejected` with suggestions if nothing matches.
     """
-    subject = _found(what, checked, field)
+    subject = _found(query, checked, field)
     if isinstance(subject, Origins):
         return origins.text(subject)
     if isinstance(subject, str):
         return page(rules.page(subject), width, colour)
     if isinstance(subject, removed.Removed):
-        lines = [what, "", *_wrap_paragraph(f"Removed after release {subject.last}: {subject.why}.", width), ""]
-        lines += _format_row("today", _describe_replacement(subject), width)
+        lines = [query, "", *_wrap_paragraph(f"Removed after chart {subject.last}: {subject.why}.", width), ""]
+        lines += _format_row("instead", _describe_replacement(subject), width)
     elif isinstance(subject, list):
-        lines = [f"There is no top-level setting {what}. These settings contain the name:", ""]
+        lines = [f"{query} is not a top-level key. These keys match:", ""]
         lines += _format_table([_summarize_key(candidate.name, candidate.schema) for candidate in subject], width)
     elif not subject.path:
-        lines = ["The sections of the values. `chartgen explain server` lists the settings of a section.", ""]
+        lines = ["Top-level sections. To list a section's keys, run `chartgen explain SECTION`.", ""]
         lines += _format_keys(subject, width)[2:]
     else:
         lines = [
@@ -79,18 +79,18 @@ def answer(what: str, checked: Checked, field: str = "", *, width: int = 100, co
     return "\n".join(lines) + "\n"
 
 
-def about(found: Setting, checked: Checked | None, width: int, most: int | None = None) -> list[str]:
-    """Format the facts about a setting as table lines.
+def about(setting: Setting, checked: Checked | None, width: int, limit: int | None = None) -> list[str]:
+    """Format the facts about a key as table lines.
 
-    With `checked`, include its current value and the objects that it affects. `most` limits the number of objects and
+    With `checked`, include its current value and the objects that it affects. `limit` limits the number of objects and
     of rules listed.
     """
-    rows = [*facts(found)]
+    rows = [*facts(setting)]
     if checked is not None:
-        rows += [("value", _value(found, *row)) for row in current(found, checked)]
-        objects, reason = reaches(found, checked)
-        rows += _truncate_rows("affects", [f"{name}  {file}" for name, file in objects] or [reason], most)
-    rows += _truncate_rows("rules", [f"{code}: {text}" for code, text in rules_about(found)], most or _MAX_RULES)
+        rows += [("value", _value(setting, *row)) for row in current(setting, checked)]
+        objects, reason = reaches(setting, checked)
+        rows += _truncate_rows("affects", [f"{name}  {file}" for name, file in objects] or [reason], limit)
+    rows += _truncate_rows("rules", [f"{code}: {text}" for code, text in rules_about(setting)], limit or _MAX_RULES)
     lines = []
     for (previous_label, _), (label, text) in pairwise([("", ""), *rows]):
         lines += _format_row("" if label == previous_label else label, text, width)
@@ -101,12 +101,12 @@ def _truncate_rows(label: str, items: Sequence[str], limit: int | None) -> list[
     """Return rows for the first `limit` items, followed by a count of the rest."""
     rows = [(label, text) for text in items[:limit]]
     omitted = len(items) - len(rows)
-    return [*rows, (label, f"and {omitted} more, which --format json lists")] if omitted else rows
+    return [*rows, (label, f"and {omitted} more (--format json lists all)")] if omitted else rows
 
 
-def data(what: str, checked: Checked, field: str = "") -> dict[str, Any]:
+def data(query: str, checked: Checked, field: str = "") -> dict[str, Any]:
     """Return the content of `answer` as data (schema/answers/explain.schema.json). Raise `Rejected` likewise."""
-    subject = _found(what, checked, field)
+    subject = _found(query, checked, field)
     if isinstance(subject, Origins):
         return origins.data(subject)
     if isinstance(subject, str):
@@ -118,7 +118,7 @@ def data(what: str, checked: Checked, field: str = "") -> dict[str, Any]:
     if isinstance(subject, removed.Removed):
         return {
             "kind": "removed",
-            "path": what,
+            "path": query,
             "lastRelease": subject.last,
             "why": subject.why,
             "today": _describe_replacement(subject),
@@ -150,15 +150,18 @@ def data(what: str, checked: Checked, field: str = "") -> dict[str, Any]:
 
 
 def _found(query: str, checked: Checked, field: str) -> Origins | str | Setting | removed.Removed | list[Setting]:
-    """Resolve a query to an object, a finding code, a current or removed setting, or several suffix matches.
+    """Resolve a query to an object, a finding code, a current or removed key, or several suffix matches.
 
     An empty query resolves to the whole schema. Raise `Rejected` with suggestions if nothing matches.
     """
     if origins.OBJECT.fullmatch(query):
         return origins.origins(query, field, checked)
     if field:
-        message, expected = f"{query} is not an object, so it has no field {field}", "such as StatefulSet/consul-server"
-        raise Rejected([Finding("unknown-object", message, found=query, expected=f"a kind and a name, {expected}")])
+        message, expected = (
+            f"{query} is not an object, so it has no field {field}",
+            "KIND/NAME, such as StatefulSet/consul-server",
+        )
+        raise Rejected([Finding("unknown-object", message, found=query, expected=expected)])
     if not query:
         return Setting("", (), schema.document(), None)
     code = OLD_CODES.get(query, query)
@@ -175,14 +178,14 @@ def _found(query: str, checked: Checked, field: str) -> Origins | str | Setting 
 
 
 def _find_by_suffix(name: str) -> list[Setting]:
-    """Return the settings whose paths end with these keys, ignoring case."""
+    """Return the keys whose paths end with a dotted name, ignoring case."""
     suffix = [key.lower() for key in segments(name)]
     paths = (path for path in schema.leaves() if [str(key).lower() for key in path][-len(suffix) :] == suffix)
     return [setting for setting in map(setting_named, map(dotted, paths)) if setting is not None]
 
 
 def _describe_replacement(removal: removed.Removed) -> str:
-    """Describe what to use instead of a removed setting."""
+    """Describe what to use instead of a removed key."""
     return f"set {dotted(removal.to)}" if removal.to else removal.advice
 
 
@@ -199,33 +202,33 @@ def _format_row(label: str, text: str, width: int) -> list[str]:
     return [f"  {label:<{_LABEL_WIDTH}}{rows[0]}", *(margin + row for row in rows[1:])]
 
 
-def facts(found: Setting) -> Iterator[tuple[str, str]]:
-    """Yield (label, text) for the type, default, example and similar facts in a setting's schema."""
-    node = found.schema
-    is_section = bool(found.keys) and "items" not in node and "default" not in node
+def facts(setting: Setting) -> Iterator[tuple[str, str]]:
+    """Yield (label, text) for the type, default, example and similar facts in a key's schema."""
+    node = setting.schema
+    is_section = bool(setting.keys) and "items" not in node and "default" not in node
     if not is_section:
         bounds = [f"{text} {node[keyword]}" for keyword, text in describe.BOUNDS.items() if keyword in node]
         yield "type", ", ".join([kinds(node), *bounds])
         if "patternErrorMessage" in node:
             yield "written as", node["patternErrorMessage"].removeprefix(schema.EXPECTED)
         if "default" in node:
-            yield "default", shown(found.default)
+            yield "default", shown(setting.default)
     examples = [*node.get("examples", ()), *nodes.snippets(node)]
     if examples:
         yield "example", shown(examples[0])
     if node.get("x-templated"):
-        yield "templates", "text in it is evaluated as a Helm template"
-    if found.path in install_time.settings():
-        reason = bundle.table("install_time").get(found.name)
-        restriction = f"its value must be known at the build: {reason}"
-        yield "install", restriction if reason else f"can be an install-time value: --late {found.name}"
+        yield "templates", "strings are evaluated as Helm templates"
+    if setting.path in install_time.settings():
+        reason = bundle.table("install_time").get(setting.name)
+        restriction = f"must be known at build time: {reason}"
+        yield "install", restriction if reason else f"can be an install-time value: --late {setting.name}"
     if node.get("deprecationMessage"):
         yield "deprecated", str(node["deprecationMessage"])
 
 
-def current(found: Setting, checked: Checked) -> list[tuple[Path, Any, str]]:
+def current(setting: Setting, checked: Checked) -> list[tuple[Path, Any, str]]:
     """Return (path, value, origin) for the effective value, or for each non-default value in a section."""
-    merged, path = checked.merged._replace(effective=redact(checked.merged.effective)), found.path
+    merged, path = checked.merged._replace(effective=redact(checked.merged.effective)), setting.path
     value = tree.at(merged.effective, path)
     if isinstance(value, list):
         # `origins` has a row for each item
@@ -234,29 +237,29 @@ def current(found: Setting, checked: Checked) -> list[tuple[Path, Any, str]]:
     return [row for row in rows if row[0] == path or (row[0][: len(path)] == path and row[2] != "default")]
 
 
-def _value(found: Setting, path: Path, value: Any, set_by: str) -> str:
-    """Format the effective value of a setting, or of one value in a section."""
-    if path != found.path:
+def _value(setting: Setting, path: Path, value: Any, set_by: str) -> str:
+    """Format the effective value of a key, or of one value in a section."""
+    if path != setting.path:
         return f"{dotted(path)}: {shown(value)}  ({set_by})"
     return "the default" if set_by == "default" else f"{shown(value)}\nset by: {set_by}"
 
 
-def reaches(found: Setting, checked: Checked) -> tuple[list[tuple[str, str]], str]:
-    """Return the (object, file) pairs that the setting affects with these values, and a reason if there are none."""
+def reaches(setting: Setting, checked: Checked) -> tuple[list[tuple[str, str]], str]:
+    """Return the (object, file) pairs that the key affects with these values, and a reason if there are none."""
     if any_error(checked.findings):
         files = [source.name for source in checked.merged.sources]
-        return [], f"unknown, because the values have errors: {on_files('check', files)} lists them"
-    if objects := affected_objects.reached(found.path, checked.merged.effective):
+        return [], f"unknown because the values have errors; run {on_files('check', files)}"
+    if objects := affected_objects.reached(setting.path, checked.merged.effective):
         return objects, ""
-    toggles = [(*ancestor, "enabled") for ancestor in tree.upwards(found.path[:-1])]
+    toggles = [(*ancestor, "enabled") for ancestor in tree.upwards(setting.path[:-1])]
     disabled = next((toggle for toggle in toggles if tree.at(checked.view, toggle) is False), None)
     return [], "nothing with these values" + (f", because {dotted(disabled)} is false" if disabled else "")
 
 
-def _format_keys(found: Setting, width: int) -> list[str]:
+def _format_keys(setting: Setting, width: int) -> list[str]:
     """Format a line for each key, with its default and the first sentence of its description."""
-    title = "keys of an entry" if "items" in found.schema else "keys"
-    rows = [_summarize_key(key, nodes.resolved(child)) for key, child in found.keys.items()]
+    title = "keys of each item" if "items" in setting.schema else "keys"
+    rows = [_summarize_key(key, nodes.resolved(child)) for key, child in setting.keys.items()]
     return ["", f"  {title}", *_format_table(rows, width)]
 
 
@@ -290,17 +293,17 @@ def shown(value: Any) -> str:
 
 
 def _report_unknown(query: str) -> Finding:
-    """Return the finding for an unknown setting or finding code, with suggestions."""
+    """Return the finding for an unknown key or finding code, with suggestions."""
     if "-" in query and "." not in query:
         codes = [*rules.kinds()]
         closest = suggest.closest(query, codes)
-        hint = f"did you mean {closest}?" if closest else "`chartgen rules` lists all rules"
-        return Finding("unknown-key", f"there is no rule {query}", found=query, hint=hint)
+        hint = f"did you mean {closest}?" if closest else "`chartgen rules` lists all codes"
+        return Finding("unknown-key", f"unknown finding code {query}", found=query, hint=hint)
     if "." not in query and (matches := nodes.named(query)):
         ellipsis = ", …" if len(matches) > _MAX_CANDIDATES else ""
         listed = ", ".join(map(dotted, matches[:_MAX_CANDIDATES])) + ellipsis
         hint = f"did you mean {listed}?" if len(matches) == 1 else f"did you mean one of {listed}?"
-        return Finding("unknown-key", f"there is no top-level value {query}", found=query, hint=hint)
+        return Finding("unknown-key", f"unknown top-level key {query}", found=query, hint=hint)
     # report the first key that does not exist
     keys, siblings = segments(query), schema.document()["properties"]
     for length in range(1, len(keys)):
@@ -314,17 +317,17 @@ def _report_unknown(query: str) -> Finding:
 def page(markdown: str, width: int, colour: bool) -> str:
     """Format Markdown for a terminal with bold headings, indented code and wrapped text."""
     lines: list[str] = []
-    code = False
+    is_code = False
     for line in markdown.splitlines():
         if line.startswith("```"):
-            code = not code
-        elif code:
+            is_code = not is_code
+        elif is_code:
             lines.append(f"    {line}".rstrip())
         elif line.startswith("#"):
             lines.append(painter(colour)(line.lstrip("# "), "1"))
         else:
             # do not wrap inside code spans
-            unbreakable = _CODE.sub(lambda code: code[0].replace(" ", "\xa0"), line)
+            unbreakable = _CODE.sub(lambda span: span[0].replace(" ", "\xa0"), line)
             indent = "  " if line.startswith("- ") else ""
             wrapped = wrap(unbreakable, width, break_on_hyphens=False, subsequent_indent=indent, break_long_words=False)
             lines += [wrapped_line.replace("\xa0", " ") for wrapped_line in wrapped] or [""]

@@ -41,12 +41,12 @@ def reached(path: Path, effective: dict[str, Any]) -> list[tuple[str, str]]:
 
 
 def others(effective: Mapping[str, Any], path: Path) -> Iterator[Any]:
-    """Yield a few alternative values for a setting, or none for a section that is in the defaults."""
+    """Yield a few alternative values for a key, or none for a section that is in the defaults."""
     value, setting = tree.at(effective, path), setting_at(path)
     node = setting.schema if setting is not None else {}
     if "properties" in node and "default" not in node:
         if not tree.has(schema.defaults(), path):
-            # a section such as `pods.server`: its first setting shows what it is for
+            # a section such as `pods.server`: its first key shows what it is for
             first = next(iter(node["properties"]))
             yield from ({first: alternative} for alternative in others(effective, (*path, first)))
         return

@@ -1,4 +1,4 @@
-"""Look up settings in the schema by name or path."""
+"""Look up keys in the schema by name or path."""
 
 import json
 import re
@@ -14,9 +14,9 @@ from chartgen.schema.nodes import resolved
 
 @dataclass(frozen=True, slots=True)
 class Setting:
-    """A setting's dotted name, path, resolved schema and default.
+    """A key's dotted name, path, resolved schema and default.
 
-    For a setting inside list items, `path` is the path of the list.
+    For a key inside list items, `path` is the path of the list.
     """
 
     name: str
@@ -26,7 +26,7 @@ class Setting:
 
     @property
     def keys(self) -> Mapping[str, Any]:
-        """The schemas of the setting's keys or, for a list, of its items' keys."""
+        """The schemas of the nested keys or, for a list, of its items' keys."""
         items = self.schema.get("items")
         inner = resolved(items) if isinstance(items, dict) else self.schema
         properties: Mapping[str, Any] = inner.get("properties", {})
@@ -34,12 +34,12 @@ class Setting:
 
 
 def setting_named(name: str) -> Setting | None:
-    """Return the setting for a name such as `server.replicas` or `ingressGateways.gateways[].name`, or None."""
+    """Look up a key by a name such as `server.replicas` or `ingressGateways.gateways[].name`; None if unknown."""
     return _look_up(segments(name))
 
 
 def setting_at(path: Path) -> Setting | None:
-    """Return the setting at a values path, or None."""
+    """Look up the key at a values path; None if it is unknown."""
     return _look_up(["[]" if isinstance(key, int) else key for key in path])
 
 
@@ -71,7 +71,7 @@ def segments(name: str) -> list[str]:
 
 
 def accepted_words(setting: Setting) -> list[str]:
-    """Return the allowed values of an enum or boolean setting, or an empty list for any other."""
+    """Return the allowed values of an enum or boolean key, or an empty list for any other."""
     if "enum" in setting.schema:
         words = enum_words(setting.schema["enum"])
         return [word if isinstance(word, str) else json.dumps(word) for word in words]

@@ -20,7 +20,7 @@ from chartgen.values.access_tracking import touches
 from chartgen.values.placeholders import Expression
 from chartgen.values.user_text import visible
 
-# an object as kubectl writes it: StatefulSet/consul-server
+# an object reference in kubectl's notation: StatefulSet/consul-server
 OBJECT = re.compile(r"([A-Za-z]+)/([a-zA-Z0-9.-]+)")
 
 
@@ -41,7 +41,7 @@ class Origins:
     altered: tuple[tuple[Path, Any, str], ...] = ()
 
 
-def origins(what: str, field: str, checked: Checked) -> Origins:
+def origins(query: str, field: str, checked: Checked) -> Origins:
     """Trace an object such as `StatefulSet/consul-server`, or one of its fields such as `spec.replicas`.
 
     Raise `Rejected` if the values have errors, or if the object or field does not exist.
@@ -50,7 +50,7 @@ def origins(what: str, field: str, checked: Checked) -> Origins:
     if chart is None:
         raise Rejected(checked.findings)
     removed = {removal.document: removal.mark for removal in chart.done.gone} if chart.done is not None else {}
-    document = _named(what, (*chart.documents, *removed), effective)
+    document = _named(query, (*chart.documents, *removed), effective)
     marks = (removed[document],) if document in removed else document.marks
     redacted = redact(resolved(document.data, _format_expression))
     altered = tuple((mark.path, tree.at(redacted, mark.path), mark.by) for mark in marks)
@@ -78,30 +78,30 @@ def _format_expression(expression: Expression) -> str:
     return "{{ " + expression.text + " }}"
 
 
-def text(found: Origins) -> str:
+def text(traced: Origins) -> str:
     """Format origins as a table."""
-    origins = (*found.values, *found.altered)
+    origins = (*traced.values, *traced.altered)
     rows = [tuple(map(visible, (dotted(path), _abbreviate(value), set_by))) for path, value, set_by in origins]
     path_width, value_width = (max((len(row[column]) for row in rows), default=0) for column in (0, 1))
-    lines = [f"{found.name}  {found.file}" + (f"  {found.field}" if found.field else ""), ""]
+    lines = [f"{traced.name}  {traced.file}" + (f"  {traced.field}" if traced.field else ""), ""]
     lines += [f"  {path:<{path_width}}  {value:<{value_width}}  {set_by}" for path, value, set_by in rows]
-    if found.field and not rows:
-        lines.append("  no value changes this field")
-    elif not found.field and (found.defaults or not rows):
-        lines.append(f"  {'and ' if rows else ''}{found.defaults} values with their defaults")
+    if traced.field and not rows:
+        lines.append("  no value affects this field")
+    elif not traced.field and (traced.defaults or not rows):
+        lines.append(f"  {'and ' if rows else ''}{traced.defaults} default values")
     return "\n".join(lines) + "\n"
 
 
-def data(found: Origins) -> dict[str, Any]:
+def data(traced: Origins) -> dict[str, Any]:
     """Convert origins to data in the shape of schema/answers/explain.schema.json."""
     return {
         "kind": "object",
-        "object": found.name,
-        "file": found.file,
-        "field": found.field,
-        "values": [{"path": dotted(path), "value": value, "setBy": set_by} for path, value, set_by in found.values],
-        "defaults": found.defaults,
-        "altered": [{"path": dotted(path), "value": value, "by": set_by} for path, value, set_by in found.altered],
+        "object": traced.name,
+        "file": traced.file,
+        "field": traced.field,
+        "values": [{"path": dotted(path), "value": value, "setBy": set_by} for path, value, set_by in traced.values],
+        "defaults": traced.defaults,
+        "altered": [{"path": dotted(path), "value": value, "by": set_by} for path, value, set_by in traced.altered],
     }
 
 
@@ -122,7 +122,7 @@ def _named(query: str, documents: Sequence[Document], effective: Mapping[str, An
             return matches[0]
     kinds = ", ".join(sorted({document.kind for document in documents}))
     hint = f"objects of this kind: {', '.join(by_title)}" if by_title else f"kinds in the chart: {kinds}"
-    message = f"with these values the chart has no object {query}"
+    message = f"the chart has no object {query} with these values"
     raise Rejected([Finding("unknown-object", message, found=query, hint=hint)])
 
 
@@ -150,7 +150,7 @@ def _find_affecting_values(document: Document, path: Path, effective: Mapping[st
             after = probe_render.rendered(
                 tree.replaced(effective, read, alternative), affected_objects.TARGET, only=document.template
             )
-            # with other objects only, the name changes
+            # if the template still renders other objects, the value only renamed this one
             versions = before.different(after).get(key, ()) if after is not None else ()
             if (versions and after is not None and not after.documents) or (
                 len(versions) == 2 and tree.at(versions[0].data, path) != tree.at(versions[1].data, path)

@@ -26,17 +26,17 @@ _IGNORE_COMMENT_CODES = frozenset(("ignore-unused", "bad-ignore"))
 Analyse = Callable[[str], Analysis]
 
 
-def offered(analysis: Analysis, selection: lsp.Range, only: Sequence[str], analyse: Analyse) -> list[lsp.CodeAction]:
-    """Return the code actions for the findings in a range, plus fix-all. `analyse` checks an edited text."""
+def offered(analysis: Analysis, selection: lsp.Range, only: Sequence[str], analyze: Analyse) -> list[lsp.CodeAction]:
+    """Return the code actions for the findings in a range, plus fix-all. `analyze` checks an edited text."""
     actions: list[lsp.CodeAction] = []
-    analyse = cache(analyse)
+    analyze = cache(analyze)
     if _is_requested(lsp.CodeActionKind.QuickFix, only):
         for finding in analysis.findings:
             spans = [span for part in (finding, *finding.parts) for span in part.spans]
             if any(_is_in_range(analysis, span, selection) for span in spans):
                 actions += _make_fix_actions(analysis, finding)
-                actions += _make_ignore_action(analysis, finding, analyse)
-    if _is_requested(FIX_ALL, only) and (edit := fixed_all(analysis, analyse)) is not None:
+                actions += _make_ignore_action(analysis, finding, analyze)
+    if _is_requested(FIX_ALL, only) and (edit := fixed_all(analysis, analyze)) is not None:
         actions.append(lsp.CodeAction("Apply all safe fixes", kind=FIX_ALL, edit=edit))
     return actions
 
@@ -100,7 +100,7 @@ def _make_workspace_edit(analysis: Analysis, new_text: str) -> lsp.WorkspaceEdit
     return lsp.WorkspaceEdit(changes={analysis.text.uri: changes}) if changes else None
 
 
-def _make_ignore_action(analysis: Analysis, finding: Finding, analyse: Analyse) -> Iterator[lsp.CodeAction]:
+def _make_ignore_action(analysis: Analysis, finding: Finding, analyze: Analyse) -> Iterator[lsp.CodeAction]:
     """Yield an action that adds the first ignore comment that works: inline, above the line, or file-wide."""
     if (
         finding.weight in ("refused", "note")
@@ -109,7 +109,7 @@ def _make_ignore_action(analysis: Analysis, finding: Finding, analyse: Analyse) 
     ):
         return
     for label, text in _propose_ignore_comments(analysis.text, _find_line(analysis, finding), finding.code):
-        if _is_suppressed(finding, analyse(text)):
+        if _is_suppressed(finding, analyze(text)):
             if edit := _make_workspace_edit(analysis, text):
                 yield _make_quick_fix(label, edit, analysis, finding)
             return
@@ -142,13 +142,13 @@ def _propose_ignore_comments(text: Text, number: int, code: str) -> Iterator[tup
             commented = f"{line[: existing.end(2)]}, {code}{line[existing.end(2) :]}"
         else:
             commented = f"{line.rstrip()}  # chartgen: ignore[{code}]"
-        yield f"Ignore {code} here", before + commented + after[len(line) :]
+        yield f"Ignore {code} on this line", before + commented + after[len(line) :]
         margin = " " * (len(line) - len(line.lstrip(" ")))
-        yield f"Ignore {code} here", f"{before}{margin}# chartgen: ignore[{code}]{text.end()}{after}"
+        yield f"Ignore {code} on this line", f"{before}{margin}# chartgen: ignore[{code}]{text.end()}{after}"
     yield f"Ignore {code} in this file", f"# chartgen: ignore-file[{code}]{text.end()}{text.text}"
 
 
-def fixed_all(analysis: Analysis, analyse: Analyse) -> lsp.WorkspaceEdit | None:
+def fixed_all(analysis: Analysis, analyze: Analyse) -> lsp.WorkspaceEdit | None:
     """Return the edit that applies all safe fixes, or None if there are none."""
     if analysis.source is None:
         return None
@@ -160,7 +160,7 @@ def fixed_all(analysis: Analysis, analyse: Analyse) -> lsp.WorkspaceEdit | None:
             fixes = [candidate for candidate in fix.list_fixes(remaining) if candidate not in skipped]
             if (new_text := fix.apply(text, fixes)) == text:
                 break
-            text, remaining = new_text, analyse(new_text).findings
+            text, remaining = new_text, analyze(new_text).findings
         return text
 
     fixes = fix.list_fixes(analysis.findings)

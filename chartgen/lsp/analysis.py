@@ -173,7 +173,7 @@ class Analysis:
     release: ReleaseContext | None = None
 
     def setting(self, path: Path) -> Setting | None:
-        """Return the setting at a path (the whole document for an empty path), or None."""
+        """Return the schema of the key at a path (the whole document for an empty path), or None."""
         if self.where.name == project.FILE:
             return build_file.at(path)
         return setting_at(path) if path else Setting("", (), schema.document(), None)

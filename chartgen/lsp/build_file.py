@@ -13,20 +13,20 @@ from chartgen.project.file_source import Disk
 _VALUES_KEY = "set"
 
 
-def findings(text: str, name: str, folder: File) -> tuple[Finding, ...]:
+def findings(text: str, name: str, directory: File) -> tuple[Finding, ...]:
     """Return the findings for a build file and its charts."""
     try:
         build_file = project.of(text.encode("utf-8", "surrogatepass"), name)
     except Rejected as rejected:
         return rejected.diagnostics
-    charts = charts_in(build_file, Disk(str(folder)))
+    charts = charts_in(build_file, Disk(str(directory)))
     chart_findings = [finding for build in charts.builds for finding in build.findings]
     # several charts may have the same finding
     return tuple(dict.fromkeys((*charts.findings, *chart_findings)))
 
 
 def at(path: Path) -> Setting | None:
-    """Return the setting at a path (the whole file for an empty path), or None.
+    """Look up the key at a path (the whole file for an empty path); None if it is unknown.
 
     Keys under `set` are chart values and may be dotted paths.
     """

@@ -1,4 +1,4 @@
-"""Complete keys with their defaults, a setting's values, and key names from other charts."""
+"""Complete keys with their defaults, a key's values, and key names from other charts."""
 
 import json
 import re
@@ -99,7 +99,7 @@ def _suggest_keys(
 def _suggest_aliases(
     parent: Path, keys: Mapping[str, Any], existing: Mapping[str, Any], edit_range: lsp.Range
 ) -> Iterator[lsp.CompletionItem]:
-    """Yield the names that other charts use for settings that fit here. Each inserts this chart's name."""
+    """Yield the names that other charts use for keys that fit here. Each inserts this chart's name."""
     for alias, name in bundle.table("words")["names"].items():
         if name in keys and name not in existing and alias not in keys:
             yield _make_alias_item(
@@ -119,11 +119,11 @@ def _suggest_aliases(
 
 def _make_alias_item(alias: str, name: str, text: str, edit_range: lsp.Range) -> lsp.CompletionItem:
     edit, kind = lsp.TextEdit(edit_range, text), lsp.CompletionItemKind.Reference
-    return _make_snippet_item(alias, kind, f"z{alias}", edit, detail=f"here: {name}", filter_text=alias)
+    return _make_snippet_item(alias, kind, f"z{alias}", edit, detail=f"called {name} in this chart", filter_text=alias)
 
 
 def _values(setting: Setting, edit_range: lsp.Range, gap: str = "") -> Iterator[lsp.CompletionItem]:
-    """Yield a setting's default, allowed values, examples and snippets."""
+    """Yield a key's default, allowed values, examples and snippets."""
     node = setting.schema
     default = [_scalar(setting.default)] if _is_scalar(setting.default) and "default" in node else []
     allowed = [_scalar(choice) for choice in _list_allowed_values(node)]
@@ -143,7 +143,7 @@ def _values(setting: Setting, edit_range: lsp.Range, gap: str = "") -> Iterator[
 
 
 def _list_snippets(node: Mapping[str, Any]) -> Iterator[tuple[str, str | None, str]]:
-    """Yield (label, description, text after the key's colon) for each of a setting's snippets."""
+    """Yield (label, description, text after the key's colon) for each of a key's snippets."""
     for snippet in node.get("defaultSnippets", ()):
         body = [snippet["body"]] if snippet.get("type") == "array" else snippet["body"]
         yield snippet["label"], snippet.get("description"), _format_block(body, "  ")

@@ -33,14 +33,14 @@ def shown(analysis: Analysis) -> list[lsp.Diagnostic]:
 
 
 def _find_deprecations(analysis: Analysis) -> Iterator[lsp.Diagnostic]:
-    """Yield hints for deprecated settings that still work. Clients strike them through."""
+    """Yield hints for deprecated keys that still work. Clients strike them through."""
     if analysis.source is None or analysis.checked is None:
         return
     for path, node in nodes.settings():
         if node.get("deprecated") and path in analysis.source.spans:
             yield lsp.Diagnostic(
                 range=analysis.text.of_span(analysis.source.spans[path]),
-                message=str(node.get("deprecationMessage", "it is deprecated")),
+                message=str(node.get("deprecationMessage", "this value is deprecated")),
                 severity=lsp.DiagnosticSeverity.Hint,
                 code="deprecated",
                 source=SOURCE,
@@ -82,7 +82,7 @@ def message(finding: Finding) -> str:
 
 
 def _list_related_spans(finding: Finding, local_span: Span | None) -> list[tuple[Span, str]]:
-    role = "the mistake begins here" if finding.code == "yaml-syntax" else "contradicts this"
+    role = "the error starts here" if finding.code == "yaml-syntax" else "conflicting value"
     related = [(span, role) for span in finding.spans if span != local_span]
     related += [(span, part.hint or part.message) for part in finding.parts for span in part.spans[:1]]
     return list(dict.fromkeys(related))

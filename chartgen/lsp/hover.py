@@ -1,4 +1,4 @@
-"""Describe the setting under the cursor as `chartgen explain` does."""
+"""Describe the key under the cursor as `chartgen explain` does."""
 
 from chartgen import explain
 from chartgen.findings import Path, Span
@@ -22,7 +22,7 @@ def path_at(source: Source, line: int, column: int) -> tuple[Path, Span] | None:
 
 
 def shown(analysis: Analysis, line: int, column: int) -> tuple[str, Span] | None:
-    """Return the Markdown description and span of the setting at a position, or None."""
+    """Return the Markdown description and span of the key at a position, or None."""
     if analysis.source is None or (match := path_at(analysis.source, line, column)) is None:
         return None
     path, span = match
@@ -38,6 +38,6 @@ def _describe_charts(analysis: Analysis) -> str:
     """Describe the charts that use the document as a layer."""
     names = [build.name for build in analysis.where.builds]
     if len(names) < 2:
-        return f"In the chart `{names[0]}`" if names else ""
+        return f"Used by chart `{names[0]}`" if names else ""
     listed = ", ".join(f"`{name}`" for name in names[:_MAX_CHARTS]) + (", …" if len(names) > _MAX_CHARTS else "")
-    return f"In {len(names)} charts, before what lies above this file: {listed}"
+    return f"Used by {len(names)} charts, whose later layers are not applied here: {listed}"

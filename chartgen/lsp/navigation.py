@@ -113,8 +113,8 @@ def rename(analysis: Analysis, offset: int, new: str) -> lsp.WorkspaceEdit | str
     if current is None or current.group < 0:
         return None
     if not _ANCHOR_NAME.fullmatch(new):
-        return "the name of an anchor has letters, digits, hyphens and underscores"
+        return "an anchor name may contain only letters, digits, hyphens and underscores"
     if any(occurrence.name == new and occurrence.group != current.group for occurrence in anchors(analysis)):
-        return f"there is an anchor {new} already"
+        return f"the anchor {new} already exists"
     changes = [lsp.TextEdit(occurrence.range, new) for occurrence in group]
     return lsp.WorkspaceEdit(changes={analysis.text.uri: changes})

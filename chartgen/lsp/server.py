@@ -36,7 +36,7 @@ class Server(LanguageServer):
         super().__init__("chartgen", __version__, text_document_sync_kind=lsp.TextDocumentSyncKind.Full)
         self.documents: dict[str, Analysis | None] = {}
         self.settings = ClientSettings()
-        self._waiting: dict[str, asyncio.TimerHandle] = {}
+        self._pending_checks: dict[str, asyncio.TimerHandle] = {}
 
     def roots(self) -> list[File]:
         """Return the workspace directories, deepest first, or else the current directory."""
@@ -46,7 +46,7 @@ class Server(LanguageServer):
 
     def analysis(self, uri: str) -> Analysis | None:
         """Return a document's up-to-date analysis, or None if it is not open or its first analysis failed."""
-        if uri in self._waiting:
+        if uri in self._pending_checks:
             self.check(uri)
         return self.documents.get(uri)
 
@@ -54,10 +54,10 @@ class Server(LanguageServer):
         """Schedule a debounced check of a document."""
         self._cancel_pending_check(uri)
         loop = asyncio.get_running_loop()
-        self._waiting[uri] = loop.call_later(_DEBOUNCE_SECONDS, self.check, uri)
+        self._pending_checks[uri] = loop.call_later(_DEBOUNCE_SECONDS, self.check, uri)
 
     def _cancel_pending_check(self, uri: str) -> None:
-        if timer := self._waiting.pop(uri, None):
+        if timer := self._pending_checks.pop(uri, None):
             timer.cancel()
 
     def check(self, uri: str) -> None:
@@ -72,7 +72,7 @@ class Server(LanguageServer):
                 published = diagnostics.shown(analysis)
         except Exception:
             # keep serving: the next change may resolve the error
-            log.exception("the check of %s failed", uri)
+            log.exception("failed to check %s", uri)
             return
         self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, published, document.version))
 
@@ -130,25 +130,25 @@ async def initialized(_: lsp.InitializedParams) -> None:
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DID_OPEN)
-def opened(params: lsp.DidOpenTextDocumentParams) -> None:
+def did_open(params: lsp.DidOpenTextDocumentParams) -> None:
     server.documents[params.text_document.uri] = None
     server.check(params.text_document.uri)
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DID_CHANGE)
-def changed(params: lsp.DidChangeTextDocumentParams) -> None:
+def did_change(params: lsp.DidChangeTextDocumentParams) -> None:
     if params.text_document.uri in server.documents:
         server.check_later(params.text_document.uri)
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DID_CLOSE)
-def closed(params: lsp.DidCloseTextDocumentParams) -> None:
+def did_close(params: lsp.DidCloseTextDocumentParams) -> None:
     server.documents.pop(params.text_document.uri, None)
     server.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(params.text_document.uri, []))
 
 
 @server.feature(lsp.WORKSPACE_DID_CHANGE_CONFIGURATION)
-async def configured(params: lsp.DidChangeConfigurationParams) -> None:
+async def did_change_configuration(params: lsp.DidChangeConfigurationParams) -> None:
     if isinstance(params.settings, dict) and params.settings:
         server.settings = client_settings(params.settings)
     else:
@@ -157,13 +157,13 @@ async def configured(params: lsp.DidChangeConfigurationParams) -> None:
 
 
 @server.feature(lsp.WORKSPACE_DID_CHANGE_WATCHED_FILES)
-def watched(_: lsp.DidChangeWatchedFilesParams) -> None:
+def did_change_watched_files(_: lsp.DidChangeWatchedFilesParams) -> None:
     server.check_all()
 
 
 @server.feature(lsp.TEXT_DOCUMENT_HOVER)
 @about_document
-def hovered(analysis: Analysis, params: lsp.HoverParams) -> lsp.Hover | None:
+def text_document_hover(analysis: Analysis, params: lsp.HoverParams) -> lsp.Hover | None:
     line, column = analysis.text.place(analysis.text.offset(params.position))
     result = hover.shown(analysis, line, column)
     if result is None:
@@ -174,7 +174,7 @@ def hovered(analysis: Analysis, params: lsp.HoverParams) -> lsp.Hover | None:
 
 @server.feature(lsp.TEXT_DOCUMENT_COMPLETION, lsp.CompletionOptions(trigger_characters=[":", " ", "-"]))
 @about_document
-def completed(analysis: Analysis, params: lsp.CompletionParams) -> lsp.CompletionList:
+def text_document_completion(analysis: Analysis, params: lsp.CompletionParams) -> lsp.CompletionList:
     items: list[lsp.CompletionItem] = []
     # complete only in this chart's values files and in empty documents
     if analysis.is_ours or (analysis.source is not None and not analysis.source.data):
@@ -189,7 +189,7 @@ def completed(analysis: Analysis, params: lsp.CompletionParams) -> lsp.Completio
     lsp.CodeActionOptions(code_action_kinds=[lsp.CodeActionKind.QuickFix, actions.FIX_ALL]),
 )
 @about_document
-def acted(analysis: Analysis, params: lsp.CodeActionParams) -> list[lsp.CodeAction]:
+def code_action(analysis: Analysis, params: lsp.CodeActionParams) -> list[lsp.CodeAction]:
     if not analysis.is_ours:
         return []
     uri = params.text_document.uri
@@ -199,27 +199,27 @@ def acted(analysis: Analysis, params: lsp.CodeActionParams) -> list[lsp.CodeActi
 
 @server.feature(lsp.TEXT_DOCUMENT_DEFINITION)
 @about_document
-def defined(analysis: Analysis, params: lsp.DefinitionParams) -> list[lsp.Location]:
+def definition(analysis: Analysis, params: lsp.DefinitionParams) -> list[lsp.Location]:
     return navigation.definition(analysis, analysis.text.offset(params.position))
 
 
 @server.feature(lsp.TEXT_DOCUMENT_REFERENCES)
 @about_document
-def referred(analysis: Analysis, params: lsp.ReferenceParams) -> list[lsp.Location]:
+def references(analysis: Analysis, params: lsp.ReferenceParams) -> list[lsp.Location]:
     offset = analysis.text.offset(params.position)
     return navigation.references(analysis, offset, declared=params.context.include_declaration)
 
 
 @server.feature(lsp.TEXT_DOCUMENT_PREPARE_RENAME)
 @about_document
-def renamable(analysis: Analysis, params: lsp.PrepareRenameParams) -> lsp.PrepareRenamePlaceholder | None:
+def prepare_rename(analysis: Analysis, params: lsp.PrepareRenameParams) -> lsp.PrepareRenamePlaceholder | None:
     result = navigation.renamed_at(analysis, analysis.text.offset(params.position))
     return lsp.PrepareRenamePlaceholder(*result) if result is not None else None
 
 
 @server.feature(lsp.TEXT_DOCUMENT_RENAME, lsp.RenameOptions(prepare_provider=True))
 @about_document
-def renamed(analysis: Analysis, params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
+def rename(analysis: Analysis, params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
     result = navigation.rename(analysis, analysis.text.offset(params.position), params.new_name)
     if isinstance(result, str):
         raise JsonRpcInvalidParams(result)
@@ -228,13 +228,13 @@ def renamed(analysis: Analysis, params: lsp.RenameParams) -> lsp.WorkspaceEdit |
 
 @server.feature(lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL)
 @about_document
-def outlined(analysis: Analysis, _: lsp.DocumentSymbolParams) -> list[lsp.DocumentSymbol]:
+def document_symbol(analysis: Analysis, _: lsp.DocumentSymbolParams) -> list[lsp.DocumentSymbol]:
     return outline.symbols(analysis) if analysis.is_ours else []
 
 
 @server.feature(lsp.TEXT_DOCUMENT_FOLDING_RANGE)
 @about_document
-def folded(analysis: Analysis, _: lsp.FoldingRangeParams) -> list[lsp.FoldingRange]:
+def folding_range(analysis: Analysis, _: lsp.FoldingRangeParams) -> list[lsp.FoldingRange]:
     return [*outline.folds(outline.symbols(analysis))] if analysis.is_ours else []
 
 

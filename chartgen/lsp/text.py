@@ -24,7 +24,7 @@ class Text:
         self._starts = [0, *(match.end() for match in _LINE_ENDINGS.finditer(text))]
         # chartgen does not count a byte order mark
         bom_length = 1 if text.startswith("\ufeff") else 0
-        self._yaml = [bom_length, *(match.end() for match in _YAML_LINE_ENDINGS.finditer(text))]
+        self._yaml_starts = [bom_length, *(match.end() for match in _YAML_LINE_ENDINGS.finditer(text))]
 
     def lines(self) -> list[str]:
         """Return the lines as the client splits them, without line endings."""
@@ -60,21 +60,21 @@ class Text:
 
     def place(self, offset: int) -> tuple[int, int]:
         """Convert an offset to chartgen's one-based line and column."""
-        line = max(bisect_right(self._yaml, offset) - 1, 0)
-        return line + 1, offset - self._yaml[line] + 1
+        line = max(bisect_right(self._yaml_starts, offset) - 1, 0)
+        return line + 1, offset - self._yaml_starts[line] + 1
 
     def index(self, line: int, column: int) -> int:
         """Convert a one-based line and column to an offset."""
-        if line > len(self._yaml):
+        if line > len(self._yaml_starts):
             return len(self.text)
-        return min(self._yaml[line - 1] + max(column, 1) - 1, len(self.text))
+        return min(self._yaml_starts[line - 1] + max(column, 1) - 1, len(self.text))
 
     def of_span(self, span: Span) -> lsp.Range:
         """Convert a span to an LSP range. A span without a line maps to the start of the text."""
         if not span.line:
             return self.range(0, 0)
         start = self.index(span.line, span.column)
-        line_end = self._yaml[span.line] if span.line < len(self._yaml) else len(self.text)
+        line_end = self._yaml_starts[span.line] if span.line < len(self._yaml_starts) else len(self.text)
         stop = min(self.index(span.line, span.end_column or span.column + 1), line_end)
         while stop > start and self.text[stop - 1] in "\r\n":
             stop -= 1

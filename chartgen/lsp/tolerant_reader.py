@@ -168,10 +168,10 @@ def _choose_lines_to_skip(lines: Sequence[str], margin: int) -> set[int]:
     """Return the lines to skip so that a section parses, or all lines if skipping a few is not enough."""
     skipped: set[int] = set()
 
-    def progress(number: int) -> int:
+    def measure_progress(number: int) -> int:
         """Return the line that the parser reaches if this line is skipped too."""
         error = _find_first_error(_blank_lines(lines, skipped | {number}), margin)
-        # the parser names the line after the last if something is not closed
+        # the parser reports the line after the last if something is not closed
         return len(lines) + 1 if error is None else max(error)
 
     for _ in range(_MAX_ATTEMPTS + 1):
@@ -182,7 +182,7 @@ def _choose_lines_to_skip(lines: Sequence[str], margin: int) -> set[int]:
         candidates = [number for number in _find_suspect_lines(current, error) if number not in skipped and number > 0]
         if not candidates:
             break
-        skipped.add(max(candidates, key=progress))
+        skipped.add(max(candidates, key=measure_progress))
     return set(range(len(lines)))
 
 
@@ -228,7 +228,7 @@ def _report_syntax_error(lines: Sequence[str], start: int, stop: int, name: str)
     line = lines[first].rstrip("\r\n")
     return Finding(
         _SYNTAX_ERROR,
-        "not YAML: this is no setting",
+        "invalid YAML: expected a key",
         spans=(Span(name, first + 1, 1, len(line) + 1, line),),
         expected="a key and a colon, such as `server:`",
     )

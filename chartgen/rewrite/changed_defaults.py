@@ -118,7 +118,7 @@ def _suggest_old_default(
         return Hint(f"the current chart rejects the old default with these values ({', '.join(sorted(added))})")
     text = f"to keep the old default, set {dotted(key)}: {json.dumps(change)}"
     if key == _INJECTOR:
-        text += "; the chart will then install no CRDs, and an upgrade deletes the CRDs that the release has"
+        text += "; the chart will then install no CRDs, and the upgrade will delete the release's CRDs"
     return Hint(text, [(Edit(key, change),)])
 
 

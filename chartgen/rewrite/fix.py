@@ -67,14 +67,14 @@ def fixed(
     base_sources = () if others is None else (source.from_mapping(removed.switches(), "defaults"), *others)
 
     @cache
-    def check(version: str) -> tuple[Finding, ...]:
-        return findings(version, name, base_sources)
+    def check(draft: str) -> tuple[Finding, ...]:
+        return findings(draft, name, base_sources)
 
-    def list_fixable(version: str) -> list[Finding]:
-        is_truncated = any(finding.code == "too-many-findings" for finding in check(version))
-        candidates = [*single(_validate_without_limit(version, name, base_sources) if is_truncated else check(version))]
+    def list_fixable(draft: str) -> list[Finding]:
+        is_truncated = any(finding.code == "too-many-findings" for finding in check(draft))
+        candidates = [*single(_validate_without_limit(draft, name, base_sources) if is_truncated else check(draft))]
         if since is not None:
-            sources = [*base_sources, source.read_text(version, name)]
+            sources = [*base_sources, source.read_text(draft, name)]
             candidates = _reassess_removed(candidates, sources, since, convert=convert)
         return [
             candidate
@@ -85,15 +85,15 @@ def fixed(
         ]
 
     def apply_passes(skipped: Collection[Fix]) -> tuple[str, list[Finding]]:
-        version, resolved = text, []
+        draft, resolved = text, []
         for _ in range(_MAX_PASSES):
-            fixable = [finding for finding in list_fixable(version) if finding.fix not in skipped]
-            previous, version = version, apply(version, list_fixes(fixable))
-            if version == previous:
+            fixable = [finding for finding in list_fixable(draft) if finding.fix not in skipped]
+            previous, draft = draft, apply(draft, list_fixes(fixable))
+            if draft == previous:
                 break
-            remaining = {(finding.code, finding.path) for finding in single(check(version))}
+            remaining = {(finding.code, finding.path) for finding in single(check(draft))}
             resolved += [finding for finding in fixable if (finding.code, finding.path) not in remaining]
-        return version, resolved
+        return draft, resolved
 
     initial = list_fixable(text)
     # the running chart reads the old key, so its conversion activates nothing
@@ -131,20 +131,22 @@ def _report_unsafe_fix(fix: Fix, risk: str, text: str, name: str) -> Finding:
     return Finding(UNSAFE_FIX, message, path=fix.path, spans=(span,))
 
 
-def describe_fix(fix: Fix) -> str:
-    """Describe a fix as an imperative phrase, such as "rename server.replica to replicas"."""
+def describe_fix(fix: Fix, *, is_done: bool = False) -> str:
+    """Describe a fix, such as "rename server.replica to replicas", in the past tense if `is_done`."""
+    key = dotted(fix.path)
     match fix.action:
         case "rename":
-            return f"rename {dotted(fix.path)} to {fix.to}"
+            verb, details = "rename", f"{key} to {fix.to}"
         case "move":
-            return f"move {dotted(fix.path)} to {dotted(fix.to)}"
+            verb, details = "move", f"{key} to {dotted(fix.to)}"
         case "replace":
-            return f"change {dotted(fix.path)} to {shortened(yaml_edits.inline(redact(fix.to, fix.path)), 60)}"
+            verb, details = "change", f"{key} to {shortened(yaml_edits.inline(redact(fix.to, fix.path)), 60)}"
         case "remove":
-            return f"remove {dotted(fix.path)}"
+            verb, details = "remove", key
         case "become":
             entries = ", ".join(f"{dotted(path)}: {yaml_edits.inline(redact(value, path))}" for path, value in fix.to)
-            return f"replace {dotted(fix.path)} with {shortened(entries, 80)}"
+            verb, details = "replace", f"{key} with {shortened(entries, 80)}"
+    return f"{verb}{'d' if is_done else ''} {details}"
 
 
 def _reassess_removed(
@@ -208,7 +210,7 @@ def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) ->
     entries = [entry for finding in converted if (entry := removed.removed(finding.path))]
     if entries:
         oldest = chart_versions.get_next_version(max((entry.last for entry in entries), key=consul_versions.number))
-        message = f"the converted values are for chart {oldest} or later"
+        message = f"the converted values require chart {oldest} or later"
         hint = f"keep using the previous values with chart {since} and with any upgrade step before {oldest}"
         yield Finding("needs-newer-chart", message, spans=(Span(name, 0, 0),), hint=hint)
 

@@ -10,14 +10,14 @@ from chartgen import bundle, project
 from chartgen import schema as values_schema
 
 _VALUES = """\
-# Values for Consul. `chartgen check FILE` validates them, `chartgen explain server.replicas` says what one does.
+# Consul Helm values. Validate them with `chartgen check FILE`; look up a key with `chartgen explain server.replicas`.
 global:
   name: consul
 server:
   replicas: 3
 """
 _CHARTS = """\
-# The charts of this repository: `chartgen check` and `chartgen build` go through them.
+# The charts that `chartgen check` and `chartgen build` process.
 charts:
   - name: consul
     values:
@@ -62,9 +62,9 @@ def with_schema(text: str, location: str) -> str:
     return f"{bom}{line}{newline}{text.removeprefix(bom)}"
 
 
-def nearest_schema(kind: Kind, folder: Path) -> Path | None:
+def nearest_schema(kind: Kind, directory: Path) -> Path | None:
     """Return the nearest schema file in or above a directory, within the same repository, or None."""
-    for candidate in (folder.resolve(), *folder.resolve().parents):
+    for candidate in (directory.resolve(), *directory.resolve().parents):
         if (candidate / kind.schema_file).is_file():
             return candidate / kind.schema_file
         if (candidate / ".git").exists():

@@ -56,12 +56,11 @@ def tidied(
     dropped = [path for path in tree.leaves(data) if path and path not in remaining]
     changes = []
     for section, count in Counter(path[0] for path in dropped).items():
-        amount = "1 value" if count == 1 else f"{count} values"
-        changes.append(Finding("equals-default", f"{section}: {amount} had no effect", hint="removed"))
+        quantity = "1 redundant value" if count == 1 else f"{count} redundant values"
+        changes.append(Finding("equals-default", f"removed {quantity} from {section}"))
     if ordered and (sorted_text := _sort_sections(new_text)) != new_text:
         new_text = sorted_text
-        message = "the sections were not in the schema's order"
-        changes.append(Finding("equals-default", message, hint="moved"))
+        changes.append(Finding("equals-default", "sorted the sections in schema order"))
     return new_text, changes, (*fix.findings(new_text, name, below), *summarize_kept(pinned, since))
 
 

@@ -1,7 +1,4 @@
-"""Rename, replace, move and remove entries in YAML text, changing only the lines of those entries.
-
-Only the lines of these entries change.
-"""
+"""Rename, replace, move and remove entries in YAML text, changing only the lines of those entries."""
 
 import itertools
 import json
@@ -124,7 +121,7 @@ def entry(root: Any, path: Path) -> tuple[Any, Any, Any]:
     return key, value, parent
 
 
-# many fixes are in the same map
+# cached because many fixes apply to the same map
 @lru_cache(100)
 def _pairs(mapping: Any) -> dict[Any, tuple[Any, Any]]:
     """Index a map's (key, value) nodes by key. The last duplicate wins."""

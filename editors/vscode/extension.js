@@ -1,18 +1,18 @@
-// Starts `chartgen lsp` and leaves the rest to it.
+// A thin language client for `chartgen lsp`.
 "use strict";
 
 const { commands, window, workspace } = require("vscode");
 const { CloseAction, ErrorAction, LanguageClient } = require("vscode-languageclient/node");
 
 let client;
-let turn = Promise.resolve();
+let pendingRestart = Promise.resolve();
 
-const configured = () => workspace.getConfiguration("chartgen").get("command");
+const getCommand = () => workspace.getConfiguration("chartgen").get("command");
 
 async function start() {
-  const [command, ...args] = configured();
-  // a server that has never answered would fail the same way again: it is told once, below
-  let answered;
+  const [command, ...args] = getCommand();
+  // do not restart a server that never started: it would fail again, and the error is shown below
+  let errorHandler;
   client = new LanguageClient(
     "chartgen",
     "chartgen",
@@ -23,23 +23,23 @@ async function start() {
       synchronize: { configurationSection: "chartgen" },
       initializationFailedHandler: () => false,
       errorHandler: {
-        error: (...told) => answered?.error(...told) ?? { action: ErrorAction.Continue, handled: true },
-        closed: () => answered?.closed() ?? { action: CloseAction.DoNotRestart, handled: true },
+        error: (...details) => errorHandler?.error(...details) ?? { action: ErrorAction.Continue, handled: true },
+        closed: () => errorHandler?.closed() ?? { action: CloseAction.DoNotRestart, handled: true },
       },
     },
   );
   try {
     await client.start();
-    answered = client.createDefaultErrorHandler();
+    errorHandler = client.createDefaultErrorHandler();
   } catch (error) {
     client = undefined;
-    tell(error.message ?? error);
+    showStartError(error.message ?? error);
   }
 }
 
-async function tell(reason) {
+async function showStartError(reason) {
   const chosen = await window.showErrorMessage(
-    "chartgen's server does not start: pip install 'chartgen[lsp]', or say what to run with the setting " +
+    "The chartgen language server failed to start. Run pip install 'chartgen[lsp]', or set " +
       `chartgen.command (${reason})`,
     "Open Settings",
   );
@@ -54,20 +54,20 @@ async function stop() {
   await running?.dispose();
 }
 
-// One after the other: a client that is still starting cannot be stopped.
+// Restarts are serialized, because a client that is still starting cannot be stopped.
 function restart() {
-  turn = turn.then(stop).catch(() => undefined).then(start);
-  return turn;
+  pendingRestart = pendingRestart.then(stop).catch(() => undefined).then(start);
+  return pendingRestart;
 }
 
 exports.activate = async (context) => {
-  let command = JSON.stringify(configured());
+  let command = JSON.stringify(getCommand());
   context.subscriptions.push(
     commands.registerCommand("chartgen.restart", restart),
     workspace.onDidChangeConfiguration(() => {
       const before = command;
-      command = JSON.stringify(configured());
-      // that somebody trusts a folder counts as a change of the setting, too
+      command = JSON.stringify(getCommand());
+      // trusting a workspace also counts as a configuration change
       return command === before ? undefined : restart();
     }),
   );

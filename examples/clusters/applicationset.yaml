@@ -24,7 +24,7 @@ spec:
         targetRevision: 1.4.0
         helm:
           releaseName: consul
-          # text, because valuesObject would make text of the numbers
+          # a string, because valuesObject would turn the numbers into strings
           values: |
             global:
               datacenter: {{ .cluster }}

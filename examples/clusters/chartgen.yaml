@@ -1,4 +1,4 @@
-# One chart for three clusters. `late` are the settings that each cluster sets when it installs the chart.
+# One chart for three clusters. `late` lists the values that each cluster sets at install time.
 charts:
   - name: consul
     values: [values.yaml]

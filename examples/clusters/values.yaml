@@ -1,4 +1,4 @@
-# What is the same in all clusters, and the defaults of what each cluster sets.
+# The values that all clusters share, and the defaults of the install-time values.
 global:
   datacenter: dc1
   tls:

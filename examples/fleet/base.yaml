@@ -1,4 +1,4 @@
-# Values of all clusters.
+# Values shared by all clusters.
 global:
   name: consul
   tls:

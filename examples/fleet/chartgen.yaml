@@ -1,5 +1,5 @@
 # The charts of a repository with a layer for all clusters, one for each region and one for each cluster. `chartgen check`
-# and `chartgen build`, in this folder and without arguments, go through all of them (docs/reference/build-file.md).
+# and `chartgen build`, run in this directory without arguments, process all charts (docs/reference/build-file.md).
 defaults:
   kubeVersion: "1.36"
   values:

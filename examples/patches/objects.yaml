@@ -1,4 +1,4 @@
-# Objects of your own in the chart: a snapshot of Consul's data every night.
+# Extra manifests for the chart: a nightly Consul snapshot.
 # chartgen build -f examples/quickstart.yaml --patches examples/patches/objects.yaml
 objects:
   - apiVersion: v1

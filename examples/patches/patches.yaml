@@ -1,4 +1,5 @@
-# Changes of objects for which the chart has no setting: chartgen build -f examples/quickstart.yaml --patches examples/patches/patches.yaml
+# Changes that no value can express:
+# chartgen build -f examples/quickstart.yaml --patches examples/patches/patches.yaml
 patches:
   - kind: StatefulSet
     name: server

@@ -1,4 +1,4 @@
-# Who may talk to redis: redis-ui, and with ACLs nobody else.
+# Allow redis-ui to connect to redis. With ACLs, all other services are denied.
 apiVersion: consul.hashicorp.com/v1alpha1
 kind: ServiceIntentions
 metadata:

@@ -1,4 +1,4 @@
-# Its client: it reaches redis on a local port, through the mesh.
+# A redis client that connects through the mesh, on a local port.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -29,12 +29,12 @@ spec:
       labels:
         app: redis-ui
       annotations:
-        # asks the injector for a sidecar
+        # request a sidecar
         consul.hashicorp.com/connect-inject: "true"
-        # the sidecar listens at port 1234 of the pod's loopback and carries what comes to the service redis
+        # the sidecar listens on localhost:1234 and forwards to the redis service
         consul.hashicorp.com/connect-service-upstreams: "redis:1234"
     spec:
-      # with ACLs, the account's name has to be the service's
+      # with ACLs, the ServiceAccount name must match the service name
       serviceAccountName: redis-ui
       containers:
         - name: redis-ui

@@ -1,4 +1,4 @@
-# A service of the mesh: the injector adds a sidecar to pods that ask for one.
+# A mesh service. The injector adds a sidecar to pods that opt in.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -29,10 +29,10 @@ spec:
       labels:
         app: redis
       annotations:
-        # asks the injector for a sidecar
+        # request a sidecar
         consul.hashicorp.com/connect-inject: "true"
     spec:
-      # with ACLs, the account's name has to be the service's
+      # with ACLs, the ServiceAccount name must match the service name
       serviceAccountName: redis
       containers:
         - name: redis

@@ -97,7 +97,7 @@ def test_named_files_of_other_charts_stay(repository: Path, capsys: pytest.Captu
     ]
     for command in ("fix", "tidy", "migrate"):
         assert changed(repository, command, *others) == set()
-    assert "vendor/consul/values.yaml stays as it is: it has the defaults of the chart" in capsys.readouterr().err
+    assert "vendor/consul/values.yaml: it holds the defaults of the chart" in capsys.readouterr().err
 
 
 def test_a_named_file_may_have_what_other_charts_have_too(repository: Path) -> None:
@@ -144,7 +144,7 @@ def test_what_cannot_be_edited_in_place_stays(tmp_path: Path, text: str, capsys:
     file.write_text(text)
     assert commands.run(["fix", str(file)]) == 1
     assert file.read_text() == text
-    assert "the values below consul stay as they are" in capsys.readouterr().err
+    assert "skipped the values under consul" in capsys.readouterr().err
 
 
 def test_a_default_that_overrides_another_file_stays(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

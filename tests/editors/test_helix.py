@@ -58,7 +58,7 @@ def test_hover_is_shown(helix: Terminal) -> None:
 
 def test_actions_mend(helix: Terminal, tmp_path: Path) -> None:
     helix.press("j", "l", "l", "Space", "a")
-    helix.wait_for("Rename server.replics to replicas", "Ignore unknown-key here", "Apply all safe fixes")
+    helix.wait_for("Rename server.replics to replicas", "Ignore unknown-key on this line", "Apply all safe fixes")
     helix.press("Enter")
     helix.wait_for("replicas: 3")
     helix.press("2", "j", "Space", "a")

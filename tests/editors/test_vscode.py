@@ -104,7 +104,7 @@ def test_hover_is_shown(said: dict[str, Any]) -> None:
 
 
 def test_quick_fixes_are_offered(said: dict[str, Any]) -> None:
-    assert said["actions"] == ["Rename server.replics to replicas", "Ignore unknown-key here"]
+    assert said["actions"] == ["Rename server.replics to replicas", "Ignore unknown-key on this line"]
 
 
 def test_a_save_mends_the_rest(said: dict[str, Any]) -> None:

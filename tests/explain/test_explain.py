@@ -139,7 +139,7 @@ def test_a_key_of_a_list_entry(name: str) -> None:
 
 def test_a_list_lists_the_keys_of_its_entries() -> None:
     shown = told("ingressGateways.gateways")
-    assert "keys of an entry\n    name " in shown
+    assert "keys of each item\n    name " in shown
     assert "nothing with these values, because ingressGateways.enabled is false" in shown
 
 
@@ -174,14 +174,14 @@ def test_what_a_value_reaches(path: str, text: str, some: str, none: str) -> Non
 
 
 def test_rejected_values_have_no_reach() -> None:
-    assert "unknown, because the values have errors" in told(
+    assert "unknown because the values have errors" in told(
         "server.replicas", "{ingressGateways: {enabled: true}, connectInject: {enabled: false}}"
     )
 
 
 def test_a_removed_setting() -> None:
     shown = told("global.bootstrapACLs")
-    assert "Removed after release 0.21.0" in shown
+    assert "Removed after chart 0.21.0" in shown
     assert "set global.acls.manageSystemACLs" in shown
 
 

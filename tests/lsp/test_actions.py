@@ -73,7 +73,7 @@ IGNORED = [
 
 @pytest.mark.parametrize(("text", "after"), IGNORED)
 def test_a_finding_can_be_ignored(client: Client, text: str, after: str) -> None:
-    action = next(one for one in offered(client, text) if one.title == "Ignore server-replicas-even here")
+    action = next(one for one in offered(client, text) if one.title == "Ignore server-replicas-even on this line")
     assert applied(text.replace(CURSOR, ""), action.edit, client.uri("values.yaml")) == after
     assert client.open(after) == []
 
@@ -83,7 +83,7 @@ def test_what_nobody_takes_cannot_be_ignored(client: Client) -> None:
     codes = [one.code for one in client.open(text.replace(CURSOR, ""))]
     titles = [one.title for one in offered(client, text)]
     assert {"bootstrap-token-half-given", "acl-tokens-unused"} <= {*codes}
-    assert titles == ["Ignore acl-tokens-unused here"]
+    assert titles == ["Ignore acl-tokens-unused on this line"]
 
 
 def test_all_is_fixed_on_save(client: Client) -> None:
@@ -122,7 +122,7 @@ def test_an_anchor_and_its_aliases_are_renamed(client: Client) -> None:
 
 @pytest.mark.parametrize("name", ["not a name", "", "x]"])
 def test_a_name_that_no_anchor_can_have_is_refused(client: Client, name: str) -> None:
-    with pytest.raises(Exception, match="the name of an anchor"):
+    with pytest.raises(Exception, match="an anchor name"):
         client.asked(lsp.TEXT_DOCUMENT_RENAME, ANCHORS, new_name=name)
 
 

@@ -45,7 +45,7 @@ def hovered(client: Client, text: str, name: str) -> str:
 def test_hover_says_what_set_it_in_the_layers(repository: Path) -> None:
     with Client(repository) as client:
         told = hovered(client, "server:\n  exposeService: {}\n  stor¦age:\n", "clusters/eu/one.yaml")
-        assert "In the chart `c-one`" in told
+        assert "Used by chart `c-one`" in told
         told = hovered(client, "ser¦ver: {}\n", "clusters/eu/one.yaml")
         assert "storage: 20Gi" in told or "regions/eu.yaml" in told
         # what lies above, the chart's `set` here, has the last word
@@ -54,7 +54,7 @@ def test_hover_says_what_set_it_in_the_layers(repository: Path) -> None:
         # a file of several charts is looked at without what lies above it
         told = hovered(client, "server:\n  storage¦Class: gp4\n", "regions/us.yaml")
         assert '"gp4"\n           set by: regions/us.yaml:2' in told
-        assert "In 2 charts, before what lies above this file: `c-three`, `c-two`" in told
+        assert "Used by 2 charts, whose later layers are not applied here: `c-three`, `c-two`" in told
 
 
 def test_definition_leads_to_the_layer_below_that_sets_it(repository: Path) -> None:

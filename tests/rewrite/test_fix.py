@@ -129,7 +129,7 @@ def test_diff_only_shows(tmp_path: Path) -> None:
     file = tmp_path / "values.yaml"
     file.write_text(TEXT)
     done = run_chartgen("fix", "--diff", str(file))
-    assert "would do: " in done.stderr and "nothing is written" in done.stderr and "done: " not in done.stderr
+    assert "would fix: " in done.stderr and "no files were changed" in done.stderr and "fixed: " not in done.stderr
     assert "+  replicas" in done.stdout
     assert file.read_text() == TEXT
     run_chartgen("fix", str(file))
@@ -147,7 +147,7 @@ def test_migrate_keeps_line_ends_and_permissions(tmp_path: Path) -> None:
     assert "+    manageSystemACLs: true" in done.stdout
     # besides globalMode the defaults that such an old file relies on, and that are others today
     holes = done.stderr.count("warning[known-hole]")
-    assert f"1 fixed, {12 + holes} left" in done.stderr and "ProxyDefaults" in done.stdout + done.stderr
+    assert f"1 fixed, {12 + holes} remaining" in done.stderr and "ProxyDefaults" in done.stdout + done.stderr
     assert done.stderr.count("warning[default-changed]") == 9
     assert file.read_bytes() == (
         b"# old\r\nglobal:\r\n  acls:\r\n    manageSystemACLs: true\r\nmeshGateway:\r\n  enabled: true\r\n  globalMode: local\r\n"

@@ -30,7 +30,7 @@ def test_migrate_converts_only_with_a_chart_version() -> None:
     assert fix.migrate(CONTROLLER)[0] == CONTROLLER
     after, _, left = fix.migrate(CONTROLLER, since="0.49.8")
     assert after == MESH
-    assert "the converted values are for chart 1.0.0 or later" in [finding.message for finding in left]
+    assert "the converted values require chart 1.0.0 or later" in [finding.message for finding in left]
 
 
 def test_migrate_does_not_activate_a_value_that_the_chart_ignored() -> None:

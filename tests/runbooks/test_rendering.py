@@ -52,5 +52,5 @@ def test_values_of_a_build_file(tmp_path):
     )
     (tmp_path / "base.yaml").write_text("server: {replicas: 3}\n")
     done = run_chartgen("runbook", "resize-storage", "--chart", "east", cwd=tmp_path)
-    options = """-f base.yaml --set-json 'global.datacenter="east"' --mirror mirror.example.com --consul CONSUL_VERSION --set server.storage="$SIZE" """
-    assert f"chartgen build {options}" in done.stdout
+    options = """-f base.yaml --set-json 'global.datacenter="east"' --mirror mirror.example.com"""
+    assert f"chartgen build {options} --consul CONSUL_VERSION --set server.storage=" in done.stdout

@@ -98,7 +98,7 @@ async function session(page) {
 
   const { "chartgen.command": command } = JSON.parse(fs.readFileSync(settings, "utf8"));
   set({ "chartgen.command": ["no-such-chartgen"] });
-  const told = page.locator(".notification-list-item-message", { hasText: "does not start" });
+  const told = page.locator(".notification-list-item-message", { hasText: "failed to start" });
   await told.waitFor();
   said.told = await told.innerText();
   await none(UNDERLINED);

@@ -1,3 +1,3 @@
-# five servers tolerate that two fail
+# five servers tolerate two failures
 server:
   replicas: 5
