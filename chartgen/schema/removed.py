@@ -414,7 +414,7 @@ def _build_summary(effect: Effect, group: Sequence[Finding], sources: Sequence[S
     lines = {line for finding in group for line in values.lines_of(finding.path, sources)}
     purpose, command = _HINTS[effect]
     files = [span.source for finding in group for span in finding.spans]
-    found, hint = f"{len(lines)} lines", f"{purpose}, run {on_files(command, files)}"
+    found, hint = f"{len(lines)} line{'s' * (len(lines) != 1)}", f"{purpose}, run {on_files(command, files)}"
     if effect != "none":
         hint = f"keep them while you deploy a chart version that reads them; {hint}"
     if effect != "some":

@@ -81,7 +81,7 @@ def test_what_decides_is_refused(late, message):
 
 @pytest.mark.parametrize(
     ("late", "message"),
-    [("server.replica", "there is no setting server.replica"), ("server", "server is a section, not a setting")],
+    [("server.replica", "unknown key server.replica"), ("server", "server is a section, not a value")],
 )
 def test_only_settings_can_be_left_open(late, message):
     with pytest.raises(Rejected, match=message) as rejected:

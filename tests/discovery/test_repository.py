@@ -52,7 +52,7 @@ def test_findings_are_about_consul_only(repository: Path, capsys: pytest.Capture
         line.partition(":")[0] for line in told.out.splitlines() if ".yaml:" in line and "[file-skipped]" not in line
     } == CONSULS
     # what may be Consul's is named, so that nothing is left out silently
-    assert "apps/argocd/values-small.yaml was not checked: other charts have the same settings" in told.out
+    assert "apps/argocd/values-small.yaml was not checked: other charts use the same keys" in told.out
     assert "apps/monitoring/values.yaml was not checked" in told.out
 
 

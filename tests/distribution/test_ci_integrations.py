@@ -73,9 +73,7 @@ def test_findings_are_marked_and_written_as_sarif(runner: Path, tmp_path: Path) 
     given = {"files": "consul-values.yaml\ngood values.yaml\n", "sarif": "out.sarif"}
     done = step("Check values", runner, tmp_path, given)
     assert done.returncode == 1
-    assert re.search(
-        r"^::error file=consul-values\.yaml,line=3,.*there is no setting server\.replica", done.stdout, re.M
-    )
+    assert re.search(r"^::error file=consul-values\.yaml,line=3,.*unknown key server\.replica", done.stdout, re.M)
     results = json.loads((tmp_path / "out.sarif").read_text())["runs"][0]["results"]
     assert {"unknown-key", "wrong-type"} <= {one["ruleId"] for one in results}
     assert step("Check values", runner, tmp_path, given | {"fail-on": "never"}).returncode == 0
@@ -128,7 +126,7 @@ def test_the_job_for_gitlab_runs(runner: Path, tmp_path: Path) -> None:
     path = f"{runner / 'chartgen' / 'bin'}{os.pathsep}{os.environ['PATH']}"
     done = bash("\n".join(job["script"]), tmp_path, PATH=path)
     assert done.returncode == 1
-    assert "there is no setting server.replica" in done.stdout
+    assert "unknown key server.replica" in done.stdout
     report = json.loads((tmp_path / job["artifacts"]["reports"]["codequality"]).read_text())
     assert [one["location"]["path"] for one in report][:2] == ["consul-values.yaml"] * 2
     schema_of(json.loads(text), "vendor.gitlab-ci", tmp_path)

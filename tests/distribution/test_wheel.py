@@ -123,7 +123,7 @@ def test_each_python_builds_the_same_chart(version: str, wheel: Path, tmp_path: 
             (tmp_path / "charts/consul-0.1.0.tgz", here / "consul-0.1.0.tgz")]  # fmt: skip
     assert made[0] == made[1]
     assert run(*chartgen, "check", "-", folder=tmp_path) == ""
-    assert "there is no setting" in subprocess.run(
+    assert "unknown key" in subprocess.run(
         [*chartgen, "check", "-"], input="server: {replica: 3}\n", capture_output=True, text=True, env=clean(), cwd=tmp_path,
     ).stdout  # fmt: skip
 

@@ -47,7 +47,7 @@ def helix(tmp_path: Path) -> Iterator[Terminal]:
 
 def test_a_finding_is_shown_where_the_cursor_stands(helix: Terminal) -> None:
     helix.press("j", "l", "l")
-    screen = helix.wait_for("there is no value server.replics", "(unknown-key)")
+    screen = helix.wait_for("unknown key server.replics", "(unknown-key)")
     assert re.search(r"^●\s+2\s", screen, re.M) and re.search(r"^●\s+4\s", screen, re.M)
 
 

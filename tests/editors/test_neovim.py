@@ -41,7 +41,7 @@ def said(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
 
 
 def test_findings_are_shown(said: dict[str, Any]) -> None:
-    assert [1, 2, "there is no value server.replics"] in said["findings"]
+    assert [1, 2, "unknown key server.replics"] in said["findings"]
     assert [3, 12, "global.logLevel does not take this value"] in said["findings"]
 
 

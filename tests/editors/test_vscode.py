@@ -95,7 +95,7 @@ def said(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
 
 def test_findings_are_in_the_problems_panel(said: dict[str, Any]) -> None:
     problems = "\n".join(said["problems"])
-    assert "there is no value server.replics" in problems and "at line 2 and character 3" in problems
+    assert "unknown key server.replics" in problems and "at line 2 and character 3" in problems
     assert "global.logLevel does not take this value" in problems and "at line 4 and character 13" in problems
 
 

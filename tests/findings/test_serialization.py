@@ -19,7 +19,7 @@ def test_what_is_rejected_survives_another_process() -> None:
         assert isinstance(again, chartgen.Rejected)
         assert again.diagnostics == caught.value.diagnostics != ()
         assert str(again) == str(caught.value)
-        assert "unknown-key: there is no setting server.replica" in str(again)
+        assert "unknown-key: unknown key server.replica" in str(again)
 
 
 def test_the_names_and_the_number_of_fields_in_chartgen_0_1_still_work() -> None:

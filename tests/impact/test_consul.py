@@ -198,4 +198,4 @@ def test_registry_name_does_not_make_an_image_enterprise() -> None:
 def test_consul_1_22_points_to_its_upgrade_path() -> None:
     result = CliRunner().invoke(cli, ["build", "-f", "values.yaml", "--consul", "1.22"])
     assert result.exit_code == 2
-    assert "upgrade with --consul 2.0" in result.stderr
+    assert "use --consul 2.0" in result.stderr

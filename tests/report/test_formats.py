@@ -31,7 +31,7 @@ RUNS = {
     "note about others": ("check bad.yaml", "rules-wait"),
     "flag": ("check good.yaml --set server.replicas=2", "server-replicas-even"),
     "flag over two files": ("check good.yaml bad.yaml --set server.replicas=2", "server-replicas-even"),
-    "several together": ("check old.yaml", "in older releases were removed"),
+    "several together": ("check old.yaml", "the chart no longer has"),
     "flag without a file": ("check --set server.replicas=2", "server-replicas-even"),
     "unreadable flag": ("check good.yaml --set server[", "bad-set-syntax"),
     "version of Kubernetes": ("check good.yaml --kube-version 1.99", "kubernetes-unknown"),

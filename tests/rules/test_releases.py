@@ -23,7 +23,7 @@ def test_unknown_key_is_not_moved_to_a_section_that_is_not_built(values: dict[st
     with pytest.raises(chartgen.Rejected) as rejected:
         chartgen.compile(values)
     [finding] = [finding for finding in rejected.value.diagnostics if finding.code == "unknown-key"]
-    assert "chartgen does not build" in str(finding.hint)
+    assert "chartgen does not support" in str(finding.hint)
     assert finding.fix is None
 
 

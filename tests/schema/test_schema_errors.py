@@ -19,7 +19,7 @@ def test_fix_does_not_disable_what_a_quoted_false_enables(tmp_path, text):
     assert run_chartgen("fix", "values.yaml", cwd=tmp_path).returncode == 1
     assert (tmp_path / "values.yaml").read_text() == text
     report = run_chartgen("check", "values.yaml", "--format", "concise", cwd=tmp_path).stdout
-    assert "Write true to keep it enabled" in report
+    assert "Use true to keep it enabled" in report
 
 
 def test_fix_unquotes_true(tmp_path):

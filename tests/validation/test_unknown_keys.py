@@ -92,7 +92,7 @@ def test_a_typo_anywhere_is_told_once_and_the_right_path_is_suggested(kind: str)
         ({"global": {"connectInject": {"enabled": True}}}, "connectInject belongs at the top level, not under global"),
         (
             {"server": {"logJSON": True}},
-            "set server.extraConfig.log_json: true: global.logJSON is for the other programs",
+            "set server.extraConfig.log_json: true: global.logJSON does not apply to Consul agents",
         ),
         ({"client": {"log_json": True}}, "did you mean client.extraConfig.log_json?"),
         ({"server": {"leave_on_terminate": True}}, "did you mean server.extraConfig.leave_on_terminate?"),
@@ -103,16 +103,16 @@ def test_a_typo_anywhere_is_told_once_and_the_right_path_is_suggested(kind: str)
         ({"server": {"tls": {"httpsOnly": True}}}, "did you mean global.tls.httpsOnly?"),
         ({"server": {"log_level": "debug"}}, "did you mean server.logLevel?"),
         ({"connectInject": {"logJSON": True}}, "did you mean global.logJSON?"),
-        ({"server": {"hostNetwork": True}}, "to set hostNetwork in the object itself, use a patch (--patches)"),
+        ({"server": {"hostNetwork": True}}, "to set hostNetwork on the Kubernetes object, use a patch (--patches)"),
         (
             {"ui": {"tolerations": []}},
             "available keys: enabled, service, ingress, metrics, dashboardURLTemplates",
         ),
-        ({"server": {"livenessProbe": {}}}, "to set livenessProbe in the object itself, use a patch (--patches)"),
+        ({"server": {"livenessProbe": {}}}, "to set livenessProbe on the Kubernetes object, use a patch (--patches)"),
         (
             {"global": {"gossipEncryption": {"tolerations": []}}},
             "available keys: autoGenerate, secretName, secretKey, logLevel; "
-            "to set tolerations in the object itself, use a patch (--patches)",
+            "to set tolerations on the Kubernetes object, use a patch (--patches)",
         ),
         ({"server": {"maxUnavailable": 1}}, "did you mean server.disruptionBudget.maxUnavailable?"),
         ({"server": {"replicaCount": 3}}, "did you mean server.replicas?"),
@@ -187,11 +187,11 @@ def test_words_lead_to_what_there_is() -> None:
 
 WORDS = [
     ({"global": {"logLevel": "warning"}}, "write warn"),
-    ({"server": {"storage": "10GB"}}, "write 10Gi or 10G"),
-    ({"server": {"storage": "10 Gi"}}, "write 10Gi"),
-    ({"server": {"connect": "flase"}}, "write false"),
-    ({"client": {"enabled": "enabled"}}, "write true"),
-    ({"server": {"storage": {"size": "1Gi"}}}, 'it is a single value: write storage: "1Gi"'),
+    ({"server": {"storage": "10GB"}}, "use 10Gi or 10G"),
+    ({"server": {"storage": "10 Gi"}}, "use 10Gi"),
+    ({"server": {"connect": "flase"}}, "use false"),
+    ({"client": {"enabled": "enabled"}}, "use true"),
+    ({"server": {"storage": {"size": "1Gi"}}}, 'use a single value: storage: "1Gi"'),
     ({"ui": {"service": "NodePort"}}, 'did you mean ui.service.type: "NodePort"?'),
     ({"global": {"tls": True}}, "did you mean global.tls.enabled: true?"),
     ({"connectInject": "enabled"}, "did you mean connectInject.enabled: true?"),
@@ -203,7 +203,7 @@ WORDS = [
         {"connectInject": {"transparentProxy": True}},
         "did you mean connectInject.transparentProxy.defaultEnabled: true?",
     ),
-    ({"ui": {"ingress": {"hosts": ["a.example.com"]}}}, 'write {"host": "a.example.com"}'),
+    ({"ui": {"ingress": {"hosts": ["a.example.com"]}}}, 'use {"host": "a.example.com"}'),
     ({"server": {"enableUI": True}}, "did you mean ui.enabled?"),
     (
         {"global": {"metrics": {"enable": True, "enabled": True}}},
@@ -217,11 +217,11 @@ WORDS = [
     ({"server": {"extraConfig": {"join-wan": "192.0.2.1"}}}, "did you mean server.extraConfig.retry_join_wan?"),
     (
         {"server": {"persistence": {"enabled": True, "size": "10Gi"}}},
-        "remove it: the servers always have disks, of the size server.storage and the class server.storageClass",
+        "remove it: servers always use PVCs, configured by server.storage and server.storageClass",
     ),
     (
         {"server": {"tls": {"verify_incoming": True}}},
-        "remove it: with global.tls.verify, which is on by default, agents check the certificates of each other",
+        "remove it: agents verify each other's certificates if global.tls.verify is true, which is the default",
     ),
     (
         {"server": {"extraConfig": {"tls": {"ca_file": "/ca.pem"}}}},
@@ -229,8 +229,8 @@ WORDS = [
     ),
     (
         {"server": {"exposeWANPorts": True}},
-        "remove it: no release of the chart had it; server.exposeGossipAndRPCPorts opens the servers' ports on their nodes, "
-        "also that for other datacenters",
+        "remove it: no chart version had this key; server.exposeGossipAndRPCPorts exposes the server ports as host "
+        "ports, including the WAN port",
     ),
 ]
 

@@ -77,7 +77,7 @@ def test_what_waits_is_told_in_one_line() -> None:
     (note,) = [
         one for one in checked([source.from_mapping({"server": {"replicas": "x"}})]).findings if one.severity == "note"
     ]
-    assert note.message == "the rules that read server.replicas wait until it is right"
+    assert note.message == "some checks were skipped because server.replicas is invalid"
     assert not note.spans
 
 

@@ -44,9 +44,9 @@ def test_a_pipe_without_values_is_reported(piped: str, warns: bool) -> None:
 @pytest.mark.parametrize(
     ("there", "hint"),
     [
-        ("values.yaml", "name a file of values with -f"),
+        ("values.yaml", "pass a values file with -f"),
         ("chartgen.yml", "rename chartgen.yml"),
-        ("deploy/chartgen.yaml", "a chartgen.yaml in deploy"),
+        ("deploy/chartgen.yaml", "found chartgen.yaml in deploy"),
     ],
 )
 def test_no_values_are_reported_with_what_was_meant(there: str, hint: str, tmp_path: Path) -> None:

@@ -175,11 +175,11 @@ def test_a_value_called_like_the_title_is_kept() -> None:
 @pytest.mark.parametrize(
     ("data", "message"),
     [
-        ("a: é\n".encode("cp1252"), "v.yaml is not UTF-8"),
-        ("a: 1\n".encode("utf-16-le"), "v.yaml is not UTF-8"),
-        (b"\x1f\x8b\x08\0", "v.yaml is a compressed archive, not text"),
-        (b"PK\x03\x04\x14\0", "v.yaml is a ZIP archive or a spreadsheet, not text"),
-        (b"\0GITCRYPT\0\x9f", "v.yaml is encrypted with git-crypt, not text"),
+        ("a: é\n".encode("cp1252"), "v.yaml is not valid UTF-8"),
+        ("a: 1\n".encode("utf-16-le"), "v.yaml is not valid UTF-8"),
+        (b"\x1f\x8b\x08\0", "v.yaml is a compressed archive, not a text file"),
+        (b"PK\x03\x04\x14\0", "v.yaml is a ZIP archive or a spreadsheet, not a text file"),
+        (b"\0GITCRYPT\0\x9f", "v.yaml is encrypted with git-crypt, not a text file"),
     ],
     ids=["cp1252", "utf-16 without a mark", "gzip", "zip", "git-crypt"],
 )
