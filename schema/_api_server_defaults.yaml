@@ -1,5 +1,5 @@
 # The defaults that an API server fills in when it stores an object, by kind. Kubernetes documents them with each field in its API
-# reference, and sets them in the functions `SetDefaults_…` of its API packages. `chartgen/diff/stored.py` reads this file, and sets
+# reference, and sets them in the functions `SetDefaults_…` of its API packages. `chartgen/impact/normalize.py` reads this file, and sets
 # the defaults that depend on other fields.
 #
 #   name: value        the default of a missing field

@@ -1,14 +1,14 @@
 # What Consul does when an upgrade changes its configuration, and the steps that make the change safely. `chartgen diff` shows these
-# rows; `chartgen/impact/consul.py` finds out which of them apply, and fills in words such as $old and $new. Every row whose
-# consequence is not `nothing` makes the next chart version a major one.
+# rows; `chartgen/impact/consul.py` selects them and substitutes variables such as $old and $new. Every row whose
+# consequence is not `nothing` requires a major chart version.
 #
 #   consequence  of the upgrade: refused, loses-data, restarts or nothing
-#   words        the consequence in a few words, if the usual ones do not fit
+#   label        a short label that replaces the consequence's default label
 #   rollback_only  true if the upgrade itself is safe, and only its rollback is not
 #   about        the subject
 #   reason       what happens. If no procedure is safe, it says so
 #   steps        the procedure
-#   source       the page of Consul's documentation that says so
+#   source       the supporting page of Consul's documentation
 #
 # A step is a sentence, or a map:
 #
@@ -35,9 +35,9 @@ advice:
   rejected-values: &rejected-values
     consequence: refused
     about: values of the release
-    reason: Helm will reuse the release's values, and the new chart rejects those that it has baked in differently ($keys)
+    reason: Helm will reuse the release's values, and the new chart will reject the values that it has baked in differently ($keys)
     steps:
-    - &keep-values To keep these values, build the chart with them or with --late for them, and run `diff` again.
+    - &keep-values To keep these values, bake them into the chart or make them install-time values with --late, and run `diff` again.
     - Otherwise, remove them from the release's values. With Helm, upgrade with --reset-values, and pass only the install-time values.
     source: "Helm: helm upgrade, “--reset-values”"
 
@@ -98,7 +98,7 @@ advice:
     consequence: loses-data
     about: datacenter
     reason: >-
-      servers of datacenter $new cannot join servers of $old, and reject the data of $old. There is no safe way to rename a datacenter
+      servers of datacenter $new cannot join servers of $old, and will reject the data of $old. There is no safe way to rename a datacenter
       in place: keep the name, or move to a second cluster
     steps:
     - &second-cluster >-
@@ -113,7 +113,7 @@ advice:
     consequence: loses-data
     about: data directory
     reason: >-
-      the servers will start without their data, because it stays in $old and they will use $new. There is no safe way to move it
+      the servers will start without their data, because they will use $new instead of $old. There is no safe way to move it
       with an upgrade
     steps:
     - Keep data_dir at $old in server.extraConfig. Only /consul/data, the default, is on the servers' volumes.
@@ -121,7 +121,7 @@ advice:
 
   domain:
     consequence: restarts
-    words: &operator needs an operator
+    label: &operator needs an operator
     about: domain
     reason: the servers will answer DNS queries for .$new, and for .$old only if it is their alt_domain
     steps:
@@ -134,7 +134,7 @@ advice:
 
   domain-with-tls:
     consequence: loses-data
-    words: splits the cluster
+    label: splits the cluster
     about: domain
     reason: >-
       agents verify the domain in the servers' certificates, so agents of .$old and .$new will reject each other. There is no safe way
@@ -143,9 +143,9 @@ advice:
     - Keep the domain $old. To answer DNS queries for .$new as well, set alt_domain in server.extraConfig.
     source: "Consul: Agent configuration reference, “verify_server_hostname”, “alt_domain”"
 
-  one-server-less:
+  remove-one-server:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: number of servers
     reason: one of $old servers will leave the cluster, which is safe only while all servers are healthy
     steps:
@@ -158,10 +158,10 @@ advice:
       run: [$consul operator raft list-peers]
     source: "Consul: Add and remove servers"
 
-  # the next two rows get the steps of `one-server-less` for each server
+  # the next two rows get the steps of `remove-one-server` for each server
   no-quorum:
     consequence: loses-data
-    words: loses quorum
+    label: loses quorum
     about: number of servers
     reason: $quorum of $old servers must agree on each write, but only $new will be left. Remove one server at a time
     steps: []
@@ -169,7 +169,7 @@ advice:
 
   fewer-servers:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: number of servers
     reason: several servers will leave at once, while the remaining $new restart. Remove one server at a time
     steps: []
@@ -177,10 +177,10 @@ advice:
 
   last-server:
     consequence: loses-data
-    words: loses quorum
+    label: loses quorum
     about: number of servers
     reason: >-
-      a single server is no majority of $old, so the cluster can lose its leader and stop accepting writes. There is no safe way to
+      a single server is not a majority of $old, so the cluster can lose its leader and stop accepting writes. There is no safe way to
       scale down to 1 in place, not even one server at a time: keep the servers, or move the data to a new installation
     steps: &move-data
     - *save
@@ -193,18 +193,18 @@ advice:
 
   servers-stopped:
     consequence: loses-data
-    words: loses quorum
+    label: loses quorum
     about: number of servers
     reason: >-
-      all servers will stop. Their volumes stay, but there is no safe way to stop them: Consul is unavailable, and may need a recovery
-      when they start again
+      all servers will stop. Their PVCs remain, but there is no safe way to stop them: Consul will be unavailable, and may
+      need a quorum recovery when they start again
     steps: [*save]
     source: "Consul: Disaster recovery"
 
   more-servers:
     consequence: restarts
+    label: cannot be rolled back
     rollback_only: true
-    words: cannot be rolled back
     about: number of servers
     reason: >-
       adding servers is safe, but a rollback to $old will lose quorum once they have joined, because $quorum of $new servers must agree
@@ -215,8 +215,8 @@ advice:
 
   more-servers-within-quorum:
     consequence: restarts
+    label: needs an operator to roll back
     rollback_only: true
-    words: needs an operator to roll back
     about: number of servers
     reason: >-
       adding servers is safe, but a rollback from $new to $old removes servers, which is safe only one at a time and while all servers
@@ -227,7 +227,7 @@ advice:
   bootstrap-expect-too-high:
     consequence: restarts
     about: bootstrapExpect
-    reason: a new cluster waits for $expected servers, but there are only $replicas, so it never elects a leader
+    reason: a new cluster waits for $expected servers, but there are only $replicas, so it will never elect a leader
     steps:
     - Remove server.bootstrapExpect from the new values, unless more servers join from elsewhere.
     source: "Consul: Agent configuration reference, “bootstrap_expect”"
@@ -241,53 +241,53 @@ advice:
 
   gossip-key:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: gossip key
-    reason: running agents keep using the old key, so new agents with a different key cannot join
+    reason: running agents will keep using the old key, so new agents with a different key will be unable to join
     steps:
-    - text: "If the new key differs from the current one, rotate to it first. Follow the runbook, with NEW set to the new key:"
+    - text: "If the new key differs from the current key, rotate to it first. Follow the runbook, with NEW set to the new key:"
       runbook: rotate-gossip
       otherwise:
-      - text: "If the new key differs from the current one, switch all agents to it first, with the key in NEW:"
+      - text: "If the new key differs from the current key, switch all agents to it first, with the key in NEW:"
         run: ['$consul keyring -install="$$NEW"', '$consul keyring -use="$$NEW"']
     - Check that the Secret in the new values exists and holds the key that the agents now use, then upgrade.
     source: "Consul: Manage gossip encryption, “Rotate keys”"
 
   certificate-authority:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: certificate authority
-    reason: agents that trust only the old CA reject certificates of a different CA
+    reason: agents that trust only the old CA will reject certificates from a different CA
     steps:
     - text: >-
-        If the new CA differs from the current one, rotate to it first. Follow the runbook, with the new CA as new.crt and new.key
-        instead of a generated one:
+        If the new CA differs from the current CA, rotate to it first. Follow the runbook, with the new CA as new.crt and new.key
+        instead of a generated CA:
       runbook: rotate-ca
       otherwise:
-      - If the new CA differs from the current one, add it to the current CA certificate, and restart the agents and mesh workloads.
+      - If the new CA differs from the current CA, add it to the current CA certificate, and restart the agents and mesh workloads.
       - Issue the server certificates from the new CA, and restart the servers one at a time.
     - Check that the Secrets in the new values exist and hold the CA that signs the server certificates, then upgrade.
     source: "Consul on Kubernetes: Rotate TLS certificates"
 
   agents-disagree:
     consequence: loses-data
-    words: splits the cluster
+    label: splits the cluster
     about: agent configuration
     reason: >-
       with the new values, some agents require $feature and others do not use it, so they will reject each other. There is no safe
-      way to reach these values
+      way to apply these values
     steps:
     - Make the options for $feature in extraConfig consistent for all agents, and run `diff` again.
     source: "Consul: Agent configuration reference, “Encryption parameters”"
 
   intentions-deny:
     consequence: restarts
-    words: denies calls without an intention
+    label: denies calls without an intention
     about: intentions
-    reason: calls between mesh services will stop unless an intention allows them
+    reason: calls between mesh services will be denied unless an intention allows them
     steps:
     - &intentions
-      text: Create ServiceIntentions for all calls between services. After the upgrade, calls without an intention stop.
+      text: Create ServiceIntentions for all calls between services. After the upgrade, calls without an intention will be denied.
       only: mesh
     source: "Consul: Agent configuration reference, “default_intention_policy”"
 
@@ -300,16 +300,15 @@ advice:
     steps:
     - text: "Save a snapshot in both datacenters. In this datacenter:"
       run: [$save_snapshot]
-    - >-
-      Export what you want to keep (`consul config read`, `consul acl policy read`, `consul intention list`), and write it to the new
-      primary datacenter.
+    - text: "Export the configuration entries, ACL policies and intentions that you need, and write them to the new primary datacenter:"
+      run: [consul config read -kind KIND -name NAME, consul acl policy read -name NAME, consul intention list]
     - Upgrade, then restart the mesh workloads, which need the new root certificate.
     source: "Consul: WAN federation; Disaster recovery for federated primary datacenter"
 
   storage-grows:
     consequence: refused
     about: storage
-    reason: the PVCs must grow from $old to $new before the upgrade, which their StorageClass has to allow
+    reason: the PVCs must grow from $old to $new before the upgrade, so their StorageClass must allow volume expansion
     steps:
     - text: "Follow the runbook, with SIZE=$new in its first step:"
       runbook: resize-storage
@@ -348,7 +347,7 @@ advice:
   replace-volumes-after-scaling:
     consequence: refused
     about: storage
-    reason: $problem, and replacing a volume takes at least 3 servers
+    reason: $problem, and replacing a volume requires at least 3 servers
     steps:
     - *no-rollback
     - text: "Add the servers first, with the current storage values. Then run `diff` again for the remaining steps:"
@@ -367,7 +366,7 @@ advice:
 
   patch-downgrade:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: Consul version
     reason: the servers will run an older patch of Consul $new, without the newer patch's fixes
     steps: [*save]
@@ -376,7 +375,7 @@ advice:
   rollback:
     consequence: loses-data
     about: Consul version
-    reason: Consul $new drops or rejects the configuration that $old introduced, so there is no safe way to roll back unprepared
+    reason: Consul $new will drop or reject configuration that $old introduced, so there is no safe way to roll back without preparation
     steps:
     - *save
     - Complete the steps under "before a rollback from Consul $old", then roll back.
@@ -408,7 +407,7 @@ advice:
   # it gets one step for each version on the path
   skipped-versions:
     consequence: loses-data
-    words: skips a required Consul version
+    label: skips a required Consul version
     about: Consul version
     reason: "unsupported upgrade path: $old → $new must go through $stops"
     steps: []
@@ -416,9 +415,9 @@ advice:
 
   license:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: Consul Enterprise license
-    reason: Consul Enterprise 2.0 does not start with a license that HashiCorp issued
+    reason: Consul Enterprise 2.0 will not start with a license that HashiCorp issued
     steps:
     - >-
       On 1.21.7 or later, write the IBM license into the Secret in global.enterpriseLicense. Restart the servers one at a time, then
@@ -429,11 +428,11 @@ advice:
 
   mesh-namespaces:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: mesh namespaces
     reason: >-
       when the pods of a service restart, Consul will register it in a different namespace ($flags); intentions, configuration
-      entries and upstreams still use the old namespace
+      entries and upstreams will still use the old namespace
     steps:
     - Add intentions and configuration entries for the new namespaces, and keep the old ones.
     - Upgrade, and restart the mesh workloads, callers before the services that they call.
@@ -455,7 +454,7 @@ advice:
 
   clients-removed:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: client agents
     reason: the client agents will stop, and the services and health checks that are registered with them will leave the catalog
     steps:
@@ -464,7 +463,7 @@ advice:
 
   mesh-disabled:
     consequence: loses-data
-    words: breaks the service mesh
+    label: breaks the service mesh
     about: service mesh
     reason: >-
       the servers will disable the service mesh and its CA, so proxies and gateways will get no certificates or configuration. There
@@ -475,7 +474,7 @@ advice:
 
   mesh-disabled-without-injector:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: service mesh
     reason: the servers will disable the service mesh and its CA, so any remaining proxy will get no certificates or configuration
     steps:
@@ -484,7 +483,7 @@ advice:
 
   gossip-port-unreachable:
     consequence: loses-data
-    words: cuts servers off
+    label: cuts servers off
     about: gossip port
     reason: >-
       a restarted server will look for its peers on port $new while they still listen on $old, so it will not rejoin the cluster and
@@ -502,7 +501,7 @@ advice:
 
   gossip-port:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: gossip port
     reason: the servers will gossip on port $new instead of $old, and agents that know only the old port will be unable to join
     steps: [*open-gossip-port, *no-rollback, Upgrade., *check-peers]
@@ -510,7 +509,7 @@ advice:
 
   server-identity:
     consequence: loses-data
-    words: can lose quorum
+    label: can lose quorum
     about: server identity
     reason: >-
       the servers will restart with another identity or Raft role ($options). There is no safe way to change it for all servers in
@@ -521,7 +520,7 @@ advice:
 
   mesh-ca:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: mesh CA
     reason: >-
       the mesh CA configuration changes ($options), but Consul reads it from files only when it first creates the CA. The running
@@ -537,7 +536,7 @@ advice:
 
   federation:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: WAN federation
     reason: the servers will reach other datacenters differently ($options), which can interrupt replication and calls between them
     steps:
@@ -549,7 +548,7 @@ advice:
 
   bootstrap-token:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: ACL bootstrap token
     reason: >-
       the bootstrap token will be read from another secret. ACLs are already bootstrapped, so that secret must hold the existing
@@ -563,7 +562,7 @@ advice:
 
   acl-replication:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: ACL replication
     reason: >-
       ACL replication changes ($options). It stops if the token is invalid, and enabling it in a secondary datacenter replaces the
@@ -575,7 +574,7 @@ advice:
 
   server-certificate:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: server certificate
     reason: the servers will use another certificate, which agents and proxies will reject unless it has the same CA and names
     steps:
@@ -586,7 +585,7 @@ advice:
 
   auto-encrypt:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: auto-encrypt
     reason: >-
       client agents will get their certificates differently ($options). A client agent with auto-encrypt starts only while the
@@ -600,7 +599,7 @@ advice:
 
   ports:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: agent ports
     reason: the agents will open, close or move ports ($options), and connections to a closed port will fail
     steps:
@@ -609,7 +608,7 @@ advice:
 
   addresses:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: agent addresses
     reason: the agents will listen on or advertise other addresses ($options), and an agent that is unreachable there cannot rejoin
     steps:
@@ -621,7 +620,7 @@ advice:
 
   join-addresses:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: join addresses
     reason: restarted agents will use none of their current join addresses ($options), so they may join another cluster or none
     steps:
@@ -640,7 +639,7 @@ advice:
 
   server-connection:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: connection to the servers
     reason: >-
       the components will connect to the servers differently ($options), but running proxies keep the old address, ports and CA
@@ -652,7 +651,7 @@ advice:
 
   workload-login:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: ACL login
     reason: pods will log in to Consul differently ($options), and a pod that cannot log in does not start
     steps:
@@ -662,7 +661,7 @@ advice:
 
   mesh-membership:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: mesh membership
     reason: the injector will select other pods ($options), so workloads can join or leave the mesh at their next restart
     steps:
@@ -673,7 +672,7 @@ advice:
 
   traffic-redirection:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: transparent proxy
     reason: >-
       new pods will redirect their traffic differently ($options). Without transparent proxy, calls need explicit upstreams; with
@@ -685,7 +684,7 @@ advice:
 
   loaded-volumes:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: configuration in extraVolumes
     reason: the agents will load configuration from a different set of volumes, whose content chartgen cannot compare
     steps:
@@ -694,7 +693,7 @@ advice:
 
   unassessed-options:
     consequence: restarts
-    words: *operator
+    label: *operator
     about: other agent options
     reason: chartgen cannot tell whether agents with the old and the new values of these options work together ($options)
     steps:
@@ -703,7 +702,7 @@ advice:
 
   connect-inject-multiport-conversion:
     consequence: restarts
-    words: &job runs a migration job
+    label: &job runs a migration job
     about: multiport conversion
     reason: >-
       each `helm upgrade` will run Job/$job, which rewrites and restarts workloads; a rollback does not undo that. Argo CD renders every
@@ -712,13 +711,13 @@ advice:
     - >-
       Try the conversion in one namespace first (connectInject.k8sAllowNamespaces). DECOMMISSION removes every injected workload from
       the mesh.
-    - Convert bare pods, Argo Rollouts and the kinds of other operators by hand.
+    - Convert bare pods, Argo Rollouts and workloads of other operators manually.
     - After the upgrade, set connectInject.multiportServiceRegistration.conversionStrategy back to NONE.
     source: "Consul: Upgrade Consul to v2.1.x; the official chart"
 
   apply-manifests-in-pvc:
     consequence: restarts
-    words: *job
+    label: *job
     about: Gateway API migration
     reason: each upgrade will run Job/$job, which rewrites the cluster's Gateways and routes; a rollback does not undo that
     steps:
@@ -728,11 +727,11 @@ advice:
 
 # Features that a running cluster changes one level at a time (`chartgen/impact/migrations.py`). Level 0 is "disabled".
 #
-#   reason          what happens if levels are skipped, by direction, and in `words` the consequence in short
+#   reason          what happens if levels are skipped, by direction, and `label` names the consequence
 #   single_server   what happens instead if one server is the only agent
 #   runbook         the step that replaces all others from level 0 to the highest
 #   agents          whose extraConfig takes part
-#   switch          the values that enable the feature, and `switch_options` the extraConfig options that do
+#   enabling_values the values that enable the feature; `enabling_options` are the extraConfig options that enable it
 #   options         the extraConfig options that select a level
 #   intermediate    the values and options of each level between 0 and the highest
 #   up, down        the moves from level 0 to 1, 1 to 2, …, and from 1 to 0, 2 to 1, …. Each has its `effect`, the `text` of its
@@ -740,10 +739,10 @@ advice:
 migrations:
   gossip-encryption:
     about: gossip encryption
-    words: splits the cluster
+    label: splits the cluster
     reason:
       up: >-
-        agents with and without the key cannot talk to each other: the first server that restarts will lose the others. A rollback
+        agents with and without the key cannot communicate, so the first server that restarts will be cut off. A rollback
         does not help, because the server has stored the key. Enable encryption in separate upgrades
       down: >-
         agents that require encryption reject agents that do not use it, so the cluster will split during the rolling update.
@@ -751,8 +750,8 @@ migrations:
     single_server: &single-server >-
       the only server will restart with the new configuration, so one upgrade is enough, unless agents join from outside this release
     agents: [server, client]
-    switch: [global.gossipEncryption]
-    switch_options: [encrypt]
+    enabling_values: [global.gossipEncryption]
+    enabling_options: [encrypt]
     options: [encrypt_verify_incoming, encrypt_verify_outgoing]
     intermediate:
     - {values: {}, options: {encrypt_verify_incoming: false, encrypt_verify_outgoing: false}}
@@ -783,7 +782,7 @@ migrations:
 
   tls:
     about: TLS
-    words: splits the cluster
+    label: splits the cluster
     reason:
       up: >-
         agents that require TLS reject agents that do not use it, so the cluster will split during the rolling update. Enable TLS
@@ -794,8 +793,8 @@ migrations:
     single_server: *single-server
     runbook: {text: "Follow the runbook:", runbook: enable-tls}
     agents: [server, client]
-    switch: [global.tls, server.serverCert]
-    switch_options: [tls.defaults.ca_file, tls.defaults.cert_file, tls.defaults.key_file]
+    enabling_values: [global.tls, server.serverCert]
+    enabling_options: [tls.defaults.ca_file, tls.defaults.cert_file, tls.defaults.key_file]
     options:
     - tls.defaults.verify_incoming
     - tls.defaults.verify_outgoing
@@ -807,19 +806,19 @@ migrations:
     - {values: &optional-tls {global.tls.verify: false, global.tls.httpsOnly: false}, options: {}}
     - {values: *optional-tls, options: {tls.defaults.verify_outgoing: true}}
     up:
-    - effect: servers will accept TLS beside plain connections, except on the gRPC port that proxies use
+    - effect: servers will accept both TLS and plaintext connections, except on the gRPC port that proxies use
       before:
       - {text: "Omit --wait from the upgrade: the new injector becomes ready only when all servers have TLS.", only: mesh}
       text: "Accept TLS. Upgrade, and wait until all agents have restarted:"
       after:
       - &restart-proxies
-        text: Restart the mesh workloads right away. Until then, their proxies get no updates, and DNS lookups through them fail.
+        text: Restart the mesh workloads right away. Until then, their proxies will get no updates, and DNS lookups through them will fail.
         only: mesh
     - effect: agents will use TLS for outgoing connections, which only servers with a certificate accept
       text: "Use TLS between agents. Upgrade, and wait until all agents have restarted:"
     - effect: servers will reject agents that do not use TLS
       before:
-      - Switch agents outside this release to TLS, and API clients to HTTPS (port 8501). With global.tls.httpsOnly, port 8500 closes.
+      - Switch agents outside this release to TLS, and API clients to HTTPS (port 8501). With global.tls.httpsOnly, port 8500 will close.
       text: "Require TLS. Upgrade, and wait until all agents have restarted:"
     down:
     - effect: servers will no longer accept TLS
@@ -827,25 +826,25 @@ migrations:
       - Switch API clients to HTTP (port 8500), and disable the features that require TLS, such as peering and federation.
       text: "Disable TLS. Upgrade, and wait until all agents have restarted:"
       after: [*restart-proxies]
-    - effect: agents will use plain connections to the servers
+    - effect: agents will use plaintext connections to the servers
       text: "Stop using TLS between agents. Upgrade, and wait until all agents have restarted:"
-    - effect: servers will accept plain connections from agents
-      text: "Accept plain connections. Upgrade, and wait until all agents have restarted:"
+    - effect: servers will accept plaintext connections from agents
+      text: "Accept plaintext connections. Upgrade, and wait until all agents have restarted:"
     source: "Consul on Kubernetes: Enable TLS encryption on an existing cluster"
 
   acls:
     about: ACLs
-    words: cuts clients off
+    label: locks out clients
     reason:
       up: >-
-        servers will reject all requests without a token: those of running mesh workloads, of agents and the injector until they have
-        logged in, and of your own programs. Enable ACLs in separate upgrades
+        servers will reject all requests without a token, which locks out running mesh workloads, your own programs, and
+        the agents and injector until they have logged in. Enable ACLs in separate upgrades
       down: >-
         components will stop using tokens while some servers still require them. Disable ACLs in separate upgrades
     runbook: {text: "Follow the runbook:", runbook: enable-acls}
     agents: [server]
-    switch: [global.acls]
-    switch_options: [acl.enabled]
+    enabling_values: [global.acls]
+    enabling_options: [acl.enabled]
     options: [acl.default_policy]
     intermediate:
     - {values: {}, options: {acl.default_policy: allow}}
@@ -853,12 +852,12 @@ migrations:
     - effect: servers will issue tokens, and still allow requests without a token
       text: "Enable ACLs, and allow everything. Upgrade, and wait for the server-acl-init job:"
       after:
-      - {text: "Restart the mesh workloads right away, so that they log in. Until then, DNS lookups through their proxies fail.", only: mesh}
+      - {text: "Restart the mesh workloads right away, so that they log in. Until then, DNS lookups through their proxies will fail.", only: mesh}
       - Give tokens to your own programs that call Consul's API.
-    - effect: servers will reject requests without a token, and calls between mesh services will stop unless an intention allows them
-      words: denies access by default
+    - effect: servers will reject requests without a token, and calls between mesh services will be denied unless an intention allows them
+      label: denies access by default
       before:
-      - Check that every program that calls Consul's API has a token. After the upgrade, requests without a token fail.
+      - Check that every program that calls Consul's API has a token. After the upgrade, requests without a token will fail.
       - *intentions
       text: "Deny by default. Upgrade, and wait until all servers have restarted:"
     down:

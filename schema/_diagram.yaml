@@ -1,17 +1,17 @@
-# The picture of an installation: a box for each thing that people talk about, always at the same place, and who connects to whom.
+# The topology diagram: a box at a fixed position for each component, and the connections between the boxes.
 #
-#   boxes   title; `at` is the column and row
-#   lines   from one box to another, with the names of the container ports there: the first of `a|b` that exists
+#   boxes   the title, and in `at` the column and row
+#   lines   from one box to another, with the destination's container port names; `a|b` selects the first that exists
 
 boxes:
   datacenters: {title: Other datacenters, at: [0, 0]}
-  callers: {title: Clients outside, at: [1, 0]}
-  outside: {title: Services outside, at: [2, 0]}
+  callers: {title: External clients, at: [1, 0]}
+  outside: {title: External services, at: [2, 0]}
   mesh-gateway: {title: Mesh gateway, at: [0, 1]}
   ingress-gateway: {title: Ingress gateways, at: [1, 1]}
   terminating-gateway: {title: Terminating gateways, at: [2, 1]}
   client: {title: Client agents, at: [0, 2]}
-  mesh: {title: Pods of the mesh, at: [1, 2]}
+  mesh: {title: Mesh workloads, at: [1, 2]}
   telemetry-collector: {title: Telemetry collector, at: [2, 2]}
   sync-catalog: {title: Catalog sync, at: [0, 3]}
   server: {title: Servers, at: [1, 3]}

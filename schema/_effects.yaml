@@ -1,25 +1,26 @@
-# What Kubernetes and Helm do when an upgrade changes an object. `chartgen diff` shows these rows; `chartgen/changes` finds out which of
-# them apply, and fills in words: $kind and $title are those of the object, and $delete is the command that deletes it.
+# What Kubernetes and Helm do when an upgrade changes an object. `chartgen diff` shows these rows; `chartgen/impact`
+# selects them and substitutes the variables. $kind and $title describe the object; $delete, $orphan and $keep are the
+# commands that delete it, delete it without its pods, and protect it from deletion by Helm.
 #
 #   consequence  of the upgrade: refused, loses-data, restarts, reloads or nothing
 #   reason       what happens
-#   way          the workaround, and in `run` its commands
-#   needs_operator  true if the upgrade or its rollback must not run unattended, which makes the chart version a major one
-#   source       the page that says so, or the update validation in Kubernetes' code if there is no such page
+#   workaround   what to do instead; `run` has its commands
+#   needs_operator  true if the upgrade or its rollback must not run unattended, which requires a major chart version
+#   source       the documentation page, or Kubernetes' update validation if the behavior is undocumented
 
-# fields that an API server refuses to change in an existing object
-fixed:
+# fields that are immutable in an existing object
+immutable:
 - kinds: [DaemonSet, Deployment]
   fields: [spec.selector]
-  reason: the selector of a $kind cannot be changed
-  way: delete it, then upgrade. With --cascade=orphan, the old pods keep running until you delete them
+  reason: the selector of a $kind is immutable
+  workaround: delete it, then upgrade. With --cascade=orphan, the old pods will keep running until you delete them
   run: &delete [$delete]
   source: "Kubernetes: Deployments, “Label selector updates”; validation of apps/v1 updates"
 - kinds: [StatefulSet]
   fields: [spec.selector]
-  reason: the selector of a $kind cannot be changed
+  reason: the selector of a $kind is immutable
   # a plain deletion stops all servers at once, and may delete their PVCs
-  way: keep the selector, or add the new selector's labels to the running pods, delete the StatefulSet without its pods, and upgrade
+  workaround: keep the selector, or add the new selector's labels to the running pods, delete the StatefulSet without its pods, and upgrade
   run: [$orphan]
   source: "Kubernetes: StatefulSets, “Pod Selector”; validation of apps/v1 updates"
 - kinds: [Job]
@@ -32,76 +33,76 @@ fixed:
   - spec.backoffLimitPerIndex
   - spec.managedBy
   - spec.successPolicy
-  reason: &field $field of a $kind cannot be changed
-  way: delete the Job, then upgrade, which runs it again
+  reason: &field $field of a $kind is immutable
+  workaround: delete the Job, then upgrade to run it again
   run: *delete
   source: "Kubernetes: validation of batch/v1 Job updates"
 - kinds: [ClusterRoleBinding, RoleBinding]
   fields: [roleRef]
-  reason: the role of a binding cannot be changed
-  way: &again delete it, then upgrade, which creates it again
+  reason: the roleRef of a $kind is immutable
+  workaround: &again delete it, then upgrade to recreate it
   run: *delete
   source: "Kubernetes: Using RBAC Authorization, “RoleBinding and ClusterRoleBinding”"
 - kinds: [CustomResourceDefinition]
   fields: [spec.group, spec.scope, spec.names.kind, spec.names.plural]
-  reason: $field of a definition cannot be changed
-  way: >-
-    export its objects, and see that the file has all of them. Then delete the definition, which deletes them, upgrade, and create
-    them again
+  reason: $field of a CRD is immutable
+  workaround: >-
+    export all its custom resources and verify the export. Then delete the CRD, which deletes the custom resources,
+    upgrade, and recreate them
   source: "Kubernetes: Versions in CustomResourceDefinitions; validation of apiextensions/v1 updates"
 - kinds: [Secret]
   fields: [type]
-  reason: the type of a Secret cannot be changed
-  way: *again
+  reason: the type of a Secret is immutable
+  workaround: *again
   source: "Kubernetes: Secrets, “Immutable Secrets”"
 - kinds: [IngressClass]
   fields: [spec.controller]
   reason: *field
-  way: *again
+  workaround: *again
   source: "Kubernetes: validation of networking.k8s.io/v1 IngressClass updates"
 - kinds: [PriorityClass]
   fields: [value, preemptionPolicy]
   reason: *field
-  way: *again
+  workaround: *again
   source: "Kubernetes: validation of scheduling.k8s.io/v1 updates"
 - kinds: [ResourceQuota]
   fields: [spec.scopes]
   reason: *field
-  way: *again
+  workaround: *again
   source: "Kubernetes: validation of core/v1 ResourceQuota updates"
 - kinds: [RuntimeClass]
   fields: [handler]
   reason: *field
-  way: *again
+  workaround: *again
   source: "Kubernetes: validation of node.k8s.io/v1 updates"
 - kinds: [StorageClass]
   fields: [parameters, provisioner, reclaimPolicy, volumeBindingMode]
   reason: *field
-  way: *again
+  workaround: *again
   source: "Kubernetes: validation of storage.k8s.io/v1 updates"
 
 effects:
-  # changes of an existing object
+  # changes to an existing object
 
-  claim:
+  pvc:
     consequence: refused
-    reason: a volume claim cannot be changed
-    way: &new-claim create a new claim, copy the data, and let the pods use the new one
-    source: &claims "Kubernetes: Persistent Volumes, “Expanding Persistent Volumes Claims”; validation of claims"
-  claim-shrinks:
+    reason: the spec of a PVC is immutable
+    workaround: &new-pvc create a new PVC, copy the data, and switch the pods to the new PVC
+    source: &claims "Kubernetes: Persistent Volumes, “Expanding Persistent Volumes Claims”; validation of PVC updates"
+  pvc-shrinks:
     consequence: refused
-    reason: a volume cannot shrink
-    way: *new-claim
+    reason: a PVC cannot shrink
+    workaround: *new-pvc
     source: *claims
   immutable-data:
     consequence: refused
     reason: this $kind is marked immutable
-    way: *again
+    workaround: *again
     source: "Kubernetes: ${kind}s, “Immutable ${kind}s”"
   partition:
     consequence: refused
     reason: this $kind is immutable because a Helm release cannot move to another admin partition
-    way: keep global.adminPartitions.name. Each partition needs its own Kubernetes cluster
+    workaround: keep global.adminPartitions.name. Each partition needs its own Kubernetes cluster
     source: "Consul: Admin partitions on Kubernetes"
   endpoint-changed:
     consequence: reloads
@@ -119,66 +120,66 @@ effects:
     source: "Kubernetes: StatefulSets, “PersistentVolumeClaim retention”"
   pod:
     consequence: refused
-    reason: almost nothing except the images of an existing Pod can be changed
-    way: *again
+    reason: the spec of a Pod is immutable, except for a few fields such as images
+    workaround: *again
     run: *delete
     source: "Kubernetes: Pods, “Pod update and replacement”"
   service:
     consequence: refused
-    reason: $what cannot be changed
-    way: delete the Service, then upgrade, which gives it a new address
+    reason: $subject is immutable
+    workaround: delete the Service, then upgrade. It will be unreachable in between, and will get a new IP address
     run: *delete
     source: "Kubernetes: Service, and the validation of core/v1 Service updates"
   service-keeps:
     consequence: nothing
-    reason: the Service keeps its $field ($old), because the new one sets none
-    way: to get a different one, delete the Service, then upgrade
+    reason: the Service will keep its $field ($old), because the new manifest omits the field
+    workaround: to get a new $field, delete the Service, then upgrade
     run: *delete
     source: "Kubernetes: Service, “Choosing your own IP address”; validation of core/v1 Service updates"
   stateful-set:
     consequence: refused
-    reason: $field of a StatefulSet cannot be changed
-    way: delete the StatefulSet without its pods, then upgrade
+    reason: $field of a StatefulSet is immutable
+    workaround: delete the StatefulSet without its pods, then upgrade
     run: &orphan [$orphan]
     source: &stateful-set "Kubernetes: StatefulSets, “Limitations”; validation of apps/v1 StatefulSet updates"
-  claim-templates:
+  pvc-templates:
     consequence: refused
-    reason: &claim-templates the volume claim templates of a StatefulSet cannot be changed
-    way: delete the StatefulSet without its pods, then upgrade. Existing PVCs stay as they are; only new PVCs get the changes
+    reason: &pvc-templates the volumeClaimTemplates of a StatefulSet are immutable
+    workaround: delete the StatefulSet without its pods, then upgrade. The changes will apply only to new PVCs
     run: *orphan
     source: *stateful-set
-  claim-template-grows:
+  pvc-template-grows:
     consequence: refused
-    reason: *claim-templates
-    way: expand each PVC, if its StorageClass allows that. Then delete the StatefulSet without its pods, and upgrade
+    reason: *pvc-templates
+    workaround: expand each PVC, if its StorageClass allows that. Then delete the StatefulSet without its pods, and upgrade
     run: *orphan
     source: *stateful-set
-  claim-template-shrinks:
+  pvc-template-shrinks:
     consequence: refused
-    reason: *claim-templates
-    way: none in place, because a PVC cannot shrink. Keep the size, or copy the data to a new StatefulSet
+    reason: *pvc-templates
+    workaround: none in place, because a PVC cannot shrink. Keep the size, or copy the data to a new StatefulSet
     source: *stateful-set
   server-storage:
     consequence: refused
-    reason: *claim-templates
-    way: see the advice about storage
+    reason: *pvc-templates
+    workaround: follow the storage steps below
     source: *stateful-set
   strategy:
     consequence: refused
-    reason: the API server has filled in settings for RollingUpdate, and refuses them together with $strategy
-    way: change the strategy in the cluster, then upgrade
+    reason: the API server has defaulted the rollingUpdate fields, and will reject them together with $strategy
+    workaround: patch the strategy in the cluster, then upgrade
     run: [$patch]
     source: "Kubernetes: Server-Side Apply, “Field management”; validation of apps/v1 updates"
   version-of-stored-objects:
     consequence: refused
-    reason: objects are stored as version $version, which the new definition does not have
-    way: >-
-      keep $version in the definition (served: false is enough), store all objects in a different version, remove $version from
-      status.storedVersions, and only then remove it from the definition
+    reason: custom resources are stored as version $version, which the new CRD lacks
+    workaround: >-
+      keep $version in the CRD (served: false is enough), migrate all custom resources to another storage version, remove $version from
+      status.storedVersions, and only then remove it from the CRD
     source: "Kubernetes: Versions in CustomResourceDefinitions; validation of apiextensions/v1 updates"
   version-not-served:
     consequence: reloads
-    reason: "the API server no longer serves version $version: clients that use this version fail"
+    reason: "the API server will stop serving version $version, so clients that use it will fail"
     needs_operator: true
     source: "Kubernetes: Versions in CustomResourceDefinitions"
   rollback-rejected:
@@ -191,10 +192,10 @@ effects:
     needs_operator: true
   job-runs-again: &job-runs-again
     consequence: reloads
-    reason: $title-cleanup deleted this Job after the last upgrade, so it runs again with the changes
+    reason: $title-cleanup deleted this Job after the last upgrade, so it will run again with the changes
   job-may-run-again:
     <<: *job-runs-again
-    way: if the Job still exists, delete it before the upgrade
+    workaround: if the Job still exists, delete it before the upgrade
     run: *delete
 
   # objects that the new chart does not have
@@ -204,59 +205,59 @@ effects:
     needs_operator: true
   removed-kept:
     consequence: nothing
-    reason: "Helm does not delete it (helm.sh/resource-policy: keep)"
+    reason: "Helm will not delete it (helm.sh/resource-policy: keep)"
     source: "Helm: Chart Development Tips"
   removed-hook:
     consequence: nothing
-    reason: "a hook: Helm does not delete it"
+    reason: Helm will not delete it, because it is a hook
     source: "Helm: Chart Hooks"
   removed-CustomResourceDefinition:
     consequence: loses-data
-    reason: Kubernetes deletes all $objects in the cluster with the definition
-    way: export its custom resources, or keep the CRD by annotating it before the upgrade
+    reason: deleting the CRD will delete all $objects in the cluster
+    workaround: export its custom resources, or keep the CRD by annotating it before the upgrade
     run: [$keep]
     source: "Kubernetes: Extend the Kubernetes API with CustomResourceDefinitions, “Delete a CustomResourceDefinition”"
   removed-PersistentVolumeClaim:
     consequence: loses-data
-    reason: the claim is deleted, and with it the volume unless its reclaim policy is Retain
-    way: keep the PVC by annotating it before the upgrade
+    reason: the PVC will be deleted, and so will its volume unless its reclaim policy is Retain
+    workaround: keep the PVC by annotating it before the upgrade
     run: [$keep]
     source: "Kubernetes: Persistent Volumes, “Reclaiming”"
   removed-Namespace:
     consequence: loses-data
-    reason: everything in the namespace is deleted with it
-    way: keep the namespace by annotating it before the upgrade
+    reason: deleting the namespace will delete everything in it
+    workaround: keep the namespace by annotating it before the upgrade
     run: [$keep]
     source: "Kubernetes: Namespaces"
   volumes-deleted:
     consequence: loses-data
-    reason: its pods stop, and Kubernetes deletes their volume claims (persistentVolumeClaimRetentionPolicy.whenDeleted)
-    way: set whenDeleted to Retain first, in a separate upgrade
+    reason: its pods will stop, and Kubernetes will delete their PVCs (persistentVolumeClaimRetentionPolicy.whenDeleted)
+    workaround: set whenDeleted to Retain first, in a separate upgrade
     source: &retention "Kubernetes: StatefulSets, “Stable Storage” and “PersistentVolumeClaim retention”"
   volumes-unused:
     consequence: loses-data
-    reason: its pods stop; their volumes stay, but no pod uses them$instead
-    way: back up the data before the upgrade, and restore it afterwards
+    reason: its pods will stop and leave their PVCs unused$successor_note
+    workaround: back up the data before the upgrade, and restore it afterwards
     source: *retention
 
   # objects that were or become hooks
-  hook-again:
+  hook-recreated:
     consequence: nothing
-    reason: "a hook: Helm creates it again each time it runs"
+    reason: Helm recreates this hook each time it runs
     source: &deletion "Helm: Chart Hooks, “Hook deletion policies”"
-  hook-claim-again:
+  pvc-hook-recreated:
     consequence: nothing
-    reason: "a hook: Helm deletes the claim and creates it again at each upgrade, changed or not"
+    reason: Helm deletes and recreates this hook PVC on every upgrade, even if it is unchanged
     source: *deletion
   becomes-hook:
     consequence: nothing
-    reason: &becomes-hook the object becomes a hook, so Helm deletes the old one at the end of the upgrade
-    way: &twice "upgrade twice: the second upgrade creates it again"
+    reason: &becomes-hook the object becomes a hook, so Helm will delete it at the end of the upgrade
+    workaround: &twice upgrade twice; the second upgrade will recreate it
     source: *deletion
   becomes-lasting-hook:
     consequence: refused
     reason: *becomes-hook
-    way: *twice
+    workaround: *twice
     source: *deletion
   was-deleted:
     consequence: nothing
@@ -264,31 +265,31 @@ effects:
     source: *deletion
   was-job:
     consequence: refused
-    reason: &was-hook the object was created by a hook, and Helm refuses to take it over into the release
-    way: *again
+    reason: &was-hook the object was created by a hook, so Helm will not adopt it into the release
+    workaround: *again
     run: *delete
-    source: &not-its-own "Helm: upgrade refuses objects without the release's annotations (meta.helm.sh/release-name)"
+    source: &ownership "Helm: upgrade rejects objects without the release's annotations (meta.helm.sh/release-name)"
   was-hook:
     consequence: refused
     reason: *was-hook
     # it may hold data, so it is not deleted
-    way: mark it as part of the release, then upgrade
+    workaround: mark it as part of the release, then upgrade
     run: [$annotate, $label]
-    source: *not-its-own
+    source: *ownership
 
-  # the number of pods
+  # replica counts
   autoscaled:
     consequence: reloads
-    reason: $autoscaler chooses the number of pods
+    reason: $autoscaler will control the replica count
   autoscaled-from-one:
     consequence: restarts
-    # nobody sets the field any more, so Kubernetes resets it to 1
-    reason: Kubernetes first reduces the $count pods to 1, and $autoscaler adds pods again after some seconds
-    way: give `replicas` a second owner before the upgrade, as docs/guides/autoscaling.md says
+    # no field manager owns `replicas` any longer, so Kubernetes resets it to 1
+    reason: Kubernetes will scale from $count pods down to 1, until $autoscaler scales up again a few seconds later
+    workaround: give `replicas` a second field manager before the upgrade (see docs/guides/autoscaling.md)
     needs_operator: true
     source: "Kubernetes: Server-Side Apply, “Transferring ownership”"
-  claims-deleted:
+  scale-down-deletes-pvcs:
     consequence: loses-data
-    reason: $stopping, and Kubernetes deletes the volume claims (persistentVolumeClaimRetentionPolicy.whenScaled)
-    way: set whenScaled to Retain first
+    reason: $stopping, and Kubernetes will delete the PVCs (persistentVolumeClaimRetentionPolicy.whenScaled)
+    workaround: set whenScaled to Retain first, in a separate upgrade
     source: "Kubernetes: StatefulSets, “PersistentVolumeClaim retention”"

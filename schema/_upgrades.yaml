@@ -1,19 +1,19 @@
 # What an upgrade to a Consul version does to a running installation. `chartgen diff` shows the rows whose condition the values meet,
-# in this order: the most serious first. For a downgrade, it shows only their `rollback` steps.
+# in this order, most severe first. For a downgrade, it shows only their `rollback` steps.
 #
-#   what         what changes for these values
+#   what         the change in behavior
 #   when         a Jinja expression over `values`, `global`, `facts` and `enterprise`; omitted if the row always applies
 #   before       the steps before the upgrade, written as in `_consul_changes.yaml`. They are also shown without `what`
 #   after        the steps after the upgrade
 #   rollback     the steps before a rollback to the previous version
 #   consequence  `nothing` for checks that only the cluster can answer
-#   source       D: HashiCorp's documentation of the version. C: the official chart. I: follows from these, not tried on a cluster
+#   source       D: HashiCorp's documentation of the version. C: the official chart. I: inferred, not tested on a cluster
 #
 # `rolls_back_to` is the version to which HashiCorp documents a rollback without restoring a snapshot.
 
 "2.0":
   rows:
-  - what: Consul Enterprise agents do not start without an IBM license.
+  - what: Consul Enterprise agents will not start without an IBM license.
     when: enterprise
     before:
     - text: >-
@@ -43,21 +43,21 @@
       point DNS records to the new gateways. The standard gateway does not watch TCPRoutes there.
     source: D
 
-  - what: Mesh workloads keep their old proxies; Consul 2.0 supports only dataplanes 1.9 and later.
+  - what: Mesh workloads will keep their old proxies; Consul 2.0 supports only dataplanes 1.9 and later.
     when: facts.connect_inject
     before: [Plan a restart of all mesh workloads.]
     after: ["Restart the mesh workloads soon after the servers, one of each kind first."]
     rollback: [Plan another restart of all mesh workloads.]
     source: D
 
-  - what: Consul Enterprise registers a service with all ports of its pod instead of the first one.
+  - what: Consul Enterprise will register a service with all ports of its pod instead of only the first port.
     when: facts.connect_inject and enterprise
     before:
     - To keep one port, and to be ready for 2.1, set the annotation consul.hashicorp.com/connect-service-port on pods with several ports.
     after: [Check the registration of a service whose pods have several ports.]
     source: D, C
 
-  - what: API gateway pods restart with the new proxy.
+  - what: API gateway pods will restart with the new proxy.
     when: facts.connect_inject
     before:
     - text: "Back up the Gateways and routes (omit the kinds that the cluster does not have):"
@@ -65,22 +65,22 @@
     after: [Check that the routes are Accepted.]
     source: D
 
-  - what: Terminating gateways get the certificates for TLS to external services through SDS, and reload them without a restart.
+  - what: Terminating gateways will get their TLS certificates for external services through SDS, and reload them without a restart.
     when: facts.terminating_gateways
     after: ["Send a request to each TLS service behind a terminating gateway, which now gets its certificates through SDS."]
     source: D
 
-  - what: Agents wait up to 15 minutes for a request to their HTTP API, instead of 30 seconds.
+  - what: The servers' HTTP API timeouts will increase from 30 seconds to 15 minutes.
     when: facts.server
     before: ["To keep the 30-second limit for HTTP requests to servers, set http_config in server.extraConfig."]
     source: D
 
-  - what: Client agents wait up to 15 minutes for a request to their HTTP API, too.
+  - what: The client agents' HTTP API timeouts will increase from 30 seconds to 15 minutes.
     when: facts.client
     before: ["To keep the 30-second limit for HTTP requests to client agents, set http_config in client.extraConfig."]
     source: D
 
-  - what: An ACL Job that a failed upgrade has left behind blocks this upgrade, because Jobs are immutable.
+  - what: An ACL Job left over from a failed upgrade will block this upgrade, because Jobs are immutable.
     when: facts.acl_init
     before: ["Delete the Job whose name ends with -server-acl-init, if it still exists."]
     source: I
@@ -99,7 +99,7 @@
         udproutes.gateway.networking.k8s.io helm.sh/resource-policy=keep
     source: C
 
-  - what: Terminating gateways move from the Consul namespace `default` to that of the release.
+  - what: Terminating gateways will move from the Consul namespace `default` to the release's namespace.
     when: facts.terminating_gateways and facts.namespaces
     consequence: nothing
     before:
@@ -112,7 +112,7 @@
 "2.1":
   rolls_back_to: "2.0"
   rows:
-  - what: Consul's components can log in only from the release's namespace. The ACL job rewrites the rules of all enabled components.
+  - what: Consul's components will be able to log in only from the release's namespace. The ACL Job will rewrite the rules of all enabled components.
     when: facts.acls
     before: [Move Consul components that run in other namespaces into the release's namespace.]
     after:
@@ -123,16 +123,16 @@
     rollback: [Expect the older control plane to restore the binding rules that accept logins from any namespace.]
     source: D
 
-  - what: New pods with several named ports are rejected, unless an annotation selects one port.
+  - what: New pods with several named ports will be rejected unless an annotation selects one port.
     when: facts.connect_inject and not values.connectInject.multiportServiceRegistration.enabled
     before:
     - >-
-      Set the annotation consul.hashicorp.com/connect-service-port on injected pods with several named ports, which are rejected
+      Set the annotation consul.hashicorp.com/connect-service-port on injected pods with several named ports, which will be rejected
       otherwise. With Consul Enterprise, you can enable connectInject.multiportServiceRegistration instead.
-    after: [Restart one mesh workload of each kind as a trial.]
+    after: [Restart one mesh workload of each kind as a test.]
     source: D, C
 
-  - what: Argo CD does not run the job that converts workloads with several ports.
+  - what: Argo CD will not run the Job that converts workloads with several ports.
     when: global.argocd.enabled and values.connectInject.multiportServiceRegistration.conversionStrategy not in (none, "NONE")
     before:
     - >-
@@ -140,30 +140,30 @@
       installation.
     source: C
 
-  - what: Traffic of new pods is redirected by nftables instead of iptables.
+  - what: New pods will redirect their traffic with nftables instead of iptables.
     when: facts.connect_inject and values.connectInject.transparentProxy.defaultEnabled
     before: ["Check that all nodes run Linux 5.2 or later, for nftables."]
     after: [Start one new injected pod on each kind of node.]
     source: D
 
-  - what: The CNI plugin needs the programs nft and nsenter on each node.
+  - what: The CNI plugin requires nft and nsenter on each node.
     when: facts.cni
     before: [Install nft and nsenter on all worker nodes; the chart does not install them.]
     source: D
 
-  - what: Each proxy closes its connections once, 30 seconds after its first contact with a 2.1 server.
+  - what: Each proxy will close its connections once, 30 seconds after its first contact with a 2.1 server.
     when: facts.connect_inject
     before:
     - >-
       Choose a maintenance window in which clients with long-lived connections (databases, queues, streams) can reconnect: each proxy
-      closes its connections once.
+      will close its connections once.
     after: [Check that clients with long-lived connections have reconnected.]
     rollback: [Expect each proxy to close its connections again.]
     source: D, rollback I
 
   - what: >-
-      The Gateway API CRDs go from v0.6.2 to v1.6.1, also for other controllers in the cluster. TCPRoute and ReferenceGrant are no
-      longer served as v1alpha2.
+      The Gateway API CRDs will be upgraded from v0.6.2 to v1.6.1 for all controllers in the cluster. TCPRoute and ReferenceGrant will
+      no longer be served as v1alpha2.
     when: >-
       facts.connect_inject and facts.gateway_api_managed and global.installK8sNetworkingCRDs
       and not (facts.openshift and global.openshift.isOcpGreaterthan4_18)
@@ -178,11 +178,11 @@
       run: [kubectl get tcproutes.v1.gateway.networking.k8s.io --all-namespaces --output yaml]
     rollback:
     - >-
-      Store the TCPRoutes as v1alpha2 again, with the commands in docs/guides/consul-upgrades.md. Otherwise Kubernetes rejects the old CRD, and the
-      rollback stops halfway.
+      Migrate the TCPRoutes back to the storage version v1alpha2, with the commands in docs/guides/consul-upgrades.md. Otherwise
+      Kubernetes will reject the old CRD, and the rollback will stop halfway.
     source: D, C, rollback seen on a cluster
 
-  - what: The injector watches TCPRoute as v1, which the platform's CRDs serve only from Gateway API v1.6 on.
+  - what: The injector will watch TCPRoute v1, which the platform's CRDs serve only in Gateway API v1.6 and later.
     when: >-
       facts.connect_inject and facts.watches_tcp_routes and not (facts.gateway_api_managed and global.installK8sNetworkingCRDs
       and "tcproutes.gateway.networking.k8s.io" not in facts.existing_crds)
@@ -194,20 +194,20 @@
       run: ["kubectl get crd tcproutes.gateway.networking.k8s.io --output jsonpath='{.spec.versions[?(@.served==true)].name}'"]
     source: D
 
-  - what: API gateways no longer follow ServiceRouters and ServiceResolver subsets; such routes can answer 503.
+  - what: API gateways will no longer follow ServiceRouters and ServiceResolver subsets; such routes can return 503.
     when: facts.connect_inject
     before:
     - >-
       If API gateways rely on ServiceRouters or ServiceResolver subsets, be ready to enable api-gateway-upstream-routing right after
-      the upgrade. Until then, such routes can answer 503.
+      the upgrade. Until then, such routes can return 503.
     after:
-    - text: "Restore routing through ServiceRouters and subsets. Run on a server, and repeat the second command until it is effective:"
+    - text: "Restore routing through ServiceRouters and subsets. Run on a server, and repeat the second command until the feature is active:"
       run:
       - consul operator feature set api-gateway-upstream-routing enabled
       - consul operator feature get api-gateway-upstream-routing
     source: D
 
-  - what: An API gateway with TLS.Enabled serves HTTPS, also on listeners without a certificate.
+  - what: An API gateway with TLS.Enabled will serve HTTPS, even on listeners without a certificate.
     when: facts.connect_inject
     before: ["Remove the annotation consul.hashicorp.com/tls-enabled from Gateways, or prepare clients for HTTPS with Consul's CA."]
     after: [Send a request to each API gateway listener.]
@@ -221,31 +221,31 @@
       Remove RouteHeaderMatchInvertFilters from all routes. Consul 2.0 applies these header matches without the negation, which sends
       traffic to the wrong service.
     - Remove the annotations that set a Gateway listener's protocol to http2 or grpc. Consul 2.0 rejects such listeners.
-    - Remove RouteUpstreamLimitsFilters, and ecdhCurves from the Mesh resource. Consul 2.0 does not know them.
+    - Remove RouteUpstreamLimitsFilters, and ecdhCurves from the Mesh resource. Consul 2.0 does not support them.
     - If the localized-dns feature is enabled, roll back the proxies before the servers.
     source: D
 
-  - what: Logging out of an OIDC session also ends the session at the identity provider.
+  - what: Logging out of an OIDC session will also end the session at the identity provider.
     when: enterprise and facts.acls
     before:
     - text: "Check for auth methods of type oidc, whose logout will also end the session at the identity provider. On a server:"
       run: [consul acl auth-method list]
-    rollback: [Remove OIDCLogoutURL and OIDCPostLogoutRedirectURIs from OIDC auth methods. Otherwise logins fail with Consul 2.0.]
+    rollback: [Remove OIDCLogoutURL and OIDCPostLogoutRedirectURIs from OIDC auth methods. Otherwise logins will fail with Consul 2.0.]
     source: D
 
-  - what: The Service of each terminating gateway selects only its own pods, instead of those of all terminating gateways.
+  - what: The Service of each terminating gateway will select only its own pods, instead of the pods of all terminating gateways.
     when: facts.terminating_gateways and (values.terminatingGateways.gateways or []) | length > 1
     before: ["Check that each terminating gateway serves what its callers expect: its Service will select only its own pods."]
     source: C
 
-  - what: Agents offer a post-quantum key exchange on all interfaces with TLS 1.3.
+  - what: Agents will offer a post-quantum key exchange on all interfaces with TLS 1.3.
     when: >-
       "TLSv1_3" in (values.server.extraConfig | string) or "TLSv1_3" in (values.client.extraConfig | string)
     after: ["Test each TLS interface of the agents. To postpone the post-quantum key exchange, set tls_ecdh_curves to X25519."]
     rollback: [Remove tls_ecdh_curves from the agents' configuration.]
     source: D, rollback I
 
-  - what: The injector may modify more kinds, such as Deployments, StatefulSets and Services.
+  - what: The injector will get permission to modify more kinds, such as Deployments, StatefulSets and Services.
     when: facts.connect_inject
     before: ["If your cluster's policies require it, have the injector's broader ClusterRole approved."]
     source: C

@@ -1,4 +1,4 @@
-"""The command `diff`."""
+"""The `diff` command."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -44,7 +44,7 @@ from chartgen.values.inputs import Inputs
 @COMPARED_CHARTS
 @click.option(
     "--changed-since", metavar="REV",
-    help="Compare FILE, or all charts of chartgen.yaml, with the commit where the branch left this git revision.",
+    help="Compare FILE, or all charts in chartgen.yaml, with the merge base of HEAD and this git revision.",
 )  # fmt: skip
 @common.adjust_options
 @common.compile_options
@@ -52,12 +52,13 @@ from chartgen.values.inputs import Inputs
 @common.IGNORE
 @click.option(
     "--object", "objects", multiple=True, metavar="NAME",
-    help="Show the fields that differ in this object, such as Service/consul-ui; a glob; repeat it for more.",
+    help="Show the changed fields of this object, such as Service/consul-ui. Accepts globs; can be repeated.",
 )  # fmt: skip
-@click.option("--spelling", is_flag=True, help="Include differences in formatting, which change nothing.")
+@click.option("--spelling", is_flag=True, help="Include formatting-only differences.")
 @click.option(
     "--fail-on", type=click.Choice(gate.LEVELS), default="never", show_default=True,
-    help="Exit with 1 if an upgrade has this consequence or a worse one, or if a side is empty or invalid; `any` is any difference.",
+    help="Exit with 1 if the upgrade has at least this impact, or if the comparison is incomplete. "
+    "`any` fails on any difference.",
 )  # fmt: skip
 @common.output_options(("text", "json", "markdown"), to_file=True)
 @install_values_option
@@ -78,12 +79,12 @@ def diff(
     old: str | None,
     new: str | None,
 ) -> int:
-    """Compare two states of a release, and say what an upgrade does.
+    """Compare two states of a Helm release and preview the upgrade.
 
-    OLD and NEW are each one of these: values, which are compiled (files and KEY=VALUE, separated by commas; the last wins); a
-    chart (its folder or archive, and after a comma perhaps values for it); or manifests (a file, or - for the output of `helm get
-    manifest`). The files of -f are merged below the values of both, and the --set flags over them. With --chart, the newest
-    version of a chart of chartgen.yaml is compared with what a build makes now.
+    OLD and NEW can each be values (comma-separated files and KEY=VALUE pairs; the last wins), a chart (a directory or
+    archive, optionally followed by a comma and values), or manifests (a file, or - for the output of `helm get
+    manifest`). On both sides, -f files are merged below the values and --set flags above them. With --chart, the latest
+    version of a chart in chartgen.yaml is compared with a fresh build.
 
     \b
       chartgen diff old.yaml new.yaml
@@ -102,7 +103,7 @@ def diff(
         if changed_since is not None and old is None:
             if inputs != Inputs():
                 raise click.UsageError(
-                    "With --changed-since, -f and --set need a FILE to compare; charts have their own values."
+                    "With --changed-since, -f and --set require a FILE; charts in chartgen.yaml have their own values."
                 )
             format_details = partial(_format_chart_details, output, objects, spelling=spelling)
             return diff_changed_charts.compare_charts(
@@ -110,9 +111,9 @@ def diff(
             )
         if chart_names:
             if old is not None:
-                raise click.UsageError("Name either charts of chartgen.yaml with --chart, or OLD and NEW.")
+                raise click.UsageError("Specify either --chart or OLD and NEW, not both.")
             if len(chart_names) > 2:
-                raise click.UsageError("--chart can be given once or twice.")
+                raise click.UsageError("--chart can be specified at most twice.")
             builds = [single(build_file, name, inputs, adjustments, output) for name in chart_names]
             old_state, new_state = _load_chart_states(builds, build_file.selection)
             gaps: list[Finding] = []
@@ -170,7 +171,7 @@ def _validate_states(old: str | None, new: str | None, inputs: Inputs, *, has_re
             raise click.UsageError("--changed-since takes one FILE in the repository, or none for all charts.")
         return old, old
     if old is None or new is None:
-        raise click.UsageError("Name two states: `chartgen diff OLD NEW`, or `chartgen diff --chart NAME`")
+        raise click.UsageError("Specify two states (OLD NEW), or --chart NAME.")
     return old, new
 
 
@@ -222,7 +223,7 @@ def _print_first_stop(stops: Sequence[str], new: State, output: Output) -> None:
         command = typed(
             more=("--consul", name), changed=dict.fromkeys(("--consul", consul_version, f"--consul={consul_version}"))
         )
-        output.write(f"\n  {command}   # the first of {len(stops)} steps: {', then '.join(stops)}\n")
+        output.write(f"\n  {command}   # step 1 of {len(stops)}: {', then '.join(stops)}\n")
 
 
 def _print_helm_command(result: Difference, running: State, chart: State, target: Target, output: Output) -> None:
@@ -232,7 +233,7 @@ def _print_helm_command(result: Difference, running: State, chart: State, target
         return
     action: Action = "upgrade" if running.objects else "install"
     step = NextStep(action, target, has_install_values="--late" in chart.arguments)
-    note = "" if result.is_simple or not running.objects else "after the steps that come before the upgrade"
+    note = "" if result.is_simple or not running.objects else "complete the pre-upgrade steps first"
     print_next_step(step, chart.name, output, note)
 
 

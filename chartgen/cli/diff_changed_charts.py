@@ -31,7 +31,7 @@ from chartgen.target import Candidate, Origin, Target
 from chartgen.values.inputs import Inputs
 from chartgen.values.user_text import visible
 
-# the columns "charts", "what happens" and "because of" wrap at these widths
+# the columns "charts", "impact" and "changed values" wrap at these widths
 _COLUMN_WIDTHS = (32, 40, 40)
 
 
@@ -68,7 +68,7 @@ def compare_charts(
 
 
 class _Comparer:
-    """A comparer of charts against a git revision. It keeps only what is printed, to limit memory use in a fleet."""
+    """Compare charts with a git revision, keeping only what is printed, to limit memory use in a fleet."""
 
     def __init__(
         self,
@@ -130,8 +130,8 @@ class _Comparer:
             state = compile_state(old._replace(strict=False), self._old_files, self._selection, name=name)
         if not old.strict:
             return state
-        mistakes = [finding for finding in state.findings if finding.weight == "harmful"]
-        self._record_old_errors(new, mistakes, gate.LENIENT_HINT)
+        errors = [finding for finding in state.findings if finding.weight == "harmful"]
+        self._record_old_errors(new, errors, gate.LENIENT_HINT)
         return replace(state, flags=tuple(flag for flag in state.flags or () if flag != "--lenient"))
 
     def _record_old_errors(self, build: Build, errors: Sequence[Finding], hint: str = "") -> None:
@@ -162,6 +162,6 @@ def _format_table(charts: Sequence[ChartChange]) -> str:
             for cell, width in zip(cells, _COLUMN_WIDTHS, strict=True)
         ]
         lines += zip_longest(*wrapped, [version], fillvalue="")
-    lines.insert(0, ("charts", "what happens", "because of", "version"))
+    lines.insert(0, ("charts", "impact", "changed values", "version bump"))
     widths = [max(map(len, column)) for column in zip(*lines, strict=True)]
     return "".join(visible("  ".join(map(str.ljust, line, widths)).rstrip()) + "\n" for line in lines)

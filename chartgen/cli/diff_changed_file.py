@@ -57,12 +57,12 @@ def read_states(
             [gate.report_old_error(error, label) for error in gate.select_errors(rejected.diagnostics)]
         ) from None
     if is_new:
-        hint = "if it was renamed, commit the rename by itself; for a first installation, omit --fail-on"
+        hint = "if it was renamed, commit the rename separately; for a first installation, omit --fail-on"
         gaps.append(Finding("cannot-compare", f"cannot compare: {new.name} did not exist at {label}", hint=hint))
         warnings.append(Finding("no-release", f"comparing with {old.name}", hint=""))
     if _has_build_file_changed(revision):
         message = f"{FILE} has changed since {label}, and comparing one file does not cover that change"
-        hint = f"omit the file to compare the charts of {FILE}"
+        hint = f"omit the file to compare the charts in {FILE}"
         gaps.append(Finding("cannot-compare", f"cannot compare: {message}", hint=hint))
         warnings.append(Finding("cannot-compare", message, "unwise", hint=hint))
     return replace(old, findings=(*warnings, *old.findings)), new, gaps

@@ -1,4 +1,4 @@
-"""Passes a Helm release's install-time values to `diff`, or warns that they are unknown."""
+"""Pass a Helm release's install-time values to `diff`, or report that they are unknown."""
 
 import functools
 import os
@@ -26,7 +26,7 @@ def install_values_option(command: Command) -> Command:
     def with_install_values(install_values: str | None, target_flags: Candidate, **params: Any) -> int:
         if install_values is not None:
             if params["new"] is None:
-                raise click.UsageError("--install-values needs OLD and NEW.")
+                raise click.UsageError("--install-values requires OLD and NEW.")
             values = _read_install_values(install_values, is_gate=params["fail_on"] != "never")
             target_flags = target_flags._replace(install_values=values)
         return command(target_flags=target_flags, **params)
@@ -35,7 +35,7 @@ def install_values_option(command: Command) -> Command:
         "--install-values",
         metavar="FILE",
         type=click.Path(),
-        help="The output of `helm get values`. A chart with install-time values is compared with those that the release has.",
+        help="The release's install-time values, as printed by `helm get values`.",
     )(with_install_values)
 
 

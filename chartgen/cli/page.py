@@ -1,4 +1,4 @@
-"""The command `page`."""
+"""The `page` command."""
 
 from collections.abc import Sequence
 
@@ -10,8 +10,7 @@ from chartgen.cli.command import command
 from chartgen.cli.options import IGNORE, Compiling, compile_options, output_options, target_options
 from chartgen.cli.output import Output
 from chartgen.diagram import svg, topology
-from chartgen.diff import html_report as pages
-from chartgen.diff import upgrade
+from chartgen.diff import html_report, upgrade
 from chartgen.target import Candidate
 
 
@@ -22,7 +21,7 @@ from chartgen.target import Candidate
 @IGNORE
 @click.option(
     "--from", "old", metavar="OLD",
-    help="Show what changes from this state: values, a chart, or manifests, as for `chartgen diff`.",
+    help="Show the upgrade from this state: values, a chart or manifests, as in `chartgen diff`.",
 )  # fmt: skip
 @output_options(("html", "svg"), to_file=True)
 def page(
@@ -33,10 +32,11 @@ def page(
     ignore: Sequence[str],
     old: str | None,
 ) -> int:
-    """Write a page that shows what the values install.
+    """Write an HTML report of what the values install.
 
-    It has a picture, the settings that differ from the defaults, the components with their images, ports, Secrets and findings. With
-    --from, it begins with what an upgrade does. It is one file, which works without a network. `--format svg` writes the picture alone.
+    The report has a topology diagram, the non-default values, the findings, and the components with their images, ports
+    and Secrets. With --from, it starts with the upgrade impact. It is a single file that works offline. `--format svg`
+    writes only the diagram.
 
     \b
       chartgen page -f values.yaml --output-file consul.html
@@ -61,5 +61,5 @@ def page(
         None if old_state is None else upgrade.decided(comparison.compared(old_state, new, target), old_state, new)
     )
     with target.use_consul():
-        output.write(pages.html(new, difference, old_state))
+        output.write(html_report.html(new, difference, old_state))
     return 0

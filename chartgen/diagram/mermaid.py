@@ -1,4 +1,4 @@
-"""Renders an installation as a Mermaid diagram, which GitHub and Artifact Hub display and which is readable as text."""
+"""Render an installation as a Mermaid diagram, which GitHub and Artifact Hub display and which is readable as text."""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,4 @@
-"""Renders an installation as SVG. Every box has a fixed position, so that two diagrams can be compared.
+"""Render an installation as SVG. Every box has a fixed position, so that two diagrams can be compared.
 
 Labels are text elements, the colors follow the reader's light or dark mode, and no external resources are loaded.
 """
@@ -63,14 +63,14 @@ def compared(new: Installation, old: Installation | None) -> list[Change]:
     return changes
 
 
-def svg(new: Installation, old: Installation | None = None, title: str = "What runs") -> str:
+def svg(new: Installation, old: Installation | None = None, title: str = "Topology") -> str:
     """Render an installation as SVG, highlighting the changes from `old` if it is given."""
     changes = compared(new, old)
     # lines are identified by their endpoints; a new line replaces the old one
     current = {line[:2] for line in new.lines}
     lines = [*new.lines, *(line for line in (old.lines if old else ()) if line[:2] not in current)]
     columns, used_rows = 3, [_get_cell(change.box.key)[1] for change in changes]
-    top, rows = min(used_rows), 1 + max(used_rows)
+    top, rows = min(used_rows, default=0), 1 + max(used_rows, default=0)
     width = 2 * _MARGIN + columns * _WIDTH + (columns - 1) * _COLUMN_GAP
     min_y = _locate_corner(0, top)[1] - _MARGIN
     height = 2 * _MARGIN + (rows - top) * (_HEIGHT + _ROW_GAP) - _ROW_GAP + _LEGEND_HEIGHT
@@ -166,8 +166,11 @@ def _draw_port_label(line: Line) -> str:
 
 def _draw_legend(y: int, changes: Sequence[Change]) -> str:
     signs = [f"{_SIGNS[status]} {status}" for status in _SIGNS if any(change.what == status for change in changes)]
+    caption = "; ".join(filter(None, ("numbers are ports", ", ".join(signs))))
     return (
-        f'<path class="line tls" d="M{_MARGIN} {y + 8}h30"/><text class="fact" x="{_MARGIN + 38}" y="{y + 12}">with TLS</text>'
-        f'<path class="line" d="M{_MARGIN + 110} {y + 8}h30"/><text class="fact" x="{_MARGIN + 148}" y="{y + 12}">without</text>'
-        f'<text class="fact" x="{_MARGIN + 230}" y="{y + 12}">numbers are ports{"; " if signs else ""}{", ".join(signs)}</text>'
+        f'<path class="line tls" d="M{_MARGIN} {y + 8}h30"/>'
+        f'<text class="fact" x="{_MARGIN + 38}" y="{y + 12}">TLS</text>'
+        f'<path class="line" d="M{_MARGIN + 110} {y + 8}h30"/>'
+        f'<text class="fact" x="{_MARGIN + 148}" y="{y + 12}">no TLS</text>'
+        f'<text class="fact" x="{_MARGIN + 230}" y="{y + 12}">{escape(caption)}</text>'
     )

@@ -1,4 +1,4 @@
-"""Derives the components of an installation, and their connections, from its Kubernetes objects.
+"""Derive the components of an installation, and their connections, from its Kubernetes objects.
 
 `schema/_diagram.yaml` defines the boxes, their positions and the possible connections.
 """
@@ -98,7 +98,7 @@ def component(data: Mapping[str, Any]) -> str:
 def _describe_size(box_workloads: Objects) -> str:
     """Describe the number of workloads and pods."""
     if any(workload["kind"] == "DaemonSet" for workload in box_workloads):
-        return "one on each node"
+        return "one per node"
     replicas = [part(workload, "spec").get("replicas") for workload in box_workloads]
     fixed_replicas = [number for number in replicas if isinstance(number, int)]
     prefix = f"{len(box_workloads)} gateways, " if len(box_workloads) > 1 else ""
@@ -109,17 +109,21 @@ def _describe_size(box_workloads: Objects) -> str:
 def _describe_servers(server_workloads: Objects, objects: Objects) -> tuple[str, ...] | None:
     running, env = servers(objects), _settings(objects)
     if running is not None and server_workloads:
-        claims = parts(part(server_workloads[0], "spec"), "volumeClaimTemplates")
-        storage = part(part(part(claims[0], "spec"), "resources"), "requests").get("storage") if claims else None
+        pvc_templates = parts(part(server_workloads[0], "spec"), "volumeClaimTemplates")
+        storage = (
+            part(part(part(pvc_templates[0], "spec"), "resources"), "requests").get("storage")
+            if pvc_templates
+            else None
+        )
         size = _describe_size(server_workloads) + (f", {storage} each" if storage else "")
         has_acls = bool(part(running.configuration, "acl").get("enabled"))
         has_tls, has_gossip_key = "https" in dict(_iter_ports(server_workloads)), bool(running.agents[0].gossip_key)
     elif "CONSUL_ADDRESSES" in env:
-        size = f"outside: {env['CONSUL_ADDRESSES']}"
+        size = f"external: {env['CONSUL_ADDRESSES']}"
         has_acls, has_gossip_key = "CONSUL_LOGIN_AUTH_METHOD" in env, False
         has_tls = env.get("CONSUL_USE_TLS") == "true"
     else:
-        return ("outside",) if workloads(objects, "client") else None
+        return ("external",) if workloads(objects, "client") else None
     features = (("TLS", has_tls), ("ACLs", has_acls), ("gossip key", has_gossip_key))
     return size, ", ".join(name for name, is_enabled in features if is_enabled) or "no TLS, no ACLs"
 
@@ -139,7 +143,7 @@ def _describe_mesh(objects: Objects) -> tuple[str, ...] | None:
     injectors = workloads(objects, "connect-injector")
     if not injectors:
         return None
-    return ("all that do not opt out" if "-default-inject=true" in str(injectors) else "those that ask for it",)
+    return ("injected by default" if "-default-inject=true" in str(injectors) else "injected by annotation",)
 
 
 def _make_service_describer(suffix: str) -> Callable[[Objects], tuple[str, ...] | None]:
@@ -148,7 +152,7 @@ def _make_service_describer(suffix: str) -> Callable[[Objects], tuple[str, ...] 
     def describe(objects: Objects) -> tuple[str, ...] | None:
         for manifest in objects:
             if manifest["kind"] == "Service" and str(manifest["metadata"]["name"]).endswith(suffix):
-                return (f"a Service, {part(manifest, 'spec').get('type') or 'ClusterIP'}",)
+                return (f"{part(manifest, 'spec').get('type') or 'ClusterIP'} Service",)
         return None
 
     return describe

@@ -35,7 +35,7 @@ def read(old: str, new: str, common: Inputs, options: Options, target: Target) -
     earlier ones. The list may begin with a chart (a directory or archive). `-` is standard input. `common` holds the
     files and flags for both states.
 
-    Mistakes in the old values are summarized in one finding, because the new values may correct them. Raise `Rejected`
+    Errors in the old values are summarized in one finding, because the new values may correct them. Raise `Rejected`
     with all other errors, or if the old file is not a values file.
     """
     if old == new == "-":
@@ -46,7 +46,7 @@ def read(old: str, new: str, common: Inputs, options: Options, target: Target) -
         try:
             if not states and text == "-" and not files.read(text).strip():
                 # `helm get manifest` prints nothing if there is no such release
-                message = "standard input is empty, as if no release runs: everything is new"
+                message = "standard input is empty; assuming that the release is not installed, so every object is new"
                 states.append(State(text, "manifests", (), findings=(Finding("no-release", message, "note"),)))
                 continue
             states.append(single(text, common, state_options, target, with_causes=True))
@@ -62,19 +62,19 @@ def summarize_mistakes(old: State, *, is_strict: bool) -> State:
     """Return the old state as if compiled in the new state's mode, with its findings reduced to one summary."""
     if not is_strict or old.kind != "values":
         return old
-    mistakes = [finding for finding in old.findings if finding.weight == "harmful"]
-    if file_errors := [finding._replace(lenient=False) for finding in mistakes if finding.about == "other file"]:
+    errors = [finding for finding in old.findings if finding.weight == "harmful"]
+    if file_errors := [finding._replace(lenient=False) for finding in errors if finding.about == "other file"]:
         raise Rejected(file_errors)
-    count = "1 mistake" if len(mistakes) == 1 else f"{len(mistakes)} mistakes"
-    note = Finding("old-values-wrong", f"{old.name} has {count}; it is compared as the official chart reads it")
+    count = "1 error" if len(errors) == 1 else f"{len(errors)} errors"
+    note = Finding("old-values-wrong", f"{old.name} has {count}; comparing it as the official chart would read it")
     flags = tuple(flag for flag in old.flags or () if flag != "--lenient")
-    return replace(old, flags=flags, findings=(note,) if mistakes else ())
+    return replace(old, flags=flags, findings=(note,) if errors else ())
 
 
-def of_values(name: str, given: Read, options: Options, target: Target) -> State:
+def of_values(name: str, loaded: Read, options: Options, target: Target) -> State:
     """Compile loaded values into a state. Raise `Rejected` on errors."""
-    given = given._replace(sources=(*given.sources, *charts.select_install_values(target, options.late)))
-    result = pipeline.check(given, options)
+    loaded = loaded._replace(sources=(*loaded.sources, *charts.select_install_values(target, options.late)))
+    result = pipeline.check(loaded, options)
     if result.chart is None:
         raise Rejected(result.findings)
     chart = result.chart
@@ -87,11 +87,11 @@ def of_values(name: str, given: Read, options: Options, target: Target) -> State
         "values",
         tuple(data for _, data in objects),
         chart.values,
-        given.sources,
+        loaded.sources,
         tuple(template for template, _ in objects),
         chart.diagnostics,
         flags=chart.flags,
-        renamed=result.merged.sources[len(given.sources) :],
+        renamed=result.merged.sources[len(loaded.sources) :],
         marks=causes.marks(chart, target),
         target=target.with_consul_of(chart.target),
         rejected_keys=rejected_keys,
@@ -207,6 +207,8 @@ def single(text: str, common: Inputs, options: Options, target: Target, *, with_
         state = replace(state, input_options=tuple(redact_text(word) for pair in pairs for word in pair))
     if inputs.files:
         return state
-    hint = f"name the file before it: values.yaml,{name}"
-    only_defaults = Finding("no-values", f"{name} names no file: all other values are the defaults", hint=hint)
+    hint = f"put the values file first: values.yaml,{name}"
+    only_defaults = Finding(
+        "no-values", f"no values file loaded with {name}; using the defaults for all other values", hint=hint
+    )
     return replace(state, findings=(*state.findings, only_defaults))

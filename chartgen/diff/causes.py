@@ -62,16 +62,18 @@ def _attach_causes(change: Change, results: _TrialResults, old: State, new: Stat
     read_paths = results.documents[key].reads if key in results.documents else ()
     candidates = [cause for cause in results.different if any(touches(path, cause.path) for path in read_paths)]
 
-    def causes(path: Path, numbered_path: Path) -> tuple[Cause, ...]:
+    def find_causes(path: Path, indexed_path: Path) -> tuple[Cause, ...]:
         value_causes = [cause for cause, changed in results.effects.items() if _is_affected(path, changed.get(key, ()))]
-        if not value_causes and not any(touches(mark.path, numbered_path) for mark in chain(*marks)):
+        if not value_causes and not any(touches(mark.path, indexed_path) for mark in chain(*marks)):
             # no single value causes the difference, so several may do so together
             value_causes = candidates
-        return (*value_causes, *_find_mark_causes(numbered_path, *marks, named=value_causes))
+        return (*value_causes, *_find_mark_causes(indexed_path, *marks, named=value_causes))
 
     if change.what != "changed":
-        return replace(change, causes=causes(_WHOLE, _WHOLE))
-    fields = [replace(field, causes=causes(field.path, _resolve_indexes(field, change))) for field in change.fields]
+        return replace(change, causes=find_causes(_WHOLE, _WHOLE))
+    fields = [
+        replace(field, causes=find_causes(field.path, _resolve_indexes(field, change))) for field in change.fields
+    ]
     return replace(change, fields=tuple(fields))
 
 
@@ -104,8 +106,8 @@ def _resolve_indexes(field: FieldChange, change: Change) -> Path:
     path: list[str | int] = []
     for step in field.path:
         if isinstance(step, Item) and isinstance(node, list):
-            name_of = KEYED[str(path[-1])]
-            step = next((index for index, item in enumerate(node) if name_of(item) == step), -1)
+            get_name = KEYED[str(path[-1])]
+            step = next((index for index, item in enumerate(node) if get_name(item) == step), -1)
         path.append(step)
         node = tree.at(node, (step,))
     return tuple(path)

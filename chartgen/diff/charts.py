@@ -12,7 +12,7 @@ from chartgen.diff import causes, recompile
 from chartgen.diff.state import State
 from chartgen.findings import Path as KeyPath
 from chartgen.findings import Rejected
-from chartgen.kubernetes import images as named_in
+from chartgen.kubernetes import images as image_values
 from chartgen.kubernetes import manifest_reader
 from chartgen.kubernetes.accessors import mapped
 from chartgen.schema import consul_versions
@@ -26,20 +26,25 @@ from chartgen.values.source import Source
 from chartgen.version import check_format
 
 _CHART, _VALUES, _SCHEMA = "Chart.yaml", "values.yaml", "values.schema.json"
-_NONE = Inputs()
+_NO_INPUTS = Inputs()
 # the annotation of charts that chartgen compiled
-_OWN = "chartgen/name"
+_NAME_ANNOTATION = "chartgen/name"
 # templates of compiled charts that only validate the installation and produce no object
 _GUARDS = ("frozen.yaml", "release-name.yaml")
 
 
 def state(
-    path: str, target: Target, given: Inputs = _NONE, all_given: Inputs = _NONE, *, with_causes: bool = False
+    path: str,
+    target: Target,
+    inputs: Inputs = _NO_INPUTS,
+    all_inputs: Inputs = _NO_INPUTS,
+    *,
+    with_causes: bool = False,
 ) -> State:
     """Load the state of the chart in a directory or archive.
 
-    A compiled chart has its values baked in, so only the values in `given` are added. Other charts are rendered with
-    `all_given`, which includes the values for both states. `with_causes` adds the data needed to attribute differences
+    A compiled chart has its values baked in, so only the values in `inputs` are added. Other charts are rendered with
+    `all_inputs`, which includes the values for both states. `with_causes` adds the data needed to attribute differences
     to their causes.
 
     Raise `Rejected` if the path is not a chart or Helm cannot render it.
@@ -49,12 +54,12 @@ def state(
     chart_state = State(path, "chart", (), chart=str(meta.get("name", "")), version=str(meta.get("version", "")))
     chart_state = replace(chart_state, target=target.with_consul_of(resolve_target([metadata.inspect_chart(meta)])))
     annotations = mapped(meta.get("annotations"))
-    is_compiled = _OWN in annotations
+    is_compiled = _NAME_ANNOTATION in annotations
     with consul_versions.use(metadata.release_in(meta)):
         values = source.read_text(files.get(_VALUES) or b"{}", f"{path}/{_VALUES}")
         if is_compiled:
             check_format(annotations.get(metadata.CHART_FORMAT), path)
-        loaded = (given if is_compiled else all_given).read()
+        loaded = (inputs if is_compiled else all_inputs).read()
         if loaded.findings:
             raise Rejected(loaded.findings)
         if not is_compiled:
@@ -94,9 +99,9 @@ def as_it_runs(path: str, release: str | None, namespace: str | None) -> Baselin
         reader.files(Path(path))
         reject(
             "baseline-without-release",
-            f"{path} is a chart, and does not contain the name of its release",
+            f"{path} is a chart, so it has no Helm release name or namespace",
             path,
-            hint="add --release and --namespace, or use the output of `helm get manifest` instead",
+            hint="pass --release and --namespace, or use the output of `helm get manifest` instead",
         )
     return Baseline(release, namespace, state(path, Target(release, namespace)).objects)
 
@@ -172,7 +177,7 @@ def _add_build_details(
         return state
     old_names = {new: old for old, new in metadata.renamed_in(meta["annotations"]).items()}
     renamed: dict[str, list[tuple[Any, str]]] = {}
-    for use in named_in.uses(chart.values):
+    for use in image_values.uses(chart.values):
         if use.image in old_names:
             set_by = images.flags_between(old_names[use.image], use.image, recompile.flags_of_images(chart.flags))
             renamed.setdefault(set_by, []).append((use.path, use.image))
@@ -198,7 +203,7 @@ def _render_with_helm(path: str, values: Mapping[str, Any], target: Target) -> l
     except ImportError:
         reject(
             "needs-helm-engine",
-            f"rendering {path}{' with these values' if values else ''} needs Helm's engine, which is not installed",
+            f"rendering {path}{' with these values' if values else ''} requires Helm's engine, which is not installed",
             path,
             hint=optional_deps.install("helm").but(", or use the output of `helm template` instead"),
         )

@@ -42,21 +42,21 @@ def markdown(difference: Difference, *, spelling: bool = False, findings: Sequen
         if len(rows) < len(table):
             omitted.append(counted(len(table) - len(rows)))
         remaining -= len("\n".join(rows))
-        head += ["| | object | what happens | from |", "|---|---|---|---|", *rows, ""]
+        head += ["| | object | impact | cause |", "|---|---|---|---|", *rows, ""]
     fitting = _select_fitting(details, remaining)
     if len(fitting) < len(details):
         omitted.append(f"the details of {counted(len(details) - len(fitting))}")
     if omitted:
         fitting.append(
-            f"This is too long for a comment on GitHub. Left out: {', '.join(omitted)}. Run `chartgen diff` in a terminal to "
-            "see everything."
+            f"Omitted to fit GitHub's comment size limit: {', '.join(omitted)}. "
+            "Run `chartgen diff` in a terminal for the full output."
         )
     return "\n".join([*head, *fitting]).rstrip("\n") + "\n"
 
 
 def format_failure(findings: Sequence[Finding]) -> str:
     """Format the comment for a comparison that could not be made."""
-    return "\n".join(["### The effect of this change is unknown", "", *list_problems(findings)])
+    return "\n".join(["### The impact of this change is unknown", "", *list_problems(findings)])
 
 
 def list_problems(findings: Sequence[Finding]) -> list[str]:
@@ -130,8 +130,8 @@ def _format_details(impact: Impact, spelling: bool) -> str:
     title = f"<details><summary>{escape(visible(change.title))}: {WORDS[impact.consequence]}</summary>"
     workarounds: list[str] = []
     for effect in impact.effects:
-        if effect.way:
-            workarounds.append(f"{format_sentence(effect.reason)}. Workaround: {format_sentence(effect.way)}.\n")
+        if effect.workaround:
+            workarounds.append(f"{format_sentence(effect.reason)}. Workaround: {format_sentence(effect.workaround)}.\n")
             workarounds += [*block(effect.commands, "sh"), ""] if effect.commands else []
     body: list[str] = []
     for field in change.fields:

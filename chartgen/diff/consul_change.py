@@ -49,13 +49,15 @@ def check_chart_version(changes: Sequence[Change], old: State, new: State) -> It
     if stops and _compare(_find_server_version(old), _find_server_version(new)) != change:
         reason = (
             f"unsupported upgrade path: {change.old} → {change.new} must go through {' and '.join(stops)}. "
-            f"Build with --consul {change.old} to stay, or with --consul {stops[0]} and its images to upgrade"
+            f"Build with --consul {change.old} to keep the current version, "
+            f"or with --consul {stops[0]} and matching images to upgrade"
         )
         yield Advice("loses-data", _ABOUT, reason, (), _SOURCE, "skips a required Consul version")
     elif control_plane == change.old:
         reason = (
-            f"the chart moves from Consul {change.old} to {change.new}, but the pinned control plane image stays on {change.old}. "
-            f"Build with --consul {change.old} to stay, or remove the pin from global.imageK8S"
+            f"the chart moves from Consul {change.old} to {change.new}, "
+            f"but the pinned control plane image stays on {change.old}. "
+            f"Build with --consul {change.old} to keep the current version, or unpin global.imageK8S"
         )
         yield Advice("loses-data", _ABOUT, reason, (), _SOURCE, "runs the control plane of another Consul version")
 

@@ -22,15 +22,15 @@ from chartgen.target.text import describe_placeholders
 from chartgen.transforms.images import shortened
 
 WORDS: Mapping[Consequence, str] = {
-    "refused": "refused",
+    "refused": "rejected",
     "loses-data": "loses data",
     "restarts": "restarts pods",
     "reloads": "no restart",
-    "nothing": "nothing happens",
+    "nothing": "no effect",
 }
 # the same labels, phrased to follow "the upgrade"
 _UPGRADE: Mapping[Consequence, str] = {
-    "refused": "is refused",
+    "refused": "will be rejected",
     "loses-data": "loses data",
     "restarts": "restarts pods",
     "reloads": "restarts no pods",
@@ -96,7 +96,7 @@ def summary(difference: Difference, *, spelling: bool = False) -> list[str]:
     lines = [_format_result(difference, shown) if has_result else "No differences that affect the cluster."]
     if hidden := len(difference.impacts) - len(shown):
         verb, pronoun = ("differs", "it") if hidden == 1 else ("differ", "them")
-        lines.append(f"{counted(hidden)} {verb} only in formatting; --spelling shows {pronoun}.")
+        lines.append(f"{counted(hidden)} {verb} only in formatting; use --spelling to show {pronoun}.")
     if difference.flags:
         lines.append(f"Built with different flags: {', '.join(map(_format_flag, difference.flags))}.")
     if explanation := _explain_placeholders(difference):
@@ -134,8 +134,8 @@ def _format_result(difference: Difference, shown: Sequence[Impact]) -> str:
     counts = Counter(impact.change.what for impact in shown)
     parts = [f"{counts[what]} {what}" for what in ("changed", "added", "removed") if counts[what]]
     if parts:
-        number, what = parts[0].split()
-        parts[0] = f"{counted(int(number))} {what}"
+        count, action = parts[0].split()
+        parts[0] = f"{counted(int(count))} {action}"
     worst = difference.consequence
     consul_labels = [advice.words or _UPGRADE[worst] for advice in difference.advice if advice.consequence == worst]
     kubernetes_labels = [_UPGRADE[worst] for impact in difference.impacts if impact.consequence == worst]
@@ -176,7 +176,7 @@ def lines_between(old: Any, new: Any) -> list[str]:
     lines = ["⋯" if line.startswith("@@") else line for line in [*diff][3:]]
     if len(lines) > _MAX_LINES:
         return [*lines[:_MAX_LINES], f"⋯ {len(lines) - _MAX_LINES} more lines"]
-    return lines or ["(only line ends and spaces differ)"]
+    return lines or ["(only whitespace differs)"]
 
 
 def causes_text(causes: Iterable[Cause]) -> str:
@@ -218,7 +218,7 @@ def _serialize_impact(impact: Impact) -> dict[str, Any]:
                 "consequence": effect.consequence,
                 "path": FieldChange(effect.path, None, None).place,
                 "reason": effect.reason,
-                "way": effect.workaround,
+                "way": effect.workaround_with_commands,
                 "source": effect.source,
             }
             for effect in impact.effects

@@ -10,7 +10,7 @@ from chartgen.findings import Finding
 from chartgen.impact.consequences import CONSEQUENCES, Consequence
 from chartgen.values import files
 
-# from the most lenient level to the strictest, and none
+# from the most lenient level to the strictest, followed by the level that disables the gate
 LEVELS = ("refused", "loses-data", "restarts", "any", "never")
 # no chart was built from invalid values, so the cluster may run something else
 LENIENT_HINT = "if the official chart was installed with the old values, pass --lenient"
@@ -31,7 +31,7 @@ def reaches_level(level: str, consequence: Consequence, *, is_changed: bool) -> 
 
 
 def find_gaps(state: State, paths: Sequence[str]) -> Iterator[Finding]:
-    """Yield an error for each reason why a state, read from these paths, may not show what runs or will run."""
+    """Yield an error for each reason why a state, read from these paths, may not match the real release."""
     blank = [path for path in paths if _is_blank(path)]
     # an empty layer is common; an empty pipe, or nothing but empty files, means that a command failed
     empty = blank if blank == list(paths) else [path for path in blank if files.is_pipe(path)]
@@ -42,7 +42,7 @@ def find_gaps(state: State, paths: Sequence[str]) -> Iterator[Finding]:
         )
         yield Finding("cannot-compare", f"cannot compare: {name} is empty", hint=hint)
     if any(finding.code == "old-values-wrong" for finding in state.findings):
-        message = f"cannot compare: {state.name} has errors, so it may not be what runs"
+        message = f"cannot compare: {state.name} has errors, so it may not match the running release"
         yield Finding("cannot-compare", message, hint=LENIENT_HINT)
 
 

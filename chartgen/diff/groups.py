@@ -14,18 +14,18 @@ from chartgen.findings import Finding, any_error, dotted
 from chartgen.impact.consequences import CONSEQUENCES, Consequence
 from chartgen.secrets.redact import redact_change
 from chartgen.values import tree
-from chartgen.values.user_text import code, code_in_cell, plain
+from chartgen.values.user_text import block, code, code_in_cell, plain
 
 What = Literal["changed", "new", "removed", "wrong", "unknown"]
 _OUTCOMES = {
-    "new": "a new chart",
-    "removed": "no longer in chartgen.yaml; uninstalling it loses data",
+    "new": "new chart",
+    "removed": "removed from chartgen.yaml; uninstalling it loses data",
     "wrong": "has errors",
     "unknown": "cannot be compared",
 }
 # the maximum number of charts and of values listed in a row
-_NAMES, _SETTINGS = 3, 3
-_MAX_SETTING_LENGTH = 160
+_MAX_NAMES, _MAX_VALUES = 3, 3
+_MAX_VALUE_LENGTH = 160
 
 
 class ChartChange(NamedTuple):
@@ -53,12 +53,12 @@ class ChartChange(NamedTuple):
         return self.verdict or _OUTCOMES[self.what]
 
 
-def summarize(name: str, difference: Difference, changed_settings: tuple[str, ...]) -> ChartChange:
+def summarize(name: str, difference: Difference, changed_values: tuple[str, ...]) -> ChartChange:
     """Reduce the difference of a chart to what its row needs."""
     label, harm = WORDS[difference.consequence], difference.harm
-    verdict, version = f"{label}: {harm}" if harm else label, difference.bump or "the same"
+    verdict, version = f"{label}: {harm}" if harm else label, difference.bump or "unchanged"
     is_changed = gate.has_changes(difference)
-    return ChartChange(name, "changed", difference.consequence, is_changed, verdict, version, changed_settings)
+    return ChartChange(name, "changed", difference.consequence, is_changed, verdict, version, changed_values)
 
 
 def abbreviate(since: str) -> str:
@@ -93,11 +93,11 @@ def _rank(chart: ChartChange) -> int:
 def rows(charts: Sequence[ChartChange]) -> Iterator[tuple[str, str, str, str]]:
     """Yield the chart names, outcome, changed values and version bump of each group."""
     for group in grouped(charts):
-        names = ", ".join(chart.name for chart in group[:_NAMES])
-        more = f" and {len(group) - _NAMES} more" if len(group) > _NAMES else ""
+        names = ", ".join(chart.name for chart in group[:_MAX_NAMES])
+        more = f" and {len(group) - _MAX_NAMES} more" if len(group) > _MAX_NAMES else ""
         first = group[0]
-        others = len(first.settings) - _SETTINGS
-        listed = ", ".join(comment.truncate(setting, _MAX_SETTING_LENGTH) for setting in first.settings[:_SETTINGS])
+        others = len(first.settings) - _MAX_VALUES
+        listed = ", ".join(comment.truncate(value, _MAX_VALUE_LENGTH) for value in first.settings[:_MAX_VALUES])
         yield names + more, first.outcome, listed + (f" and {others} more" if others > 0 else ""), first.version
 
 
@@ -107,26 +107,30 @@ def markdown(charts: Sequence[ChartChange], findings: Sequence[Finding], since: 
         return comment.format_failure(findings)
     problems = "".join(f"{line}\n" for line in comment.list_problems(findings))
     if not charts:
-        return f"### No chart changes\n\n{problems}All charts are as at {code(abbreviate(since))}.\n"
-    count = "1 chart changes" if len(charts) == 1 else f"{len(charts)} charts change"
-    text = f"### {count}\n\n{problems}| charts | what happens | because of | new version |\n|---|---|---|---|\n"
+        return f"### No chart changes\n\n{problems}No chart has changed since {code(abbreviate(since))}.\n"
+    count = "1 chart changed" if len(charts) == 1 else f"{len(charts)} charts changed"
+    text = f"### {count}\n\n{problems}| charts | impact | changed values | version bump |\n|---|---|---|---|\n"
     command = f"chartgen diff --changed-since {shlex.quote(since)}"
     table = [*rows(charts)]
     for index, (names, outcome, cause, version) in enumerate(table):
         cells = (plain(names), f"**{comment.format_cell(outcome)}**", code_in_cell(cause) if cause else "", version)
         row = f"| {' | '.join(cells)} |\n"
         if len(text) + len(row) > comment.MAX_COMMENT:
-            return (
-                f"{text}\n{len(table) - index} more rows do not fit into a comment. {code(command)} prints them all.\n"
+            return text + _format_command_note(
+                f"{len(table) - index} more rows were omitted. To see all rows, run:", command
             )
         text += row
     for first, *_ in grouped(charts):
         if first.details is not None:
             details = f"\n<details><summary>{plain(first.name)}</summary>\n\n{first.details}\n</details>\n"
             if len(text) + len(details) > comment.MAX_COMMENT:
-                return f"{text}\n{code(f'{command} --chart {first.name} -v')} has the details.\n"
+                return text + _format_command_note("For the details, run:", f"{command} --chart {first.name} -v")
             text += details
     return text
+
+
+def _format_command_note(note: str, command: str) -> str:
+    return "\n".join(["", note, "", *block([command], "sh"), ""])
 
 
 def data(charts: Sequence[ChartChange]) -> list[dict[str, Any]]:

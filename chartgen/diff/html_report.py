@@ -39,16 +39,16 @@ def html(new: State, difference: Difference | None = None, old: State | None = N
     )
     datacenter = str(tree.at(new.values, ("global", "datacenter")) or "") if new.values else ""
     title = f"Consul: {new.name}" if old is None else f"Consul: {old.name} → {new.name}"
-    about = f"Consul {consul_versions.current().version} on Kubernetes" + (
+    subtitle = f"Consul  {consul_versions.current().version} on Kubernetes" + (
         f", datacenter {datacenter}" if datacenter else ""
     )
     report = _load_template().render(
         title=visible(title),
-        about=about,
-        picture=Markup(svg(new_installation, old_installation)),
+        subtitle=subtitle,
+        diagram=Markup(svg(new_installation, old_installation)),
         change=_describe_upgrade(difference) if difference is not None else None,
         findings=[_format_finding(finding) for finding in single(new.findings)],
-        settings=[*_settings(new)],
+        values=[*_settings(new)],
         components=[*_list_workloads(new)],
         connections=[*_connections(new_installation)],
         secrets=[*_secrets(new.objects)],
@@ -66,7 +66,7 @@ def _load_template() -> Template:
 def _describe_upgrade(difference: Difference) -> dict[str, Any]:
     """Return the template context for the upgrade section."""
     impacts = worst_first(difference.shown(spelling=False))
-    harms = [(impact.change.title, impact.effects[0]) for impact in impacts if impact.consequence in HARMFUL]
+    harmful_effects = [(impact.change.title, impact.effects[0]) for impact in impacts if impact.consequence in HARMFUL]
     steps: list[dict[str, Any]] = [
         {"title": advice.about[0].upper() + advice.about[1:], "steps": advice.steps, "reason": advice.reason}
         for advice in worst_first(difference.advice)
@@ -85,7 +85,7 @@ def _describe_upgrade(difference: Difference) -> dict[str, Any]:
     return {
         "result": summary(difference)[0],
         "is_harmful": bool(difference.harm),
-        "harms": harms,
+        "harmful_effects": harmful_effects,
         "restarts": [
             f"{impact.change.title}: {impact.sentence}" for impact in impacts if impact.consequence == "restarts"
         ],
@@ -116,9 +116,9 @@ def _list_workloads(state: State) -> Iterator[Row]:
     for data in sorted(state.objects, key=lambda data: data.get("kind") == "Job"):
         if data.get("kind") in _WORKLOADS:
             names = [image.name for image in images.images([data])]
-            image_labels = [f"{name}: known security holes" if name in vulnerable_images else name for name in names]
+            image_labels = [f"{name}: known vulnerabilities" if name in vulnerable_images else name for name in names]
             name, replicas = str(part(data, "metadata").get("name")), part(data, "spec").get("replicas")
-            size = "a job" if data["kind"] == "Job" else "one on each node" if data["kind"] == "DaemonSet" else replicas
+            size = "Job" if data["kind"] == "Job" else "one per node" if data["kind"] == "DaemonSet" else replicas
             label = f"{titles[component(data)]}\n{name}" if component(data) in titles else name
             yield (
                 label,
@@ -139,14 +139,14 @@ def _list_requirements(workload: Mapping[str, Any]) -> Iterator[str]:
     for pvc_template in parts(part(workload, "spec"), "volumeClaimTemplates"):
         spec = part(pvc_template, "spec")
         storage = part(part(spec, "resources"), "requests").get("storage")
-        yield f"a volume of {storage}" + (f", class {spec['storageClassName']}" if spec.get("storageClassName") else "")
+        yield f"{storage} PVC" + (f", StorageClass {spec['storageClassName']}" if spec.get("storageClassName") else "")
     ports = [
         str(port["hostPort"]) for container in containers for port in parts(container, "ports") if port.get("hostPort")
     ]
     if ports:
-        yield f"ports of the node: {', '.join(dict.fromkeys(ports))}"
+        yield f"host ports: {', '.join(dict.fromkeys(ports))}"
     if pod.get("hostNetwork"):
-        yield "the network of the node"
+        yield "host network"
     if any(part(container, "securityContext").get("privileged") for container in containers):
         yield "privileged containers"
 
@@ -178,5 +178,5 @@ def _secrets(objects: Objects) -> Iterator[Row]:
     # a Job or program that creates a Secret has the Secret's name in its command line or configuration
     searchable = " ".join(commands_and_configs)
     for name, names in sorted(readers.items()):
-        creator = "the chart" if name in chart_secrets or name in searchable else "you, before the installation"
+        creator = "the chart" if name in chart_secrets or name in searchable else "you, before installing"
         yield name, "\n".join(dict.fromkeys(names)), creator

@@ -19,8 +19,7 @@ from chartgen.values import tree
 _RUNNING_VALUES = "running-values.yaml"
 # the build flags that a runbook accepts
 _BUILD_FLAGS = ("--late", "--mirror", "--digests", "--patches")
-# a runbook enables these itself
-_SWITCHES = ("global.tls.enabled", "global.acls.manageSystemACLs")
+_ENABLED_BY_RUNBOOK = ("global.tls.enabled", "global.acls.manageSystemACLs")
 
 
 def complete_advice(
@@ -56,9 +55,9 @@ def _complete_step(step: Step, old: State, new: State, earlier: str) -> Step:
     if not step.runbook:
         return replace(step, edits=tuple(resolved.values()))
     if earlier:
-        text = f"Finish the change above ({earlier}), then run `diff` again to get the {step.runbook} runbook."
+        text = f"Complete the change above ({earlier}), then run `diff` again to get the {step.runbook} runbook."
         return Step(text, runbook=step.runbook)
-    edits = [edit for edit in resolved.values() if edit.action == "set" and edit.key not in _SWITCHES]
+    edits = [edit for edit in resolved.values() if edit.action == "set" and edit.key not in _ENABLED_BY_RUNBOOK]
     return _link_runbook(step, edits, old, new)
 
 

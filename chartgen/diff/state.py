@@ -1,4 +1,4 @@
-"""One of the two states of a release that are compared."""
+"""One of the two states of a Helm release that are compared."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field

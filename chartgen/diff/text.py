@@ -18,10 +18,10 @@ from chartgen.report.terminal import Paint, painter
 from chartgen.values.user_text import visible
 
 # ANSI codes
-_COLOURS = {"refused": "31;1", "loses-data": "31;1", "restarts": "33;1", "reloads": "36", "nothing": "2"}
+_COLORS = {"refused": "31;1", "loses-data": "31;1", "restarts": "33;1", "reloads": "36", "nothing": "2"}
 _SIGNS = {"added": "+", "removed": "-", "changed": "~"}
-_SIGN_COLOURS = {"added": "32", "removed": "31", "changed": "33"}
-_SAME = {"spelling": " (different formatting)", "stored": " (the same to the API server)", "meaning": ""}
+_SIGN_COLORS = {"added": "32", "removed": "31", "changed": "33"}
+_WEIGHT_NOTES = {"spelling": " (formatting only)", "stored": " (identical on the API server)", "meaning": ""}
 _MAX_INLINE = 60
 _MAX_TITLE = 72
 # the maximum number of harmful changes, effects that need an operator, and workloads in the summary
@@ -48,7 +48,7 @@ def text(
     detailed = [impact for impact in impacts if details or _is_selected(impact.change, objects)]
     brief = [impact for impact in impacts if impact not in detailed]
     if any(impact.change.what == "changed" for impact in brief):
-        notes.insert(0, "-v shows the fields that differ, and --object NAME those of one object.")
+        notes.insert(0, "Use -v to show the changed fields, or --object NAME to show them for one object.")
     blocks = [
         [paint(result, "1"), *_format_highlights(impacts, paint)],
         *(
@@ -74,7 +74,7 @@ def _format_highlights(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]
     """Yield the harmful changes with their workarounds, the effects that need an operator, and the pod restarts."""
     harmful = [impact for impact in impacts if impact.consequence in HARMFUL]
     for impact in harmful[:_MAX_HARMS]:
-        yield f"  {paint('!', _COLOURS[impact.consequence])} {impact.change.title}: {impact.effects[0].reason}"
+        yield f"  {paint('!', _COLORS[impact.consequence])} {impact.change.title}: {impact.effects[0].reason}"
         yield from _format_workaround(impact.effects[0], "    ", paint)
     if len(harmful) > _MAX_HARMS:
         yield f"  {paint('!', '31;1')} {len(harmful) - _MAX_HARMS} more, marked below"
@@ -86,21 +86,22 @@ def _format_highlights(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]
         if effect.needs_operator and impact.consequence in ("reloads", "nothing")
     ]
     if len(warnings) > _MAX_WARNINGS:
-        warnings[_MAX_WARNINGS:] = [f"{len(warnings) - _MAX_WARNINGS} more; -v shows them"]
-    yield from (f"  {paint('!', _COLOURS['restarts'])} {warning}" for warning in warnings)
+        warnings[_MAX_WARNINGS:] = [f"{len(warnings) - _MAX_WARNINGS} more; use -v to show them"]
+    yield from (f"  {paint('!', _COLORS['restarts'])} {warning}" for warning in warnings)
     # the servers come first
     restarted = sorted(
         (impact for impact in impacts if impact.consequence == "restarts"),
         key=lambda impact: impact.change.kind != "StatefulSet",
     )
     for impact in restarted[:_MAX_WORKLOADS]:
-        yield f"  {paint('→', _COLOURS['restarts'])} {impact.change.title}: {impact.sentence}"
+        yield f"  {paint('→', _COLORS['restarts'])} {impact.change.title}: {impact.sentence}"
     if others := ", ".join(impact.change.title for impact in restarted[_MAX_WORKLOADS:]):
-        yield f"  {paint('→', _COLOURS['restarts'])} also the pods of {others}"
+        yield f"  {paint('→', _COLORS['restarts'])} pods will also restart in {others}"
 
 
 def _format_advice(advice: Advice, paint: Paint, details: bool) -> Iterator[str]:
-    yield f"{paint(advice.about, '1')}: {paint(advice.words or WORDS[advice.consequence], _COLOURS[advice.consequence])}"
+    label = paint(advice.words or WORDS[advice.consequence], _COLORS[advice.consequence])
+    yield f"{paint(advice.about, '1')}: {label}"
     yield f"  {visible(advice.reason)}"
     for number, step in enumerate(advice.steps, 1):
         yield from _format_step(step, "    ", f"{number}.", paint)
@@ -122,23 +123,25 @@ def _format_step(step: Step, indent: str, marker: str, paint: Paint) -> Iterator
 
 
 def _format_workaround(effect: Effect, indent: str, paint: Paint) -> Iterator[str]:
-    if effect.way:
-        yield f"{indent}{paint('workaround:', '36')} {effect.way}{':' if effect.commands else ''}"
+    if effect.workaround:
+        yield f"{indent}{paint('workaround:', '36')} {effect.workaround}{':' if effect.commands else ''}"
         yield from (f"{indent}  {visible(command)}" for command in effect.commands)
 
 
 def _format_rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
     titles = [f"{_SIGNS[impact.change.what]} {impact.change.title}" for impact in impacts]
     width = min(max(map(len, titles), default=0), _MAX_TITLE)
+    label_width = max(map(len, WORDS.values()))
     for impact, title in zip(impacts, titles, strict=True):
         change = impact.change
         fields = [field for field in change.fields if field.meaning]
-        label = paint(f"{WORDS[impact.consequence]:<{len(WORDS['nothing'])}}", _COLOURS[impact.consequence])
+        label = paint(f"{WORDS[impact.consequence]:<{label_width}}", _COLORS[impact.consequence])
         inline_field = ""
         if len(fields) == 1 and _is_short(fields[0]) and len(fields[0].place) < _MAX_INLINE:
             inline_field = f"  {_format_field(fields[0], paint)}"
         causes = change.causes or dict.fromkeys(cause for field in fields for cause in field.causes)
-        yield f"{paint(f'{title:<{width}}', _SIGN_COLOURS[change.what])}  {label}{inline_field}{_format_causes(causes, paint)}".rstrip()
+        padded_title = paint(f"{title:<{width}}", _SIGN_COLORS[change.what])
+        yield f"{padded_title}  {label}{inline_field}{_format_causes(causes, paint)}".rstrip()
 
 
 def _format_causes(causes: Iterable[Cause], paint: Paint) -> str:
@@ -149,23 +152,23 @@ def _format_causes(causes: Iterable[Cause], paint: Paint) -> str:
 
 def _format_object(impact: Impact, spelling: bool, paint: Paint, width: int) -> Iterator[str]:
     change = impact.change
-    title = paint(f"{_SIGNS[change.what]} {change.title}", _SIGN_COLOURS[change.what] + ";1")
+    title = paint(f"{_SIGNS[change.what]} {change.title}", _SIGN_COLORS[change.what] + ";1")
     namespace = f" in {change.namespace}" if change.namespace else ""
-    label = paint(WORDS[impact.consequence], _COLOURS[impact.consequence])
+    label = paint(WORDS[impact.consequence], _COLORS[impact.consequence])
     yield f"{title}{namespace}: {label}{_format_causes(change.causes, paint)}"
     for effect in impact.effects:
         if effect.reason:
             mark = "!" if effect.consequence in HARMFUL else "→"
-            yield f"    {paint(mark, _COLOURS[effect.consequence])} {effect.reason}"
+            yield f"    {paint(mark, _COLORS[effect.consequence])} {effect.reason}"
             yield from _format_workaround(effect, "      ", paint)
     shown = [changed for changed in change.fields if spelling or changed.meaning]
     if change.what == "changed" and not shown:
         fields = [str(changed.path[-1]) for changed in change.fields if changed.weight == "spelling"]
         is_checksum = all("checksum" in field for field in fields)
-        what = "the checksum of its configuration" if is_checksum else "the formatting"
-        yield f"    only {what} differs; --spelling shows it"
+        subject = "the configuration checksum" if is_checksum else "the formatting"
+        yield f"    only {subject} differs; use --spelling to show it"
     for changed in shown:
-        suffix = _SAME[changed.weight] + _format_causes(changed.causes, paint)
+        suffix = _WEIGHT_NOTES[changed.weight] + _format_causes(changed.causes, paint)
         if _is_short(changed):
             yield f"    {_format_field(changed, paint)}{suffix}"
             continue

@@ -28,8 +28,8 @@ from chartgen.target.inputs import find_consul_version
 from chartgen.transforms import Baseline
 from chartgen.values import tree
 
-# what a row of the table is based on
-_BASIS = {"D": "documentation of Consul", "C": "the official chart", "I": "follows from these; not tried on a cluster"}
+# the evidence for a row of the table, by its code
+_BASIS = {"D": "Consul documentation", "C": "the official chart", "I": "inferred, not tested on a cluster"}
 
 
 def decided(changes: Sequence[Change], old: State, new: State) -> Difference:

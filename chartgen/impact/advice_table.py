@@ -14,20 +14,20 @@ _TOKEN = 'env CONSUL_HTTP_TOKEN="$CONSUL_HTTP_TOKEN"'
 _SAVE_SNAPSHOT = "sh -c 'consul snapshot save /tmp/backup.snap >&2 && cat /tmp/backup.snap' > backup.snap"
 
 
-def create_advice(name: str, running: Servers | None = None, /, **words: object) -> Advice:
-    """Create advice from the named row, with commands for the running servers and `words` substituted for `$name`."""
+def create_advice(name: str, running: Servers | None = None, /, **variables: object) -> Advice:
+    """Create advice from the named row, with commands for the running servers and `variables` for each `$name`."""
     row = bundle.table("consul_changes")["advice"][name]
-    reason = Template(row["reason"]).substitute(words)
-    steps = create_steps(row["steps"], running, **words)
-    advice = Advice(row["consequence"], row["about"], reason, steps, row["source"], row.get("words", ""))
+    reason = Template(row["reason"]).substitute(variables)
+    steps = create_steps(row["steps"], running, **variables)
+    advice = Advice(row["consequence"], row["about"], reason, steps, row["source"], row.get("label", ""))
     return replace(advice, is_rollback_only=row.get("rollback_only", False))
 
 
-def create_steps(rows: Iterable[Any], running: Servers | None, /, **words: object) -> tuple[Step, ...]:
+def create_steps(rows: Iterable[Any], running: Servers | None, /, **variables: object) -> tuple[Step, ...]:
     """Create the steps that apply to the running installation."""
     features = running.features if running is not None else frozenset()
-    all_words = {**(_describe_servers(running) if running is not None else {}), **words}
-    return tuple(_mention_token(parse_step(row, all_words)) for row in _select_rows(rows, features))
+    all_variables = {**(_describe_servers(running) if running is not None else {}), **variables}
+    return tuple(_mention_token(parse_step(row, all_variables)) for row in _select_rows(rows, features))
 
 
 def can_use_runbook(name: str, features: frozenset[str]) -> bool:

@@ -16,44 +16,47 @@ CONSEQUENCES: tuple[Consequence, ...] = ("refused", "loses-data", "restarts", "r
 
 @dataclass(frozen=True, slots=True)
 class Effect:
-    """One effect of a change: its reason, a workaround (`way`) if there is one, and the documentation (`source`).
+    """One effect of a change: its reason, a workaround if there is one, and the documentation (`source`).
 
     `commands` belong to the workaround. An effect that `needs_operator` is harmless only if the upgrade is supervised.
     """
 
     consequence: Consequence
     reason: str
-    way: str = ""
+    workaround: str = ""
     source: str = ""
     path: Path = ()
     commands: tuple[str, ...] = ()
     needs_operator: bool = False
 
     @property
-    def workaround(self) -> str:
+    def workaround_with_commands(self) -> str:
         """The workaround with its commands, as one line."""
-        return f"{self.way}: {'; '.join(f'`{command}`' for command in self.commands)}" if self.commands else self.way
+        commands = "; ".join(f"`{command}`" for command in self.commands)
+        return f"{self.workaround}: {commands}" if commands else self.workaround
 
 
-def effect(name: str, change: Change, path: Path = (), **words: object) -> Effect:
-    """Create the named effect from `schema/_effects.yaml`, substituting `words` into its messages."""
-    return of_row(bundle.table("effects")["effects"][name], change, path, **words)
+def effect(name: str, change: Change, path: Path = (), **variables: object) -> Effect:
+    """Create the named effect from `schema/_effects.yaml`, substituting `variables` into its messages."""
+    return of_row(bundle.table("effects")["effects"][name], change, path, **variables)
 
 
-def of_row(row: Mapping[str, Any], change: Change, path: Path = (), **words: object) -> Effect:
-    """Create an effect from a row of `schema/_effects.yaml`, substituting `words` into its messages."""
-    words = {
+def of_row(row: Mapping[str, Any], change: Change, path: Path = (), **variables: object) -> Effect:
+    """Create an effect from a row of `schema/_effects.yaml`, substituting `variables` into its messages."""
+    variables = {
         "kind": change.kind,
         "title": change.title,
         "delete": change.kubectl("delete"),
         "orphan": change.kubectl("delete", "--cascade=orphan"),
         "keep": change.kubectl("annotate", "helm.sh/resource-policy=keep"),
-        **words,
+        **variables,
     }
-    reason, way, source = (Template(row.get(key, "")).substitute(words) for key in ("reason", "way", "source"))
-    commands = tuple(Template(command).substitute(words) for command in row.get("run", ()))
+    reason, workaround, source = (
+        Template(row.get(key, "")).substitute(variables) for key in ("reason", "workaround", "source")
+    )
+    commands = tuple(Template(command).substitute(variables) for command in row.get("run", ()))
     return Effect(
-        row.get("consequence", "refused"), reason, way, source, path, commands, row.get("needs_operator", False)
+        row.get("consequence", "refused"), reason, workaround, source, path, commands, row.get("needs_operator", False)
     )
 
 
@@ -65,11 +68,11 @@ class _HasConsequence(Protocol):
 Rated = TypeVar("Rated", bound=_HasConsequence)
 
 
-def worst_first(found: Iterable[Rated]) -> list[Rated]:
+def worst_first(items: Iterable[Rated]) -> list[Rated]:
     """Sort effects, impacts or advice by consequence, most severe first."""
-    return sorted(found, key=lambda item: CONSEQUENCES.index(item.consequence))
+    return sorted(items, key=lambda item: CONSEQUENCES.index(item.consequence))
 
 
-def gravest(found: Iterable[_HasConsequence]) -> Consequence:
+def gravest(items: Iterable[_HasConsequence]) -> Consequence:
     """Return the most severe consequence, or "nothing" if there are no items."""
-    return min((item.consequence for item in found), key=CONSEQUENCES.index, default="nothing")
+    return min((item.consequence for item in items), key=CONSEQUENCES.index, default="nothing")

@@ -97,7 +97,7 @@ def _check_replicas(old: Servers, new: Servers) -> Iterator[Advice]:
     elif new.replicas < old.replicas:
         quorum = _count_quorum(old.replicas)
         remaining = range(old.replicas - 1, new.replicas - 1, -1)
-        removals = [create_advice("one-server-less", old, old=count + 1, new=count) for count in remaining]
+        removals = [create_advice("remove-one-server", old, old=count + 1, new=count) for count in remaining]
         name = "no-quorum" if new.replicas < quorum else "fewer-servers"
         steps = tuple(step for removal in removals for step in removal.steps)
         yield removals[0] if len(removals) == 1 else replace(create_advice(name, quorum=quorum, **counts), steps=steps)

@@ -95,12 +95,12 @@ def _explain_major(changes: Sequence[Change]) -> str:
 def _find_effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
     """Yield the effects of one of the changes, unsorted."""
     if change.what == "added":
-        yield Effect("nothing", "created; running objects are not affected")
+        yield Effect("nothing", "will be created; running objects are not affected")
         yield from _find_lossy_rollback(change, changes)
     elif change.what == "removed":
         yield _removed(change, changes)
     elif change.weight == "stored":
-        yield Effect("nothing", "the API server stores the same object")
+        yield Effect("nothing", "the API server will store an identical object")
     elif is_hook(change.old) or is_hook(change.new):
         yield _predict_hook_effect(change)
     elif change.kind == "Job" and _has_hook(change, "cleanup"):
@@ -113,7 +113,7 @@ def _find_effects(change: Change, changes: Sequence[Change], index: WorkloadInde
 
 
 def _find_lossy_rollback(added: Change, changes: Sequence[Change]) -> Iterator[Effect]:
-    """Yield an effect if a rollback, which deletes an added object, loses data. A first installation has no rollback."""
+    """Yield an effect if a rollback would lose data by deleting an added object. A first install has no rollback."""
     removal = _removed(replace(added, what="removed", old=added.new, new=None), ())
     if removal.consequence == "loses-data" and not _is_first_installation(changes):
         yield effect("rollback-loses-data", added, reason=removal.reason)
@@ -155,8 +155,8 @@ def _find_update_effects(change: Change) -> Iterator[Effect]:
             continue
         yield effect("service-keeps", change, field.path, field=field.path[-1], old=field.old)
     if takes_effect:
-        only_format = "" if change.weight == "meaning" else "; only the formatting differs"
-        yield Effect("reloads", f"takes effect immediately{only_format}")
+        formatting_note = "" if change.weight == "meaning" else "; only the formatting differs"
+        yield Effect("reloads", f"will take effect immediately{formatting_note}")
 
 
 def _is_cluster_endpoint(change: Change) -> bool:
@@ -185,15 +185,15 @@ def _removed(change: Change, changes: Sequence[Change]) -> Effect:
     if change.kind == "StatefulSet" and spec.get("volumeClaimTemplates"):
         if part(spec, "persistentVolumeClaimRetentionPolicy").get("whenDeleted") == "Delete":
             return effect("volumes-deleted", change)
-        instead = f", and {successor} starts with empty volumes" if successor else ""
-        return effect("volumes-unused", change, instead=instead)
+        successor_note = f", and {successor} will start with empty volumes" if successor else ""
+        return effect("volumes-unused", change, successor_note=successor_note)
     if change.kind in WORKLOADS:
-        return Effect("restarts", f"its pods stop, and {successor or 'nothing'} replaces them")
-    return effect("endpoint-removed", change) if _is_cluster_endpoint(change) else Effect("reloads", "deleted")
+        return Effect("restarts", f"its pods will stop, and {successor or 'nothing'} will replace them")
+    return effect("endpoint-removed", change) if _is_cluster_endpoint(change) else Effect("reloads", "will be deleted")
 
 
 def _find_successor(removed: Change, changes: Sequence[Change]) -> str:
-    """Return the title of the added workload that is a removed one under a new name; empty if there is none."""
+    """Return the title of the added workload that replaces a removed workload under a new name, if any."""
 
     def get_component(data: Mapping[str, Any] | None) -> Any:
         return part(part(data, "metadata"), "labels").get("component")
@@ -224,7 +224,7 @@ def _predict_hook_effect(change: Change) -> Effect:
     is_deleted_first = _BEFORE_CREATION in _get_delete_policies(change.new)
     if is_hook(change.old) and is_hook(change.new):
         is_pvc = change.kind == "PersistentVolumeClaim" and is_deleted_first
-        return effect("hook-claim-again" if is_pvc else "hook-again", change)
+        return effect("pvc-hook-recreated" if is_pvc else "hook-recreated", change)
     if is_hook(change.new):
         return effect("becomes-hook" if is_deleted_first else "becomes-lasting-hook", change)
     if "hook-succeeded" in _get_delete_policies(change.old):

@@ -40,7 +40,7 @@ def find_rejected_rollbacks(change: Change) -> list[Effect]:
 
 
 def _find_rejections(change: Change) -> Iterator[Effect]:
-    for row in bundle.table("effects")["fixed"]:
+    for row in bundle.table("effects")["immutable"]:
         for field in row["fields"] if change.kind in row["kinds"] else ():
             for changed in _select_changed_fields(change, *field.split(".")):
                 yield of_row(row, change, changed.path, field=field.removeprefix("spec."))
@@ -74,10 +74,8 @@ def _classify_template_change(change: Change, changed: FieldChange) -> str:
     if is_server and changed.path[-1] in ("storage", "storageClassName"):
         return "server-storage"
     if changed.path[-1] != "storage":
-        return "claim-templates"
-    return (
-        "claim-template-grows" if (amount(changed.old) or 0) < (amount(changed.new) or 0) else "claim-template-shrinks"
-    )
+        return "pvc-templates"
+    return "pvc-template-grows" if (amount(changed.old) or 0) < (amount(changed.new) or 0) else "pvc-template-shrinks"
 
 
 def _check_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
@@ -85,8 +83,8 @@ def _check_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> I
     old, new = (part(spec, field) for spec in _normalize_specs(change))
     if old.get("type") != "RollingUpdate" or new.get("type") == "RollingUpdate":
         return
-    settings = part(part(part(change.old, "spec"), field), "rollingUpdate")
-    if not set(defaulted) <= settings.keys():
+    rolling_update = part(part(part(change.old, "spec"), field), "rollingUpdate")
+    if not set(defaulted) <= rolling_update.keys():
         strategy = new.get("type")
         patch = f'{{"spec":{{"{field}":{{"type":"{strategy}","rollingUpdate":null}}}}}}'
         command = change.kubectl("patch", f"--type merge --patch '{patch}'")
@@ -110,15 +108,17 @@ def _check_service(change: Change) -> Iterator[Effect]:
     first_families = [tree.at(spec, ("ipFamilies", 0)) for spec in (old, new)]
     ports = [spec.get("healthCheckNodePort") for spec in (old, new)]
     classes = [spec.get("loadBalancerClass") for spec in (old, new)]
-    for field, what, is_rejected in (
+    changes_address = new.get("clusterIP") not in (None, old.get("clusterIP"))
+    changes_class = types == ("LoadBalancer",) * 2 and classes[0] != classes[1]
+    for field, subject, is_rejected in (
         # without clusterIP, the API server keeps the current address
-        ("clusterIP", "the cluster IP of a Service", has_address and new.get("clusterIP") not in (None, old.get("clusterIP"))),
-        ("ipFamilies", "the first IP family of a Service", has_address and _is_replaced(*first_families)),
-        ("loadBalancerClass", "the class of a load balancer", types == ("LoadBalancer",) * 2 and classes[0] != classes[1]),
+        ("clusterIP", "the cluster IP of a Service", has_address and changes_address),
+        ("ipFamilies", "the primary IP family of a Service", has_address and _is_replaced(*first_families)),
+        ("loadBalancerClass", "the load balancer class of a Service", changes_class),
         ("healthCheckNodePort", "the health check port of a Service", _is_replaced(*ports)),
-    ):  # fmt: skip
+    ):
         if is_rejected:
-            yield effect("service", change, ("spec", field), what=what)
+            yield effect("service", change, ("spec", field), subject=subject)
 
 
 def _is_replaced(old: Any, new: Any) -> bool:
@@ -148,7 +148,7 @@ def _check_pvc(change: Change) -> Iterator[Effect]:
             or (is_size and old is not None and new is not None and old < new)
         ):
             continue
-        yield effect("claim-shrinks" if is_size else "claim", change, changed.path)
+        yield effect("pvc-shrinks" if is_size else "pvc", change, changed.path)
 
 
 def _data(change: Change) -> Iterator[Effect]:

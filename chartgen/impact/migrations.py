@@ -124,13 +124,13 @@ class _Migration:
             moves = self._find_moves(first, last)
             reason = moves[0]["effect"] if len(moves) == 1 else row["single_server"]
             steps = self._create_upgrade(first, last, is_last=True)
-            words = moves[-1].get("words", "needs an operator")
-            return Advice("restarts", row["about"], reason, steps, row["source"], words)
+            label = moves[-1].get("label", "needs an operator")
+            return Advice("restarts", row["about"], reason, steps, row["source"], label)
         steps = self._delegate_to_runbook(first, last) or tuple(
             step for start, end in pairwise(levels) for step in self._create_upgrade(start, end, is_last=end == last)
         )
         reason = row["reason"]["up" if last > first else "down"]
-        return Advice("loses-data", row["about"], reason, steps, row["source"], row["words"])
+        return Advice("loses-data", row["about"], reason, steps, row["source"], row["label"])
 
     def _find_moves(self, start: int, end: int) -> list[Mapping[str, Any]]:
         return list(self.row["up"][start:end] if start < end else reversed(self.row["down"][end:start]))
@@ -141,13 +141,13 @@ class _Migration:
         if runbook is None or (first, last) != (0, len(self.row["up"])):
             return ()
         # a runbook neither removes nor adds options that users keep in extraConfig
-        options = (*self.row["switch_options"], *self.row["options"])
+        options = (*self.row["enabling_options"], *self.row["options"])
         configs = (agents.extra_config for agents in (*self.old.agents, *self.new.agents))
         if any(_get_option(config, option) is not None for config in configs for option in options):
             return ()
         if not can_use_runbook(runbook["runbook"], self.old.features | self.new.features):
             return ()
-        return create_steps([{**runbook, "copy": self.row["switch"]}], self.old)
+        return create_steps([{**runbook, "copy": self.row["enabling_values"]}], self.old)
 
     def _create_upgrade(self, start: int, end: int, *, is_last: bool) -> tuple[Step, ...]:
         """Return the step for one upgrade, between the steps that prepare it and follow it."""
@@ -162,8 +162,8 @@ class _Migration:
 
     def _copy_switch(self) -> Iterator[ValueEdit]:
         """Yield the edits that enable or disable the feature in the way that the new values do."""
-        yield from (ValueEdit("copy", key) for key in self.row["switch"])
-        for (role, config), option in product(self.configs.items(), self.row["switch_options"]):
+        yield from (ValueEdit("copy", key) for key in self.row["enabling_values"])
+        for (role, config), option in product(self.configs.items(), self.row["enabling_options"]):
             if _get_option(config, option) != _get_option(self._get_new_config(role), option):
                 yield ValueEdit("copy", f"{role}.extraConfig.{option}")
 

@@ -73,8 +73,8 @@ class FieldChange:
 class Change:
     """An object that is added, removed or changed. `fields` are the fields that differ.
 
-    `causes` are the values that add or remove the object. `new_objects` are all objects of the new side, because the effect
-    of a change depends on which other objects use this one.
+    `causes` are the values that add or remove the object. `new_objects` are all objects of the new side, because
+    the effect of a change depends on which other objects use this one.
     """
 
     what: What
@@ -254,15 +254,15 @@ def _diff_named_items(kind: str, old: dict[str, Any], new: dict[str, Any], path:
 def _canonicalize(kind: str, item: Any, name: str) -> str:
     """Serialize an item as JSON with sorted keys, also sorting the lists whose order is irrelevant."""
 
-    def ordered(node: Any, name: str) -> Any:
+    def sort_node(node: Any, name: str) -> Any:
         if isinstance(node, Mapping):
-            return {str(key): ordered(node[key], str(key)) for key in sorted(node, key=str)}
+            return {str(key): sort_node(node[key], str(key)) for key in sorted(node, key=str)}
         if isinstance(node, list):
-            items = [ordered(item, "") for item in node]
+            items = [sort_node(item, "") for item in node]
             return sorted(items, key=json.dumps) if equivalence.is_set(kind, name) else items
         return node
 
-    return json.dumps(ordered(item, name), default=str)
+    return json.dumps(sort_node(item, name), default=str)
 
 
 def _expand_permissions(rules: list[Any]) -> frozenset[tuple[str, ...]]:

@@ -16,8 +16,7 @@ from chartgen.values import merging, tree
 Objects = Sequence[Mapping[str, Any]]
 # a flag on the command line of the injector
 _FLAG = re.compile(r"-([a-z0-9-]+)=([^\s\\]*)")
-# an option on the command line of a client agent, with its enclosing blocks, such as `tls { defaults { verify_outgoing
-# = true }}`
+# an option on the command line of a client agent, with its enclosing blocks: `tls { verify_outgoing = true }`
 _HCL = re.compile(r"""-hcl='((?:\w+ \{ )*\w+) = (true|false|"[^"'\\]*")[ }]*'""")
 # the key that a Vault agent template reads from a secret
 _VAULT_KEY = re.compile(r'\.Data\.data(?:\.| ")([\w.-]*\w)')

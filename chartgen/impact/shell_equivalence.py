@@ -9,12 +9,12 @@ from itertools import pairwise
 
 Command = tuple[str, ...]
 
-# programs whose flags may be in any order (those with Go's flag packages)
+# programs that use Go's flag packages, so their flags may be in any order
 _FLAGGED = (
     "consul", "consul-k8s-control-plane", "consul-dataplane", "privileged-consul-dataplane", "consul-k8s-cli", "envoy",
     "vault",
 )  # fmt: skip
-# these run the program that follows; the second is the entry point of Consul's image
+# wrappers that run the next word as a program, including the entry point of Consul's image
 _STARTERS = ("exec", "docker-entrypoint.sh")
 _VARIABLE = re.compile(r'("?)\$\{(\w+)\}\1')
 _ASSIGNMENT = re.compile(r"([A-Za-z_]\w*)=(.*)", re.DOTALL)
@@ -114,7 +114,7 @@ def _tokenize(text: str) -> Iterator[str]:
     while position < len(text):
         match = _TOKEN.match(text, position)
         if match is None:
-            raise ValueError("the script is not complete")
+            raise ValueError("the script has an unterminated quote or expansion")
         position = match.end()
         if match["word"]:
             yield _normalize_word(match["word"])

@@ -27,7 +27,7 @@ class ValueEdit:
         if self.action == "copy":
             return f"copy {f'{option} in {config}' if option else self.key} from the new values"
         if self.action == "remove":
-            return f"remove {option} from {config}" if option else f"remove {self.key}, if it is set"
+            return f"remove {option} from {config}" if option else f"remove {self.key} if it is set"
         if option:
             return f"merge {json.dumps(tree.replaced({}, tuple(option.split('.')), self.value))} into {config}"
         return f"set {self.key}: {json.dumps(self.value)}"
@@ -74,17 +74,19 @@ class Advice:
     is_rollback_only: bool = False
 
 
-def parse_step(row: str | Mapping[str, Any], words: Mapping[str, Any]) -> Step:
-    """Create a step from a table row, substituting `words` for `$name`."""
+def parse_step(row: str | Mapping[str, Any], variables: Mapping[str, Any]) -> Step:
+    """Create a step from a table row, substituting `variables` for each `$name`."""
 
-    def fill(text: str) -> str:
-        return Template(text).substitute(words)
+    def substitute(text: str) -> str:
+        return Template(text).substitute(variables)
 
     if isinstance(row, str):
-        return Step(fill(row))
+        return Step(substitute(row))
     edits = (
         *(ValueEdit("copy", key) for key in row.get("copy", ())),
-        *(ValueEdit("set", key, words[word.removeprefix("$")]) for key, word in row.get("set", {}).items()),
+        *(ValueEdit("set", key, variables[name.removeprefix("$")]) for key, name in row.get("set", {}).items()),
         *(ValueEdit("remove", key) for key in row.get("remove", ())),
     )
-    return Step(fill(row["text"]), tuple(map(fill, row.get("run", ()))), edits, runbook=row.get("runbook", ""))
+    return Step(
+        substitute(row["text"]), tuple(map(substitute, row.get("run", ()))), edits, runbook=row.get("runbook", "")
+    )

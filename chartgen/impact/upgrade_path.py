@@ -37,8 +37,8 @@ def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
     elif first[:2] in _MINOR_VERSIONS and last[:2] in _MINOR_VERSIONS:
         stops = _find_stops(first, last, enterprise=enterprise)
         if len(stops) > 1:
-            words = {"old": _format_minor(first), "new": _format_minor(last), "stops": " and ".join(stops[:-1])}
-            yield replace(create_advice("skipped-versions", old, **words), steps=tuple(map(_create_step, stops)))
+            variables = {"old": _format_minor(first), "new": _format_minor(last), "stops": " and ".join(stops[:-1])}
+            yield replace(create_advice("skipped-versions", old, **variables), steps=tuple(map(_create_step, stops)))
         if enterprise and first[0] < 2 <= last[0]:
             yield create_advice("license", old)
 

@@ -97,7 +97,7 @@ def effects_on_pods(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
     elif released := _describe_released_rollout(change):
         yield Effect("restarts", released, source=WORKLOADS[change.kind], path=("spec",))
     elif scaling is None:
-        yield Effect("reloads", "takes effect immediately")
+        yield Effect("reloads", "will take effect immediately")
     if scaling is not None:
         yield scaling
     yield from _find_retention_effects(change)
@@ -114,20 +114,20 @@ def _find_retention_effects(change: Change) -> Iterator[Effect]:
 def _describe_released_rollout(change: Change) -> str:
     """Describe the pods that the old workload held at their revision and the new one updates; "" if there are none.
 
-    An earlier upgrade may have changed the pod template, so these pods restart although this upgrade does not change it.
+    An earlier upgrade may have changed the pod template, so these pods restart even if this upgrade does not.
     """
     old, new = (part(stored(mapped(data)), "spec") for data in (change.old, change.new))
     if change.kind != "StatefulSet":
         is_released = _is_rollout_held(old) and not _is_rollout_held(new)
-        return "the rollout resumes: pods that still run an older revision will be replaced" if is_released else ""
+        return "the rollout will resume and replace pods that still run an older revision" if is_released else ""
     held, still_held, kept = _list_held_ordinals(old), _list_held_ordinals(new), _list_ordinals(new)
     ordinals = range(max(held.start, kept.start, still_held.stop), min(held.stop, kept.stop))
     if not ordinals:
         return ""
     first, last = f"{change.name}-{ordinals[0]}", f"{change.name}-{ordinals[-1]}"
     if first == last:
-        return f"the rollout continues: {first} will be replaced if it still runs an older revision"
-    return f"the rollout continues: pods {last} to {first} will be replaced if they still run an older revision"
+        return f"the rollout will continue and replace {first} if it still runs an older revision"
+    return f"the rollout will continue and replace pods {last} to {first} if they still run an older revision"
 
 
 def _is_rollout_held(spec: Mapping[str, Any]) -> bool:
@@ -165,11 +165,11 @@ def _predict_pod_replacement(change: Change, index: WorkloadIndex, *, has_autosc
     reason = _describe_rollout(change.kind, change.name, spec)
     configuration = index.changed_configuration.get(change.title)
     if configuration:
-        reason += f"; the new pods read the changed {', '.join(configuration)}"
+        reason += f"; the new pods will read the changed {', '.join(configuration)}"
     is_needed = configuration or any(
         field.meaning and field.path[:2] == ("spec", "template") for field in change.fields
     )
-    workaround = "" if is_needed else "keep the current formatting: the new pods would do exactly the same"
+    workaround = "" if is_needed else "keep the current formatting; the new pods would behave identically"
     return Effect("restarts", reason, workaround, WORKLOADS[change.kind], ("spec", "template"))
 
 
@@ -179,29 +179,28 @@ def _describe_rollout(kind: str, name: str, spec: Mapping[str, Any]) -> str:
     rolling, replicas = part(strategy, "rollingUpdate"), spec.get("replicas")
     max_unavailable, max_surge = rolling.get("maxUnavailable"), rolling.get("maxSurge")
     if strategy.get("type") == "OnDelete":
-        return "pods are replaced only when you delete them (OnDelete)"
+        return "pods will be replaced only when you delete them (OnDelete)"
     if kind == "DaemonSet":
         if max_surge in (None, 0, "0%", "0"):
-            return f"the pod on every node is replaced, {max_unavailable} at a time"
-        return f"the pod on every node is replaced, {max_surge} at a time; the new pod starts before the old one stops"
+            return f"rolling update of the pod on every node (maxUnavailable {max_unavailable})"
+        return f"rolling update of the pod on every node (maxSurge {max_surge}); each new pod will start first"
     if kind == "Deployment":
         if strategy.get("type") == "Recreate":
             pods = "pods" if replicas is None else f"{replicas} pods"
-            return f"all {pods} stop before new ones start (Recreate)"
-        pods = f"{_pods(replicas)} {'is' if replicas == 1 else 'are'}"
-        return f"{pods} replaced, with at most {max_unavailable} missing and {max_surge} extra at a time"
+            return f"all {pods} will stop before the new pods start (Recreate)"
+        return f"rolling update of {_pods(replicas)} (maxUnavailable {max_unavailable}, maxSurge {max_surge})"
     partition = rolling.get("partition") or 0
     first = part(spec, "ordinals").get("start") or 0
     if not isinstance(replicas, int) or not isinstance(partition, int):
-        return "its pods are replaced one after the other, from the last to the first"
+        return "rolling update of its pods, one at a time in reverse ordinal order"
     last, lowest = first + replicas - 1, max(partition, first)
     if last < lowest:
-        return f"no pod is replaced, because all are below the partition {partition}"
-    others = f"; pods below {partition} stay as they are (partition)" if lowest > first else ""
+        return f"no pod will be replaced, because all ordinals are below partition {partition}"
+    others = f"; pods below partition {partition} will keep running" if lowest > first else ""
     if last == lowest:
-        return f"{name}-{last} is replaced{others}"
-    pace = "the next one when the last one is ready" if max_unavailable in (None, 1) else f"{max_unavailable} at a time"
-    return f"{last - lowest + 1} pods are replaced, from {name}-{last} to {name}-{lowest}, {pace}{others}"
+        return f"{name}-{last} will be replaced{others}"
+    pace = "one at a time" if max_unavailable in (None, 1) else f"{max_unavailable} at a time"
+    return f"rolling update of {last - lowest + 1} pods, from {name}-{last} to {name}-{lowest}, {pace}{others}"
 
 
 def _pods(count: Any) -> str:
@@ -221,18 +220,20 @@ def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> E
     spec = part(stored(mapped(change.new)), "spec")
     old, new = part(stored(mapped(change.old)), "spec").get("replicas"), spec.get("replicas")
     if not _has_replicas(change.old) and change.title in index.removed_autoscalers:
-        return Effect("reloads", f"the number of pods becomes {new}", path=_REPLICAS)
+        return Effect("reloads", f"the replica count will be set to {new}", path=_REPLICAS)
     if not isinstance(old, int) or not isinstance(new, int) or old == new:
         return None
     if new > old or change.kind != "StatefulSet":
-        what = "added" if new > old else "removed"
-        others = "" if replaces_pods(change) else "; the others keep running"
-        return Effect("reloads", f"{_pods(abs(new - old))} {what}{others}", path=_REPLICAS)
+        action = "added" if new > old else "removed"
+        others = "" if replaces_pods(change) else "; the other pods will keep running"
+        return Effect("reloads", f"{_pods(abs(new - old))} will be {action}{others}", path=_REPLICAS)
     name = change.name
-    stopping = f"pod {name}-{new} stops" if old - new == 1 else f"{old - new} pods stop, {name}-{old - 1} first"
+    stopping = (
+        f"pod {name}-{new} will stop" if old - new == 1 else f"{old - new} pods will stop, {name}-{old - 1} first"
+    )
     if part(spec, _RETENTION).get("whenScaled") != "Delete":
-        return Effect("reloads", f"{stopping}; the volumes stay", path=_REPLICAS)
-    return effect("claims-deleted", change, _REPLICAS, stopping=stopping)
+        return Effect("reloads", f"{stopping}; the PVCs will be retained", path=_REPLICAS)
+    return effect("scale-down-deletes-pvcs", change, _REPLICAS, stopping=stopping)
 
 
 def _has_replicas(workload: Mapping[str, Any] | None) -> bool:
@@ -261,15 +262,15 @@ def effect_of_configuration(change: Change, index: WorkloadIndex) -> Effect:
     readers, restarted = index.readers.get(change.title, ()), index.restarted
     mounted = [reader.title for reader in readers if reader.sees_updates]
     at_start = [reader.title for reader in readers if not reader.sees_updates]
-    now = [title for title in (*mounted, *at_start) if title in restarted]
-    soon, later = ([title for title in titles if title not in restarted] for titles in (mounted, at_start))
+    restarting = [title for title in (*mounted, *at_start) if title in restarted]
+    live, stale = ([title for title in titles if title not in restarted] for titles in (mounted, at_start))
     reasons = (
-        (now, "{} reads it when its pods restart in this upgrade"),
-        (soon, "the files in the pods of {} are updated within two minutes"),
-        (later, "{} reads it only when its pods restart, which this upgrade does not do"),
+        (restarting, "{} will read it when its pods restart in this upgrade"),
+        (live, "the mounted files in {} will be updated within two minutes"),
+        (stale, "{} will read it only at the next pod restart, which this upgrade does not trigger"),
     )
     reason = "; ".join(text.format(", ".join(titles)) for titles, text in reasons if titles)
-    return Effect("reloads", reason or "takes effect when it is read the next time", source=source)
+    return Effect("reloads", reason or "will take effect the next time it is read", source=source)
 
 
 def _find_configuration(workload: Mapping[str, Any]) -> dict[str, bool]:

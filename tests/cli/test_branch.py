@@ -144,6 +144,6 @@ def test_table_keeps_its_columns_and_object_shows_details() -> None:
         "\n\n"
     )
     head, first, *wrapped = table.splitlines()
-    assert first.index("server.storage") == head.index("because of")
-    assert wrapped and all(line.startswith(" " * head.index("what happens")) for line in wrapped)
+    assert first.index("server.storage") == head.index("changed values")
+    assert wrapped and all(line.startswith(" " * head.index("impact")) for line in wrapped)
     assert "volumeClaimTemplates" in details

@@ -22,7 +22,7 @@ def test_change_in_a_base_layer_is_seen(is_absolute: bool) -> None:
     commit({"base.yaml": LARGE, "values.yaml": REPLICAS})
     write_files({"base.yaml": SMALL})
     result = compare("-f", str(Path("base.yaml").resolve()) if is_absolute else "base.yaml", "values.yaml")
-    assert (result.returncode, "**refused**" in result.stdout) == (1, True)
+    assert (result.returncode, "**rejected**" in result.stdout) == (1, True)
 
 
 def test_value_that_moves_into_a_new_layer_is_no_change() -> None:

@@ -110,7 +110,7 @@ def test_arguments_of_the_check_reach_the_comment(api: FakeGitHub) -> None:
     write_files({"values.yaml": "server: {xyzzy: 1}\n"})
     arguments = "--arguments=-f base.yaml --select unknown-key\n--lenient --fail-on warning"
     assert comment(base, "--diff=values.yaml", arguments, "--diff-arguments=-n mesh").returncode == 0
-    assert "**refused**" in api.comments[0]["body"] and "--namespace mesh" in api.comments[0]["body"]
+    assert "**rejected**" in api.comments[0]["body"] and "--namespace mesh" in api.comments[0]["body"]
 
 
 def test_without_charts_there_is_no_comment(api: FakeGitHub) -> None:

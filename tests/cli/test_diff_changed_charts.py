@@ -47,14 +47,14 @@ def test_charts_that_change_in_the_same_way_are_one_row(repository: Path) -> Non
         "consul-a, consul-e, consul-f",
         "consul-new",
     ]
-    assert "refused" in done.stdout and "server.replicas: 3 → 5" in done.stdout
+    assert "rejected" in done.stdout and "server.replicas: 3 → 5" in done.stdout
 
 
 def test_one_comment_for_all(repository: Path) -> None:
     done = run_chartgen("diff", "--changed-since", "HEAD", "--format", "markdown", cwd=repository)
     # one chart has errors
     assert done.returncode == 1, done.stderr
-    assert done.stdout.startswith("### 7 charts change\n")
+    assert done.stdout.startswith("### 7 charts changed\n")
     assert "`clusters/c.yaml:1:10`: " in done.stdout
     assert done.stdout.count("<details><summary>consul-") == 2
     assert "consul-b at HEAD → consul-b" in done.stdout and str(repository) not in done.stdout

@@ -63,7 +63,7 @@ def test_build_keeps_stored_charts_and_their_consul_version(project):
 
 def test_stored_chart_can_be_compared(project):
     result = run_chartgen("diff", EAST, "clusters/east.yaml,server.storage=20Gi", "--fail-on", "refused", cwd=project)
-    assert (result.returncode, "The upgrade is refused" in result.stdout) == (1, True), result.stdout
+    assert (result.returncode, "The upgrade will be rejected" in result.stdout) == (1, True), result.stdout
 
 
 @pytest.mark.parametrize("release", RELEASES)

@@ -39,7 +39,7 @@ def test_what_runs() -> None:
     titles, text = drawn(
         {"server": {"replicas": 5}, "global": {"tls": {"enabled": True}}, "syncCatalog": {"enabled": True}}
     )
-    assert titles == {"Servers", "Injector", "Pods of the mesh", "DNS", "UI", "Catalog sync"}
+    assert titles == {"Servers", "Injector", "Mesh workloads", "DNS", "UI", "Catalog sync"}
     assert "Servers: 5 pods, 10Gi each, TLS." in text
     assert "Catalog sync to Servers on port 8501, with TLS." in text
 
@@ -47,17 +47,17 @@ def test_what_runs() -> None:
 def test_servers_outside() -> None:
     hosts = {"enabled": True, "hosts": ["consul.example.com"], "k8sAuthMethodHost": "https://api.example.com"}
     _, text = drawn({"server": {"enabled": False}, "externalServers": hosts})
-    assert "Servers: outside: consul.example.com, no TLS, no ACLs." in text
+    assert "Servers: external: consul.example.com, no TLS, no ACLs." in text
     assert "Injector to Servers on port 8501, 8502." in text
 
 
 def test_agents_whose_servers_are_elsewhere() -> None:
     _, text = drawn(ROOT / "examples" / "client-cloud-join.yaml")
-    assert "Servers: outside." in text and "Client agents to Servers on port 8300, 8301." in text
+    assert "Servers: external." in text and "Client agents to Servers on port 8300, 8301." in text
 
 
 def test_servers_with_certificates_of_vault() -> None:
-    assert "Servers: 3 pods, 10Gi each, TLS, ACLs." in drawn(ROOT / "examples" / "vault.yaml")[1]
+    assert "Servers: 3 pods, 10Gi each, TLS, ACLs, gossip key." in drawn(ROOT / "examples" / "vault.yaml")[1]
 
 
 def test_what_a_change_adds_and_removes() -> None:

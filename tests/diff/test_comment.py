@@ -41,4 +41,4 @@ def test_table_of_many_charts_fits_into_a_comment() -> None:
     ]
     text = groups.markdown(charts, (), "origin/main")
     assert len(text) < 65_000
-    assert "more rows do not fit" in text and "| consul-50 |" in text
+    assert "more rows were omitted" in text and "| consul-50 |" in text

@@ -33,7 +33,8 @@ def told(found: tuple[object_diff.Change, ...]) -> str:
         lines.append(f"\n{one.change.what} {one.change.title}")
         lines += [f"  {each.weight}: {dotted(each.path)}" for each in one.change.fields]
         lines += [
-            f"  → {each.consequence}: {each.reason}" + (f"\n    {each.workaround}" if each.way else "")
+            f"  → {each.consequence}: {each.reason}"
+            + (f"\n    {each.workaround_with_commands}" if each.workaround else "")
             for each in one.effects
         ]
     return "\n".join(lines) + "\n"
@@ -72,7 +73,7 @@ def test_every_change_between_examples_has_a_verdict(old: Path, new: Path) -> No
     for one in effects.impacts(found):
         assert list(one.effects) == sorted(one.effects, key=lambda each: CONSEQUENCES.index(each.consequence))
         assert all(each.reason for each in one.effects)
-        assert all(each.way and each.source for each in one.effects if each.consequence == "refused")
+        assert all(each.workaround and each.source for each in one.effects if each.consequence == "refused")
 
 
 def test_each_kind_of_a_chart_is_among_the_cases() -> None:

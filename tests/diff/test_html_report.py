@@ -44,6 +44,6 @@ def test_the_page_of_a_change(tmp_path: Path) -> None:
     (tmp_path / "new.yaml").write_text("server: {replicas: 3, storage: 20Gi}\n")
     done = run_chartgen("page", "-f", "new.yaml", "--from", "old.yaml", cwd=tmp_path)
     assert done.returncode == 0, done.stderr
-    assert "What the change does" in done.stdout and "The upgrade is refused" in done.stdout
+    assert "Upgrade impact" in done.stdout and "The upgrade will be rejected" in done.stdout
     alone = run_chartgen("page", "-f", "new.yaml", "--format", "svg", cwd=tmp_path)
     assert alone.stdout.startswith("<svg") and "± Servers" not in alone.stdout

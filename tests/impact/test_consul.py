@@ -50,8 +50,8 @@ def describe_version_change(old: str, new: str, *assignments: str) -> str:
 @pytest.mark.parametrize(
     ("old", "new", "warning"),
     [
-        (f"allow.yaml,{ACLS}", ACLS, "calls without an intention stop"),
-        ("", "deny.yaml", "calls without an intention stop"),
+        (f"allow.yaml,{ACLS}", ACLS, "calls without an intention will be denied"),
+        ("", "deny.yaml", "calls without an intention will be denied"),
         ("", f"allow.yaml,{ACLS}", "Restart the mesh workloads"),
         ("", f"{TLS},global.tls.verify=false", "Omit --wait"),
         ("server.replicas=1", f"server.replicas=1,{TLS}", "Restart the mesh workloads"),
@@ -156,7 +156,7 @@ def test_enabling_peering_is_not_a_tls_change_for_client_agents() -> None:
 def test_renamed_deployment_names_its_replacement() -> None:
     changes = {(change["kind"], change["name"]): change for change in compare("", "global.name=mesh")["changes"]}
     (effect,) = changes["Deployment", "consul-webhook-cert-manager"]["effects"]
-    assert effect["reason"] == "its pods stop, and Deployment/mesh-webhook-cert-manager replaces them"
+    assert effect["reason"] == "its pods will stop, and Deployment/mesh-webhook-cert-manager will replace them"
 
 
 @pytest.mark.parametrize(

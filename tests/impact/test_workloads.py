@@ -29,19 +29,19 @@ def assess_upgrade(kind: str, old_spec: dict[str, Any], new_spec: dict[str, Any]
 @pytest.mark.parametrize(
     ("kind", "old", "new", "pods"),
     [
-        ("StatefulSet", make_partition(3), {}, "pods web-2 to web-0 will"),
-        ("StatefulSet", make_partition(3), make_partition(2), "web-2 will"),
-        ("StatefulSet", make_partition(9), make_partition(1), "pods web-2 to web-1 will"),
-        ("StatefulSet", make_partition(5, replicas=5), make_partition(2), ": web-2 will"),
-        ("StatefulSet", ON_DELETE, make_partition(1), "pods web-2 to web-1 will"),
-        ("DaemonSet", ON_DELETE, {}, "older revision will"),
-        ("Deployment", {"paused": True}, {}, "older revision will"),
+        ("StatefulSet", make_partition(3), {}, "replace pods web-2 to web-0 if"),
+        ("StatefulSet", make_partition(3), make_partition(2), "replace web-2 if"),
+        ("StatefulSet", make_partition(9), make_partition(1), "replace pods web-2 to web-1 if"),
+        ("StatefulSet", make_partition(5, replicas=5), make_partition(2), "replace web-2 if"),
+        ("StatefulSet", ON_DELETE, make_partition(1), "replace pods web-2 to web-1 if"),
+        ("DaemonSet", ON_DELETE, {}, "will resume and replace"),
+        ("Deployment", {"paused": True}, {}, "will resume and replace"),
     ],
 )
 def test_released_rollout_restarts_pods(kind: str, old: dict[str, Any], new: dict[str, Any], pods: str) -> None:
     impact = assess_upgrade(kind, old, new)
     assert impact.consequence == "restarts"
-    assert f"{pods} be replaced" in impact.sentence
+    assert pods in impact.sentence
 
 
 @pytest.mark.parametrize(

@@ -100,6 +100,6 @@ def test_a_long_diff_fits_into_a_comment(
     assert 40_000 < len(told) < 65_000
     assert [number for number in range(100) if f"Deployment/consul-consul-gateway-{number} |" not in told] == []
     assert re.search(
-        "This is too long for a comment on GitHub. Left out: .*the details of [0-9]+ objects?. Run `chartgen diff`",
+        "Omitted to fit GitHub's comment size limit: .*the details of [0-9]+ objects?. Run `chartgen diff`",
         told,
     )

@@ -31,7 +31,7 @@ def test_baking_an_install_time_value_is_reported_as_a_restart(tmp_path: Path) -
     chartgen.compile(VALUES).write(tmp_path / "baked")
     result = run_chartgen("diff", "late", "baked", "--namespace", "consul", "--fail-on", "restarts", cwd=tmp_path)
     assert result.returncode != 0
-    assert "StatefulSet/consul-server: 3 pods are replaced" in result.stdout
+    assert "StatefulSet/consul-server: rolling update of 3 pods" in result.stdout
 
 
 @pytest.mark.parametrize("late", [[], ["--late", "server.annotations"]], ids=["baked-annotations", "late-annotations"])
