@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 from chartgen import bundle
 from chartgen.chart import checksums, frozen, install_time, metadata, readme, release_name
 from chartgen.chart.models import PATCHES, Content, Fields, Folder, Published
+from chartgen.chart.release_name import ReleaseName
 from chartgen.diagnostics import exporting_rejections
 from chartgen.findings import Rejected
 from chartgen.render import components, document
@@ -54,7 +55,7 @@ class Chart(Fields):
     """A compiled chart. Nothing is written to disk until `write`, `write_archive` or `publish` is called."""
 
     @cached_property
-    def release_name(self) -> release_name.ReleaseName | None:
+    def release_name(self) -> ReleaseName | None:
         """The limit on the length of the release name, or None if the chart needs no guard for it."""
         if not self.guarded or names.given(self.values):
             return None

@@ -34,7 +34,7 @@ def test_original_image_name_is_accepted_and_stays_mirrored(tmp_path: Path) -> N
     assert run_chartgen("build", "-f", "values.yaml", "--mirror", "mirror.example.com", cwd=tmp_path).returncode == 0
     chart = tmp_path / "charts/consul-0.1.0.tgz"
     assert engine.render(chart, values=values) == engine.render(chart)
-    with pytest.raises(engine.HelmError, match=r"global\.image would be"):
+    with pytest.raises(engine.HelmError, match=r"global\.image is set to"):
         engine.render(chart, values={"global": {"image": "example.com/team/consul:2.1.0"}})
 
 

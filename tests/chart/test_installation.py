@@ -139,7 +139,7 @@ def test_helm_lists_each_changed_value(change: Callable[[Any], Any], tmp_path: P
             changed.append(path)
     assert len(changed) > 300
     text = refusal(chart.write(tmp_path / "consul"), given)
-    listed = set(re.findall(r"^  (\S+) would be", text, re.MULTILINE))
+    listed = set(re.findall(r"^  (\S+) is set to", text, re.MULTILINE))
     assert [path for path in changed if not any(".".join(path[:n]) in listed for n in range(1, 9))] == []
 
 

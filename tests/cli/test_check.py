@@ -69,7 +69,7 @@ def test_dry_run_without_a_file_fails(command: str) -> None:
 def test_usage_error_replaces_an_outdated_report() -> None:
     write_files({**FLEET, "report": "outdated"})
     assert run_chartgen("check", "--chart", "eu-*", "--format", "sarif", "--output-file", "report").returncode == 2
-    assert "has no chart eu-*" in Path("report").read_text()
+    assert "has no chart named eu-*" in Path("report").read_text()
 
 
 @pytest.mark.parametrize(

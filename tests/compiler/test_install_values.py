@@ -95,7 +95,7 @@ def test_only_settings_can_be_left_open(late, message):
         ({"server": {"replicas": "five"}}, "/server/replicas"),
         ({"global": {"datacenter": None}}, "datacenter"),
         ({"server": None}, "missing property 'server'"),
-        ({"server": {"storage": "11Gi"}}, "server.storage would be"),
+        ({"server": {"storage": "11Gi"}}, "server.storage is set to"),
         ({"server": {"replicas": 1e9}}, "/server/replicas"),
     ],
 )

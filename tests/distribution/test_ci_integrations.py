@@ -108,7 +108,7 @@ def test_comment_step_passes_its_inputs_to_the_command(runner: Path, tmp_path: P
         "GH_BODY": str(tmp_path / "body"),
     }
     given = {"diff": "values.yaml", "arguments": "-f base.yaml", "diff-arguments": "--fail-on refused"}
-    done = step("Say what the change does", runner, tmp_path, given, **environment)
+    done = step("Comment on the impact of the change", runner, tmp_path, given, **environment)
     assert done.returncode == 1, done.stderr
     body = (tmp_path / "body").read_text()
     assert body.startswith("<!-- chartgen diff -->\n")

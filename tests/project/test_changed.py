@@ -178,7 +178,7 @@ def test_what_is_published_is_held_against_what_is_made(repository: Path) -> Non
     Path("clusters/eu/b.yaml").write_text("server: {replica: 3}\n")
     code, words = told()
     assert (code, "stale: c-a" in words, "rejected: c-b" in words) == (1, True, True)
-    assert "[chart-stale]: c-a is stale: 0.1.1" in words
+    assert "[chart-stale]: c-a is stale: version 0.1.1" in words
     # and it wrote nothing
     assert before == {path: path.read_bytes() for path in Path("charts").rglob("*") if path.is_file()}
     assert told("--chart", "c-c")[0] == 0
@@ -222,7 +222,7 @@ def test_a_chart_stands_for_its_values(repository: Path, arguments: tuple[str, .
 
 def test_a_chart_is_compared_with_what_is_published_of_it(repository: Path) -> None:
     done = run_chartgen("diff", "--chart", "c-a", cwd=repository / "ours")
-    assert (done.returncode, "c-a is not in charts" in done.stderr) == (1, True), done
+    assert (done.returncode, "c-a has not been built in charts" in done.stderr) == (1, True), done
     assert run_chartgen("build", "-q", "--chart", "c-a", cwd=repository / "ours").returncode == 0
     assert "No differences" in run_chartgen("diff", "--chart", "c-a", cwd=repository / "ours").stdout
     (repository / "ours" / "clusters" / "eu" / "a.yaml").write_text("server: {replicas: 5}\n")

@@ -28,7 +28,7 @@ OBSERVED = [
 ]
 
 
-def charts_of(layers, output, *, folder=True):
+def charts_of(layers, output, *, folder=True) -> Charts:
     return Charts(
         tuple(
             Build(name=f"chart-{number}", files=files, output=str(output), strict=number % 4 > 0, folder=folder)
@@ -37,7 +37,7 @@ def charts_of(layers, output, *, folder=True):
     )
 
 
-def one_by_one(builds, output):
+def one_by_one(builds: Charts, output):
     """Builds each chart by itself, and returns the findings about each."""
     findings = []
     for build in builds.builds:
