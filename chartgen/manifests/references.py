@@ -230,7 +230,7 @@ def _check_kind_references(document: Document, chart: _ChartIndex) -> Iterator[_
         case "PodDisruptionBudget":
             selector = (part(document.data, "spec").get("selector") or {}).get("matchLabels") or {}
             if "release" in selector and not chart.selected(selector, document):
-                yield _DanglingReference(document, "matching pod", readable_labels(selector), selector)
+                yield _DanglingReference(document, "pod", readable_labels(selector), selector)
         case "StatefulSet":
             if name := document.data["spec"].get("serviceName"):
                 yield from _check_service_port(document, chart, name)
@@ -248,7 +248,7 @@ def _check_service(document: Document, chart: _ChartIndex) -> Iterator[_Dangling
         return
     selected = chart.selected(selector, document)
     if not selected:
-        yield _DanglingReference(document, "matching pod", readable_labels(selector), selector)
+        yield _DanglingReference(document, "pod", readable_labels(selector), selector)
         return
     for port in spec.get("ports") or ():
         target = port.get("targetPort")

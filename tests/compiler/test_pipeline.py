@@ -85,7 +85,7 @@ def test_extra_workload_that_is_not_restricted_gets_a_warning():
 def test_escaped_variable_is_not_a_reference():
     assert list_errors(check_with_patches({"objects": [make_job("echo $$(FOO)")]})) == []
     result = check_with_patches({"objects": [make_job("echo $$$(FOO)")]})
-    assert [each.hint for each in result.findings if each.severity == "error"] == ["mine.yaml refers to it"]
+    assert [each.hint for each in result.findings if each.severity == "error"] == ["the reference is in mine.yaml"]
 
 
 def test_patch_that_doubles_an_object_again_and_again_is_rejected():

@@ -91,98 +91,98 @@ POD = ("spec", "template", "spec")
 BREAKS: dict[str, tuple[Callable[[list[Document]], None], set[tuple[str, str]]]] = {
     "no service account": (
         without("ServiceAccount", "mesh-client"),
-        {("DaemonSet mesh-client needs a ServiceAccount", "mesh-client"),
-         ("RoleBinding mesh-client needs a ServiceAccount", "mesh-client")},
+        {("DaemonSet mesh-client references a ServiceAccount", "mesh-client"),
+         ("RoleBinding mesh-client references a ServiceAccount", "mesh-client")},
     ),
-    "no role": (without("Role", "mesh-client"), {("RoleBinding mesh-client needs a Role", "mesh-client")}),
+    "no role": (without("Role", "mesh-client"), {("RoleBinding mesh-client references a Role", "mesh-client")}),
     "no cluster role": (
         without("ClusterRole", "mesh-connect-injector"),
-        {("ClusterRoleBinding mesh-connect-injector needs a ClusterRole", "mesh-connect-injector")},
+        {("ClusterRoleBinding mesh-connect-injector references a ClusterRole", "mesh-connect-injector")},
     ),
     "an account in a cluster role's binding": (
         change("ClusterRoleBinding", "mesh-connect-injector", "subjects", 0, "name", to="nobody"),
-        {("ClusterRoleBinding mesh-connect-injector needs a ServiceAccount", "nobody")},
+        {("ClusterRoleBinding mesh-connect-injector references a ServiceAccount", "nobody")},
     ),
     "no config map": (
         without("ConfigMap", "mesh-server-config"),
-        {("StatefulSet mesh-server needs a ConfigMap", "mesh-server-config")},
+        {("StatefulSet mesh-server references a ConfigMap", "mesh-server-config")},
     ),
     "a secret that nobody makes": (
         change("StatefulSet", "mesh-server", *POD, "volumes", 4, "secret", "secretName", to="mesh-other-ca-cert"),
-        {("StatefulSet mesh-server needs a Secret", "mesh-other-ca-cert")},
+        {("StatefulSet mesh-server references a Secret", "mesh-other-ca-cert")},
     ),
     "a secret in the environment": (
         change("DaemonSet", "mesh-client", *POD, "containers", 0, "env", 0,
                to={"name": "KEY", "valueFrom": {"secretKeyRef": {"name": "mesh-key", "key": "key"}}}),
-        {("DaemonSet mesh-client needs a Secret", "mesh-key")},
+        {("DaemonSet mesh-client references a Secret", "mesh-key")},
     ),
     "no headless service": (
         without("Service", "mesh-server"),
-        {("StatefulSet mesh-server needs a Service", "mesh-server")},
+        {("StatefulSet mesh-server references a Service", "mesh-server")},
     ),
     "a policy": (
         without("PodSecurityPolicy", "mesh-client"),
-        {("Role mesh-client needs a PodSecurityPolicy", "mesh-client")},
+        {("Role mesh-client references a PodSecurityPolicy", "mesh-client")},
     ),
     "a port whose name stands in the defaults": (
         change("Deployment", "mesh-connect-injector", *POD, "containers", 0, "readinessProbe", "httpGet", "port", to="http"),
-        {("Deployment mesh-connect-injector needs a port of its container", "http")},
+        {("Deployment mesh-connect-injector references a container port", "http")},
     ),
     "an account whose name stands in the defaults": (
         change("Deployment", "mesh-connect-injector", *POD, "serviceAccountName", to="default"),
-        {("Deployment mesh-connect-injector needs a ServiceAccount", "default")},
+        {("Deployment mesh-connect-injector references a ServiceAccount", "default")},
     ),
     "a name that the user gives to something else": (
         change("DaemonSet", "mesh-client", *POD, "serviceAccountName", to="own-certs"),
-        {("DaemonSet mesh-client needs a ServiceAccount", "own-certs")},
+        {("DaemonSet mesh-client references a ServiceAccount", "own-certs")},
     ),
     "an account's token": (
         without("ServiceAccount", "mesh-auth-method"),
-        {("Secret mesh-auth-method needs a ServiceAccount", "mesh-auth-method"),
-         ("ClusterRoleBinding mesh-auth-method needs a ServiceAccount", "mesh-auth-method"),
-         ("ClusterRoleBinding mesh-authdelegator needs a ServiceAccount", "mesh-auth-method")},
+        {("Secret mesh-auth-method references a ServiceAccount", "mesh-auth-method"),
+         ("ClusterRoleBinding mesh-auth-method references a ServiceAccount", "mesh-auth-method"),
+         ("ClusterRoleBinding mesh-authdelegator references a ServiceAccount", "mesh-auth-method")},
     ),
     "the name of a port": (
         rename_port,
-        {("Deployment mesh-connect-injector needs a port of its container", "webhook-server"),
-         ("Service mesh-connect-injector needs a port of its pods", "webhook-server")},
+        {("Deployment mesh-connect-injector references a container port", "webhook-server"),
+         ("Service mesh-connect-injector references a target port", "webhook-server")},
     ),
     "a backend": (
         change("Ingress", "mesh-ui", "spec", "rules", 0, "http", "paths", 0, "backend", "service", "name", to="gui"),
-        {("Ingress mesh-ui needs a Service", "gui")},
+        {("Ingress mesh-ui references a Service", "gui")},
     ),
     "a backend's port": (
         change("Service", "mesh-ui", "spec", "ports", 1, "port", to=8443),
-        {("Ingress mesh-ui needs a port of a Service", "mesh-ui:443")},
+        {("Ingress mesh-ui references a Service port", "mesh-ui:443")},
     ),
     "the service of webhooks": (
         without("Service", "mesh-connect-injector"),
-        {("MutatingWebhookConfiguration mesh-connect-injector needs a Service", "mesh-connect-injector"),
-         ("ValidatingWebhookConfiguration mesh-connect-injector needs a Service", "mesh-connect-injector")},
+        {("MutatingWebhookConfiguration mesh-connect-injector references a Service", "mesh-connect-injector"),
+         ("ValidatingWebhookConfiguration mesh-connect-injector references a Service", "mesh-connect-injector")},
     ),
     "the port of webhooks": (
         change("Service", "mesh-connect-injector", "spec", "ports", 0, "port", to=8443),
-        {("MutatingWebhookConfiguration mesh-connect-injector needs a port of a Service", "mesh-connect-injector:443"),
-         ("ValidatingWebhookConfiguration mesh-connect-injector needs a port of a Service",
+        {("MutatingWebhookConfiguration mesh-connect-injector references a Service port", "mesh-connect-injector:443"),
+         ("ValidatingWebhookConfiguration mesh-connect-injector references a Service port",
           "mesh-connect-injector:443")},
     ),
     "a service's selector": (
         change("Service", "mesh-ui", "spec", "selector", "component", to="gui"),
-        {("Service mesh-ui needs a pod of the chart", "component=gui")},
+        {("Service mesh-ui references a pod", "component=gui")},
     ),
     "a budget's selector": (
         change("PodDisruptionBudget", "mesh-server", "spec", "selector", "matchLabels", "component", to="servers"),
-        {("PodDisruptionBudget mesh-server needs a pod of the chart",
+        {("PodDisruptionBudget mesh-server references a pod",
           "component=servers")},
     ),
     "a variable further down": (
         use_before_definition,
-        {("Deployment mesh-connect-injector needs a variable for WHERE", "NAMESPACE"),
-         ("Deployment mesh-connect-injector needs a variable for WHERE", "POD_NAME")},
+        {("Deployment mesh-connect-injector references a variable for WHERE", "NAMESPACE"),
+         ("Deployment mesh-connect-injector references a variable for WHERE", "POD_NAME")},
     ),
     "a variable in an argument": (
         change("DaemonSet", "mesh-client", *POD, "containers", 0, "command", 2, to="echo $(NOWHERE)"),
-        {("DaemonSet mesh-client needs a variable", "NOWHERE")},
+        {("DaemonSet mesh-client references a variable", "NOWHERE")},
     ),
 }  # fmt: skip
 
@@ -196,7 +196,7 @@ def test_each_break_is_found(name: str, documents: list[Document], chart: chartg
     break_it, expected = BREAKS[name]
     break_it(documents)
     assert found(documents, chart) == {
-        ("dangling-reference", f"the {what} that does not exist", name) for what, name in expected
+        ("dangling-reference", f"{what} that does not exist", name) for what, name in expected
     }
 
 
@@ -206,7 +206,7 @@ def test_an_object_made_twice_is_found(documents: list[Document], chart: chartge
     assert found(documents, chart) == {
         (
             "object-twice",
-            "two templates create the DaemonSet mesh-client",
+            "two templates create DaemonSet mesh-client",
             "client-daemonset.yaml and other.yaml",
         )
     }

@@ -113,9 +113,9 @@ def test_build_validates_on_demand(tmp_path: Path) -> None:
     command += ["--ignore", "refused-by-kubernetes"]
     refused = build(*command)
     assert refused.returncode == 1
-    assert "error[invalid-object]: Kubernetes 1.30 refuses the StatefulSet" in refused.stderr
+    assert "error[invalid-object]: Kubernetes 1.30 will reject StatefulSet" in refused.stderr
     assert f"{values}:3:" in refused.stderr
     assert not (tmp_path / "charts").exists()
     warned = build(*command, "--lenient")
     assert warned.returncode == 0
-    assert "warning[invalid-object]: Kubernetes 1.30 refuses the StatefulSet" in warned.stderr
+    assert "warning[invalid-object]: Kubernetes 1.30 will reject StatefulSet" in warned.stderr

@@ -103,7 +103,7 @@ def test_only_missing_rows_are_printed(tmp_path: Path, capsys: pytest.CaptureFix
     write("CVE-2026-87090", CONSUL)
     write("CVE-2021-41803", CONSUL)
     assert missing_vulnerabilities.main([str(tmp_path)]) == 0
-    assert capsys.readouterr().out == "the table has all of them\n"
+    assert capsys.readouterr().out == "no vulnerabilities are missing\n"
 
     write("CVE-2027-999", CONSUL)
     write("CVE-2027-1000", ENVOY)
@@ -113,11 +113,11 @@ def test_only_missing_rows_are_printed(tmp_path: Path, capsys: pytest.CaptureFix
 
 def test_half_a_record(tmp_path: Path) -> None:
     (tmp_path / "CVE-2027-1.json").write_text('{"product": "Consul",')
-    with pytest.raises(SystemExit, match=r"CVE-2027-1.json is not a whole record"):
+    with pytest.raises(SystemExit, match=r"CVE-2027-1.json is not valid JSON"):
         missing_vulnerabilities.main([str(tmp_path)])
 
 
 def test_a_folder_without_records(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for arguments in ([], [str(tmp_path)], [str(tmp_path / "none")]):
         assert missing_vulnerabilities.main(arguments) == 2
-        assert "FOLDER" in capsys.readouterr().err
+        assert "DIRECTORY" in capsys.readouterr().err
