@@ -99,7 +99,7 @@ def test_text_that_no_object_holds() -> None:
     found = verdict({"server": {"extraConfig": config}}).findings
     assert "refused-by-kubernetes" in {one.code for one in found}
     path = ("server", "extraConfig", "ui_config", "dashboard_url_templates", "service")
-    assert path in {one.path for one in found if "the object has" in one.message}
+    assert path in {one.path for one in found if "the data is too large" in one.message}
 
 
 @pytest.mark.parametrize(("count", "severities"), [(8, []), (18, ["warning"]), (30, ["error"])])
