@@ -95,7 +95,8 @@ cron_schedule = _make_format(r"@.+|(CRON_)?TZ=.+|(\S+\s+){4}\S+", 'five fields, 
 url_path = _make_format("/.*", "a path that starts with /")
 # a pod field that the downward API exposes to environment variables and files
 pod_field_path = _make_format(
-    r"metadata\.(name|namespace|uid|(labels|annotations)(\['.+'\])?)|spec\.(nodeName|serviceAccountName)|status\.(host|pod)IPs?",
+    r"metadata\.(name|namespace|uid|(labels|annotations)(\['.+'\])?)|spec\.(nodeName|serviceAccountName)"
+    r"|status\.(host|pod)IPs?",
     "a field such as status.podIP",
 )
 

@@ -38,7 +38,7 @@ def if_any(name: str, data: bytes) -> list[Mapping[str, Any]]:
 
 
 def objects(name: str, text: str) -> list[Mapping[str, Any]]:
-    """Parse manifests as Helm does, and expand lists into their items. Raise `Rejected` on invalid or oversized input."""
+    """Parse manifests as Helm does, expanding Lists. Raise `Rejected` on invalid or oversized input."""
     documents = [*islice(_split_documents(text), MAX_OBJECTS + 1)]
     if len(documents) > MAX_OBJECTS:
         raise _make_limit_error(name, f"{MAX_OBJECTS:,} objects")

@@ -102,7 +102,10 @@ def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
 
 
 def _is_certain(image: str) -> bool:
-    """Return whether the tag determines the image's features. A digest overrides it, and a newer patch may have backports."""
+    """Return whether the tag determines the image's features.
+
+    A digest overrides the tag, and a patch release that was not checked may have backports.
+    """
     version = image_versions.number(image_name.tag(image))
     newest_checked = bundle.table("image_features")[image_versions.find_kind_name(image)]["newest_checked"]
     checked_versions = map(image_versions.number, newest_checked)
@@ -122,7 +125,7 @@ def _find_used_flags(feature: Mapping[str, Any], command_line: str) -> list[str]
 
 
 def _read_agent_options(container: _Container, documents: Sequence[Document]) -> set[str]:
-    """Return the dotted names of the options in an agent's `-hcl` flags and mounted JSON files; none for other programs."""
+    """Return the options in an agent's `-hcl` flags and mounted JSON files; none for other programs."""
     if not re.search(r"\bconsul\s+agent\b", container.command_line):
         return set()
     options = {name for line in container.command_line.splitlines() if "-hcl=" in line for name in _list_hcl_keys(line)}

@@ -100,42 +100,42 @@ def _has_statsd(values: Values, facts: Facts) -> bool:
 
 @rule("invalid")
 def extra_config_repeats_debug(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `enable_debug`. If two config files set it, the result depends on their load order."""
+    """The chart already sets `enable_debug`. With two definitions, the result depends on file order."""
     if facts.server:
         yield from _check_repeated_option(values, facts, "enable_debug", "server.enableAgentDebug")
 
 
 @rule("invalid")
 def extra_config_repeats_hide_hostname(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `disable_hostname`. If two config files set it, the result depends on their load order."""
+    """The chart already sets `disable_hostname`. With two definitions, the result depends on file order."""
     if facts.server:
         yield from _check_repeated_option(values, facts, "disable_hostname", "global.metrics.disableAgentHostName")
 
 
 @rule("invalid")
 def extra_config_repeats_host_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `enable_host_metrics`. If two config files set it, the result depends on their load order."""
+    """The chart already sets `enable_host_metrics`. With two definitions, the result depends on file order."""
     if facts.server:
         yield from _check_repeated_option(values, facts, "enable_host_metrics", "global.metrics.enableHostMetrics")
 
 
 @rule("invalid")
 def extra_config_repeats_prefix_filter(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `prefix_filter`. If two config files set it, the result depends on their load order."""
+    """The chart already sets `prefix_filter`. With two definitions, the result depends on file order."""
     if facts.server:
         yield from _check_repeated_option(values, facts, "prefix_filter", "global.metrics.prefixFilter")
 
 
 @rule("invalid")
 def extra_config_repeats_statsd_tags(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `dogstatsd_tags`. If two config files set it, the result depends on their load order."""
+    """The chart already sets `dogstatsd_tags`. With two definitions, the result depends on file order."""
     if facts.server and _has_statsd(values, facts):
         yield from _check_repeated_option(values, facts, "dogstatsd_tags", f"{_STATSD}.dogstatsdTags")
 
 
 @rule("invalid")
 def extra_config_repeats_statsd_address(values: Values, facts: Facts) -> Iterator[RuleFinding]:
-    """The chart already sets `dogstatsd_addr`. If two config files set it, the result depends on their load order."""
+    """The chart already sets `dogstatsd_addr`. With two definitions, the result depends on file order."""
     if facts.server and _has_statsd(values, facts):
         yield from _check_repeated_option(values, facts, "dogstatsd_addr", f"{_STATSD}.dogstatsdAddr")
 
@@ -348,7 +348,8 @@ def extra_config_undoes_chart(values: Values, facts: Facts) -> Iterator[RuleFind
         }.get(name, (None, ""))
         if chart_value is not None and value not in (chart_value, None) and "{{" not in str(value):
             yield RuleFinding(
-                f"server.extraConfig sets {name} to {json.dumps(value)}, but the rest of the chart uses {json.dumps(chart_value)}",
+                f"server.extraConfig sets {name} to {json.dumps(value)}, but the rest of the chart uses "
+                f"{json.dumps(chart_value)}",
                 (path, chart_key) if chart_key else (path,),
                 # running servers already use this name, so keep it
                 set_to(chart_key, value) & remove(path) if name in ("datacenter", "domain") else _suggest_removal(path),
@@ -478,8 +479,8 @@ def wan_auto_join_with_moved_lan_port(values: Values, facts: Facts) -> Iterator[
             f"agents that find these servers with provider=k8s will try port 8301, not {at(values, path)}, "
             "because retry_join_wan uses provider=k8s too",
             (("server", "extraConfig", "retry_join_wan"), path),
-            "list DNS names in retry_join_wan in every datacenter; or, if no agent joins these servers with provider=k8s, "
-            f'add {annotation}: "" to server.annotations',
+            "list DNS names in retry_join_wan in every datacenter; or, if no agent joins these servers with "
+            f'provider=k8s, add {annotation}: "" to server.annotations',
         )
 
 

@@ -42,7 +42,7 @@ def suggest_images(values: Values, keys: Sequence[str]) -> Hint:
 
 
 def suggest_fix(values: Values, key: str, cves: Collection[str]) -> Hint:
-    """Suggest how to fix the vulnerabilities of an image: with a patch release if there is one, else with an upgrade."""
+    """Suggest a patch release that fixes an image's vulnerabilities, or else an upgrade."""
     image, servers = str(at(values, key)), _find_server_line(values)
     newest = consul_versions.newest().name
     if image_versions.find_consul_line(image) != servers:

@@ -139,7 +139,7 @@ def find_newest_patch(image: str) -> str:
 
 
 def find_enterprise_fix(image: str, cves: Iterable[str]) -> str:
-    """Return the Enterprise patch release of a community image's minor version that fixes all `cves`; "" if none does."""
+    """Return the Enterprise patch release of a community image that fixes all `cves`; "" if there is none."""
     if find_kind_name(image) != "consul" or is_enterprise(image):
         return ""
     patch = find_newest_patch(f"hashicorp/consul-enterprise:{image_name.tag(image)}")
