@@ -15,7 +15,7 @@ from chartgen import compile
 from chartgen.diagram.svg import svg
 from chartgen.diagram.topology import installation
 from tests.support import compiled
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.paths import ROOT
 
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")

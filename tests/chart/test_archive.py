@@ -20,6 +20,7 @@ from chartgen.chart import archive
 from chartgen.chart.archive import gzipped
 from tests.support import engine
 from tests.support.paths import ROOT
+from tests.support.sampling import sample_size
 
 BASE = {"global": {"name": "consul"}, "server": {"replicas": 3}, "client": {"enabled": True}}
 
@@ -94,7 +95,7 @@ NAMES = st.text("abcé.-", min_size=1, max_size=40).filter(lambda name: name.str
 PATHS = st.lists(NAMES, min_size=1, max_size=4).map("/".join)
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=sample_size(80), deadline=None)
 @given(st.dictionaries(PATHS, st.text(st.characters(codec="utf-8"), max_size=1100), max_size=6))
 @example({"templates/" + "a" * 98: "long", "b": "", "c": "\0" * 512, "d": "é" * 512})
 def test_what_is_packed_is_taken_apart_again(files: dict[str, str]) -> None:

@@ -10,7 +10,7 @@ from cyclonedx.validation.json import JsonStrictValidator
 import chartgen
 from chartgen.chart import images as listing
 from chartgen.chart import sbom
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 
 def test_bill_of_materials(monkeypatch: pytest.MonkeyPatch) -> None:

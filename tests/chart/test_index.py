@@ -10,7 +10,7 @@ from chartgen.chart import index
 from chartgen.chart.published import released
 from chartgen.values import source
 from tests.support import engine
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 
 def published(folder: Path, *versions: str) -> str:

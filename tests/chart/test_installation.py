@@ -15,7 +15,7 @@ import chartgen
 from chartgen.kubernetes import kube_version
 from chartgen.render import components
 from tests.support import compiled, engine
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.paths import ROOT
 
 EXAMPLES = sorted((ROOT / "examples").glob("*.yaml"))

@@ -13,7 +13,7 @@ import yaml12
 import chartgen
 from chartgen.diff import recompile
 from tests.support import engine
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 MAINTAINER = {"name": "Platform team", "email": "platform@example.com"}
 BUILD_FILE = """

@@ -18,7 +18,7 @@ import pytest
 import chartgen
 from chartgen.chart.published import released
 from chartgen.values import source
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_process
 from tests.support.directories import names, written
 
 VALUES = {"server": {"replicas": 3}}
@@ -199,11 +199,11 @@ def test_what_killed_builds_left_is_swept_away_later(tmp_path: Path) -> None:
 
 def test_where_nothing_can_be_written_it_is_told(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
-    told = run_chartgen("build", "-f", "-", "-o", "file", stdin="{}", cwd=tmp_path)
+    told = run_process("build", "-f", "-", "-o", "file", stdin="{}", cwd=tmp_path)
     assert (told.returncode, told.stderr.count("\n"), told.stderr.startswith("error: ")) == (2, 1, True)
     (tmp_path / "consul" / "0.1.0").mkdir(parents=True)
     (tmp_path / "consul" / "0.1.0" / "mine").write_text("")
-    told = run_chartgen("build", "-f", "-", "-o", ".", stdin="{}", cwd=tmp_path)
+    told = run_process("build", "-f", "-", "-o", ".", stdin="{}", cwd=tmp_path)
     assert told.returncode == 2
     assert told.stderr.startswith(
         "error: consul/0.1.0: was not replaced because it is not a chart that chartgen compiled"

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.json_output import shaped
 
 BUILD_FILE = """\

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 
 def test_init_is_valid(tmp_path: Path) -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from chartgen import rules
 from chartgen.schema import bundled_paths
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.json_output import shaped
 
 SHAPES = ("build", "values", "images", "explain", "rules", "diff", "verify", "index", "push")

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_process
 from tests.support.paths import ROOT
 
 
 def test_build_writes_chart_and_archive(tmp_path: Path) -> None:
-    done = run_chartgen("build", "-f", str(ROOT / "examples/quickstart.yaml"), "-o", str(tmp_path / "out"))
+    done = run_process("build", "-f", str(ROOT / "examples/quickstart.yaml"), "-o", str(tmp_path / "out"))
     assert done.returncode == 0, done.stderr
     assert (tmp_path / "out/consul/0.1.0/Chart.yaml").is_file()
     assert (tmp_path / "out/consul-0.1.0.tgz").is_file()
@@ -21,7 +21,7 @@ def test_build_writes_chart_and_archive(tmp_path: Path) -> None:
 
 
 def test_rejected_values_write_nothing(tmp_path: Path) -> None:
-    done = run_chartgen("build", "-f", "-", "-o", str(tmp_path / "out"), stdin="server:\n  replica: 3\n")
+    done = run_process("build", "-f", "-", "-o", str(tmp_path / "out"), stdin="server:\n  replica: 3\n")
     assert done.returncode == 1
     assert "<stdin>:2:3" in done.stderr
     assert "server.replicas" in done.stderr
@@ -29,7 +29,7 @@ def test_rejected_values_write_nothing(tmp_path: Path) -> None:
 
 
 def test_all_findings_at_once() -> None:
-    done = run_chartgen(
+    done = run_process(
         "check", "-f", "-", stdin="server:\n  replica: 3\nclient:\n  enabledd: true\nglobal:\n  tls: 3\n"
     )
     assert done.returncode == 1
@@ -37,26 +37,26 @@ def test_all_findings_at_once() -> None:
 
 
 def test_json_report() -> None:
-    done = run_chartgen("check", "--format", "json", "-f", "-", stdin="server:\n  replica: 3\n")
+    done = run_process("check", "--format", "json", "-f", "-", stdin="server:\n  replica: 3\n")
     report = json.loads(done.stdout)
     assert (report["version"], report["errors"]) == (1, 1)
     assert report["diagnostics"][0]["spans"][0]["line"] == 2
 
 
 def test_lenient_warns() -> None:
-    done = run_chartgen("check", "--lenient", "-f", "-", stdin="server:\n  replica: 3\n")
+    done = run_process("check", "--lenient", "-f", "-", stdin="server:\n  replica: 3\n")
     assert done.returncode == 0
     assert "warning[" in done.stdout
 
 
 def test_set_is_a_source() -> None:
-    done = run_chartgen("check", "--set", "server.replica=3")
+    done = run_process("check", "--set", "server.replica=3")
     assert done.returncode == 1
     assert "--set" in done.stdout
 
 
 def test_values_with_provenance() -> None:
-    done = run_chartgen(
+    done = run_process(
         "values", "-f", "-", "--set", "server.replicas=5", "--provenance", stdin="client:\n  enabled: true\n"
     )
     rows = {line.split()[0]: line for line in done.stdout.splitlines()}
@@ -66,18 +66,18 @@ def test_values_with_provenance() -> None:
 
 
 def test_render_is_plain_yaml() -> None:
-    done = run_chartgen("render", "--release", "mesh", "--namespace", "ns", "-f", "-", stdin="{}")
+    done = run_process("render", "--release", "mesh", "--namespace", "ns", "-f", "-", stdin="{}")
     assert done.returncode == 0, done.stderr
     assert "mesh-consul-server" in done.stdout
     assert "{{" not in done.stdout.replace("{{ template", "")
 
 
 def test_explain() -> None:
-    done = run_chartgen("explain", "server.replicas")
+    done = run_process("explain", "server.replicas")
     assert done.returncode == 0, done.stderr
     assert "templates/server-statefulset.yaml" in done.stdout
-    assert run_chartgen("explain", "ingress-ports").returncode == 0
-    assert run_chartgen("explain", "server.replica").returncode == 1
+    assert run_process("explain", "ingress-ports").returncode == 0
+    assert run_process("explain", "server.replica").returncode == 1
 
 
 @pytest.mark.parametrize(
@@ -101,7 +101,7 @@ def test_explain() -> None:
     ids=" ".join,
 )
 def test_a_wrong_command_line_is_told_with_a_way_out(arguments: list[str], told: str) -> None:
-    done = run_chartgen(*arguments)
+    done = run_process(*arguments)
     assert (done.returncode, done.stdout) == (2, "")
     assert told in done.stderr and "--help" in done.stderr
 
@@ -113,7 +113,7 @@ COMMANDS = (
 
 
 def test_help_names_each_command_on_one_line() -> None:
-    done = run_chartgen("--help")
+    done = run_process("--help")
     assert done.returncode == 0
     sections = done.stdout.split("\n\n")[4:]
     rows = [row for section in sections for row in section.splitlines()[1:]]
@@ -127,7 +127,7 @@ def test_the_commands_are_documented() -> None:
 
 
 def test_provenance_stands_in_columns() -> None:
-    done = run_chartgen("values", "--provenance", "-f", "-", stdin="server:\n  replicas: 3\n")
+    done = run_process("values", "--provenance", "-f", "-", stdin="server:\n  replicas: 3\n")
     head, *rows = done.stdout.splitlines()
     column = head.index("set by")
     assert sum(row[column:] in ("default", "<stdin>:2") for row in rows) > 0.9 * len(rows)
@@ -146,28 +146,28 @@ def test_who_has_read_enough_makes_no_error(arguments: tuple[str, ...]) -> None:
 
 
 def test_help_of_a_command_below_another() -> None:
-    assert "index merge [OPTIONS] DIRECTORY..." in run_chartgen("help", "index", "merge").stdout
-    assert "Did you mean 'merge'?" in run_chartgen("help", "index", "mrge").stderr
-    assert "check has no subcommands" in run_chartgen("help", "check", "it").stderr
+    assert "index merge [OPTIONS] DIRECTORY..." in run_process("help", "index", "merge").stdout
+    assert "Did you mean 'merge'?" in run_process("help", "index", "mrge").stderr
+    assert "check has no subcommands" in run_process("help", "check", "it").stderr
 
 
 def test_charts_that_were_compiled_are_no_source(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
-    assert run_chartgen("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
-    done = run_chartgen("fix", "--diff", ".", cwd=tmp_path)
+    assert run_process("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
+    done = run_process("fix", "--diff", ".", cwd=tmp_path)
     assert done.stderr.splitlines()[0] == ".: 1 values file, skipped 1 other (-v lists them)", done
-    assert run_chartgen("verify", "charts/consul/0.1.0", cwd=tmp_path).returncode == 0
+    assert run_process("verify", "charts/consul/0.1.0", cwd=tmp_path).returncode == 0
 
 
 def test_an_empty_word_is_no_folder(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
-    done = run_chartgen("check", "", cwd=tmp_path)
+    done = run_process("check", "", cwd=tmp_path)
     assert (done.returncode, "file-not-found" in done.stdout) == (2, True), done
 
 
 def test_usage_is_two() -> None:
-    assert run_chartgen("build", "--nonsense").returncode == 2
-    assert run_chartgen("build", "--version", "one").returncode == 2
+    assert run_process("build", "--nonsense").returncode == 2
+    assert run_process("build", "--version", "one").returncode == 2
 
 
 @pytest.mark.parametrize("encoding", ["ascii", "latin-1", "cp1252"])
@@ -191,7 +191,7 @@ def test_output_is_utf_8_whatever_the_locale(encoding: str, tmp_path: Path) -> N
     "arguments", [["check", "nowhere.yaml"], ["check", "-f", "."], ["build", "-f", "nowhere.yaml"]]
 )
 def test_what_is_no_file_gets_a_diagnostic(arguments: list[str], tmp_path: Path) -> None:
-    done = run_chartgen(*arguments, cwd=tmp_path)
+    done = run_process(*arguments, cwd=tmp_path)
     assert done.returncode == 2
     assert "error[" in (done.stdout if arguments[0] == "check" else done.stderr)
 
@@ -221,12 +221,12 @@ def test_a_full_disk_is_told_and_leaves_nothing_half(arguments: list[str], tmp_p
 def test_an_output_file_does_not_keep_findings_that_are_fixed(tmp_path: Path) -> None:
     for text, lines in (("server: {replica: 3}", 1), ("server: {replicas: 3}", 0)):
         (tmp_path / "values.yaml").write_text(text)
-        run_chartgen("check", "--format", "text", "--output-file", "findings.txt", "values.yaml", cwd=tmp_path)
+        run_process("check", "--format", "text", "--output-file", "findings.txt", "values.yaml", cwd=tmp_path)
         assert (tmp_path / "findings.txt").read_text().count("unknown-key") == lines
 
 
 def test_an_output_file_on_a_full_disk_is_named(tmp_path: Path) -> None:
-    done = run_chartgen("values", "--output-file", "/dev/full", cwd=tmp_path)
+    done = run_process("values", "--output-file", "/dev/full", cwd=tmp_path)
     assert done.returncode == 2
     assert done.stderr.splitlines()[-1] == "error: /dev/full: No space left on device"
 

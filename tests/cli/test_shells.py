@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.terminal import Terminal
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from chartgen.chart import index, reader
 from chartgen.version import FORMAT
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.paths import TESTS
 
 OLD = TESTS / "data" / "0.1.0"

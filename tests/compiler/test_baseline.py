@@ -22,10 +22,11 @@ from chartgen.impact.object_diff import identity, means_the_same
 from chartgen.publishing import rebuild
 from chartgen.transforms import Alterations, Baseline
 from tests.support import compiled, engine
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.git import git
 from tests.support.paths import ROOT
 from tests.support.respelled import respelled
+from tests.support.sampling import sample_size
 
 pytestmark = pytest.mark.slow
 
@@ -111,7 +112,7 @@ def test_pods_that_read_other_settings_are_not_held(tmp_path: Path) -> None:
     assert sums[0] != sums[1]
 
 
-@settings(max_examples=15, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(max_examples=sample_size(15), deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.sets(st.integers(0, 200)))
 def test_each_object_is_held_by_itself(left_out: set[int]) -> None:
     runs = [data for number, data in enumerate(running(SECURE)) if number not in left_out]

@@ -4,7 +4,7 @@ import re
 from html.parser import HTMLParser
 from pathlib import Path
 
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 
 class Loaded(HTMLParser):

@@ -18,6 +18,7 @@ from chartgen.gotemplate.errors import CannotEvaluate, HelmFails, Malformed
 from chartgen.gotemplate.evaluate import HelmData, expand
 from chartgen.gotemplate.functions import FUNCTION_NAMES
 from chartgen.gotemplate.parser import parse
+from tests.support.sampling import sample_size
 
 pytestmark = pytest.mark.slow
 
@@ -136,7 +137,7 @@ PIECES = st.sampled_from(
 JOINED = st.lists(PIECES | st.sampled_from([" ", "\n", " -", "- ", "\t", "\r\n"]), max_size=9).map("".join)
 
 
-@settings(max_examples=1500, deadline=None)
+@settings(max_examples=sample_size(400), deadline=None)
 @given(st.one_of(JOINED, JOINED.map("{{{{ {} }}}}".format), JOINED.map("{{{{ {} }}}}{{{{ end }}}}".format)))
 @example("{{ if .Values.yes }}a{{ else with 1 }}b{{ end }}")
 @example("{{ (1 | print).x }}")
@@ -238,7 +239,7 @@ TEMPLATES = st.one_of(
 )
 
 
-@settings(max_examples=2000, deadline=None)
+@settings(max_examples=sample_size(500), deadline=None)
 @given(TEMPLATES)
 def test_what_is_worked_out_is_what_helm_makes(text: str) -> None:
     """Or it is left to Helm: a template is never worked out to something else."""

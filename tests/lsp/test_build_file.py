@@ -7,7 +7,7 @@ import pytest
 from lsprotocol import types as lsp
 
 from tests.lsp.client import CURSOR, Client
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 NAME = "chartgen.yaml"
 WRONG = {

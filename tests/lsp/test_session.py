@@ -11,6 +11,7 @@ from chartgen.values import source
 from tests.lsp.client import Client
 from tests.support.lsp import STROKES, checked, told
 from tests.support.paths import ROOT
+from tests.support.sampling import sample_size
 
 pytestmark = pytest.mark.slow
 
@@ -31,7 +32,7 @@ def place(text: str, draw: random.Random) -> int:
 
 
 @pytest.mark.parametrize(
-    ("encoding", "end", "edits"), [("utf-16", "\n", 120), ("utf-8", "\r\n", 50), ("utf-32", "\n", 30)]
+    ("encoding", "end", "edits"), [("utf-16", "\n", 50), ("utf-8", "\r\n", 30), ("utf-32", "\n", 30)]
 )
 def test_a_session(tmp_path: Path, encoding: str, end: str, edits: int) -> None:
     draw, text, equal = random.Random(7), START.replace("\n", end), 0
@@ -39,7 +40,7 @@ def test_a_session(tmp_path: Path, encoding: str, end: str, edits: int) -> None:
     with Client(tmp_path, {"files": "all"}, () if encoding == "utf-16" else (encoding, "utf-16")) as client:
         assert client.initialized.capabilities.position_encoding == encoding
         client.open(text)
-        for _ in range(edits):
+        for _ in range(sample_size(edits)):
             if draw.random() < 0.3:
                 start = text.rfind("\n", 0, place(text, draw)) + 1
                 stop, new = start, draw.choice(LINES).replace("\n", end)

@@ -7,7 +7,7 @@ import subprocess
 import pytest
 import yaml12
 
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 STAGING = "global: {datacenter: staging}\nserver: {replicas: 3}\n"
 PRODUCTION = "global: {datacenter: production}\nserver: {replicas: 5}\n"

@@ -6,7 +6,7 @@ import pytest
 
 from chartgen import runbooks
 from chartgen.schema import bundled_paths
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 ROOT = bundled_paths.ROOT
 # what `diff` prints is in the expected files of the last two

@@ -13,7 +13,7 @@ from chartgen.project.entries import charts_in
 from chartgen.project.file_source import Disk
 from chartgen.project.git import GitError
 from chartgen.project.revision import Revision
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 pytestmark = pytest.mark.slow
 

@@ -16,7 +16,7 @@ from chartgen.chart import index
 from chartgen.project import dask as fleet_dask
 from chartgen.version import __version__
 from tests.support import fleets
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_process
 from tests.support.directories import written
 from tests.support.paths import ROOT
 
@@ -105,7 +105,7 @@ def nobody():
 
 def build(folder, *options):
     """The exit code and the output of a build."""
-    done = run_chartgen("build", "--format", "json", *options, cwd=folder)
+    done = run_process("build", "--format", "json", *options, cwd=folder)
     return done.returncode, json.loads(done.stdout)
 
 
@@ -185,7 +185,7 @@ def test_a_worker_with_a_different_chartgen_is_refused(install, found, tmp_path,
         dask.start_worker()
         dask.start_worker(tmp_path / "code")
         dask.wait_for_workers(2)
-        done = run_chartgen("build", "--scheduler", dask.address, cwd=there)
+        done = run_process("build", "--scheduler", dask.address, cwd=there)
     finally:
         dask.close()
     assert (done.returncode, done.stdout) == (2, ""), done.stderr
@@ -201,7 +201,7 @@ def test_a_worker_that_joins_later_checks_the_versions_itself():
 def test_no_scheduler_answers(nobody, twice):
     here, _ = twice
     for address in (nobody, "nonsense://"):
-        done = run_chartgen("build", "--scheduler", address, cwd=here)
+        done = run_process("build", "--scheduler", address, cwd=here)
         assert done.returncode == 2
         assert f"cannot connect to a scheduler at {address}" in done.stderr
         assert not (here / "charts").exists() or not list((here / "charts").iterdir())
@@ -209,7 +209,7 @@ def test_no_scheduler_answers(nobody, twice):
 
 def test_a_scheduler_needs_a_build_file_and_builds(nobody, twice):
     here, _ = twice
-    done = run_chartgen("build", "-f", "base.yaml", "--scheduler", nobody, cwd=here.parent)
+    done = run_process("build", "-f", "base.yaml", "--scheduler", nobody, cwd=here.parent)
     assert (done.returncode, "chartgen.yaml" in done.stderr) == (2, True)
-    done = run_chartgen("build", "--check", "--scheduler", nobody, cwd=here)
+    done = run_process("build", "--check", "--scheduler", nobody, cwd=here)
     assert (done.returncode, "--check" in done.stderr) == (2, True)

@@ -20,7 +20,7 @@ from chartgen.project.entries import charts_in
 from chartgen.project.file_source import Disk, ValuesFiles
 from chartgen.schema import bundled_paths
 from chartgen.values import layer, spans_of
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 FLEET = bundled_paths.ROOT / "examples" / "fleet"
 MORE = """\

@@ -18,7 +18,7 @@ from chartgen.chart import index
 from chartgen.project import fleet, pulls
 from chartgen.project.batch import Result
 from chartgen.project.build import Build, Charts
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_process
 
 
 @pytest.fixture
@@ -124,16 +124,16 @@ def test_a_silent_registry_does_not_hide_another(silent: str, tmp_path: Path, mo
 def test_the_hint_after_a_refused_push_makes_the_next_version(has_build_file: bool, tmp_path: Path) -> None:
     pushed = chartgen.compile({"server": {"replicas": 3, "logLevel": "debug"}}, version="0.1.0").archive()
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
-    assert run_chartgen("build", "-f", "values.yaml", cwd=tmp_path).returncode == 0
+    assert run_process("build", "-f", "values.yaml", cwd=tmp_path).returncode == 0
     with registry({"0.1.0": pushed}) as address:
         push = ["push", "charts/consul-0.1.0.tgz", address, "--plain-http"]
         if has_build_file:
             push = ["push", "--plain-http"]
             charts = f"charts: [{{name: consul, values: [values.yaml], registry: '{address}'}}]\n"
             (tmp_path / "chartgen.yaml").write_text(charts)
-        refused = run_chartgen(*push, cwd=tmp_path)
+        refused = run_process(*push, cwd=tmp_path)
         assert refused.returncode == 1 and "error[version-published]" in refused.stderr, refused.stderr
         (command,) = re.findall("`chartgen (.*?)`", refused.stderr)
-        built = run_chartgen(*command.split(), cwd=tmp_path)
+        built = run_process(*command.split(), cwd=tmp_path)
     assert built.returncode == 0, built.stderr
     assert [entry["version"] for entry in index.read(tmp_path / "charts").entries["consul"]] == ["0.1.1", "0.1.0"]

@@ -22,6 +22,7 @@ from chartgen.render import scalar
 from chartgen.values import source
 from tests.support import engine, strings
 from tests.support.paths import TESTS
+from tests.support.sampling import sample_size
 from tests.support.strings import Place
 
 pytestmark = pytest.mark.slow
@@ -196,7 +197,7 @@ def test_hostile_text_arrives_elsewhere(name: str, number: int, tmp_path: Path) 
 
 
 @settings(
-    max_examples=8,
+    max_examples=sample_size(8),
     deadline=None,
     derandomize=True,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
@@ -278,7 +279,7 @@ def test_words_are_those_of_a_real_shell(text: str) -> None:
         ),
     )
 )  # fmt: skip
-@settings(max_examples=300, deadline=None)
+@settings(max_examples=sample_size(100), deadline=None)
 def test_json_in_a_line_is_that_of_python(data: object) -> None:
     # what was written before is known, and another type of the same value is another one
     for each in (

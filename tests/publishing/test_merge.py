@@ -8,7 +8,7 @@ import pytest
 from chartgen.chart import index
 from chartgen.findings import Rejected
 from chartgen.publishing.merge import merge
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 CHARTS = "charts: [{name: a}, {name: b, set: {ui.enabled: false}}, {name: c, set: {server.replicas: 5}}]\n"
 

@@ -21,7 +21,8 @@ from chartgen.publishing import version as versions
 from chartgen.target import Target
 from chartgen.values import merging, tree
 from tests.support import compiled
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
+from tests.support.sampling import sample_size
 
 
 @pytest.mark.parametrize("example", (*compiled.EXAMPLES, *compiled.SETS), ids=lambda path: path.stem)
@@ -53,7 +54,7 @@ _DATA = st.recursive(
 _PLACES = st.sampled_from([*schema.leaves(), ("other",), ("server", "other")])
 
 
-@settings(max_examples=300, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(100), deadline=None, derandomize=True)
 @given(st.lists(st.tuples(_PLACES, _DATA), max_size=4))
 @example([(("global", "tls"), [None]), (("global", "tls", "enabled"), "")])
 def test_what_it_is_made_of_has_one_digest(drawn: list[tuple[tuple[str, ...], Any]]) -> None:

@@ -16,7 +16,7 @@ from chartgen.findings import Rejected
 from chartgen.project import stale
 from chartgen.project.build import Build
 from chartgen.publishing import version as versions
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 BASE = {"server": {"replicas": 3}}
 # what is another than BASE, and by how much the version grows

@@ -11,7 +11,7 @@ from chartgen.render import pods
 from chartgen.values import source
 from tests.support import compiled, engine
 from tests.support.checked import checked
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.paths import ROOT
 
 SETS = [*compiled.EXAMPLES, *compiled.SETS]

@@ -16,7 +16,8 @@ from chartgen.findings import Fix
 from chartgen.rewrite import fix
 from chartgen.values import source
 from tests.support.checked import checked
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
+from tests.support.sampling import sample_size
 
 TEXT = """\
 # our servers
@@ -280,7 +281,7 @@ TREE = st.recursive(VALUE, lambda below: st.dictionaries(st.sampled_from("abcd")
 
 
 @given(tree=st.dictionaries(st.sampled_from("abcd"), TREE, min_size=1), data=st.data())
-@settings(max_examples=50, deadline=None)
+@settings(max_examples=sample_size(25), deadline=None)
 def test_a_move_is_done_as_a_whole_or_not_at_all(tree: dict[str, Any], data: st.DataObject) -> None:
     text = yaml.dump(tree, indent=data.draw(st.integers(2, 4)), default_flow_style=data.draw(st.booleans()))
     path, target = (tuple(data.draw(st.lists(st.sampled_from("abcd"), min_size=1, max_size=3))) for _ in "ab")

@@ -6,7 +6,7 @@ import subprocess
 import pytest
 
 from chartgen import runbooks
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.paths import ROOT
 from tests.support.shellcheck import SHELLCHECK
 

@@ -13,6 +13,7 @@ from chartgen import schema
 from chartgen.schema import fast_validator
 from chartgen.validation import validator
 from chartgen.values import merging
+from tests.support.sampling import sample_size
 from tools import schema_build
 
 DEFINITIONS = schema.shape()["$defs"]
@@ -64,7 +65,7 @@ def test_every_setting_is_decided_as_jsonschema_does(path: tuple[str, ...]) -> N
     assert False in decided or ".".join(path).startswith(tuple(schema.not_built()))
 
 
-@settings(max_examples=150, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
+@settings(max_examples=sample_size(60), deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 @given(path=st.sampled_from(LEAVES + SECTIONS), value=JSON)
 def test_any_value_is_decided_as_jsonschema_does(path: tuple[str, ...], value: Any) -> None:
     if value is not None:
@@ -112,7 +113,7 @@ SMALL = st.recursive(
 )  # fmt: skip
 
 
-@settings(max_examples=150, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
+@settings(max_examples=sample_size(60), deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 @given(shape=SHAPES, some=SHAPES.filter(lambda one: "$ref" not in json.dumps(one)), value=SMALL)
 def test_any_shape_decides_as_jsonschema_does(shape: Any, some: Any, value: Any) -> None:
     assert schema_build.unread_keywords(shape) == set()

@@ -5,7 +5,7 @@ import shlex
 import shutil
 from pathlib import Path
 
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 
 # in text and in JSON; each new rule may be among them, so test_explain.py asks for them
 _RULES = re.compile(r'^(  rules +).*(?:\n {13}.*)*|^( +"rules": )\[\n(?s:.*?)\n +\]', re.MULTILINE)

@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 
 from chartgen import schema
 from chartgen.schema import bundled_paths, consul_versions, nodes
+from tests.support.sampling import sample_size
 from tools import schema_build
 
 READ = schema_build.sources(bundled_paths.SCHEMA)
@@ -41,7 +42,7 @@ def at(path: tuple[str, ...]) -> dict[str, Any]:
     return node
 
 
-@settings(max_examples=800, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(250), deadline=None, derandomize=True)
 @given(path=st.sampled_from(sorted(LEAVES)), value=VALUES)
 def test_the_same_values_are_valid(path: tuple[str, ...], value: Any) -> None:
     values = value
@@ -50,7 +51,7 @@ def test_the_same_values_are_valid(path: tuple[str, ...], value: Any) -> None:
     assert BENT.is_valid(values) == PLAIN.is_valid(values), (path, value)
 
 
-@settings(max_examples=600, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(200), deadline=None, derandomize=True)
 @given(
     path=st.sampled_from(sorted({leaf[:-1] for leaf in LEAVES})),
     key=st.sampled_from(

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from chartgen.schema import bundled_paths
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_process
 from tests.support.git import committed
 from tools import __main__ as generator
 from tools import doc_rows, lint_sources
@@ -132,7 +132,7 @@ def test_git_ignores_what_users_build(tmp_path: Path) -> None:
     committed(tmp_path)
     quickstart = str(bundled_paths.ROOT / "examples" / "quickstart.yaml")
     for arguments in (["--name", generator.EXAMPLE], [], ["--set", "server.logLevel=debug"]):
-        done = run_chartgen("build", "-f", quickstart, *arguments, cwd=tmp_path)
+        done = run_process("build", "-f", quickstart, *arguments, cwd=tmp_path)
         assert done.returncode == 0, done.stderr
     charts = {path.name for path in (tmp_path / "charts").glob("*.tgz")}
     assert charts == {"consul-quickstart-0.1.0.tgz", "consul-0.1.0.tgz", "consul-0.1.1.tgz"}

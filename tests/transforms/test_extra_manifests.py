@@ -6,7 +6,7 @@ import yaml
 import chartgen
 from chartgen.publishing import rebuild
 from chartgen.transforms.images import Renaming
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.patches import built, codes, installed
 from tests.support.paths import ROOT
 

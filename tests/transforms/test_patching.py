@@ -18,7 +18,7 @@ from chartgen.transforms import Alterations, json_patch, patching
 from chartgen.transforms.images import Renaming
 from chartgen.transforms.strategic_merge import GONE, PatchFails, merged
 from tests.support import compiled
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
 from tests.support.patches import REFUSED, built, codes, file_of, installed, read
 from tests.support.paths import ROOT
 

@@ -12,6 +12,7 @@ from chartgen import schema
 from chartgen.findings import Finding, Span
 from chartgen.values import source
 from tests.support.checked import checked
+from tests.support.sampling import sample_size
 
 
 def findings(text: str, *, strict: bool = True) -> tuple[Finding, ...]:
@@ -59,7 +60,7 @@ def test_what_is_missing_at_the_end_is_shown_there() -> None:
 PRINTED = st.text(st.characters(max_codepoint=0xD7FF, categories=["L", "N", "P", "S", "Zs"]), min_size=1)
 
 
-@settings(max_examples=20, deadline=None)
+@settings(max_examples=sample_size(20), deadline=None)
 @given(st.dictionaries(PRINTED, st.integers(), max_size=4))
 def test_any_json_in_any_quotes_is_read_and_placed(meta: dict[str, int]) -> None:
     """Whatever stands before it, the misspelt option is what is underlined."""

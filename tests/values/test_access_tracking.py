@@ -16,6 +16,7 @@ from chartgen.schema.facts import _WITH_RESOURCES, Facts
 from chartgen.values import source
 from chartgen.values.access_tracking import SetAside, touches, view
 from tests.support.checked import checked
+from tests.support.sampling import sample_size
 
 SECTIONS = {"a": {"b": {}}}
 
@@ -98,7 +99,7 @@ CHANGES = st.sampled_from(
 )
 
 
-@settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+@settings(max_examples=sample_size(25), deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.lists(st.lists(CHANGES, max_size=4), min_size=2, max_size=4))
 def test_cached_results_are_those_of_a_new_rendering(runs: list[list[tuple[str, str, Any]]]) -> None:
     for run in runs:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_process
 
 
 @pytest.mark.parametrize(
@@ -37,7 +37,7 @@ def test_a_pipe_is_read_as_the_file_that_it_carries(line: str, pipe: str, tmp_pa
 @pytest.mark.parametrize(("piped", "warns"), [("# nothing\n---\nnull\n", True), ("{}", False)])
 def test_a_pipe_without_values_is_reported(piped: str, warns: bool) -> None:
     """As from a yq that finds nothing: the defaults are taken, with a warning."""
-    done = run_chartgen("check", "-", stdin=piped)
+    done = run_process("check", "-", stdin=piped)
     assert (done.returncode, "warning[no-values]" in done.stdout) == (0, warns)
 
 
@@ -52,6 +52,6 @@ def test_a_pipe_without_values_is_reported(piped: str, warns: bool) -> None:
 def test_no_values_are_reported_with_what_was_meant(there: str, hint: str, tmp_path: Path) -> None:
     (tmp_path / there).parent.mkdir(exist_ok=True)
     (tmp_path / there).write_text("")
-    done = run_chartgen("images", "-q", cwd=tmp_path)
+    done = run_process("images", "-q", cwd=tmp_path)
     assert done.returncode == 0
     assert "warning[no-values]" in done.stderr and hint in done.stderr

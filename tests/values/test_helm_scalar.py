@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 
 from chartgen.values import helm_scalar
 from tests.support import engine
+from tests.support.sampling import sample_size
 
 VALUES: list[Any] = [
     True, False, "", "a b", 0, -0.0, 1, 1.0, 12, 1.5, 0.1, 1e-4, 1e-5, 99999, 100000, 999999, 1000000, 1234567, 123456.7,
@@ -43,7 +44,7 @@ def test_text_is_what_go_prints(tmp_path: Path) -> None:
 
 
 @settings(
-    max_examples=6,
+    max_examples=sample_size(6),
     deadline=None,
     derandomize=True,
     suppress_health_check=[HealthCheck.function_scoped_fixture],

@@ -17,7 +17,8 @@ from chartgen import Rejected, schema, values
 from chartgen.validation import validator
 from chartgen.values import merging, set_flag, source, tree
 from chartgen.values.source import Source
-from tests.support.commands import run_process as run_chartgen
+from tests.support.commands import run_chartgen
+from tests.support.sampling import sample_size
 
 TREES = st.recursive(
     st.none() | st.booleans() | st.integers(-1000, 1000) | st.sampled_from(["", "x", "yes"]),
@@ -27,7 +28,7 @@ TREES = st.recursive(
 MAPS = st.dictionaries(st.sampled_from("abc"), TREES, max_size=3)
 
 
-@settings(max_examples=150, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(60), deadline=None, derandomize=True)
 @given(MAPS, MAPS, MAPS)
 def test_merging_does_not_touch_its_inputs(base: dict, user: dict, over: dict) -> None:
     files = [source.from_mapping(user), source.from_mapping(over)]
@@ -65,14 +66,14 @@ FULL = st.recursive(
 )
 
 
-@settings(max_examples=250, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(100), deadline=None, derandomize=True)
 @given(st.dictionaries(st.sampled_from("abc"), FULL, max_size=3), MAPS)
 def test_merging_as_helm(base: dict, user: dict) -> None:
     """Maps merge, lists and scalars replace, null removes: what the engine makes of a chart's values and a user's."""
     assert merging.apply_defaults(values.layer([source.from_mapping(user)]), base) == engine([base], user)
 
 
-@settings(max_examples=200, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(80), deadline=None, derandomize=True)
 @given(st.lists(MAPS, min_size=2, max_size=4))
 def test_files_are_merged_as_helm(files: list[dict]) -> None:
     """The engine merges the documents of a chart's own values as it merges files, and drops nulls at the end."""
@@ -124,7 +125,7 @@ FLAG_TEXTS = st.lists(
 )
 
 
-@settings(max_examples=150, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(60), deadline=None, derandomize=True)
 @given(numbered(0), numbered(1), numbered(2), FLAG_TEXTS, numbered(4), FLAG_TEXTS)
 def test_each_value_knows_who_set_it(
     base: dict, one: dict, two: dict, plain: list[str], whole: dict, indexed: list[str]

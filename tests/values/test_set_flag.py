@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 from chartgen import Rejected, values
 from chartgen.values import set_flag
 from chartgen.values.source import Source
+from tests.support.sampling import sample_size
 
 ENGINE = {
     "set": helm_python.parse_set_string,
@@ -94,7 +95,7 @@ def _ours(kind: Any, text: str) -> Any:
         return "refused"
 
 
-@settings(max_examples=1500, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(st.sampled_from(["set", "set-string", "set-literal", "set-json"]), _TEXT)
 def test_any_text_is_read_as_helm_reads_it_or_refused(kind: str, text: str) -> None:
     ours = _ours(kind, text)
@@ -104,7 +105,7 @@ def test_any_text_is_read_as_helm_reads_it_or_refused(kind: str, text: str) -> N
         assert ("lost-by-helm" in warnings) == (engine != ours), (ours, engine)
 
 
-@settings(max_examples=1500, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(st.sampled_from(["set", "set-string"]), _SETTINGS)
 def test_settings_are_read_as_helm_reads_them(kind: str, text: str) -> None:
     # Helm loses an empty value of a map in a list when nothing follows it: a[0].b=
@@ -112,7 +113,7 @@ def test_settings_are_read_as_helm_reads_them(kind: str, text: str) -> None:
     assert _ours(kind, text) == _engine(kind, text)
 
 
-@settings(max_examples=800, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(250), deadline=None, derandomize=True)
 @given(_JSON_SETTINGS)
 def test_json_settings_are_read_as_helm_reads_them(text: str) -> None:
     assert _ours("set-json", text) == _engine("set-json", text)

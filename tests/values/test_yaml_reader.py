@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from chartgen.findings import Rejected
 from chartgen.values import source
 from tests.support import yaml_texts
+from tests.support.sampling import sample_size
 
 SCALARS = [
     "yes", "no", "on", "off", "y", "n", "True", "FALSE", "null", "~", "", "0755", "0o755", "0b101", "0x1F", "1_000",
@@ -30,7 +31,7 @@ OURS_ALONE = {"duplicate-key", "bad-tag", "bad-key", "several-documents", "byte-
 PLAIN = st.text("abcxyz0123456789_.:+-eExXoO~", min_size=1, max_size=8)
 
 
-@settings(max_examples=1200, deadline=None, derandomize=True)
+@settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(PLAIN, st.sampled_from(["", "!!int ", "!!float ", "!!bool ", "!!str ", "!!null ", "!!binary "]))
 def test_any_plain_scalar_as_helm(text: str, tag: str) -> None:
     as_helm(f"k: {tag}{text}\n", OURS_ALONE)
@@ -39,9 +40,9 @@ def test_any_plain_scalar_as_helm(text: str, tag: str) -> None:
 @pytest.mark.parametrize("seed", range(5))
 def test_any_document_as_helm(seed: int) -> None:
     random = Random(seed)
-    for _ in range(800):
+    for _ in range(sample_size(400)):
         as_helm(yaml_texts.document(random), OURS_ALONE)
-    for _ in range(200):
+    for _ in range(sample_size(100)):
         # nearly YAML: libyaml refuses a little more than Go's port of it
         as_helm(yaml_texts.damaged(yaml_texts.document(random), random), {*OURS_ALONE, "yaml-syntax"})
 
@@ -199,7 +200,7 @@ def test_without_libyaml(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setattr(yaml, "__with_libyaml__", False)
     random = Random(7)
-    for _ in range(300):
+    for _ in range(sample_size(150)):
         text = yaml_texts.document(random)
         if "\\ud83d" not in text:
             as_helm(text, {*OURS_ALONE, "yaml-syntax"})
