@@ -4,30 +4,43 @@ VENV := .venv
 BIN := $(VENV)/bin
 # the versions of constraints.txt, for what is installed and for what builds it (older and newer pip name the two differently)
 INSTALL := PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.txt $(BIN)/python -m pip install --quiet --disable-pip-version-check
-# tests that draw their inputs draw the same ones each time here; `pytest` alone draws new ones
-PYTEST := $(BIN)/pytest --hypothesis-profile=ci
+# The profile makes random inputs repeatable; plain `pytest` draws new ones. With `worksteal`, a worker runs neighboring
+# tests, which share compiled charts.
+PYTEST := $(BIN)/pytest --hypothesis-profile=ci -n auto --dist worksteal
+# without cached bytecode, every worker and subprocess compiles the tests and their helpers again
+unexport PYTHONDONTWRITEBYTECODE
 WORKBENCH := tests/editors/vscode
 # the tests with a cluster that CI runs
 CORE := lifecycle releases custom_resources refused patched own_objects pods restricted existing_definitions clusters autoscaling monitoring argocd whole_way
 
-.PHONY: official chart docs test test-all test-browser test-editors test-vscode test-workbench test-registry test-cluster test-cluster-whole test-consul lint generate cases lock bench clean
+.PHONY: official chart docs test test-all test-without-go go-programs test-browser test-editors test-vscode test-workbench test-registry test-cluster test-cluster-whole test-consul lint generate cases lock bench clean
 
 chart: $(VENV)/.installed
 	$(BIN)/chartgen build -f examples/quickstart.yaml --name consul-quickstart
 
-test: $(VENV)/.installed-test
-	$(BIN)/ruff check
-	$(BIN)/ruff format --check
-	$(BIN)/mypy
-	$(BIN)/python -m tools --check
-	$(PYTEST) -n auto -m "not slow"
+# the quick check before a commit; one of the tests checks that generated files are up to date
+test: lint
+	$(PYTEST) -m "not slow"
 
-# all tests, as CI runs them; the parts whose programs are missing here say so
-test-all: test docs
-	$(PYTEST) -n auto -m slow --ignore tests/journeys/test_cluster.py
-	@if command -v chromium; then $(MAKE) test-browser; else echo "no Chromium here: pages are not tested in a browser"; fi
-	@if command -v npm; then $(MAKE) test-editors test-vscode; else echo "no Node here: editors are not tested"; fi
-	@if command -v go; then $(MAKE) test-registry test-cluster; else echo "no Go here: clusters are not tested"; fi
+# All tests, as CI runs them. Parts whose programs are missing are skipped with a message.
+# Go builds its programs at low priority during the other tests, so that no core is idle.
+test-all: $(VENV)/.installed-test $(VENV)/.installed-docs
+ifneq ($(shell command -v go),)
+	$(MAKE) --jobs 2 go-programs test-without-go
+	$(MAKE) test-registry test-cluster
+else
+	$(MAKE) test-without-go
+	@echo "Go is not installed: skipping the registry and cluster tests"
+endif
+
+test-without-go: lint docs
+	$(PYTEST) --ignore tests/journeys/test_cluster.py
+	@if command -v chromium; then $(MAKE) test-browser; else echo "Chromium is not installed: skipping the browser tests"; fi
+	@if command -v npm; then $(MAKE) test-editors test-vscode; else echo "Node is not installed: skipping the editor tests"; fi
+
+# Kubernetes, Helm and a registry, built once into the user's cache (15 minutes on two cores)
+go-programs: $(VENV)/.installed-test
+	nice $(BIN)/python -m tests.cluster build
 
 # the documentation site, in build/site; fails on a broken link or anchor
 docs: $(VENV)/.installed-docs
@@ -39,7 +52,7 @@ test-browser: $(VENV)/.installed-test
 	$(BIN)/pytest tests/browser
 
 # completion, hover and diagnostics in the real yaml-language-server: needs Node (20 or newer) and npm
-test-editors: $(VENV)/.installed-editors tests/editors/node_modules/.package-lock.json
+test-editors: $(VENV)/.installed-test tests/editors/node_modules/.package-lock.json
 	$(BIN)/pytest tests/editors
 
 # the extension for VS Code, packaged: needs Node (20 or newer) and npm
@@ -47,16 +60,15 @@ test-vscode:
 	cd editors/vscode && npm ci --no-audit --no-fund && npm run package
 
 # the packaged extension in VS Code itself, which npm brings once (300 MB): needs Node, npm and `chromium`
-test-workbench: $(VENV)/.installed-editors test-vscode $(WORKBENCH)/node_modules/.package-lock.json
+test-workbench: $(VENV)/.installed-test test-vscode $(WORKBENCH)/node_modules/.package-lock.json
 	$(BIN)/pytest tests/editors/test_vscode.py -rs
 
 # charts pushed to a real registry and pulled by the real Helm: needs Go, which builds both once (some minutes)
 test-registry: $(VENV)/.installed-test
-	$(BIN)/pytest tests/registry
+	$(BIN)/pytest -n 2 tests/registry
 
-# the newest Kubernetes and Helm: needs Go, which builds them once (a quarter of an hour on two cores)
-test-cluster: $(VENV)/.installed-test
-	$(BIN)/python -m tests.cluster build
+# the newest Kubernetes and Helm: needs Go
+test-cluster: go-programs
 	$(BIN)/pytest -n 2 tests/journeys/test_cluster.py $(addprefix tests/cluster/test_,$(addsuffix .py,$(CORE)))
 
 # the oldest supported releases, too, and all tests with a cluster (two hours): before a release
@@ -116,10 +128,6 @@ $(VENV)/.installed-test: pyproject.toml constraints.txt | $(VENV)/bin/python
 
 $(VENV)/.installed-docs: pyproject.toml constraints.txt | $(VENV)/bin/python
 	$(INSTALL) -e '.[docs]'
-	touch $@
-
-$(VENV)/.installed-editors: pyproject.toml constraints.txt | $(VENV)/bin/python
-	$(INSTALL) -e '.[editors]'
 	touch $@
 
 tests/editors/node_modules/.package-lock.json: tests/editors/package-lock.json

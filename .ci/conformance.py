@@ -6,10 +6,14 @@ FOLDER has the observations and `score.py`, whose options this takes. A chart ge
 Differences on purpose that docs/reference/deviations.md lists count as equal.
 """
 
+import gc
 import os
 import re
 import sys
 from pathlib import Path
+
+# as in the program; by default, each worker keeps rescanning the expected objects
+gc.set_threshold(200_000)
 
 HERE = Path(__file__).resolve().parent
 # of Consul, and of its control plane and dataplane

@@ -1,6 +1,6 @@
 """The cluster of these tests by hand.
 
-  python -m tests.cluster build [--consul]           builds what is missing of all programs; with --consul that one, Prometheus and kubectl, too
+  python -m tests.cluster build [--consul]           builds what is missing of all programs; with --consul, also Consul and Prometheus
   python -m tests.cluster up [VERSION]               starts a control plane and prints its kubeconfig's path
   python -m tests.cluster down                       ends what `up` started
   python -m tests.cluster dry-run FILE…              asks whether each object of each values file would be admitted;
@@ -235,7 +235,9 @@ def main() -> int:
     if given.command == "build":
         for module in (
             *programs.MODULES,
-            *[programs.consul(), programs.prometheus(), programs.kubectl()] * given.consul,
+            programs.kubectl(),
+            programs.registry(),
+            *[programs.consul(), programs.prometheus()] * given.consul,
         ):
             programs.build(module)
     elif given.command == "up":

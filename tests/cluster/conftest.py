@@ -15,7 +15,7 @@ from tests.cluster.helm import Helm
 from tests.support.cluster import PAIRS, Cluster
 
 # the modules whose tests go to whichever worker is free; each other one stays together, as its tests share what they make
-_DEALT = ("test_lifecycle", "test_takeover", "test_baseline")
+_DEALT = ("test_lifecycle", "test_releases", "test_takeover", "test_baseline")
 
 
 class _ByPair(LoadScopeScheduling):

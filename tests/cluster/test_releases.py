@@ -17,7 +17,7 @@ from tests.cluster.inventory import everything, wipe
 from tests.cluster.programs import WHOLE
 from tests.support import compiled
 from tests.support.cluster import Cluster
-from tests.support.installation import RELEASE, USUAL, kept, make_namespaces
+from tests.support.installation import RELEASE, kept, make_namespaces
 from tests.support.paths import ROOT
 
 TCP_ROUTES = {
@@ -31,6 +31,8 @@ ROUTE = {
     "metadata": {"name": "db"},
     "spec": {"rules": [{"backendRefs": [{"name": "db", "port": 5432}]}]},
 }
+# ACLs and TLS, gateways, and client agents; `make test-cluster-whole` upgrades every example
+CORE_EXAMPLES = ("client-in-cluster-join", "gateways", "secure")
 OLD, NEW = list(consul_versions.all_releases())[-2:]
 
 
@@ -51,7 +53,7 @@ def shell(cluster: Cluster, commands: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "path", [path for path in compiled.EXAMPLES if WHOLE or path.stem in USUAL], ids=lambda path: path.stem
+    "path", [path for path in compiled.EXAMPLES if WHOLE or path.stem in CORE_EXAMPLES], ids=lambda path: path.stem
 )
 def test_upgrade_to_the_newest_release_and_back(cluster: Cluster, path: Path, tmp_path: Path) -> None:
     namespace = f"release-{path.stem}"
