@@ -99,8 +99,8 @@ generate: $(VENV)/.installed-test
 
 # rewrite the expected files of the test cases from what chartgen says now; read the diff before committing it
 cases: $(VENV)/.installed-test
-	CHARTGEN_UPDATE_CASES=1 $(BIN)/pytest -n auto tests/product/test_cases.py tests/cli/test_commands.py tests/diff/test_difference.py::test_verdict \
-	  tests/diff/test_causes.py::test_what_is_said_of_the_second_version
+	CHARTGEN_UPDATE_CASES=1 $(BIN)/pytest -n auto tests/product/test_cases.py tests/cli/test_commands.py tests/diff/test_difference.py::test_verdict_matches_the_case \
+	  tests/diff/test_causes.py::test_upgrade_report_matches_the_case
 
 # the newest versions that pyproject.toml allows, for Python 3.11 and later; run `make test` before you commit them
 lock: | $(VENV)/bin/python

@@ -1,4 +1,4 @@
-"""The arrows between the packages: who imports whom, read off the syntax trees, imports inside functions included."""
+"""The import rules between packages, including imports inside functions."""
 
 import ast
 from graphlib import TopologicalSorter
@@ -9,7 +9,7 @@ import pytest
 from tests.support.paths import ROOT
 
 PACKAGE = ROOT / "chartgen"
-# from the bottom up: each stage may import those before it, and what is in its own row
+# from the bottom up: each layer may import lower layers and packages in its own row
 STAGES = (
     ("bundle", "findings", "optional_deps", "version"),
     ("diagnostics", "secrets"),
@@ -35,12 +35,12 @@ STAGES = (
     ("cli",),
     ("__main__",),
 )
-# what `import chartgen` offers: above all, and nobody imports it
+# the public API is above all layers, and no module imports it
 ABOVE = ("__init__",)
 
 
 def modules() -> dict[str, Path]:
-    """Each module by its name below chartgen; a package is its `__init__`."""
+    """Return each module's path by its name within chartgen. A package is its `__init__`."""
     found = {}
     for path in PACKAGE.rglob("*.py"):
         parts = path.relative_to(PACKAGE).with_suffix("").parts
@@ -52,13 +52,13 @@ MODULES = modules()
 
 
 def imported(path: Path) -> set[str]:
-    """The modules of chartgen that a file imports anywhere, for type checkers only included."""
+    """Return the chartgen modules that a file imports, including imports for type checking."""
     found = set()
     for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
         if isinstance(node, ast.Import):
             assert not [name for name in node.names if name.name.startswith("chartgen")], path
         elif isinstance(node, ast.ImportFrom):
-            # one way to write it, so that this test sees all
+            # relative imports would escape this test
             assert node.level == 0, path
             package = node.module or ""
             if package == "chartgen" or package.startswith("chartgen."):
@@ -77,13 +77,13 @@ def stage(module: str) -> int:
     return next(place for place, row in enumerate((*STAGES, ABOVE)) if first in row)
 
 
-def test_each_module_belongs_to_a_stage() -> None:
+def test_each_module_belongs_to_a_layer() -> None:
     assert len(MODULES) > 60
     known = {name for row in (*STAGES, ABOVE) for name in row}
     assert {name.partition(".")[0] for name in MODULES} - known == set()
 
 
-def test_arrows_point_downwards() -> None:
+def test_imports_point_downward() -> None:
     upwards = {
         (module, other) for module, others in IMPORTS.items() for other in others if stage(other) > stage(module)
     }
@@ -91,13 +91,13 @@ def test_arrows_point_downwards() -> None:
 
 
 @pytest.mark.parametrize("name", ABOVE)
-def test_nobody_imports(name: str) -> None:
+def test_top_level_package_is_not_imported(name: str) -> None:
     importers = {
         module for module, others in IMPORTS.items() if any(other.partition(".")[0] == name for other in others)
     }
     assert importers == set()
 
 
-def test_no_circle() -> None:
-    """Raises CycleError with the modules of a circle."""
+def test_imports_have_no_cycles() -> None:
+    """TopologicalSorter raises CycleError with the modules of a cycle."""
     assert len(list(TopologicalSorter(IMPORTS).static_order())) == len(MODULES)

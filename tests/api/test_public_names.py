@@ -1,4 +1,4 @@
-"""The public names of the package, as programs use them (docs/reference/python-api.md)."""
+"""The public Python API, as docs/reference/python-api.md describes it."""
 
 import copy
 import dataclasses
@@ -27,7 +27,7 @@ def test_every_public_name_is_documented() -> None:
     assert all(hasattr(chartgen, name) for name in chartgen.__all__)
 
 
-def test_the_documented_arguments_of_compile() -> None:
+def test_documented_arguments_match_compile() -> None:
     (documented,) = re.findall(r"`compile(\(.*?\))`", PAGE.read_text(encoding="utf-8"))
     given = [
         str(each.replace(annotation=inspect.Parameter.empty)).replace("'", '"').replace(" = ", "=")
@@ -37,7 +37,7 @@ def test_the_documented_arguments_of_compile() -> None:
     assert documented.replace("*, ", "")[1:-1].split(", ") == ["values", *given[1:-1]]
 
 
-def test_values_can_be_passed_by_name() -> None:
+def test_values_can_be_a_keyword_argument() -> None:
     by_place = chartgen.compile(VALUES).archive()
     # the name in chartgen 0.1 was `given`
     assert chartgen.compile(values=VALUES).archive() == chartgen.compile(given=VALUES).archive() == by_place
@@ -45,7 +45,7 @@ def test_values_can_be_passed_by_name() -> None:
         chartgen.compile()
 
 
-def test_a_chart_is_written(tmp_path: Path) -> None:
+def test_chart_can_be_written(tmp_path: Path) -> None:
     chart = chartgen.compile(VALUES, name="mesh", version="1.2.3")
     assert isinstance(chart, chartgen.Chart)
     folder = chart.write(tmp_path / "one")
@@ -62,21 +62,21 @@ def test_a_chart_is_written(tmp_path: Path) -> None:
     assert chart.rows() == [(each["kind"], each["name"]) for each in chart.listed()]
 
 
-def test_a_chart_survives_pickling() -> None:
+def test_chart_survives_pickling() -> None:
     chart = chartgen.compile(VALUES)
-    assert chart.files  # what was worked out on the way goes along or is made again
+    assert chart.files  # cached properties are either pickled or recomputed
     again = pickle.loads(pickle.dumps(chart))
     assert (again.files, again.archive(), again.diagnostics) == (chart.files, chart.archive(), chart.diagnostics)
 
 
-def test_charts_come_back_from_other_processes() -> None:
+def test_charts_can_be_returned_from_worker_processes() -> None:
     with ProcessPoolExecutor(1, get_context("spawn")) as pool:
         assert pool.submit(chartgen.compile, VALUES).result().archive() == chartgen.compile(VALUES).archive()
         with pytest.raises(chartgen.Rejected, match=r"server\.replica"):
             pool.submit(chartgen.compile, {"server": {"replica": 3}}).result()
 
 
-def test_findings_are_data() -> None:
+def test_findings_expose_their_fields() -> None:
     span = chartgen.Span("values.yaml", 3, 5)
     finding = chartgen.Diagnostic("code", "message", severity="warning", spans=(span,))
     assert (finding.severity, str(finding.spans[0])) == ("warning", "values.yaml:3:5")

@@ -1,4 +1,4 @@
-"""Pages and pictures in a real Chromium: nothing overlaps, nothing sticks out, and the console stays empty."""
+"""HTML reports and diagrams in Chromium have no overlap, overflow or console errors."""
 
 import itertools
 import json
@@ -23,7 +23,7 @@ OPTIONS = (
     "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
     "--disable-component-update", "--disable-sync", "--enable-logging=stderr", "--virtual-time-budget=3000", "--dump-dom",
 )  # fmt: skip
-# what sticks out of the window or of its box, and which texts overlap
+# finds elements that overflow the window or their box, and overlapping text
 MEASURE = """
 <script>
 const found = {wide: Math.max(0, document.documentElement.scrollWidth - innerWidth), out: [], over: []};
@@ -50,7 +50,7 @@ pytestmark = pytest.mark.skipif(CHROMIUM is None, reason="there is no Chromium h
 
 
 def measured(text: str, folder: Path, width: int) -> Any:
-    """What the browser finds on a page that is so many pixels wide; its console has to stay empty."""
+    """Return the browser's measurements at a window width. Fail on console output."""
     (folder / "page.html").write_text(text.replace("</body>", f"{MEASURE}</body>"), encoding="utf-8")
     # Chromium does not start for root without this
     root = ("--no-sandbox",) if os.geteuid() == 0 else ()
@@ -67,7 +67,7 @@ def measured(text: str, folder: Path, width: int) -> Any:
 
 # Chromium's own windows are at least 500 pixels wide
 @pytest.mark.parametrize("width", [500, 1400])
-def test_no_text_overlaps_in_any_picture(width: int, tmp_path: Path) -> None:
+def test_diagram_text_does_not_overlap(width: int, tmp_path: Path) -> None:
     states = [installation([data for _, data in compile(path, strict=False).objects()]) for path in compiled.EXAMPLES]
     pictures = [svg(state) for state in states] + [svg(new, old) for old, new in itertools.pairwise(states)]
     rows = "".join(f'<div style="width: 34rem">{picture}</div>' for picture in pictures)
@@ -77,7 +77,7 @@ def test_no_text_overlaps_in_any_picture(width: int, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("width", [500, 1400])
 @pytest.mark.parametrize("more", [(), ("--from", str(ROOT / "examples" / "default.yaml"))], ids=["state", "change"])
-def test_a_page_fits_its_window(more: tuple[str, ...], width: int, tmp_path: Path) -> None:
+def test_report_fits_the_window(more: tuple[str, ...], width: int, tmp_path: Path) -> None:
     # the name of the file is in the title
     values = tmp_path / f"{'a-long-name-' * 8}.yaml"
     values.write_bytes((ROOT / "examples" / "gateways.yaml").read_bytes())

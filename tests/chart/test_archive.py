@@ -1,4 +1,4 @@
-"""What is written: the same bytes for the same input, all or nothing, frozen for Helm, safe for any string."""
+"""Chart output is reproducible, atomic and frozen."""
 
 import contextlib
 import gzip
@@ -26,8 +26,8 @@ BASE = {"global": {"name": "consul"}, "server": {"replicas": 3}, "client": {"ena
 
 
 @pytest.mark.parametrize("example", ["secure", "vault"])
-def test_same_bytes_anywhere(example: str, tmp_path: Path) -> None:
-    """Two machines that differ in all that they may: folder, locale, time zone, umask, hash seed, cache."""
+def test_build_is_reproducible_across_environments(example: str, tmp_path: Path) -> None:
+    """Vary the directory, locale, time zone, umask, hash seed and cache."""
     values = ROOT / "examples" / f"{example}.yaml"
     built = []
     for number, (seed, locale, zone, umask) in enumerate(
@@ -53,8 +53,7 @@ def test_same_bytes_anywhere(example: str, tmp_path: Path) -> None:
     assert Path("consul-0.1.0.tgz") in built[0]
 
 
-def test_helm_loads_the_archive(tmp_path: Path) -> None:
-    """It yields what the folder yields."""
+def test_helm_renders_archive_and_directory_alike(tmp_path: Path) -> None:
     chart = chartgen.compile(BASE)
     folder, archive = chart.write(tmp_path / "consul"), chart.write_archive(tmp_path / "consul.tgz")
     assert engine.objects(archive) == engine.objects(folder)
@@ -66,8 +65,8 @@ def test_compressed_data_is_gzip(size: int) -> None:
     assert gzip.decompress(gzipped(data)) == data
 
 
-def test_the_compressor_is_the_pinned_one() -> None:
-    """The digest of known input: a release of libdeflate that yields other bytes must not slip in unseen."""
+def test_compressor_output_is_pinned() -> None:
+    """Detect a libdeflate version that produces different bytes."""
     data = b"".join(f"{number % 97} consul {number * number % 1013}\n".encode() for number in range(20_000))
     assert (
         hashlib.sha256(gzipped(data)).hexdigest() == "364dc6765b64f7eb4beb3d8a7642976579037965c53b9c841b125dabffa14d09"
@@ -82,7 +81,7 @@ def test_key_order_does_not_matter() -> None:
     assert chartgen.compile(one).archive() == chartgen.compile(other).archive()
 
 
-def test_archive_holds_the_folder(tmp_path: Path) -> None:
+def test_archive_matches_the_directory(tmp_path: Path) -> None:
     chart = chartgen.compile(BASE)
     folder = chart.write(tmp_path / "consul")
     with tarfile.open(fileobj=io.BytesIO(chart.archive())) as tar:
@@ -98,13 +97,13 @@ PATHS = st.lists(NAMES, min_size=1, max_size=4).map("/".join)
 @settings(max_examples=sample_size(80), deadline=None)
 @given(st.dictionaries(PATHS, st.text(st.characters(codec="utf-8"), max_size=1100), max_size=6))
 @example({"templates/" + "a" * 98: "long", "b": "", "c": "\0" * 512, "d": "é" * 512})
-def test_what_is_packed_is_taken_apart_again(files: dict[str, str]) -> None:
+def test_archive_round_trips_any_files(files: dict[str, str]) -> None:
     with tarfile.open(fileobj=io.BytesIO(archive.tgz("consul", files))) as tar:
         found = {member.name: tar.extractfile(member).read().decode() for member in tar}  # type: ignore[union-attr]
     assert found == {f"consul/{path}": text for path, text in files.items()}
 
 
-def test_writing_again_leaves_nothing_behind(tmp_path: Path) -> None:
+def test_rewriting_leaves_no_temporary_files(tmp_path: Path) -> None:
     chartgen.compile(BASE).write(tmp_path / "consul")
     before = hashlib.sha256(b"".join(sorted(str(path).encode() for path in tmp_path.rglob("*")))).digest()
     chartgen.compile(BASE).write(tmp_path / "consul")
@@ -125,14 +124,14 @@ def test_frozen_values_cannot_be_changed_at_install_time(change: dict[str, Any],
 
 
 @pytest.mark.parametrize("release", ["a", "r" * 33, "123", "true", "1e3"])
-def test_any_release_name(release: str, tmp_path: Path) -> None:
+def test_object_names_follow_the_release_name(release: str, tmp_path: Path) -> None:
     folder = chartgen.compile({"server": {"replicas": 3}}).write(tmp_path / "consul")
     service = next(one for one in engine.objects(folder, release=release) if one["kind"] == "StatefulSet")
     assert service["metadata"]["name"] == f"{release}-consul"[:63].removesuffix("-") + "-server"
     assert service["metadata"]["labels"]["release"] == release
 
 
-def test_a_release_name_that_no_object_can_carry_is_refused_in_words(tmp_path: Path) -> None:
+def test_overlong_release_name_is_rejected(tmp_path: Path) -> None:
     import helm_python
 
     folder = chartgen.compile({"server": {"replicas": 3}}).write(tmp_path / "consul")
@@ -154,12 +153,12 @@ def nulls(node: Any) -> Any:
     ],
     ids=lambda values: ".".join([*values, *(next(iter(values.values())) if len(str(values)) < 40 else "*")]),
 )
-def test_a_null_removes_a_default_or_is_refused(values: dict[str, Any], tmp_path: Path) -> None:
-    """As values files of people who keep all settings in them have it: `name: null`."""
+def test_null_removes_a_default_or_is_rejected(values: dict[str, Any], tmp_path: Path) -> None:
+    """Full copies of the defaults often contain entries such as `name: null`."""
     with contextlib.suppress(chartgen.Rejected):
         assert (chartgen.compile(values, strict=False).write(tmp_path) / "Chart.yaml").is_file()
 
 
-def test_a_name_of_null_is_made_from_the_release(tmp_path: Path) -> None:
+def test_null_name_is_derived_from_the_release(tmp_path: Path) -> None:
     objects = engine.objects(chartgen.compile({"global": {"name": None}}).write(tmp_path), release="blue")
     assert "blue-consul-server" in {one["metadata"]["name"] for one in objects}

@@ -13,7 +13,7 @@ from chartgen.chart import sbom
 from tests.support.commands import run_chartgen
 
 
-def test_bill_of_materials(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_sbom_lists_the_images(monkeypatch: pytest.MonkeyPatch) -> None:
     chart = chartgen.compile(
         {
             "global": {"image": f"quay.io/example/consul:2.0.3@sha256:{'0a' * 32}"},
@@ -44,7 +44,7 @@ def test_bill_of_materials(monkeypatch: pytest.MonkeyPatch) -> None:
     assert json.loads(sbom.cyclonedx(found, "consul"))["metadata"]["timestamp"].startswith("2026-01-01T00:00:00")
 
 
-def test_images_of_a_chart(tmp_path: Path) -> None:
+def test_images_command_reads_charts_and_values(tmp_path: Path) -> None:
     made = chartgen.compile({}).publish(tmp_path)
     of_values = run_chartgen("images", "-q", "--set", "server.replicas=1", cwd=tmp_path).stdout
     assert "hashicorp/consul-dataplane:2.1.0\n" in of_values

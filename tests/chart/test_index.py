@@ -1,4 +1,4 @@
-"""index.yaml: Helm's shape, the same for the same charts, what others wrote into it kept."""
+"""index.yaml has Helm's format, is reproducible, and keeps the entries of other tools."""
 
 from pathlib import Path
 
@@ -19,7 +19,7 @@ def published(folder: Path, *versions: str) -> str:
     return (folder / "index.yaml").read_text(encoding="utf-8")
 
 
-def test_it_is_what_helm_makes_but_for_the_clock(tmp_path: Path) -> None:
+def test_index_matches_helm_except_for_timestamps(tmp_path: Path) -> None:
     published(tmp_path, "0.1.0", "0.10.0", "0.9.0", "1.0.0-rc.1")
     ours = source.read_file(str(tmp_path / "index.yaml")).data
     (tmp_path / "index.yaml").unlink()
@@ -31,13 +31,13 @@ def test_it_is_what_helm_makes_but_for_the_clock(tmp_path: Path) -> None:
     assert [one["version"] for one in ours["entries"]["consul"]] == ["1.0.0-rc.1", "0.10.0", "0.9.0", "0.1.0"]
 
 
-def test_the_order_of_builds_does_not_show(tmp_path: Path) -> None:
+def test_index_does_not_depend_on_build_order(tmp_path: Path) -> None:
     assert published(tmp_path / "a", "0.1.0", "0.2.0", "0.10.0") == published(
         tmp_path / "b", "0.10.0", "0.1.0", "0.2.0"
     )
 
 
-def test_the_time_is_that_of_the_variable(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_timestamp_comes_from_source_date_epoch(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     assert "created" not in published(tmp_path, "0.1.0")
     monkeypatch.setenv(index.EPOCH, "1767225600")
     text = published(tmp_path, "0.2.0")
@@ -48,7 +48,7 @@ def test_the_time_is_that_of_the_variable(tmp_path: Path, monkeypatch: pytest.Mo
     assert (done.returncode, "error[bad-epoch]" in done.stderr) == (2, True)
 
 
-def test_what_others_wrote_is_kept(tmp_path: Path) -> None:
+def test_entries_of_other_tools_are_kept(tmp_path: Path) -> None:
     other = "vault:\n  - {name: vault, version: 1.0.0, digest: abc, created: '2020-01-01T00:00:00Z', urls: [u]}\n"
     (tmp_path / "index.yaml").write_text(
         f"apiVersion: v1\nserverInfo: {{contextPath: /x}}\nentries:\n  {other}", encoding="utf-8"
@@ -63,7 +63,7 @@ def test_what_others_wrote_is_kept(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     "text", ["entries: [a]", "entries: {consul: {}}", "entries: {consul: [{name: 1}]}", "a", "<<<<<<< HEAD"]
 )
-def test_what_is_no_index_is_told_and_left(text: str, tmp_path: Path) -> None:
+def test_invalid_index_is_reported_and_unchanged(text: str, tmp_path: Path) -> None:
     (tmp_path / "charts").mkdir()
     (tmp_path / "charts" / "index.yaml").write_text(text)
     done = run_chartgen("build", "-f", "-", stdin="{}", cwd=tmp_path)
@@ -71,17 +71,17 @@ def test_what_is_no_index_is_told_and_left(text: str, tmp_path: Path) -> None:
     assert [path.name for path in (tmp_path / "charts").iterdir()] == ["index.yaml"]
 
 
-def test_an_empty_file_counts_as_no_index(tmp_path: Path) -> None:
+def test_empty_file_counts_as_no_index(tmp_path: Path) -> None:
     published(tmp_path, "0.1.0")
     (tmp_path / "index.yaml").write_text("")
     assert released(tmp_path).entry("consul", "0.1.0") is not None
 
 
-def test_a_folder_of_very_many_versions(tmp_path: Path) -> None:
+def test_index_with_thousands_of_versions_is_updated(tmp_path: Path) -> None:
     published(tmp_path, "0.1.0")
     known = index.read(tmp_path)
     (first,) = known.entries["consul"]
-    # more than a file of values may hold
+    # more than the size limit for values files
     many = [{**first, "version": f"0.{minor}.{patch}"} for minor in range(50) for patch in range(100)]
     (tmp_path / "index.yaml").write_text(known.with_entries(many).text(), encoding="utf-8")
     published(tmp_path, "0.49.100")
@@ -97,14 +97,14 @@ def test_a_folder_of_very_many_versions(tmp_path: Path) -> None:
         "a: 1\nentries:\n  a: &a\n  - {name: a, version: 1.0.0}\nb: *a\n", "a: !!str 1\nentries: {a: [{name: a, version: '1'}]}\n",
     ],
 )  # fmt: skip
-def test_it_is_read_as_values_are(text: str, tmp_path: Path) -> None:
+def test_index_is_parsed_like_values(text: str, tmp_path: Path) -> None:
     (tmp_path / "index.yaml").write_text(text)
     found, expected = index.read(tmp_path), source.read_text(text, "index").data
     assert {name: list(known) for name, known in found.entries.items()} == expected.pop("entries")
     assert found.other == expected
 
 
-def test_a_chart_that_is_named_twice_is_told(tmp_path: Path) -> None:
+def test_duplicate_chart_key_is_reported(tmp_path: Path) -> None:
     published(tmp_path, "0.1.0")
     text = (tmp_path / "index.yaml").read_text("utf-8")
     entries = text.partition("entries:\n")[2]
@@ -114,7 +114,7 @@ def test_a_chart_that_is_named_twice_is_told(tmp_path: Path) -> None:
     assert [found.code for found in rejected.value.diagnostics] == ["duplicate-key", "bad-index"]
 
 
-def test_a_chart_lints_clean_and_says_all_of_itself(tmp_path: Path) -> None:
+def test_published_chart_lints_clean_and_has_metadata(tmp_path: Path) -> None:
     made = chartgen.compile({"server": {"replicas": 3}}, version="1.0.0-rc.1").publish(tmp_path)
     assert helm_python.lint(str(made.folder))["messages"] == []
     assert engine.lint(made.folder) == []
@@ -129,7 +129,7 @@ def test_a_chart_lints_clean_and_says_all_of_itself(tmp_path: Path) -> None:
     assert {"LICENSE", ".helmignore"} <= {path.name for path in made.folder.iterdir()}
 
 
-def test_the_digest_of_the_inputs_is_of_what_they_say() -> None:
+def test_inputs_digest_depends_only_on_content() -> None:
     def digest(values: dict[str, object], **options: object) -> str:
         annotations = chartgen.compile(values, **options).chart_yaml["annotations"]  # type: ignore[arg-type]
         return str(annotations["chartgen/inputs"])
@@ -139,8 +139,8 @@ def test_the_digest_of_the_inputs_is_of_what_they_say() -> None:
     assert len({base, digest({}), digest({"server": {"replicas": 3}}, strict=False)}) == 3
 
 
-def test_it_has_no_limits_of_values(tmp_path: Path) -> None:
-    """Whatever a description says: *this* is no alias."""
+def test_size_limits_for_values_do_not_apply(tmp_path: Path) -> None:
+    """Markdown such as *this* in a description is not a YAML alias."""
     rows = "".join(
         f"  - {{name: big, version: 0.0.{number}, digest: abc, description: 'for *all* of {'x' * 1000}', urls: [u]}}\n"
         for number in range(10_001)
@@ -150,7 +150,7 @@ def test_it_has_no_limits_of_values(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("text", ["entries:\n  a: []\n  a: []\n", "entries: {a: [], a: []} # *a\n"])
-def test_a_chart_that_is_there_twice_is_reported(text: str, tmp_path: Path) -> None:
+def test_duplicate_entry_is_reported(text: str, tmp_path: Path) -> None:
     (tmp_path / "index.yaml").write_text(text)
     with pytest.raises(chartgen.Rejected, match="twice"):
         index.read(tmp_path)

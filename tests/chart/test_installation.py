@@ -1,4 +1,4 @@
-"""The chart as Helm and kubectl meet it: notes, order, frozen values, dependencies."""
+"""The chart as Helm and kubectl use it: notes, install order and frozen values."""
 
 import json
 import re
@@ -27,8 +27,8 @@ def notes(values: Any, folder: Path) -> str:
 
 
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.stem)
-def test_notes_name_what_is_there(example: Path, tmp_path: Path) -> None:
-    """Each object in a command of the notes is in the chart, or made by one of its jobs."""
+def test_notes_refer_only_to_existing_objects(example: Path, tmp_path: Path) -> None:
+    """Each object in a command is part of the chart or is created by one of its Jobs."""
     chart = compiled.chart(example)
     text = engine.render(chart.write(tmp_path / "c"), release="mesh", namespace="net")["templates/NOTES.txt"]
     found = {f"{one['kind']}/{one['metadata']['name']}".lower() for _, one in chart.objects("mesh", "net")}
@@ -40,7 +40,7 @@ def test_notes_name_what_is_there(example: Path, tmp_path: Path) -> None:
     assert ("bootstrap token" in text) == any(one.endswith("-server-acl-init") for one in found)
 
 
-def test_notes_say_how_to_reach_the_ui(tmp_path: Path) -> None:
+def test_notes_explain_how_to_reach_the_ui(tmp_path: Path) -> None:
     plain = notes({"server": {"replicas": 1}}, tmp_path / "a")
     assert "port-forward service/mesh-consul-ui 8500:80 --namespace net" in plain
     assert "helm upgrade mesh" in plain and "bootstrap" not in plain
@@ -55,7 +55,7 @@ def test_notes_say_how_to_reach_the_ui(tmp_path: Path) -> None:
                                      "externalServers": {"enabled": True, "hosts": ["x"]}}, tmp_path / "d")  # fmt: skip
 
 
-def test_notes_take_braces_as_data(tmp_path: Path) -> None:
+def test_notes_escape_template_braces(tmp_path: Path) -> None:
     token = {"secretName": "my-{{ x }}", "secretKey": "key"}
     values = {"global": {"acls": {"manageSystemACLs": True, "bootstrapToken": token}}}
     chart = chartgen.compile(values, strict=False)
@@ -63,7 +63,7 @@ def test_notes_take_braces_as_data(tmp_path: Path) -> None:
     assert "my-{{ x }}" in text
 
 
-def test_manifests_come_in_helms_order() -> None:
+def test_manifests_are_in_helm_install_order() -> None:
     done = run_chartgen("render", "-f", str(ROOT / "examples/secure.yaml"), "--release", "mesh", "--namespace", "net")
     assert done.returncode == 0, done.stderr
     objects = [one for one in yaml12.parse_yaml(done.stdout, multi=True) if one]
@@ -82,8 +82,8 @@ def test_manifests_come_in_helms_order() -> None:
     assert all("post-install" in str(hook) for hook in hooks[last + 1 :])
 
 
-def test_kubectl_gets_no_clean_up_jobs() -> None:
-    """A job that runs before a deletion must not be applied beside what it deletes."""
+def test_manifests_omit_pre_delete_hooks() -> None:
+    """A cleanup Job must not be applied together with the objects that it deletes."""
     path = ROOT / "examples/secure.yaml"
     chart = compiled.chart(path)
     plain, everything = chart.manifests(), chart.manifests(every_hook=True)
@@ -94,7 +94,7 @@ def test_kubectl_gets_no_clean_up_jobs() -> None:
 
 
 @pytest.mark.parametrize("arguments", [["--release", "Bad_Name"], ["--namespace", "a.b"], ["--release", "x" * 54]])
-def test_names_that_helm_refuses_are_refused(arguments: list[str]) -> None:
+def test_invalid_release_or_namespace_is_rejected(arguments: list[str]) -> None:
     assert run_chartgen("render", *arguments).returncode == 2
 
 
@@ -152,21 +152,21 @@ def test_helm_lists_each_changed_value(change: Callable[[Any], Any], tmp_path: P
         ({"global": None}, "global is set to null but is a map in the chart"),
         ({"servers": {"replicas": 5}}, 'servers is set to {"replicas":5} but is not in the chart'),
         ({"global": {"tls": {"enable": True}}}, "global.tls.enable is set to true but is not in the chart"),
-        # not that the name is too long
+        # a short release name, so that its length is not the error
         ({"fullnameOverride": "x" * 70}, f'fullnameOverride is set to "{"x" * 70}" but is not in the chart'),
         ({"enabled": False}, "enabled is set to false but is true in the chart"),
     ],
     ids=str,
 )
-def test_helm_says_that_values_are_frozen(values: dict[str, Any], line: str, tmp_path: Path) -> None:
+def test_helm_reports_that_values_are_frozen(values: dict[str, Any], line: str, tmp_path: Path) -> None:
     chart = compiled.chart(ROOT / "examples/secure.yaml")
     text = refusal(chart.write(tmp_path / "consul"), values)
     assert f"\n  {line}\n" in text
     assert "the values of consul are baked into the chart" in text and "see the chart's README.md" in text
 
 
-def test_helm_takes_the_chart_s_own_values(tmp_path: Path) -> None:
-    """Also those that JSON and YAML write in more than one way."""
+def test_helm_accepts_the_values_file_of_the_chart(tmp_path: Path) -> None:
+    """This includes values that have several JSON or YAML representations."""
     values = {
         "server": {"annotations": "a: 1e3", "extraConfig": '{"a": 1}'},
         "ours": [2**60 + 1, 1e30, 0.1, None, "<&>"],
@@ -177,7 +177,7 @@ def test_helm_takes_the_chart_s_own_values(tmp_path: Path) -> None:
     engine.render(folder, values=yaml12.parse_yaml(chart.files["values.yaml"]))
 
 
-def test_the_schema_describes_the_values() -> None:
+def test_schema_describes_the_values() -> None:
     chart = compiled.chart(ROOT / "examples/secure.yaml")
     schema = json.loads(chart.files["values.schema.json"])
     assert schema["properties"]["server"]["properties"]["replicas"] == {"default": 3}
@@ -186,14 +186,14 @@ def test_the_schema_describes_the_values() -> None:
 
 
 @pytest.mark.parametrize("path", [*EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
-def test_a_chart_is_made_again_from_its_own_values(path: Path, tmp_path: Path) -> None:
+def test_chart_rebuilds_from_its_own_values(path: Path, tmp_path: Path) -> None:
     chart = compiled.chart(path)
     # the chart names its files of values
     (tmp_path / path.name).write_text(chart.files["values.yaml"], encoding="utf-8")
     assert chartgen.compile(tmp_path / path.name).files == chart.files
 
 
-def test_two_releases_in_one_cluster_share_nothing_but_crds() -> None:
+def test_two_releases_share_only_crds() -> None:
     chart = chartgen.compile({"server": {"replicas": 3}, "client": {"enabled": True}})
 
     def identities(release: str, namespace: str) -> set[tuple[str, str, str]]:
@@ -206,6 +206,6 @@ def test_two_releases_in_one_cluster_share_nothing_but_crds() -> None:
     assert {kind for kind, _, _ in shared} == {"CustomResourceDefinition"}, shared
 
 
-def test_helm_refuses_the_clusters_that_a_build_refuses() -> None:
+def test_chart_requires_the_minimum_kubernetes_version() -> None:
     major, minor = kube_version.OLDEST
     assert components.chart()["kubeVersion"] == f">={major}.{minor}.0-0"

@@ -1,4 +1,4 @@
-"""What a chart says about itself: who makes it, what runs, and how to build it again."""
+"""Chart metadata: maintainers, app version and the rebuild command."""
 
 import re
 import shlex
@@ -32,7 +32,7 @@ def chart_yaml(folder: Path) -> Any:
     return yaml12.parse_yaml((folder / "Chart.yaml").read_text(encoding="utf-8"))
 
 
-def test_the_build_file_says_who_makes_a_chart(tmp_path: Path) -> None:
+def test_build_file_sets_maintainers(tmp_path: Path) -> None:
     (tmp_path / "chartgen.yaml").write_text(BUILD_FILE, encoding="utf-8")
     (tmp_path / "clusters").mkdir()
     (tmp_path / "clusters/eu.yaml").write_text("server: {replicas: 3}\n", encoding="utf-8")
@@ -49,7 +49,7 @@ def test_the_build_file_says_who_makes_a_chart(tmp_path: Path) -> None:
         engine.render(folder, values={"server": {"replicas": 5}})
 
 
-def test_options_say_who_makes_a_chart(tmp_path: Path) -> None:
+def test_options_set_maintainers(tmp_path: Path) -> None:
     options = [
         "--maintainer",
         "Platform team <platform@example.com>",
@@ -64,7 +64,7 @@ def test_options_say_who_makes_a_chart(tmp_path: Path) -> None:
     assert about["sources"] == ["https://git.example.com"]
 
 
-def test_a_chart_names_no_maintainer_by_itself() -> None:
+def test_chart_has_no_maintainers_by_default() -> None:
     about = chartgen.compile({}).chart_yaml
     assert "maintainers" not in about and "sources" not in about
 
@@ -74,21 +74,21 @@ def test_a_chart_names_no_maintainer_by_itself() -> None:
     [
         ("hashicorp/consul:2.0.1", "2.0.1"),
         ("registry.example.com:5000/consul-enterprise:v2.1.3-ent", "2.1.3-ent"),
-        # the release is the best guess
+        # the chart's Consul version is the best guess
         ("registry.example.com/consul:stable", "2.1.1"),
     ],
 )
-def test_a_chart_names_the_consul_that_runs(image: str, version: str) -> None:
+def test_app_version_is_the_deployed_consul_version(image: str, version: str) -> None:
     chart = chartgen.compile({"global": {"image": image}}, strict=False)
     assert chart.chart_yaml["appVersion"] == version
     assert chart.files["templates/NOTES.txt"].startswith(f"Consul {version} is being installed")
     assert f"\nConsul {version} for Kubernetes" in chart.files["README.md"]
-    # the image does not decide for which release the chart is compiled again
+    # the image does not determine the Consul version of the rebuild
     files = {name: text.encode() for name, text in chart.files.items()}
     assert recompile.compiled("chart", files, chart.chart_yaml).files == chart.files
 
 
-def test_the_readme_has_the_command_that_builds_the_chart_again(tmp_path: Path) -> None:
+def test_readme_command_rebuilds_the_chart(tmp_path: Path) -> None:
     patch = "patches: [{kind: StatefulSet, name: server, merge: {metadata: {annotations: {team: ours}}}}]\n"
     (tmp_path / "patch.yaml").write_text(patch, encoding="utf-8")
     (tmp_path / "production.yaml").write_text("server: {replicas: 3}\n", encoding="utf-8")

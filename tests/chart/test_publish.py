@@ -1,4 +1,4 @@
-"""Writing charts: folder and archive together or not at all, whoever interrupts, whatever is there already."""
+"""Publishing writes the directory and the archive atomically, even when interrupted."""
 
 import hashlib
 import io
@@ -30,7 +30,7 @@ def archived(path: Path) -> dict[str, bytes]:
         return {one.name.partition("/")[2]: tar.extractfile(one).read() for one in tar.getmembers()}  # type: ignore[union-attr]
 
 
-def test_folder_and_archive_hold_the_same(tmp_path: Path) -> None:
+def test_directory_and_archive_have_the_same_files(tmp_path: Path) -> None:
     chart = chartgen.compile(VALUES)
     for _ in range(2):
         made = chart.publish(tmp_path)
@@ -40,7 +40,7 @@ def test_folder_and_archive_hold_the_same(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("what", ["folder", "archive"])
-def test_what_is_no_chart_is_not_overwritten(what: str, tmp_path: Path) -> None:
+def test_unrelated_directory_is_not_overwritten(what: str, tmp_path: Path) -> None:
     chart = chartgen.compile(VALUES)
     taken = tmp_path / ("consul/0.1.0" if what == "folder" else "consul-0.1.0.tgz")
     taken.mkdir(parents=True)
@@ -54,11 +54,11 @@ def test_what_is_no_chart_is_not_overwritten(what: str, tmp_path: Path) -> None:
     assert {path.name for path in tmp_path.rglob("*") if path.name.startswith(".")} == set()
 
 
-def test_a_failure_brings_the_old_chart_back(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failure_restores_the_old_chart(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     made = chartgen.compile(VALUES).publish(tmp_path)
     folder, archive = made.folder, made.archive
     before = written(folder), archive.read_bytes()
-    # what the index does not name is not published, and may be replaced
+    # versions that are not in the index are unpublished and may be replaced
     index = tmp_path / "index.yaml"
     index.write_text("entries: {}\n")
     real = Path.replace
@@ -80,7 +80,7 @@ def test_a_failure_brings_the_old_chart_back(tmp_path: Path, monkeypatch: pytest
 
 
 def agreeing(folder: Path) -> list[str]:
-    """The versions in a folder's index, each of which has its folder and its archive, which hold the same."""
+    """Return the indexed versions, asserting that the directory and archive of each are identical."""
     if not (folder / "index.yaml").exists():
         return []
     entries = source.read_file(str(folder / "index.yaml")).data["entries"]["consul"]
@@ -104,8 +104,8 @@ def finished(process: subprocess.Popen[bytes]) -> int:
 
 
 @pytest.mark.parametrize("ending", ["SIGINT", "SIGTERM", "SIGKILL"])
-def test_builds_that_are_ended_leave_what_agrees(ending: str, tmp_path: Path) -> None:
-    """At random moments: what the index names is there, and the next build goes on from it."""
+def test_killed_builds_leave_a_consistent_index(ending: str, tmp_path: Path) -> None:
+    """Kill builds at random times. Indexed charts exist, and the next build continues from them."""
     values, out = tmp_path / "values.yaml", tmp_path / "out"
     values.write_text("{}")
     started = time.monotonic()
@@ -115,11 +115,11 @@ def test_builds_that_are_ended_leave_what_agrees(ending: str, tmp_path: Path) ->
     for number in range(int(os.environ.get("CHARTGEN_KILLS", "7"))):
         values.write_text(f"server: {{replicas: {3 if number % 2 else 5}}}\n")
         process = build(values, out)
-        # most of what is written is written at the end
+        # most files are written at the end
         time.sleep(length * moments.choice((moments.random(), 0.7 + 0.5 * moments.random())))
         process.send_signal(getattr(signal, ending))
         told = process.communicate()[1].decode()
-        # Python itself may be interrupted while it starts, and says so in its own way
+        # Python prints its own message if it is interrupted during startup
         assert "/chartgen/" not in told.partition("Traceback")[2] or process.returncode < 0, told
         assert agreeing(out)
         assert ending == "SIGKILL" or not [name for name in names(out) if name.startswith(".")]
@@ -128,8 +128,8 @@ def test_builds_that_are_ended_leave_what_agrees(ending: str, tmp_path: Path) ->
     assert {f"consul-{newest}.tgz", "index.yaml"} <= names(out)
 
 
-def test_builds_at_the_same_time_are_all_published(tmp_path: Path) -> None:
-    """Each under a version of its own, by itself."""
+def test_concurrent_builds_are_all_published(tmp_path: Path) -> None:
+    """Each build picks a different version."""
     processes = []
     for replicas in (1, 3, 5, 7):
         values = tmp_path / f"{replicas}.yaml"
@@ -166,7 +166,7 @@ def test_threads_publish_one_version_once(tmp_path: Path) -> None:
     assert names(tmp_path) == PUBLISHED
 
 
-def test_what_is_published_is_not_overwritten(tmp_path: Path) -> None:
+def test_published_version_is_not_overwritten(tmp_path: Path) -> None:
     first = chartgen.compile(VALUES).publish(tmp_path)
     before = {path: path.read_bytes() for path in tmp_path.rglob("*") if path.is_file()}
     again = chartgen.compile(VALUES).publish(tmp_path)
@@ -180,7 +180,7 @@ def test_what_is_published_is_not_overwritten(tmp_path: Path) -> None:
     assert {path: path.read_bytes() for path in tmp_path.rglob("*") if path.is_file()} == before
 
 
-def test_what_went_missing_of_a_published_chart_is_put_back(tmp_path: Path) -> None:
+def test_missing_files_of_a_published_chart_are_restored(tmp_path: Path) -> None:
     made = chartgen.compile(VALUES).publish(tmp_path)
     (made.folder / "values.yaml").unlink()
     made.archive.unlink()
@@ -188,7 +188,7 @@ def test_what_went_missing_of_a_published_chart_is_put_back(tmp_path: Path) -> N
     assert agreeing(tmp_path) == ["0.1.0"]
 
 
-def test_what_killed_builds_left_is_swept_away_later(tmp_path: Path) -> None:
+def test_leftovers_of_killed_builds_are_removed(tmp_path: Path) -> None:
     for name, age in (("a" * 16, 7200), ("b" * 16, 60), ("notes", 7200)):
         (tmp_path / f".chartgen-{name}").mkdir()
         then = time.time() - age
@@ -197,7 +197,7 @@ def test_what_killed_builds_left_is_swept_away_later(tmp_path: Path) -> None:
     assert names(tmp_path) == {*PUBLISHED, ".chartgen-" + "b" * 16, ".chartgen-notes"}
 
 
-def test_where_nothing_can_be_written_it_is_told(tmp_path: Path) -> None:
+def test_unwritable_output_is_reported(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     told = run_process("build", "-f", "-", "-o", "file", stdin="{}", cwd=tmp_path)
     assert (told.returncode, told.stderr.count("\n"), told.stderr.startswith("error: ")) == (2, 1, True)
@@ -211,15 +211,15 @@ def test_where_nothing_can_be_written_it_is_told(tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(os.name != "posix", reason="symbolic links")
-def test_the_output_folder_may_be_a_link(tmp_path: Path) -> None:
+def test_output_directory_can_be_a_symlink(tmp_path: Path) -> None:
     (tmp_path / "disk").mkdir()
     (tmp_path / "charts").symlink_to("disk")
     chartgen.compile(VALUES).publish(tmp_path / "charts")
     assert names(tmp_path / "disk") == PUBLISHED
 
 
-def test_charts_in_hidden_folders_are_not_released(tmp_path):
-    """Without an index, each chart in the folder is released, but not one that is about to be written."""
+def test_charts_in_hidden_directories_are_not_published(tmp_path):
+    """Without an index, every chart in the directory counts as published, except staged charts."""
     chart = chartgen.compile(VALUES)
     for folder in (".chartgen-1/consul", ".git/consul/0.1.0"):
         chart.write(tmp_path / folder)

@@ -1,4 +1,4 @@
-"""How long a release's name may be: the chart itself refuses a longer one, with the number, and so does `render`."""
+"""The chart and `render` reject a release name that is too long, and state the limit."""
 
 from pathlib import Path
 
@@ -38,7 +38,7 @@ def too_long(chart: chartgen.Chart, release: str) -> set[str]:
 
 
 @pytest.mark.parametrize("name", SETS)
-def test_the_longest_fits_and_one_more_does_not(name: str, tmp_path: Path) -> None:
+def test_length_limit_is_exact(name: str, tmp_path: Path) -> None:
     chart = chartgen.compile(SETS[name])
     assert chart.release_name is not None
     most = chart.release_name.most
@@ -50,22 +50,22 @@ def test_the_longest_fits_and_one_more_does_not(name: str, tmp_path: Path) -> No
         engine.render(folder, release="r" * (most + 1))
 
 
-def test_dots(tmp_path: Path) -> None:
+def test_release_name_with_a_dot_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(helm_python.HelmError, match="contains a dot"):
         engine.render(chartgen.compile({}).write(tmp_path / "consul"), release="my.consul")
 
 
-def test_a_chart_with_a_name_of_its_own_takes_any_release(tmp_path: Path) -> None:
+def test_chart_with_a_fixed_name_accepts_any_release_name(tmp_path: Path) -> None:
     chart = chartgen.compile({"global": {"name": "consul"}})
     assert chart.release_name is None
     assert engine.render(chart.write(tmp_path / "consul"), release="r" * 53)
 
 
-def test_lenient_charts_take_what_the_official_one_takes(tmp_path: Path) -> None:
+def test_lenient_chart_accepts_the_same_names_as_the_official_chart(tmp_path: Path) -> None:
     assert engine.render(chartgen.compile({}, strict=False).write(tmp_path / "consul"), release="r" * 53)
 
 
-def test_what_follows_a_releases_name_leaves_it_a_letter() -> None:
+def test_suffix_that_leaves_no_room_for_a_release_name_is_rejected() -> None:
     with pytest.raises(chartgen.Rejected) as caught:
         chartgen.compile({"nameOverride": "n" * 40})
     assert [(told.code, told.path) for told in caught.value.diagnostics] == [("name-too-long", ("nameOverride",))]

@@ -1,4 +1,4 @@
-"""The chart as a part of another one, rendered by the real engine: names, conditions, and what a parent hands down."""
+"""The chart as a subchart, rendered by Helm: names, conditions and inherited values."""
 
 from pathlib import Path
 from typing import Any
@@ -11,7 +11,7 @@ import chartgen
 from tests.support import engine
 from tests.support.paths import TESTS
 
-# without the mesh there are no definitions of custom resources, of which a cluster has one each
+# without the mesh there are no CRDs, which are cluster-scoped
 SERVERS: dict[str, Any] = {
     "connectInject": {"enabled": False},
     "client": {"enabled": True},
@@ -29,7 +29,7 @@ TWO = [
 
 
 def umbrella(folder: Path, dependencies: list[dict[str, Any]], values: dict[str, Any], *charts: chartgen.Chart) -> Path:
-    """A chart with these dependencies and values of its own; it has one object, which says what its values are."""
+    """Write a parent chart with these dependencies and one object that shows its values."""
     for one in charts:
         one.write(folder / "charts" / one.name)
     (folder / "templates").mkdir(parents=True)
@@ -52,7 +52,7 @@ def identity(one: dict[str, Any]) -> tuple[str, str]:
     return one["kind"], one["metadata"]["name"]
 
 
-def test_two_aliases_have_nothing_in_common(tmp_path: Path) -> None:
+def test_two_aliases_share_no_object_names(tmp_path: Path) -> None:
     folder = umbrella(tmp_path / "platform", TWO, {}, chartgen.compile(SERVERS))
     objects = made(folder)
     names = [identity(one) for one in objects]
@@ -74,8 +74,8 @@ def test_two_aliases_have_nothing_in_common(tmp_path: Path) -> None:
     assert chosen >= 4
 
 
-def test_what_has_one_name_in_every_release_is_known(tmp_path: Path) -> None:
-    """docs/guides/helm.md lists it."""
+def test_release_independent_names_are_documented(tmp_path: Path) -> None:
+    """docs/guides/helm.md lists them."""
     values: Any = yaml12.parse_yaml((TESTS / "cases" / "compiled" / "policies-whole.yaml").read_text(encoding="utf-8"))
     del values["global"]["name"]
     folder = umbrella(tmp_path / "platform", TWO[:1], {}, chartgen.compile(values))
@@ -87,7 +87,7 @@ def test_what_has_one_name_in_every_release_is_known(tmp_path: Path) -> None:
     }
 
 
-def test_what_is_not_aliased_keeps_its_names(tmp_path: Path) -> None:
+def test_subchart_without_an_alias_keeps_its_names(tmp_path: Path) -> None:
     chart = chartgen.compile(SERVERS, name="our-consul")
     folder = umbrella(tmp_path / "platform", [{"name": "our-consul"}], {}, chart)
     alone = engine.objects(folder / "charts" / "our-consul", release="r", namespace="net")
@@ -95,8 +95,8 @@ def test_what_is_not_aliased_keeps_its_names(tmp_path: Path) -> None:
     assert ("StatefulSet", "r-consul-server") in [identity(one) for one in alone]
 
 
-def test_charts_with_other_values_do_not_mix(tmp_path: Path) -> None:
-    """Named templates are one for the whole release: those of one chart must serve the other."""
+def test_subcharts_with_different_values_do_not_interfere(tmp_path: Path) -> None:
+    """Named templates are global to a release, so those of one subchart must also work for the other."""
     charts = [
         chartgen.compile(SERVERS, name="first"),
         chartgen.compile({**SERVERS, "fullnameOverride": "second"}, name="second"),
@@ -120,18 +120,18 @@ def test_charts_with_other_values_do_not_mix(tmp_path: Path) -> None:
     ],
     ids=lambda given: str(sorted(given)),
 )
-def test_conditions_and_tags(values: dict[str, Any], there: set[str], tmp_path: Path) -> None:
+def test_conditions_and_tags_select_subcharts(values: dict[str, Any], there: set[str], tmp_path: Path) -> None:
     folder = umbrella(tmp_path / "platform", TWO, values, chartgen.compile(SERVERS))
     assert {name.split("-")[1] for _, name in map(identity, made(folder))} == there
 
 
-def test_a_parent_may_import_values(tmp_path: Path) -> None:
+def test_parent_may_import_values(tmp_path: Path) -> None:
     folder = umbrella(tmp_path / "platform", TWO, {}, chartgen.compile({**SERVERS, "server": {"replicas": 3}}))
     own = next(one for one in engine.objects(folder) if one["kind"] == "Own")
     assert own["data"]["imported"]["replicas"] == 3
 
 
-def test_what_a_parent_shares_is_none_of_the_chart_s_business(tmp_path: Path) -> None:
+def test_unrelated_global_values_are_ignored(tmp_path: Path) -> None:
     shared = {"environment": "test", "storageClass": "fast", "tls": {"issuer": "ours"}, "datacenter": "dc1"}
     chart = chartgen.compile(SERVERS)
     folder = umbrella(tmp_path / "platform", TWO[:1], {"global": shared}, chart)
@@ -151,9 +151,7 @@ def test_what_a_parent_shares_is_none_of_the_chart_s_business(tmp_path: Path) ->
     ],
     ids=str,
 )
-def test_what_a_parent_shares_and_is_frozen_is_refused_in_words(
-    shared: dict[str, Any], told: str, tmp_path: Path
-) -> None:
+def test_global_override_of_a_frozen_value_is_rejected(shared: dict[str, Any], told: str, tmp_path: Path) -> None:
     folder = umbrella(tmp_path / "platform", TWO[:1], {"global": shared}, chartgen.compile(SERVERS))
     with pytest.raises(helm_python.HelmError) as refused:
         made(folder)
@@ -171,7 +169,7 @@ def test_what_a_parent_shares_and_is_frozen_is_refused_in_words(
     ],
     ids=str,
 )
-def test_a_parent_changes_nothing_else(values: dict[str, Any], told: str, tmp_path: Path) -> None:
+def test_parent_cannot_override_frozen_values(values: dict[str, Any], told: str, tmp_path: Path) -> None:
     folder = umbrella(tmp_path / "platform", TWO[:1], {}, chartgen.compile(SERVERS))
     with pytest.raises(helm_python.HelmError) as refused:
         made(folder, values={"east": values})

@@ -1,7 +1,7 @@
-"""Command lines as files: what each command says, to whom, and what it leaves behind.
+"""Command-line cases in tests/cases/commands: output, exit code and written files.
 
-A folder holds `command`, the files that it reads (`dot-gitignore` is one called .gitignore), perhaps `stdin`, and the
-expected `output.txt` (CHARTGEN_UPDATE_CASES=1 rewrites it). The command runs in a copy of the folder.
+Each directory has a `command`, its input files (`dot-gitignore` becomes .gitignore), an optional `stdin`, and the
+expected `output.txt`, which CHARTGEN_UPDATE_CASES=1 rewrites. The command runs in a copy of the directory.
 """
 
 import os
@@ -17,7 +17,7 @@ COMMANDS = sorted((TESTS / "cases" / "commands").iterdir())
 
 
 @pytest.mark.parametrize("folder", COMMANDS, ids=lambda path: path.name)
-def test_what_a_command_says(folder: Path, tmp_path: Path) -> None:
+def test_command_output_matches_the_case(folder: Path, tmp_path: Path) -> None:
     said = told(folder, tmp_path / "there")
     assert "a bug in chartgen" not in said
     expected = folder / "output.txt"

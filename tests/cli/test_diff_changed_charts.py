@@ -1,4 +1,4 @@
-"""`chartgen diff --changed-since`: what a branch does to all charts of the build file."""
+"""`diff --changed-since` compares all charts of the build file."""
 
 import json
 import subprocess
@@ -18,7 +18,7 @@ charts:
 
 @pytest.fixture
 def repository(tmp_path: Path) -> Path:
-    """A repository with the charts of six clusters, and changes on top of its one commit."""
+    """Create a repository with six charts, one commit and uncommitted changes."""
     (tmp_path / "chartgen.yaml").write_text(BUILD_FILE)
     (tmp_path / "base.yaml").write_text("server: {replicas: 3}\n")
     (tmp_path / "clusters").mkdir()
@@ -35,7 +35,7 @@ def repository(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_charts_that_change_in_the_same_way_are_one_row(repository: Path) -> None:
+def test_charts_with_the_same_change_share_a_row(repository: Path) -> None:
     done = run_chartgen("diff", "--changed-since", "HEAD", "--fail-on", "refused", cwd=repository)
     assert done.returncode == 1, done.stderr
     head, *rows = [line.split("  ") for line in done.stdout.splitlines() if line]
@@ -50,7 +50,7 @@ def test_charts_that_change_in_the_same_way_are_one_row(repository: Path) -> Non
     assert "rejected" in done.stdout and "server.replicas: 3 → 5" in done.stdout
 
 
-def test_one_comment_for_all(repository: Path) -> None:
+def test_markdown_covers_all_charts_in_one_comment(repository: Path) -> None:
     done = run_chartgen("diff", "--changed-since", "HEAD", "--format", "markdown", cwd=repository)
     # one chart has errors
     assert done.returncode == 1, done.stderr
@@ -60,7 +60,7 @@ def test_one_comment_for_all(repository: Path) -> None:
     assert "consul-b at HEAD → consul-b" in done.stdout and str(repository) not in done.stdout
 
 
-def test_the_same_as_data(repository: Path) -> None:
+def test_json_has_the_status_of_each_chart(repository: Path) -> None:
     done = run_chartgen("diff", "--changed-since", "HEAD", "--format", "json", cwd=repository)
     charts = {chart["name"]: chart for chart in shaped("diff", done.stdout)["charts"]}
     assert {name: chart["what"] for name, chart in charts.items()} == {
@@ -77,7 +77,7 @@ def test_the_same_as_data(repository: Path) -> None:
     assert [chart["name"] for chart in one["charts"]] == ["consul-a"]
 
 
-def test_nothing_changes(repository: Path) -> None:
+def test_unchanged_branch_reports_no_changes(repository: Path) -> None:
     subprocess.run(["git", "stash", "--quiet", "--include-untracked"], cwd=repository, check=True)
     assert (
         run_chartgen("diff", "--changed-since", "HEAD", cwd=repository).stdout == "No chart has changed since HEAD.\n"

@@ -8,14 +8,14 @@ import pytest
 from tests.support.commands import run_chartgen
 
 
-def test_init_is_valid(tmp_path: Path) -> None:
+def test_init_prints_valid_values(tmp_path: Path) -> None:
     for flags in ([], ["--full"]):
         text = run_chartgen("init", *flags).stdout
         done = run_chartgen("check", "-f", "-", stdin=text)
         assert done.returncode == 0, done.stderr
 
 
-def test_init_writes_the_values_alone(tmp_path: Path) -> None:
+def test_init_writes_only_the_values_file(tmp_path: Path) -> None:
     done = run_chartgen("init", "values.yaml", cwd=tmp_path)
     assert done.returncode == 0, done.stderr
     assert [path.name for path in tmp_path.iterdir()] == ["values.yaml"]
@@ -23,7 +23,7 @@ def test_init_writes_the_values_alone(tmp_path: Path) -> None:
     assert run_chartgen("check", "values.yaml", cwd=tmp_path).returncode == 0
 
 
-def test_init_writes_the_schema_that_it_is_to_name(tmp_path: Path) -> None:
+def test_init_writes_the_referenced_schema(tmp_path: Path) -> None:
     done = run_chartgen("init", "--schema", "s.json", "values.yaml", cwd=tmp_path)
     assert done.returncode == 0, done.stderr
     first = (tmp_path / "values.yaml").read_text().splitlines()[0]
@@ -32,7 +32,7 @@ def test_init_writes_the_schema_that_it_is_to_name(tmp_path: Path) -> None:
     assert run_chartgen("check", "values.yaml", cwd=tmp_path).returncode == 0
 
 
-def test_init_overwrites_nothing_unasked(tmp_path: Path) -> None:
+def test_init_overwrites_only_with_force(tmp_path: Path) -> None:
     file = tmp_path / "values.yaml"
     file.write_text("mine: true\n")
     done = run_chartgen("init", "values.yaml", cwd=tmp_path)
@@ -44,7 +44,7 @@ def test_init_overwrites_nothing_unasked(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("flags", [[], ["--force"]], ids=["as-printed", "as-printed-before"])
-def test_the_schema_is_added_to_a_file_that_is_there(tmp_path: Path, flags: list[str]) -> None:
+def test_schema_comment_is_added_to_an_existing_file(tmp_path: Path, flags: list[str]) -> None:
     for name, schema in (("values.yaml", "consul-values.schema.json"), ("chartgen.yaml", "chartgen.schema.json")):
         file = tmp_path / name
         file.write_bytes(b"# mine\r\ncharts: []\r\n")
@@ -55,13 +55,13 @@ def test_the_schema_is_added_to_a_file_that_is_there(tmp_path: Path, flags: list
         assert file.read_bytes() == first + b"# mine\r\ncharts: []\r\n"
 
 
-def test_a_schema_replaces_no_other_file(tmp_path: Path) -> None:
+def test_schema_does_not_overwrite_another_file(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("mine: true\n")
     assert run_chartgen("init", "--force", "--schema", "values.yaml", "new.yaml", cwd=tmp_path).returncode == 2
     assert (tmp_path / "values.yaml").read_text() == "mine: true\n"
 
 
-def test_init_finds_the_schema_of_its_repository_and_no_other(tmp_path: Path) -> None:
+def test_init_uses_only_a_schema_in_its_repository(tmp_path: Path) -> None:
     (tmp_path / "consul-values.schema.json").write_text("{}")
     folder = tmp_path / "repository" / "clusters" / "one"
     folder.mkdir(parents=True)
@@ -69,6 +69,6 @@ def test_init_finds_the_schema_of_its_repository_and_no_other(tmp_path: Path) ->
     assert "$schema" not in run_chartgen("init", cwd=folder).stdout
     (tmp_path / "repository" / "consul-values.schema.json").write_text("{}")
     assert "$schema=../../consul-values.schema.json\n" in run_chartgen("init", cwd=folder).stdout
-    # what is there already stays as it is
+    # existing files are not overwritten
     assert run_chartgen("init", "--schema", "../../consul-values.schema.json", "a.yaml", cwd=folder).returncode == 0
     assert (tmp_path / "repository" / "consul-values.schema.json").read_text() == "{}"

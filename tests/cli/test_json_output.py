@@ -1,4 +1,4 @@
-"""What commands answer as JSON, held against the shapes that are published in schema/answers."""
+"""The JSON output of each command conforms to its schema in schema/answers."""
 
 import json
 from pathlib import Path
@@ -13,7 +13,7 @@ from tests.support.json_output import shaped
 
 SHAPES = ("build", "values", "images", "explain", "rules", "diff", "verify", "index", "push")
 BAD = "server:\n  replica: 3\n"
-# odd on purpose: a warning comes with the answer
+# an even count, so that the output includes a warning
 GOOD = "server:\n  replicas: 2\n  extraLabels: null\n"
 
 
@@ -25,7 +25,7 @@ def answer(name: str, *arguments: str, stdin: str = GOOD, cwd: Path) -> dict[str
     return data
 
 
-def test_findings_have_one_shape_in_all() -> None:
+def test_all_schemas_define_findings_alike() -> None:
     report = json.loads((bundled_paths.SCHEMA / "report.schema.json").read_text(encoding="utf-8"))
     for name in SHAPES:
         shape = json.loads((bundled_paths.SCHEMA / "answers" / f"{name}.schema.json").read_text(encoding="utf-8"))
@@ -33,7 +33,7 @@ def test_findings_have_one_shape_in_all() -> None:
         assert {key: shape["properties"][key] for key in report["properties"]} == report["properties"]
 
 
-def test_build(tmp_path: Path) -> None:
+def test_build_reports_the_chart_and_findings(tmp_path: Path) -> None:
     data = answer("build", "-f", "-", "-o", "out", cwd=tmp_path)
     assert (data["errors"], data["warnings"]) == (0, 1)
     chart = data["chart"]
@@ -43,7 +43,7 @@ def test_build(tmp_path: Path) -> None:
     assert "chart" not in answer("build", "-f", "-", stdin=BAD, cwd=tmp_path)
 
 
-def test_build_of_all_charts(tmp_path: Path) -> None:
+def test_build_reports_all_charts_of_the_build_file(tmp_path: Path) -> None:
     (tmp_path / "chartgen.yaml").write_text(
         "defaults: {values: [base.yaml]}\ncharts: [{name: a}, {name: b, values: [bad.yaml]}, {name: c}]\n"
     )
@@ -56,7 +56,7 @@ def test_build_of_all_charts(tmp_path: Path) -> None:
     assert reached["server-replicas-even"] == ["a", "b", "c"] and reached["unknown-key"] == ["b"]
 
 
-def test_verify(tmp_path: Path) -> None:
+def test_verify_reports_an_identical_chart(tmp_path: Path) -> None:
     archive = tmp_path / answer("build", "-f", "-", cwd=tmp_path)["chart"]["archive"]
     assert answer("verify", str(archive), cwd=tmp_path)["verified"]["same"]
     folder = tmp_path / "charts" / "consul" / "0.1.0"
@@ -66,7 +66,7 @@ def test_verify(tmp_path: Path) -> None:
     assert "verified" not in answer("verify", str(tmp_path), cwd=tmp_path)
 
 
-def test_index_merge(tmp_path: Path) -> None:
+def test_index_merge_reports_added_charts(tmp_path: Path) -> None:
     for name in ("a", "b"):
         answer("build", "-f", "-", "--name", name, "-o", name, cwd=tmp_path)
     data = answer("index", "merge", "a", "b", cwd=tmp_path)
@@ -76,7 +76,7 @@ def test_index_merge(tmp_path: Path) -> None:
     assert "merged" not in answer("index", "merge", "a", "-o", "other", cwd=tmp_path)
 
 
-def test_values(tmp_path: Path) -> None:
+def test_values_reports_the_merged_values(tmp_path: Path) -> None:
     whole = answer("values", "-f", "-", cwd=tmp_path)
     changed = answer("values", "-f", "-", "--changed", "--provenance", cwd=tmp_path)
     assert whole["values"]["server"]["replicas"] == 2 and "client" in whole["values"]
@@ -85,11 +85,11 @@ def test_values(tmp_path: Path) -> None:
     assert "values" not in answer("values", "-f", "-", stdin=BAD, cwd=tmp_path)
 
 
-def test_images(tmp_path: Path) -> None:
+def test_images_reports_where_each_image_is_used(tmp_path: Path) -> None:
     data = answer("images", "-f", "-", cwd=tmp_path)
     named = {each["image"].partition(":")[0]: each["objects"] for each in data["images"]}
     assert "StatefulSet/RELEASE-consul-server" in named["hashicorp/consul"]
-    # the image of sidecars stands in a flag of the injector
+    # the sidecar image is in a flag of the injector
     assert "Deployment/RELEASE-consul-connect-injector" in named["hashicorp/consul-dataplane"]
     assert "images" not in answer("images", "-f", "-", stdin=BAD, cwd=tmp_path)
 
@@ -108,7 +108,7 @@ def test_images(tmp_path: Path) -> None:
         ("unknown-key", "finding"),
     ],
 )
-def test_explain(what: str, kind: str, tmp_path: Path) -> None:
+def test_explain_reports_the_kind_of_subject(what: str, kind: str, tmp_path: Path) -> None:
     data = answer("explain", "-f", "-", what, cwd=tmp_path)
     assert data["explained"]["kind"] == kind
     if what == "server.replicas":
@@ -116,17 +116,17 @@ def test_explain(what: str, kind: str, tmp_path: Path) -> None:
         assert any(each["object"].startswith("StatefulSet/") for each in data["explained"]["reaches"])
 
 
-def test_explain_of_nothing(tmp_path: Path) -> None:
+def test_explain_omits_the_result_for_an_unknown_key(tmp_path: Path) -> None:
     assert "explained" not in answer("explain", "server.replica", cwd=tmp_path)
 
 
-def test_rules(tmp_path: Path) -> None:
+def test_rules_lists_every_code(tmp_path: Path) -> None:
     data = answer("rules", cwd=tmp_path)
     assert [each["code"] for each in data["rules"]] == [*rules.kinds()]
     assert {each["severity"] for each in data["rules"]} == {"error", "warning", "note"}
 
 
-def test_diff(tmp_path: Path) -> None:
+def test_diff_reports_the_consequence_and_version_bump(tmp_path: Path) -> None:
     (tmp_path / "old.yaml").write_text("server: {replicas: 3}\n")
     data = answer("diff", "old.yaml", "-", cwd=tmp_path)
     found = data["difference"]

@@ -1,4 +1,4 @@
-"""The program, started as users start it: exit codes, what goes where, and no traceback ever."""
+"""The program as a process: exit codes, output streams, and no tracebacks."""
 
 import json
 import os
@@ -28,7 +28,7 @@ def test_rejected_values_write_nothing(tmp_path: Path) -> None:
     assert not (tmp_path / "out").exists()
 
 
-def test_all_findings_at_once() -> None:
+def test_all_findings_are_reported_in_one_run() -> None:
     done = run_process(
         "check", "-f", "-", stdin="server:\n  replica: 3\nclient:\n  enabledd: true\nglobal:\n  tls: 3\n"
     )
@@ -36,26 +36,26 @@ def test_all_findings_at_once() -> None:
     assert done.stdout.count("error[") == 3
 
 
-def test_json_report() -> None:
+def test_json_report_counts_errors() -> None:
     done = run_process("check", "--format", "json", "-f", "-", stdin="server:\n  replica: 3\n")
     report = json.loads(done.stdout)
     assert (report["version"], report["errors"]) == (1, 1)
     assert report["diagnostics"][0]["spans"][0]["line"] == 2
 
 
-def test_lenient_warns() -> None:
+def test_lenient_mode_turns_errors_into_warnings() -> None:
     done = run_process("check", "--lenient", "-f", "-", stdin="server:\n  replica: 3\n")
     assert done.returncode == 0
     assert "warning[" in done.stdout
 
 
-def test_set_is_a_source() -> None:
+def test_set_flag_is_validated() -> None:
     done = run_process("check", "--set", "server.replica=3")
     assert done.returncode == 1
     assert "--set" in done.stdout
 
 
-def test_values_with_provenance() -> None:
+def test_provenance_names_the_source_of_each_value() -> None:
     done = run_process(
         "values", "-f", "-", "--set", "server.replicas=5", "--provenance", stdin="client:\n  enabled: true\n"
     )
@@ -72,7 +72,7 @@ def test_render_is_plain_yaml() -> None:
     assert "{{" not in done.stdout.replace("{{ template", "")
 
 
-def test_explain() -> None:
+def test_explain_describes_a_value() -> None:
     done = run_process("explain", "server.replicas")
     assert done.returncode == 0, done.stderr
     assert "templates/server-statefulset.yaml" in done.stdout
@@ -100,7 +100,7 @@ def test_explain() -> None:
     ],
     ids=" ".join,
 )
-def test_a_wrong_command_line_is_told_with_a_way_out(arguments: list[str], told: str) -> None:
+def test_usage_error_suggests_a_fix(arguments: list[str], told: str) -> None:
     done = run_process(*arguments)
     assert (done.returncode, done.stdout) == (2, "")
     assert told in done.stderr and "--help" in done.stderr
@@ -121,12 +121,12 @@ def test_help_names_each_command_on_one_line() -> None:
     assert sorted(row.split()[0] for row in rows) == sorted(COMMANDS)
 
 
-def test_the_commands_are_documented() -> None:
+def test_commands_are_documented() -> None:
     text = (ROOT / "docs" / "reference" / "commands.md").read_text(encoding="utf-8")
     assert [name for name in COMMANDS if f"| `chartgen {name}" not in text] == []
 
 
-def test_provenance_stands_in_columns() -> None:
+def test_provenance_is_aligned_in_columns() -> None:
     done = run_process("values", "--provenance", "-f", "-", stdin="server:\n  replicas: 3\n")
     head, *rows = done.stdout.splitlines()
     column = head.index("set by")
@@ -136,7 +136,7 @@ def test_provenance_stands_in_columns() -> None:
 @pytest.mark.parametrize(
     "arguments", [("schema",), ("render", "-f", str(ROOT / "examples/quickstart.yaml")), ("help", "build")]
 )
-def test_who_has_read_enough_makes_no_error(arguments: tuple[str, ...]) -> None:
+def test_closed_pipe_is_not_an_error(arguments: tuple[str, ...]) -> None:
     with subprocess.Popen(
         [sys.executable, "-m", "chartgen", *arguments], stdout=subprocess.PIPE, stderr=subprocess.PIPE
     ) as started:
@@ -145,13 +145,13 @@ def test_who_has_read_enough_makes_no_error(arguments: tuple[str, ...]) -> None:
         assert (started.stderr.read(), started.wait()) == (b"", 0)
 
 
-def test_help_of_a_command_below_another() -> None:
+def test_help_shows_a_subcommand() -> None:
     assert "index merge [OPTIONS] DIRECTORY..." in run_process("help", "index", "merge").stdout
     assert "Did you mean 'merge'?" in run_process("help", "index", "mrge").stderr
     assert "check has no subcommands" in run_process("help", "check", "it").stderr
 
 
-def test_charts_that_were_compiled_are_no_source(tmp_path: Path) -> None:
+def test_compiled_charts_are_not_read_as_input(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
     assert run_process("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
     done = run_process("fix", "--diff", ".", cwd=tmp_path)
@@ -159,13 +159,13 @@ def test_charts_that_were_compiled_are_no_source(tmp_path: Path) -> None:
     assert run_process("verify", "charts/consul/0.1.0", cwd=tmp_path).returncode == 0
 
 
-def test_an_empty_word_is_no_folder(tmp_path: Path) -> None:
+def test_empty_argument_is_not_the_current_directory(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
     done = run_process("check", "", cwd=tmp_path)
     assert (done.returncode, "file-not-found" in done.stdout) == (2, True), done
 
 
-def test_usage_is_two() -> None:
+def test_usage_error_exits_with_2() -> None:
     assert run_process("build", "--nonsense").returncode == 2
     assert run_process("build", "--version", "one").returncode == 2
 
@@ -190,7 +190,7 @@ def test_output_is_utf_8_whatever_the_locale(encoding: str, tmp_path: Path) -> N
 @pytest.mark.parametrize(
     "arguments", [["check", "nowhere.yaml"], ["check", "-f", "."], ["build", "-f", "nowhere.yaml"]]
 )
-def test_what_is_no_file_gets_a_diagnostic(arguments: list[str], tmp_path: Path) -> None:
+def test_unreadable_input_is_reported(arguments: list[str], tmp_path: Path) -> None:
     done = run_process(*arguments, cwd=tmp_path)
     assert done.returncode == 2
     assert "error[" in (done.stdout if arguments[0] == "check" else done.stderr)
@@ -198,7 +198,7 @@ def test_what_is_no_file_gets_a_diagnostic(arguments: list[str], tmp_path: Path)
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="there is no device that is always full")
 @pytest.mark.parametrize("arguments", [["build", "-o", "out"], ["check"], ["values"], ["render"]], ids=" ".join)
-def test_a_full_disk_is_told_and_leaves_nothing_half(arguments: list[str], tmp_path: Path) -> None:
+def test_full_disk_is_reported_and_leaves_no_partial_output(arguments: list[str], tmp_path: Path) -> None:
     values = tmp_path / "values.yaml"
     values.write_text("server:\n  replicas: 2\n")
     with Path("/dev/full").open("w") as full:
@@ -218,23 +218,23 @@ def test_a_full_disk_is_told_and_leaves_nothing_half(arguments: list[str], tmp_p
 
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="there is no device that is always full")
-def test_an_output_file_does_not_keep_findings_that_are_fixed(tmp_path: Path) -> None:
+def test_output_file_does_not_keep_fixed_findings(tmp_path: Path) -> None:
     for text, lines in (("server: {replica: 3}", 1), ("server: {replicas: 3}", 0)):
         (tmp_path / "values.yaml").write_text(text)
         run_process("check", "--format", "text", "--output-file", "findings.txt", "values.yaml", cwd=tmp_path)
         assert (tmp_path / "findings.txt").read_text().count("unknown-key") == lines
 
 
-def test_an_output_file_on_a_full_disk_is_named(tmp_path: Path) -> None:
+def test_output_file_on_a_full_disk_is_named(tmp_path: Path) -> None:
     done = run_process("values", "--output-file", "/dev/full", cwd=tmp_path)
     assert done.returncode == 2
     assert done.stderr.splitlines()[-1] == "error: /dev/full: No space left on device"
 
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="there is no device that is always full")
-# who is quiet has nothing to write
+# with --quiet, nothing is written to standard error
 @pytest.mark.parametrize(("arguments", "code"), [(["check"], 2), (["check", "-q"], 0)], ids=str)
-def test_messages_that_cannot_be_written_are_no_findings(arguments: list[str], code: int, tmp_path: Path) -> None:
+def test_unwritable_stderr_is_not_reported_as_findings(arguments: list[str], code: int, tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server:\n  replicas: 3\n")
     command = [sys.executable, "-m", "chartgen", *arguments, "-f", "values.yaml"]
     with Path("/dev/full").open("w") as full:
@@ -253,7 +253,7 @@ def test_messages_that_cannot_be_written_are_no_findings(arguments: list[str], c
         ("schema", 0),
     ],
 )
-def test_a_reader_that_stops_early_does_not_change_the_exit_code(command: str, code: int) -> None:
+def test_reader_that_stops_early_does_not_change_the_exit_code(command: str, code: int) -> None:
     script = f'set -o pipefail; "{sys.executable}" -m chartgen {command} | true'
     done = subprocess.run(["bash", "-c", script], capture_output=True, text=True, check=False)
     assert (done.returncode, done.stderr) == (code, "")
@@ -263,7 +263,7 @@ def test_a_reader_that_stops_early_does_not_change_the_exit_code(command: str, c
 @pytest.mark.parametrize(
     "arguments", [["check", "values.yaml"], ["check", "values.yaml", "--format", "json"]], ids=" ".join
 )
-def test_a_closed_stream_is_one_that_nobody_wants(arguments: list[str], closed: str, tmp_path: Path) -> None:
+def test_closed_output_stream_is_ignored(arguments: list[str], closed: str, tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server:\n  replicas: 3\n")
     script = f'exec "$@" {closed}>&-'
     done = subprocess.run(
@@ -272,11 +272,11 @@ def test_a_closed_stream_is_one_that_nobody_wants(arguments: list[str], closed: 
     )  # fmt: skip
     assert done.returncode == 0, done.stderr
     assert "Traceback" not in done.stderr
-    # nothing of the one stream goes into the other
+    # neither stream falls back to the other
     assert bool(done.stdout) == (closed == "2" and "json" in arguments)
 
 
-# what no valid file of values needs; each takes long to import
+# slow imports that a valid values file does not need
 NOT_IN_A_CHECK = {
     "chartgen.impact",
     "chartgen.diff",
@@ -289,7 +289,7 @@ NOT_IN_A_CHECK = {
 
 
 @pytest.mark.parametrize("flags", [[], ["-f"], ["--strict", "-f"]], ids=" ".join)
-def test_a_check_imports_only_what_it_needs(flags):
+def test_check_imports_only_what_it_needs(flags):
     done = subprocess.run(
         [sys.executable, "-X", "importtime", "-m", "chartgen", "check", *flags, str(ROOT / "examples/quickstart.yaml")],
         capture_output=True, text=True, timeout=60,
@@ -300,7 +300,7 @@ def test_a_check_imports_only_what_it_needs(flags):
     assert imported & NOT_IN_A_CHECK == set()
 
 
-def test_ctrl_c_while_the_program_loads() -> None:
+def test_ctrl_c_during_startup_exits_with_130() -> None:
     loading = (
         "import sys\n"
         "from chartgen.__main__ import main\n"

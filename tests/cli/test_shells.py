@@ -30,7 +30,7 @@ from tests.support.terminal import Terminal
     ],
 )
 @pytest.mark.parametrize("shell", ["bash", "zsh", "fish", "powershell"])
-def test_the_shell_completes(words: str, wanted: str, shell: str) -> None:
+def test_completion_offers_the_expected_words(words: str, wanted: str, shell: str) -> None:
     typed = words.split()
     told = {
         "bash": {"COMP_LINE": words},
@@ -43,7 +43,7 @@ def test_the_shell_completes(words: str, wanted: str, shell: str) -> None:
         env={**os.environ, "_CHARTGEN_COMPLETE": f"{shell}_complete", **told},
         capture_output=True, text=True, timeout=60,
     )  # fmt: skip
-    # a kind, the word and what it is, each shell with its own marks between
+    # each shell separates the type, word and description differently
     told_words = {
         part for line in done.stdout.splitlines() for part in (line, *re.split(r"[\t]", line.removeprefix("plain,")))
     }
@@ -52,7 +52,7 @@ def test_the_shell_completes(words: str, wanted: str, shell: str) -> None:
 
 @pytest.fixture
 def on_path(tmp_path: Path) -> dict[str, str]:
-    """An environment in which `chartgen` is the program that is tested."""
+    """Return an environment whose `PATH` has the chartgen under test."""
     program = tmp_path / "bin" / "chartgen"
     program.parent.mkdir()
     program.write_text(f'#!/bin/sh\nexec {sys.executable} -m chartgen "$@"\n')
@@ -72,8 +72,7 @@ def on_path(tmp_path: Path) -> dict[str, str]:
         ("chartgen index ", "merge"),
     ],
 )
-def test_the_script_for_bash_completes(typed: str, completed: str, on_path: dict[str, str]) -> None:
-    """The script, read by a real bash, asks the program and takes its answer."""
+def test_bash_script_completes(typed: str, completed: str, on_path: dict[str, str]) -> None:
     script = run_chartgen("completion", "bash").stdout
     asked = f'COMP_LINE="{typed}"; COMP_POINT={len(typed)}; _chartgen_completion chartgen; echo "${{COMPREPLY[@]}}"'
     done = subprocess.run(["bash", "-c", f"{script}\n{asked}"], env=on_path, capture_output=True, text=True, timeout=60)
@@ -96,7 +95,7 @@ WORDS_COMPLETED = [
 
 @pytest.mark.skipif(shutil.which("fish") is None, reason="needs fish")
 @pytest.mark.parametrize(("typed", "completed"), WORDS_COMPLETED)
-def test_the_script_for_fish_completes(typed: str, completed: str, on_path: dict[str, str], tmp_path: Path) -> None:
+def test_fish_script_completes(typed: str, completed: str, on_path: dict[str, str], tmp_path: Path) -> None:
     (tmp_path / "values.yaml").touch()
     done = subprocess.run(
         ["fish", "--no-config", "-c", f"{run_chartgen('completion', 'fish').stdout}\ncomplete -C '{typed}'"],
@@ -106,7 +105,7 @@ def test_the_script_for_fish_completes(typed: str, completed: str, on_path: dict
 
 
 @pytest.mark.skipif(not (shutil.which("zsh") and shutil.which("tmux")), reason="needs zsh and tmux")
-def test_the_script_for_zsh_completes(on_path: dict[str, str], tmp_path: Path) -> None:
+def test_zsh_script_completes(on_path: dict[str, str], tmp_path: Path) -> None:
     (tmp_path / "values.yaml").touch()
     (tmp_path / "start").write_text(
         f"autoload -U compinit; compinit -D\n{run_chartgen('completion', 'zsh').stdout}\nPS1='> '; clear\n"

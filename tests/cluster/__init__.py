@@ -1,1 +1,1 @@
-"""What only a cluster can say: charts before a real Kubernetes API server, its controllers, and the real Helm."""
+"""Tests with a real Kubernetes API server, its controllers and Helm."""

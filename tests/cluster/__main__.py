@@ -1,19 +1,17 @@
-"""The cluster of these tests by hand.
+"""Manage the test cluster manually.
 
-  python -m tests.cluster build [--consul]           builds what is missing of all programs; with --consul, also Consul and Prometheus
-  python -m tests.cluster up [VERSION]               starts a control plane and prints its kubeconfig's path
-  python -m tests.cluster down                       ends what `up` started
-  python -m tests.cluster dry-run FILE…              asks whether each object of each values file would be admitted;
-                                                     of a file of JSON lines (.jsonl, .jsonl.gz) each line has `values`
+  python -m tests.cluster build [--consul]         build missing programs; --consul adds Consul and Prometheus
+  python -m tests.cluster up [VERSION]             start a control plane and print the path of its kubeconfig
+  python -m tests.cluster down                     stop the control plane
+  python -m tests.cluster dry-run FILE…            check that the server admits the objects of each values file;
+                                                   each line of a .jsonl or .jsonl.gz file has `values`
   python -m tests.cluster verdict COUNT [--seed N] [--keep]
-                                                     draws pairs of sets, upgrades from one to the other, and prints where
-                                                     the server makes something else of it than `chartgen diff` says;
-                                                     with --keep they are those that every test run upgrades
-  python -m tests.cluster draw COUNT [--seed N]      draws sets of values from the schema and asks for each; what is
-                                                     refused comes out as lines for found.jsonl, each kind once
-  python -m tests.cluster keep COUNT [--seed N]      draws the sets of drawn.jsonl anew, which each test run asks for
+                                                   upgrade between random pairs of values and print where the server
+                                                   disagrees with `chartgen diff`; --keep saves them for the tests
+  python -m tests.cluster draw COUNT [--seed N]    dry-run random values; print each kind of rejection for found.jsonl
+  python -m tests.cluster keep COUNT [--seed N]    regenerate the random values in drawn.jsonl
 
-`dry-run` and `draw` ask the server of --kubeconfig FILE or of `up`, and exit with 1 where an object is refused.
+`dry-run` and `draw` use the server of --kubeconfig FILE or of `up`, and exit with 1 if an object is rejected.
 """
 
 import argparse
@@ -65,7 +63,7 @@ def down() -> int:
 
 
 def cases(files: list[str]) -> Iterator[tuple[str, Any, dict[str, Any]]]:
-    """(name, values, what else is said of the case) of every set in the files."""
+    """Yield the name, values and other fields of each case in the files."""
     for file in files:
         if ".jsonl" not in Path(file).suffixes:
             yield file, file, {}
@@ -116,7 +114,7 @@ def dry_run(asker: Asker, files: list[str], every: int) -> int:
 
 
 def draw(asker: Asker, count: int, number: int) -> int:
-    """Draws, says what is refused, and at the end how much was drawn."""
+    """Dry-run random values; print the rejections and a summary."""
     seen: Counter[str] = Counter()
     drawn_sets: Counter[str] = Counter()
 
@@ -151,7 +149,7 @@ def draw(asker: Asker, count: int, number: int) -> int:
 
 
 def judge(api: Api, count: int, number: int, *, keep: bool = False) -> int:
-    """Draws pairs, prints each disagreement, and at the end what was compared; to be kept, they are written down."""
+    """Upgrade between random pairs; print each disagreement and a summary. Optionally save the pairs."""
     kept: dict[str, None] = {}
     asked = upgrades.Asked(api)
     failed: Counter[str] = Counter()
@@ -167,7 +165,7 @@ def judge(api: Api, count: int, number: int, *, keep: bool = False) -> int:
         try:
             accepted = [found for drawn in pair if (found := oracle.accepted(drawn))]
         except Exception as broken:
-            # a bug of the compiler, which `draw` finds and tells
+            # a compiler bug, which `draw` reports
             failed[repr(broken)] += 1
             return
         if len(accepted) < 2:
@@ -187,7 +185,7 @@ def judge(api: Api, count: int, number: int, *, keep: bool = False) -> int:
 
 
 def keep(count: int, number: int) -> int:
-    """Draws the sets that every test run asks for, and writes them down."""
+    """Draw and save the random values that every test run uses."""
     lines: dict[str, None] = {}
 
     def ask(drawn: drawing.Drawn) -> None:

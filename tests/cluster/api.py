@@ -1,4 +1,4 @@
-"""The API server as these tests speak to it: JSON over connections that stay open, one for each thread."""
+"""A minimal Kubernetes API client, with one persistent connection per thread."""
 
 import hashlib
 import http.client
@@ -16,14 +16,14 @@ from urllib.parse import urlsplit
 
 _JSON = "application/json"
 MERGE = "application/merge-patch+json"
-# the shape of a list that says of each object what it is called, and no more
+# requests only the metadata of each object
 NAMES = "PartialObjectMetadataList"
 APPLY = "application/apply-patch+yaml"
-# the loopback server's certificate is its own, made at its start
+# the server creates a self-signed certificate at startup
 _TLS = ssl._create_unverified_context()
-# kinds that older versions of Kubernetes had, and since when they are gone
+# removed kinds, and the Kubernetes version that removed each
 GONE = {"PodSecurityPolicy": "1.25"}
-# an object that several threads post at once needs its namespace first, and kinds are asked for once
+# serializes namespace creation and discovery across threads
 _LOCK = threading.Lock()
 
 
@@ -40,7 +40,7 @@ class Answer:
 
 @dataclass(frozen=True)
 class Refusal:
-    """An object that the API server does not take, and its words about it."""
+    """An object that the API server rejects, and the server's message."""
 
     kind: str
     name: str
@@ -51,12 +51,12 @@ class Refusal:
 
     @property
     def is_of_the_cluster(self) -> bool:
-        """Whether another cluster takes the object: the address of a Service is of the range that each has by itself."""
+        """Return whether the rejection is specific to this cluster, such as its Service IP range."""
         return "is not in the valid range" in self.message
 
 
 class UnknownKind(Exception):
-    """The API server has no such kind of object."""
+    """The API server does not serve this kind."""
 
 
 class Api:
@@ -71,7 +71,7 @@ class Api:
     def request(
         self, path: str, method: str = "GET", body: object = None, content: str = _JSON, accept: str = _JSON
     ) -> Answer:
-        """What the server answers; raises OSError where none is."""
+        """Send a request. Raise OSError if the server is unreachable."""
         data = None if body is None else json.dumps(body).encode()
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": content, "Accept": accept}
         for last in (False, True):
@@ -81,7 +81,7 @@ class Api:
                 got = connection.getresponse()
                 text = got.read()
             except (http.client.HTTPException, OSError):
-                # a connection that was open for long may be closed from the other side
+                # the server may have closed an idle connection
                 connection.close()
                 if last:
                     raise
@@ -104,18 +104,18 @@ class Api:
         return one
 
     def close(self) -> None:
-        """Closes what every thread opened; none of them asks any more."""
+        """Close the connections of all threads."""
         for one in self._opened:
             one.close()
 
     def get(self, path: str, shape: str = "") -> dict[str, Any]:
-        """The data at a path; empty where nothing is. `shape` is a kind of meta.k8s.io that says how much of it."""
+        """Return the data at a path, or an empty dict. `shape` is a meta.k8s.io kind that limits the fields."""
         answer = self.request(path, accept=f"{_JSON};as={shape};v=v1;g=meta.k8s.io" if shape else _JSON)
         return answer.data if answer.fine else {}
 
     def listed(self, folder: str, shape: str = "") -> list[dict[str, Any]]:
-        """The objects at the path of a kind, in a `shape` as of `get`; empty where there is no such kind."""
-        # a list of names alone has a null where there are none
+        """List the objects at a path, or none for an unknown kind. `shape` is as in `get`."""
+        # an empty metadata list has null items
         return self.get(folder, shape).get("items") or []
 
     def ready(self) -> bool:
@@ -129,10 +129,7 @@ class Api:
     # ------------------------------------------------------------ objects
 
     def resource(self, api_version: str, kind: str) -> tuple[str, bool]:
-        """(path of the kind's group and version with its plural, whether it lives in namespaces).
-
-        Raises UnknownKind.
-        """
+        """Return the collection path of a kind and whether it is namespaced. Raise UnknownKind."""
         root = f"/api/{api_version}" if "/" not in api_version else f"/apis/{api_version}"
         for fresh in (False, True):
             with _LOCK:
@@ -143,7 +140,7 @@ class Api:
         raise UnknownKind(f"no {kind} in {api_version}")
 
     def kinds(self, root: str) -> dict[str, tuple[str, bool]]:
-        """Each kind of a group's version (`/api/v1`, `/apis/apps/v1`), as `resource` tells it, asked anew."""
+        """Discover the kinds of a group version such as `/apis/apps/v1`, in the format of `resource`."""
         return {
             one["kind"]: (f"{root}/{{}}{one['name']}", one["namespaced"])
             for one in self.get(root).get("resources", [])
@@ -151,19 +148,19 @@ class Api:
         }
 
     def groups(self) -> list[str]:
-        """The path of each group's preferred version."""
+        """Return the path of each group's preferred version."""
         groups = self.get("/apis").get("groups", [])
         return ["/api/v1", *(f"/apis/{one['preferredVersion']['groupVersion']}" for one in groups)]
 
     def paths(self, data: dict[str, Any], namespace: str) -> tuple[str, str]:
-        """(path to post an object to, its own path); raises UnknownKind."""
+        """Return an object's collection path and its own path. Raise UnknownKind."""
         pattern, namespaced = self.resource(data["apiVersion"], data["kind"])
         where = data["metadata"].get("namespace") or namespace
         folder = pattern.format(f"namespaces/{where}/" if namespaced else "")
         return folder, f"{folder}/{data['metadata']['name']}"
 
     def live(self, data: dict[str, Any], namespace: str) -> dict[str, Any]:
-        """The object of this kind and name as the server has it; empty where it has none. Raises UnknownKind."""
+        """Return the live object with this kind and name, or an empty dict. Raise UnknownKind."""
         return self.get(self.paths(data, namespace)[1])
 
     def make_namespace(self, name: str) -> None:
@@ -173,11 +170,11 @@ class Api:
             self._namespaces.add(name)
 
     def forget_namespaces(self) -> None:
-        """Namespaces are made anew where they are needed: some were deleted."""
+        """Clear the cache of created namespaces, after some were deleted."""
         self._namespaces.clear()
 
     def apply(self, data: dict[str, Any], namespace: str = "default") -> None:
-        """Makes an object, and waits until the kind that it defines is served; raises AssertionError where it is refused."""
+        """Create an object, asserting success. For a CRD, wait until its kind is served."""
         answer = self.request(self.paths(data, namespace)[0], "POST", data)
         assert answer.fine or answer.data.get("reason") == "AlreadyExists", answer.data.get("message")
         if data["kind"] == "CustomResourceDefinition":
@@ -186,7 +183,7 @@ class Api:
             self.wait_for_kind(f"{spec['group']}/{version}", spec["names"]["kind"])
 
     def wait_for_kind(self, api_version: str, kind: str) -> None:
-        """Returns as soon as the server knows a kind that was defined just now; raises UnknownKind after a while."""
+        """Wait until a newly defined kind is served. Raise UnknownKind on timeout."""
         for _ in range(100):
             with suppress(UnknownKind):
                 self.resource(api_version, kind)
@@ -197,21 +194,20 @@ class Api:
     # ------------------------------------------------------------ dry runs
 
     def refusal(self, data: dict[str, Any], namespace: str) -> Refusal | None:
-        """Whether the server would take a new object, every field checked; nothing is kept.
+        """Dry-run a new object with strict field validation.
 
-        The object is posted, as Helm 3 does it, and applied, as Helm 4 does it: lists of what has a key of its own may
-        hold each key once only where they are applied.
+        The object is both posted, as by Helm 3, and applied, as by Helm 4. Only apply rejects duplicate keys in lists.
         """
         name = str(data["metadata"].get("name"))
         try:
             folder, path = self.paths(data, namespace)
         except UnknownKind as unknown:
             return Refusal(data["kind"], name, str(unknown))
-        # a namespace that is no name makes the post fail, which is the answer
+        # an invalid namespace makes the POST fail, which is the expected result
         self.make_namespace(data["metadata"].get("namespace") or namespace)
         checked = "dryRun=All&fieldValidation=Strict"
         answer = self.request(f"{folder}?{checked}", "POST", data)
-        # what is there already was checked before the name was looked up
+        # the server validates an object before it checks whether the name exists
         if answer.data.get("reason") == "AlreadyExists":
             return None
         if answer.fine:
@@ -222,13 +218,13 @@ class Api:
 
 
 class Asker:
-    """Posts objects as dry runs, several at once; an object that was posted before is not posted again."""
+    """Dry-runs objects concurrently, and caches the results."""
 
     def __init__(self, api: Api, threads: int = 4) -> None:
         self._api = api
         self._pool = ThreadPoolExecutor(threads)
         self._known: dict[bytes, Refusal | None] = {}
-        # of definitions, which come with their text: those that were posted
+        # the CRDs that have been posted
         self.texts: set[str] = set()
 
     def close(self) -> None:
@@ -236,7 +232,7 @@ class Asker:
         self._api.close()
 
     def refusals(self, objects: Iterable[dict[str, Any]], namespace: str) -> Iterator[Refusal]:
-        """What the server would not take of the objects, in their order; those of a kind that is gone are passed over."""
+        """Yield the rejections in order, skipping kinds that Kubernetes has removed."""
         asked = []
         for data in (one for one in objects if one["kind"] not in GONE):
             key = hashlib.sha256(f"{namespace}\n{json.dumps(data)}".encode()).digest()
@@ -245,12 +241,12 @@ class Asker:
         for key, new in asked:
             if new is not None:
                 self._known[key] = new.result()
-            # the same object twice in one set is asked for twice at worst
+            # at worst, a duplicate object is posted twice
             if (found := self._known.get(key)) is not None:
                 yield found
 
 
 def of_kubeconfig(path: Path) -> Api:
-    """The server that a kubeconfig of these tests (JSON) names."""
+    """Return a client for the server in a JSON kubeconfig."""
     config = json.loads(path.read_text("utf-8"))
     return Api(config["clusters"][0]["cluster"]["server"], config["users"][0]["user"]["token"])

@@ -1,4 +1,4 @@
-"""A control plane and the Helm that goes with it, for each pair of versions that is tested."""
+"""Fixtures with a control plane and Helm for each tested pair of versions."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
@@ -14,12 +14,12 @@ from tests.cluster.api import Asker, of_kubeconfig
 from tests.cluster.helm import Helm
 from tests.support.cluster import PAIRS, Cluster
 
-# the modules whose tests go to whichever worker is free; each other one stays together, as its tests share what they make
+# Tests of these modules go to any free worker. Other modules stay on one worker, because their tests share fixtures.
 _DEALT = ("test_lifecycle", "test_releases", "test_takeover", "test_baseline")
 
 
 class _ByPair(LoadScopeScheduling):
-    """Every worker stays with a pair of versions, so that it starts few control planes, while there is work for it."""
+    """Keeps each worker on one pair of versions, so that it starts few control planes."""
 
     def __init__(self, config: pytest.Config, log: Producer | None) -> None:
         super().__init__(config, log)
@@ -34,11 +34,11 @@ class _ByPair(LoadScopeScheduling):
         left = {scope.partition(":")[0] for scope in self.workqueue}
         pair = self._pairs.get(node)
         if pair not in left:
-            # the one that fewest are with
+            # the pair with the fewest workers
             pair = min(sorted(left), key=[*self._pairs.values()].count)
         self._pairs[node] = pair
         scopes = [scope for scope in self.workqueue if scope.startswith(f"{pair}:")]
-        # what stays together takes longest, and comes first
+        # whole modules take longest, so they start first
         self.workqueue.move_to_end(min(scopes, key=lambda scope: scope.split(":")[1] in _DEALT), last=False)
         super()._assign_work_unit(node)
 
@@ -48,7 +48,7 @@ def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> LoadSco
 
 
 class _Clusters:
-    """The clusters of a worker: one at a time, which lives until a test of the other pair comes."""
+    """The cluster of a worker, which runs until a test needs another pair of versions."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -79,5 +79,5 @@ def clusters(tmp_path_factory: pytest.TempPathFactory) -> Iterator[_Clusters]:
 
 @pytest.fixture(scope="session", params=PAIRS)
 def cluster(request: pytest.FixtureRequest, clusters: _Clusters) -> Cluster:
-    """The cluster of a pair. (pytest ends a fixture with each parameter of each test that is listed by hand.)"""
+    """Return the cluster for a pair. `clusters` owns it, because pytest may tear this fixture down between tests."""
     return clusters.of(request.param)

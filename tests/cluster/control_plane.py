@@ -1,8 +1,7 @@
-"""A Kubernetes control plane on loopback: etcd, the API server, the controllers, and what stands in for machines.
+"""A Kubernetes control plane on loopback: etcd, the API server, the controllers and simulated nodes.
 
-`running` starts one and ends it. The processes belong to one of our own (`serve`), which ends them when it is told to
-or when its standard input closes; so nothing is left over, however a test run ends. Ports are free ones: several
-control planes run side by side.
+A supervisor process (`serve`) owns the programs and stops them on a signal or when its standard input closes, so no
+test run leaves processes behind. Ports are chosen dynamically, so several control planes can run side by side.
 """
 
 import json
@@ -30,15 +29,16 @@ HERE = Path(__file__).parent
 NODES = [f"node-{number}" for number in range(3)]
 VOLUMES = 24
 BALANCER = "192.0.2.10"
-# a server that does not come up fails the run instead of hanging it
+# startup timeout in seconds
 PATIENCE = 120
 
 
 @contextmanager
 def running(version: str, *, pods: bool = False) -> Iterator[Path]:
-    """A control plane of this Kubernetes version, as the path of its kubeconfig; raises RuntimeError where it fails.
+    """Run a control plane and yield the path of its kubeconfig. Raise RuntimeError on failure.
 
-    With `pods`, those of Consul's servers really run (`tests.consul.kubelet`)."""
+    With `pods`, Consul server pods really run (`tests.consul.kubelet`).
+    """
     with ExitStack() as stack:
         folder = Path(tempfile.mkdtemp(prefix="chartgen-cluster-"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
@@ -48,8 +48,8 @@ def running(version: str, *, pods: bool = False) -> Iterator[Path]:
 
 
 def start(version: str, folder: Path, *, detached: bool = False, pods: bool = False) -> subprocess.Popen[bytes]:
-    """`serve` as a process that no signal of the terminal reaches; when `detached` it outlives this one."""
-    # built here, where what it says is seen
+    """Start `serve` in a new session. If `detached`, it outlives this process."""
+    # build here, where the progress is visible
     for module in (programs.kubernetes(version), programs.kubernetes(programs.ETCD_OF), programs.kwok()):
         programs.build(module)
     command = [sys.executable, "-m", "tests.cluster", "serve", version, str(folder)]
@@ -61,7 +61,7 @@ def start(version: str, folder: Path, *, detached: bool = False, pods: bool = Fa
 
 
 def wait_for(process: subprocess.Popen[bytes], folder: Path) -> Path:
-    """The kubeconfig in `folder` as soon as its server is ready; raises RuntimeError with the log where it ends instead."""
+    """Wait for the server and return its kubeconfig. Raise RuntimeError with the log if it exits."""
     ready = folder / "ready"
     for _ in range(PATIENCE * 10):
         if ready.exists():
@@ -82,7 +82,7 @@ def _end(process: subprocess.Popen[bytes]) -> None:
 
 
 def serve(version: str, folder: Path, *, detached: bool, pods: bool = False) -> None:
-    """Runs a control plane in `folder` until a signal or, unless `detached`, until standard input closes."""
+    """Run a control plane in `folder` until a signal arrives or, unless `detached`, standard input closes."""
     over = threading.Event()
     for sign in (signal.SIGTERM, signal.SIGINT, signal.SIGHUP):
         signal.signal(sign, lambda *_: over.set())
@@ -129,7 +129,7 @@ def _when_input_closes(over: threading.Event) -> None:
 def _start_all(
     version: str, folder: Path, children: list[subprocess.Popen[bytes]], over: threading.Event, address: str
 ) -> None:
-    """Starts the programs; the API server listens on `address`, and where that is no loopback, pods run without kwok."""
+    """Start the programs. If `address` is not loopback, pods really run and kwok is not started."""
     plane = programs.kubernetes(version)
     server, client, peer, controllers = _free_ports(4)
     for command in (
@@ -143,7 +143,7 @@ def _start_all(
     url = f"https://{address}:{server}"
     config.write_text(json.dumps(_kubeconfig(url, token)))
 
-    # clearing memory would be much of the work
+    # garbage collection would take much of the CPU time
     env = {"GOGC": "200", **os.environ}
 
     def run(program: Path, *options: str) -> None:
@@ -163,7 +163,7 @@ def _start_all(
         f"--listen-peer-urls={between}",
         f"--initial-advertise-peer-urls={between}",
         f"--initial-cluster=default={between}",
-        # what is lost with the machine is of no use after it
+        # the data is disposable
         "--unsafe-no-fsync",
     )
     run(
@@ -174,7 +174,7 @@ def _start_all(
         f"--secure-port={server}",
         "--cert-dir=certificates",
         "--endpoint-reconciler-type=none",
-        # wide, as addresses in values are out of a range that only the user's cluster knows
+        # wide, because Service IPs in values come from the range of the user's cluster
         "--service-cluster-ip-range=10.0.0.0/8,fd00:10:96::/112",
         "--service-account-issuer=https://kubernetes.default.svc",
         "--service-account-key-file=accounts.pub",
@@ -207,7 +207,7 @@ def _start_all(
         "--leader-elect=false",
         "--kube-api-qps=500",
         "--kube-api-burst=1000",
-        # nodes that nobody reports of would be taken for lost
+        # nodes without heartbeats would be marked as lost
         "--controllers=*,-node-lifecycle-controller",
     )
     if address == "127.0.0.1":
@@ -234,7 +234,6 @@ def _kubeconfig(url: str, token: str) -> dict[str, Any]:
 
 
 def _free_ports(count: int) -> list[int]:
-    """Ports that nothing listens on now."""
     with ExitStack() as stack:
         found = []
         for _ in range(count):
@@ -245,7 +244,7 @@ def _free_ports(count: int) -> list[int]:
 
 
 def _furnish(api: Api) -> None:
-    """Nodes, volumes, and the kinds that others define."""
+    """Create nodes, volumes and third-party CRDs."""
     for name in NODES:
         labels = {"kubernetes.io/os": "linux", "kubernetes.io/hostname": name}
         api.apply({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": labels}})
@@ -275,10 +274,10 @@ def _furnish(api: Api) -> None:
 
 
 def _stand_in(api: Api) -> None:
-    """One round in the place of a scheduler, a cloud, a storage driver, and of the one container that matters here.
+    """Act once as the scheduler, cloud provider, storage driver and cleanup Job.
 
-    Pods go to a node whatever they ask for (a DaemonSet's to the node it is made for), load balancers get an address,
-    released volumes are free again, and a job that another one is there to delete is deleted.
+    Bind pods to nodes, assign load balancer addresses, recycle released volumes, and delete Jobs that a hook would
+    delete.
     """
     for number, pod in enumerate(api.get("/api/v1/pods?fieldSelector=spec.nodeName%3D").get("items", [])):
         meta = pod["metadata"]
@@ -306,11 +305,10 @@ def _stand_in(api: Api) -> None:
 
 
 def _hasten(api: Api, turn: int) -> None:
-    """Touches the definitions that are to go.
+    """Speed up the deletion of CRDs.
 
-    The API server clears away the resources of a definition by a storage that it only starts then, and tries again
-    where that is not ready: later each time, and after minutes where many definitions go on a busy machine. A change of
-    the definition has it look at once.
+    The API server retries the cleanup of a CRD's resources with exponential backoff, which can take minutes on a busy
+    machine. A change to the CRD triggers an immediate retry.
     """
     for one in api.get(_DEFINITIONS, "PartialObjectMetadataList").get("items", []):
         if one["metadata"].get("deletionTimestamp"):
@@ -331,7 +329,7 @@ def _wanted_node(pod: dict[str, Any]) -> str | None:
 
 
 def _job_to_delete(pod: dict[str, Any]) -> str | None:
-    """The Job that `consul-k8s-control-plane delete-completed-job … NAME`, or the script of `server-acl-init-removal`, would delete."""
+    """Return the Job that `delete-completed-job` or the `server-acl-init-removal` script would delete."""
     for container in pod["containers"]:
         if container["name"] == "server-acl-init-removal":
             return next(f"{each['value']}-server-acl-init" for each in container["env"] if each["name"] == "FULLNAME")
@@ -342,7 +340,7 @@ def _job_to_delete(pod: dict[str, Any]) -> str | None:
 
 
 def is_alive(pid: int) -> bool:
-    """Whether a process of this id is there."""
+    """Return whether a process with this ID exists."""
     with suppress(ProcessLookupError):
         os.kill(pid, 0)
         return True

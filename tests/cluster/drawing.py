@@ -1,7 +1,7 @@
-"""Values drawn from the schema: a set that is known to compile, and some settings of it changed to what the schema takes.
+"""Random values: a base that compiles, with some values replaced by others that the schema accepts.
 
-What is drawn is plausible or at an edge: defaults and examples, names as long as they may be, numbers at their bounds,
-text that is a number, ports, quantities, whole security contexts, probes and containers.
+Values are plausible or edge cases: defaults, examples, maximum-length names, boundary numbers, numeric strings, ports,
+quantities, security contexts, probes and containers.
 """
 
 import json
@@ -57,20 +57,20 @@ _NUMBERS = [
     2**31,
     2**53,
 ]
-# how often something else than the usual is drawn, out of ten
+# how often, out of ten, an unusual value is drawn
 _RARELY = 2
 
 
 @dataclass(frozen=True)
 class Drawn:
-    """A set of values: a base by its name in `bases`, and the settings that were drawn over it."""
+    """The name of a base in `bases`, and the random changes to it."""
 
     base: str
     changes: tuple[tuple[Path, Any], ...]
 
     @property
     def values(self) -> list[Mapping[str, Any]]:
-        """Several values files, so to say: the base, and one for each change."""
+        """The layers of values: the base, then one per change."""
         return [bases()[self.base], *(_nested(path, value) for path, value in self.changes)]
 
     def without(self, number: int) -> "Drawn":
@@ -90,7 +90,7 @@ def _nested(path: Path, value: Any) -> dict[str, Any]:
 
 @cache
 def _settings() -> tuple[tuple[Path, Node], ...]:
-    """Every setting of the schema: where no named key is below."""
+    """Return every value of the schema that has no named keys below it."""
 
     def below(node: Node, path: Path) -> Iterator[tuple[Path, Node]]:
         named = node.get("properties")
@@ -105,7 +105,7 @@ def _settings() -> tuple[tuple[Path, Node], ...]:
 
 @cache
 def bases() -> dict[str, Mapping[str, Any]]:
-    """The defaults, every example and every compiled set, by name."""
+    """Return the defaults, the examples and the compiled sets by name."""
     read = {path.stem: source.read_file(str(path)).data for path in (*compiled.EXAMPLES, *compiled.SETS)}
     return {"defaults": {}, **read}
 
@@ -117,7 +117,7 @@ def sets(draw: st.DrawFn) -> Drawn:
     return Drawn(base, tuple((path, draw(_value(node))) for path, node in changed))
 
 
-# settings whose change may be refused, or decides how pods are replaced: half of what is changed between two sets
+# values whose change may be rejected or affects rollouts; they make up half of the changes in a pair
 _TELLING = (
     "server.storage", "server.storageClass", "server.persistentVolumeClaimRetentionPolicy", "server.replicas",
     "server.updatePartition", "server.annotations", "server.priorityClassName", "server.service", "server.exposeService",
@@ -138,7 +138,7 @@ def _telling() -> tuple[tuple[Path, Node], ...]:
 
 @st.composite
 def pairs(draw: st.DrawFn) -> tuple[Drawn, Drawn]:
-    """Two sets of one base: what is drawn for the new one is over what is drawn for the old one."""
+    """Draw old and new values on one base. The new changes are applied on top of the old changes."""
     first = draw(sets())
     old = Drawn(first.base, first.changes[:3])
     chosen = draw(
@@ -153,7 +153,7 @@ def pairs(draw: st.DrawFn) -> tuple[Drawn, Drawn]:
 
 
 def _folded(node: Any) -> dict[str, Any]:
-    """A schema node with its references followed and its `allOf` folded in."""
+    """Resolve a schema node's references and merge its `allOf`."""
     if isinstance(node, bool):
         return {}
     if "$ref" in node:
@@ -169,7 +169,7 @@ def _folded(node: Any) -> dict[str, Any]:
 
 
 def _value(shape: Any, depth: int = 0) -> st.SearchStrategy[Any]:
-    """What fits a schema node: mostly what has structure, where it may have."""
+    """Return a strategy for a schema node that prefers structured values."""
     node = _folded(shape)
     for keyword in ("anyOf", "oneOf"):
         if keyword in node:
@@ -259,7 +259,7 @@ def _array(draw: st.DrawFn, node: Node, depth: int) -> list[Any]:
 
 
 def draw_each(count: int, number: int, ask: Callable[[Drawn], None]) -> None:
-    """Has `ask` see as many drawn sets; the same ones for the same number, as long as nothing changes that is drawn from."""
+    """Call `ask` with random samples. The same seed and schema produce the same samples."""
 
     @seed(number)
     @settings(max_examples=count, database=None, deadline=None, suppress_health_check=list(HealthCheck),

@@ -1,4 +1,4 @@
-"""The real Helm, as its users call it, against a control plane of these tests."""
+"""Run the Helm CLI against a test control plane."""
 
 import json
 import os
@@ -9,16 +9,16 @@ from typing import Any
 
 from tests.cluster import programs
 
-# what waits longer than this waits for nothing that will come
+# the timeout for Helm's --wait
 PATIENCE = "240s"
 
 
 class Failed(Exception):
-    """Helm said no; the message is its own."""
+    """A Helm command failed. The message is Helm's."""
 
 
 class Helm:
-    """The Helm of one version with one control plane; what it keeps goes into `folder`."""
+    """One Helm version, bound to one control plane, with its state in `folder`."""
 
     def __init__(self, version: str, kubeconfig: Path, folder: Path) -> None:
         self.version = version
@@ -30,7 +30,7 @@ class Helm:
         return programs.program(programs.helm(self.version), "helm")
 
     def run(self, *command: str) -> str:
-        """What Helm prints; raises Failed with what it prints to standard error."""
+        """Return Helm's output. Raise an exception with its standard error on failure."""
         done = subprocess.run(
             [str(self.program), *command],
             env={**os.environ, **self.environment},
@@ -58,7 +58,7 @@ class Helm:
         self.run("uninstall", release, *_in(namespace), *_WAIT)
 
     def status(self, release: str, namespace: str) -> dict[str, Any]:
-        """The release as Helm keeps it."""
+        """Return the release status as JSON data."""
         told: dict[str, Any] = json.loads(self.run("status", release, *_in(namespace), "-o", "json"))
         return told
 

@@ -10,18 +10,18 @@ Name = tuple[str, str]
 
 
 def everything(api: Api, namespace: str) -> set[Name]:
-    """(kind, name) of what is in the namespace, and of what is in none."""
+    """Return the kind and name of each object in the namespace and each cluster-scoped object."""
     return {(kind, name) for kind, name, _ in _all(api, namespace)}
 
 
-# made by Kubernetes itself, or kept up by controllers for what is counted anyway
+# created by Kubernetes itself, or maintained by controllers for other objects
 _PASSING = {"Event", "Node", "Namespace", "APIService", "Lease", "FlowSchema", "PriorityLevelConfiguration", "IPAddress",
             "PersistentVolume", "ComponentStatus", "ServiceCIDR", "CSINode"}  # fmt: skip
 _OWN = {("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default")}
 
 
 def _all(api: Api, namespace: str) -> Iterator[tuple[str, str, str]]:
-    """(kind, name, path) of what is in the namespace, and of what is in none."""
+    """Yield the kind, name and path of each object in the namespace and each cluster-scoped object."""
     for root in api.groups():
         for kind, (pattern, namespaced) in api.kinds(root).items():
             if kind in _PASSING:
@@ -34,7 +34,7 @@ def _all(api: Api, namespace: str) -> Iterator[tuple[str, str, str]]:
 
 
 def settled(look: Callable[[], set[Name]], expected: set[Name]) -> set[Name]:
-    """What is there once the garbage collector is done: as soon as it is what is expected, or after a while."""
+    """Poll until garbage collection leaves the expected objects or time runs out. Return the last result."""
     for _ in range(60):
         if (found := look()) == expected:
             break
@@ -43,9 +43,9 @@ def settled(look: Callable[[], set[Name]], expected: set[Name]) -> set[Name]:
 
 
 def wipe(api: Api, namespace: str, before: set[Name]) -> None:
-    """Removes what a release left, so that the next one is the first.
+    """Delete everything that a release left behind.
 
-    What makes others goes first: a StatefulSet makes claims anew. What was made meanwhile goes the next time round.
+    Workloads go first, because a StatefulSet recreates its PVCs. Objects created meanwhile go in the next round.
     """
     for _ in range(60):
         left = [each for each in _all(api, namespace) if each[:2] not in before]

@@ -1,4 +1,4 @@
-"""Runs the script of a Job on this machine, against the API server and with the rights of the Job's account: kwok runs no containers."""
+"""Run a Job's script locally with its service account's permissions, because kwok runs no containers."""
 
 import subprocess
 from pathlib import Path
@@ -11,7 +11,7 @@ _ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount"
 
 
 def start(cluster: Cluster, job: dict[str, Any], namespace: str, folder: Path) -> subprocess.Popen[str]:
-    """The first container of the Job as a process. `folder` gets the token of its account."""
+    """Start the Job's first container as a process, writing its token to `folder`."""
     pod = job["spec"]["template"]["spec"]
     (container,) = pod["containers"]
     account = f"/api/v1/namespaces/{namespace}/serviceaccounts/{pod['serviceAccountName']}/token"
@@ -33,7 +33,7 @@ def start(cluster: Cluster, job: dict[str, Any], namespace: str, folder: Path) -
 
 
 def run(cluster: Cluster, job: dict[str, Any], namespace: str, folder: Path) -> str:
-    """What the Job prints; fails if it does."""
+    """Return the Job's output, asserting success."""
     process = start(cluster, job, namespace, folder)
     printed, _ = process.communicate(timeout=120)
     assert process.returncode == 0, printed

@@ -1,4 +1,4 @@
-"""Does an object on the server hold what a chart says? What the server adds does not count, what it drops does."""
+"""Compare a live object with the chart's. Fields that the server adds are ignored; dropped fields are not."""
 
 import base64
 import re
@@ -16,7 +16,7 @@ _QUANTITY = re.compile(r"([+-]?[0-9.]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]+)?"
 
 
 def dropped(wanted: Any, live: Any, path: str = "") -> Iterator[str]:
-    """Each place of `wanted` that `live` does not hold, with both sides."""
+    """Yield each location in `wanted` that differs in `live`, with both values."""
     if isinstance(wanted, Mapping) and isinstance(live, Mapping):
         for key, item in wanted.items():
             yield from dropped(item, live.get(key), f"{path}.{key}")
@@ -25,7 +25,7 @@ def dropped(wanted: Any, live: Any, path: str = "") -> Iterator[str]:
             yield from dropped(one, other, f"{path}[{number}]")
     elif not (
         wanted == live
-        # the server's default stands in the place of what is empty
+        # the server replaces empty values with defaults
         or wanted in (None, "")
         or (live is None and _says_nothing(wanted))
         or _same_amount(wanted, live)
@@ -34,7 +34,7 @@ def dropped(wanted: Any, live: Any, path: str = "") -> Iterator[str]:
 
 
 def as_stored(data: dict[str, Any]) -> dict[str, Any]:
-    """An object in the form in which the server keeps it."""
+    """Convert an object to the form that the server stores."""
     if data["kind"] == "Secret" and "stringData" in data:
         coded = {key: base64.b64encode(text.encode()).decode() for key, text in data["stringData"].items()}
         rest = {key: item for key, item in data.items() if key != "stringData"}
@@ -43,7 +43,7 @@ def as_stored(data: dict[str, Any]) -> dict[str, Any]:
 
 
 def _says_nothing(value: Any) -> bool:
-    """What is the same to Kubernetes as absence, at any depth."""
+    """Return whether Kubernetes treats a value as absent, recursively."""
     if isinstance(value, Mapping):
         return all(_says_nothing(item) for item in value.values())
     return not value

@@ -1,4 +1,4 @@
-"""Drawn values before a cluster: whatever strict mode accepts, the API server must admit."""
+"""Check that the API server admits all random values that strict mode accepts."""
 
 import re
 from collections.abc import Iterator
@@ -10,26 +10,26 @@ from tests.cluster.api import Asker, Refusal
 from tests.cluster.drawing import Drawn
 
 RELEASE, NAMESPACE = "consul", "default"
-# sets that were drawn once and are asked for in each test run, so that what a run says hangs on the change that it is for
+# saved samples, so that results depend only on the code under test
 DRAWN = Path(__file__).parent / "drawn.jsonl"
 
 
 @dataclass(frozen=True)
 class Found:
-    """A refused object, and the least of the drawn changes that makes it."""
+    """A rejected object, and the minimal changes that cause the rejection."""
 
     drawn: Drawn
     refusal: Refusal
 
 
 def kind(refusal: Refusal) -> str:
-    """The same for refusals of one kind, whatever the names and values are."""
+    """Return a key for a rejection that does not depend on names and values."""
     text = re.sub(r'"[^"]*"|\'[^\']*\'|`[^`]*`|\[\d+\]|\d+', "…", refusal.message)
     return f"{refusal.kind}: {text[:160]}"
 
 
 def accepted(drawn: Drawn) -> tuple[Drawn, chartgen.Chart] | None:
-    """What is left of the changes when those that strict mode refuses are taken away; None where nothing is."""
+    """Drop the changes that strict mode rejects. Return None if none remain."""
     for _ in range(4):
         try:
             return drawn, chartgen.compile(drawn.values)
@@ -41,7 +41,7 @@ def accepted(drawn: Drawn) -> tuple[Drawn, chartgen.Chart] | None:
             if not any(path[: len(one)] == one or one[: len(path)] == path for one in blamed)
         )
         if len(kept) == len(drawn.changes):
-            # a contradiction with the base: the newest change goes
+            # the changes contradict the base, so drop the latest
             kept = kept[:-1]
         if not kept:
             return None
@@ -50,7 +50,7 @@ def accepted(drawn: Drawn) -> tuple[Drawn, chartgen.Chart] | None:
 
 
 def refusals(chart: chartgen.Chart, asker: Asker) -> Iterator[Refusal]:
-    """What no server would take of a chart's objects; a definition that was posted before is passed over."""
+    """Yield the cluster-independent rejections of a chart's objects, skipping CRDs that were already posted."""
     new = tuple(one for one in chart.documents if one.text not in asker.texts)
     objects = (data for _, data in chart._replace(documents=new).objects(RELEASE, NAMESPACE, upgrade=True))
     yield from (one for one in asker.refusals(objects, NAMESPACE) if not one.is_of_the_cluster)
@@ -58,7 +58,7 @@ def refusals(chart: chartgen.Chart, asker: Asker) -> Iterator[Refusal]:
 
 
 def least(drawn: Drawn, refusal: Refusal, asker: Asker) -> Found:
-    """The same refusal with as few of the changes as make it."""
+    """Find the fewest changes that cause the same rejection."""
     found = Found(drawn, refusal)
     number = 0
     while number < len(found.drawn.changes):

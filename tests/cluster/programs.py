@@ -1,7 +1,7 @@
-"""The programs that these tests start: each is built from its Go module, once, into a folder of the user's cache.
+"""Build the programs that the tests need from their Go modules, once, into the user's cache.
 
-`python -m tests.cluster build` builds them; a test run builds what is missing. The modules come through Go's own
-client, so its settings (GOPROXY, GOFLAGS, …) count.
+`python -m tests.cluster build` builds them all; a test run builds missing programs on demand. Go's settings, such as
+GOPROXY and GOFLAGS, apply.
 """
 
 import fcntl
@@ -16,12 +16,12 @@ from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 
-# with this variable, tests also run with the oldest releases, and with more values
+# also test the oldest versions, and more values
 WHOLE = bool(os.environ.get("CHARTGEN_WHOLE_CLUSTER"))
 # The newest release, and the oldest that is still maintained (kubernetes.io/releases).
 KUBERNETES = {"newest": "1.37.2", "oldest": "1.35.4"}
 HELM = {"4": "4.3.1", "3": "3.22.0"}
-# how many of each, the newest first
+# how many versions of each program are tested, newest first
 USED = 2 if WHOLE else 1
 ETCD_OF = KUBERNETES["newest"]
 KWOK = "0.7.0"
@@ -36,12 +36,12 @@ Say = Callable[[str], None]
 
 @dataclass(frozen=True)
 class Module:
-    """A Go module and the programs that are built of it, each with its package."""
+    """A Go module, and the package of each program that is built from it."""
 
     path: str
     version: str
     programs: Mapping[str, str]
-    # variables of the programs that hold their version
+    # linker variables that hold the programs' version
     versions: Mapping[str, str]
     # Go's build tags
     tags: str = ""
@@ -53,20 +53,20 @@ class Module:
 
 
 def kubernetes(version: str) -> Module:
-    """The control plane of a version; with the newest comes the etcd that it was released with."""
+    """Return the module of a control plane. The newest version includes etcd."""
     main = "k8s.io/kubernetes/cmd"
     at = "k8s.io/component-base/version"
     major, minor, _ = version.split(".")
     programs = {name: f"{main}/{name}" for name in ("kube-apiserver", "kube-controller-manager")}
     if version == ETCD_OF:
         programs["etcd"] = "go.etcd.io/etcd/server/v3"
-    # helm compares the version that the server says it has
+    # Helm checks the version that the server reports
     said = {f"{at}.gitVersion": f"v{version}", f"{at}.gitMajor": major, f"{at}.gitMinor": minor}
     return Module("k8s.io/kubernetes", version, programs, said)
 
 
 def kubectl() -> Module:
-    """The command line client of the newest Kubernetes."""
+    """Return the module of the newest kubectl."""
     return replace(kubernetes(KUBERNETES["newest"]), programs={"kubectl": "k8s.io/kubernetes/cmd/kubectl"})
 
 
@@ -75,24 +75,24 @@ def kwok() -> Module:
 
 
 def helm(version: str) -> Module:
-    """The command line client of a version."""
+    """Return the module of a Helm version."""
     path = f"helm.sh/helm/v{version.partition('.')[0]}"
     return Module(path, version, {"helm": f"{path}/cmd/helm"}, {f"{path}/internal/version.version": f"v{version}"})
 
 
 def registry() -> Module:
-    """The OCI registry that most others are made of."""
+    """Return the module of the reference OCI registry."""
     path = "github.com/distribution/distribution/v3"
     return Module(path, REGISTRY, {"registry": f"{path}/cmd/registry"}, {})
 
 
 def consul() -> Module:
-    """Consul's servers and agents."""
+    """Return the module of Consul."""
     return Module("github.com/hashicorp/consul", CONSUL, {"consul": "github.com/hashicorp/consul"}, {})
 
 
 def prometheus() -> Module:
-    """Prometheus, which finds its targets only in Kubernetes: the other ways take minutes to build."""
+    """Return the module of Prometheus with only Kubernetes service discovery, which saves minutes of build time."""
     path = "github.com/prometheus/prometheus"
     tags = "remove_all_sd,enable_kubernetes_sd"
     return Module(path, PROMETHEUS, {"prometheus": f"{path}/cmd/prometheus"}, {}, tags)
@@ -106,12 +106,12 @@ MODULES = (
 
 
 def cache_folder() -> Path:
-    """Where the programs are kept: below $XDG_CACHE_HOME, or ~/.cache."""
+    """Return the directory of the programs, under $XDG_CACHE_HOME or ~/.cache."""
     return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "chartgen-cluster"
 
 
 def missing() -> str:
-    """Why nothing can be built here, in one line; empty where all is built or Go is there."""
+    """Return an error message if programs must be built and Go is missing, or an empty string."""
     unbuilt = [f"{one.folder.name}" for one in MODULES if not _is_built(one)]
     if not unbuilt or shutil.which("go"):
         return ""
@@ -119,7 +119,7 @@ def missing() -> str:
 
 
 def are_built() -> bool:
-    """Whether all programs of a cluster are there."""
+    """Return whether all cluster programs are built."""
     return all(map(_is_built, MODULES))
 
 
@@ -128,14 +128,14 @@ def _is_built(module: Module) -> bool:
 
 
 def program(module: Module, name: str, say: Say = print) -> Path:
-    """The path of a program, built if it is not there yet; raises RuntimeError with what Go says where it cannot be."""
+    """Return the path of a program, building it if necessary. Raise RuntimeError if the build fails."""
     if not _is_built(module):
         build(module, say)
     return module.folder / name
 
 
 def build(module: Module, say: Say = print) -> None:
-    """Builds what is missing of a module's programs; a second process waits for the first."""
+    """Build a module's missing programs. Concurrent callers wait for the first."""
     with _alone(module):
         for name, package in module.programs.items():
             made = module.folder / name
@@ -150,7 +150,7 @@ def build(module: Module, say: Say = print) -> None:
 
 
 def definition_of_pod_monitors() -> Path:
-    """The Prometheus Operator's definition, copied once from its Go module."""
+    """Return the PodMonitor CRD, copied once from the Prometheus Operator's Go module."""
     module = Module("github.com/prometheus-operator/prometheus-operator", OPERATOR, {}, {})
     copy = module.folder / "podmonitors.yaml"
     with _alone(module):
@@ -170,7 +170,7 @@ def _alone(module: Module) -> Iterator[None]:
 
 
 def _write_module(module: Module) -> None:
-    """A module of our own that requires the one to build, since `go install` takes none with replaced parts."""
+    """Write a wrapper module, because `go install` rejects modules with `replace` directives."""
     source = module.folder / "go.mod"
     source.write_text("module chartgen-cluster\n")
     got = json.loads(_go(module.folder, "mod", "download", "-json", f"{module.path}@v{module.version}"))
@@ -181,7 +181,7 @@ def _write_module(module: Module) -> None:
         f"go {found[1] if found else '1.25'}",
         f"require {module.path} v{module.version}",
     ]
-    # Kubernetes names its own parts by folder; each is published as a module of its own, as v0.MINOR.PATCH
+    # Kubernetes refers to its staging modules by directory; each is also published as v0.MINOR.PATCH
     parts = set(re.findall(r"^\s*(?:replace )?(k8s\.io/[\w.-]+) => \./staging/", text, re.M))
     parts |= set(re.findall(r"^\s*(k8s\.io/[\w.-]+) v0\.0\.0$", text, re.M))
     lines += [f"replace {part} => {part} v0.{module.version.split('.', 1)[1]}" for part in sorted(parts)]

@@ -1,4 +1,4 @@
-"""Argo CD deletes a release: it installed the text of `helm template`, and creates all jobs before the deletion at the same time."""
+"""Deleting a release with Argo CD, which applies `helm template` output and starts all pre-delete Jobs at once."""
 
 import json
 import time
@@ -15,7 +15,7 @@ from tests.support.cluster import Cluster
 NAMESPACE = "of-argocd"
 CONSUL = "/apis/consul.hashicorp.com/v1alpha1"
 FINALIZERS = ["finalizers.consul.hashicorp.com", "example.com/kept"]
-# definitions of the chart that another release has installed: with Helm in another namespace, and with another name
+# CRDs that belong to other releases: one in another namespace, and one with another name
 OTHERS = {
     "servicerouters": {
         "annotations": {"meta.helm.sh/release-name": "consul", "meta.helm.sh/release-namespace": "elsewhere"}
@@ -29,7 +29,7 @@ RESOURCES = {
 }
 
 
-def test_custom_resources_are_saved_and_freed(cluster: Cluster, tmp_path: Path) -> None:
+def test_custom_resources_are_saved_and_finalizers_removed(cluster: Cluster, tmp_path: Path) -> None:
     api = cluster.api
     chart = chartgen.compile({"global": {"name": "consul"}, "server": {"replicas": 1}}).write_archive(
         tmp_path / "chart.tgz"
@@ -41,7 +41,7 @@ def test_custom_resources_are_saved_and_freed(cluster: Cluster, tmp_path: Path) 
     api.make_namespace(NAMESPACE)
     try:
         for data, moment in zip(objects, moments, strict=True):
-            # the injector, which the webhooks ask, does not run here
+            # the injector, which serves the webhooks, does not run here
             if moment is None and not data["kind"].endswith("WebhookConfiguration"):
                 annotations = {**data["metadata"].get("annotations", {}), "argocd.argoproj.io/tracking-id": "consul"}
                 api.apply({**data, "metadata": {**data["metadata"], "annotations": annotations}}, NAMESPACE)

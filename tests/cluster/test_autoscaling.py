@@ -1,4 +1,4 @@
-"""Autoscaling of gateways, switched on in a running release as docs/guides/autoscaling.md says."""
+"""Enabling gateway autoscaling in a running release, as docs/guides/autoscaling.md describes."""
 
 import re
 
@@ -27,7 +27,7 @@ def chart(version, autoscaling, level="info"):
 
 
 @pytest.mark.parametrize("options", [(), (AS_HELM_3,)], ids=["helm-4", "after-helm-3"])
-def test_an_upgrade_does_not_reset_the_number_of_pods(cluster, options, tmp_path):
+def test_upgrade_does_not_reset_the_replica_count(cluster, options, tmp_path):
     if options and not cluster.helm.version.startswith("4."):
         pytest.skip("Helm 3 removes `replicas` in any case")
     before = everything(cluster.api, NAMESPACE)
@@ -54,7 +54,7 @@ def test_an_upgrade_does_not_reset_the_number_of_pods(cluster, options, tmp_path
 
 
 def messages(api):
-    """What the cluster says about the gateway's Deployment."""
+    """Return the cluster's messages about the gateway Deployment."""
     events = api.listed(f"/api/v1/namespaces/{NAMESPACE}/events")
     found = [event["message"] for event in events if event["involvedObject"]["name"] == "consul-mesh-gateway"]
     assert found

@@ -1,6 +1,6 @@
-"""A release of the official chart, as it was observed, is upgraded to a chart with its spelling: nothing is to change.
+"""Upgrading an official chart's release to a chart built with `--baseline` changes nothing.
 
-Then single values are changed, and only what they concern is to roll.
+Later changes to single values restart only the affected pods.
 """
 
 import json
@@ -20,13 +20,13 @@ from tests.support.installation import make_priorities
 from tests.support.official_objects import OBSERVED, WORKLOADS, Observed, as_chart, of_cases
 from tests.support.release_state import at_rest
 
-# each template with pods that any of all these set-ups has is in one of the usual ones
+# the default cases cover every workload template that any case has
 USUAL = (
     "scenario/everything-on", "scenario/secure-all-clients-sync", "scenario/federation-primary",
     "scenario/vault-everything", "scenario/enterprise-license-job", "scenario/sync-catalog-cleanup",
     "scenario/fullname-override", "scenario/announcement-2018-clients-only",
 )  # fmt: skip
-# … and those that `make test-cluster-whole` has besides
+# additional cases for `make test-cluster-whole`
 MORE = (
     "scenario/default", "scenario/everything-on@consul-ns", "scenario/secure-all", "scenario/secure-gossip-auto",
     "scenario/all-gateways", "scenario/api-gateway-tuned", "scenario/federation-secondary", "scenario/vault",
@@ -43,7 +43,7 @@ DEALT = [
     for number, case in enumerate(CASES)
     if number % len(PAIRS) == turn
 ]
-# a change of values, and the kind and the end of the name of the workload that it concerns
+# a change of values, and the kind and name suffix of the workload that it affects
 CHANGES = (
     ("connectInject.resources.requests.cpu=37m", "Deployment", "-connect-injector"),
     ('server.extraConfig={"log_level": "DEBUG"}'.replace(",", "\\,"), "StatefulSet", "-server"),
@@ -59,7 +59,7 @@ def observed() -> Observed:
 
 
 def built(values: Path, output: Path, *options: str) -> Path:
-    """The archive of a chart, as a user builds it."""
+    """Build a chart archive from the command line."""
     command = [sys.executable, "-m", "chartgen", "build", "-f", values.name, "--lenient", "-o", str(output)]
     done = subprocess.run(
         [*command, "--format", "json", *options],
@@ -75,8 +75,7 @@ def built(values: Path, output: Path, *options: str) -> Path:
 def without_refused(
     objects: list[dict[str, Any]], release: str, folder: Path
 ) -> tuple[list[dict[str, Any]], list[str]]:
-    """The objects that the server takes, and the flags with which a build makes none of the others: those of kinds that are
-    gone, and an Ingress to nowhere."""
+    """Return the objects that the server accepts, and the build flags that omit removed kinds and an empty Ingress."""
     gone = [data for data in objects if data["kind"] in GONE]
     nowhere = [data for data in objects if data["kind"] == "Ingress" and not data["spec"].get("rules")]
     flags = ["--set", "ui.ingress.enabled=false"] if nowhere else []
@@ -94,7 +93,7 @@ def without_refused(
     return [data for data in objects if data not in gone + nowhere], flags
 
 
-def test_the_usual_set_ups_have_all_templates_with_pods() -> None:
+def test_default_cases_cover_all_workload_templates() -> None:
     made = {
         name: {
             file
@@ -105,12 +104,12 @@ def test_the_usual_set_ups_have_all_templates_with_pods() -> None:
     }
     usual = {file for name in USUAL for file in made[name]}
     assert {file for files in made.values() for file in files} == usual
-    # one set-up alone has not all of them
+    # no single case covers all templates
     assert len(usual) > max(map(len, made.values()))
 
 
 @pytest.mark.parametrize(("cluster", "case"), DEALT, indirect=["cluster"])
-def test_nothing_rolls(cluster: Cluster, case: str, observed: Observed, tmp_path: Path) -> None:
+def test_upgrade_restarts_no_pods(cluster: Cluster, case: str, observed: Observed, tmp_path: Path) -> None:
     told, objects = observed[case]
     release, namespace = told["release"], told["namespace"]
     objects, flags = without_refused(objects, release, tmp_path)
@@ -123,7 +122,7 @@ def test_nothing_rolls(cluster: Cluster, case: str, observed: Observed, tmp_path
         manifest = tmp_path / "running.yaml"
         manifest.write_text(cluster.helm.run("get", "manifest", release, "--namespace", namespace))
         running = [data for data in objects if "helm.sh/hook" not in (data["metadata"].get("annotations") or {})]
-        # pods that the injector's webhook, behind which no program runs here, keeps from being made are not waited for
+        # do not wait for pods that the injector's webhook blocks, because the injector does not run
         then = at_rest(cluster.api, running, namespace)
         assert then.objects
         archive = built(values, tmp_path / "charts", *flags, "--baseline", manifest.name)
@@ -143,7 +142,7 @@ def test_nothing_rolls(cluster: Cluster, case: str, observed: Observed, tmp_path
             gone = then.pods.keys() - now.pods.keys() | {
                 name for name in then.pods if now.pods.get(name, then.pods[name]) != then.pods[name]
             }
-            # one that no node takes has no pod to lose
+            # a workload that matches no node has no pods to restart
             ran = any(owner in pod for pod in then.pods for _, owner in concerned)
             assert bool(gone) == ran
             assert all(any(owner in name for _, owner in concerned) for name in gone)

@@ -1,4 +1,4 @@
-"""The example of one chart for several clusters: installed with the values of each, on a real API server with the real Helm."""
+"""Installing the example of one chart for several clusters with each cluster's values."""
 
 import json
 import re
@@ -17,7 +17,7 @@ from tests.support.paths import ROOT
 EXAMPLE = ROOT / "examples" / "clusters"
 
 
-def test_one_chart_for_several_clusters(cluster, tmp_path):
+def test_one_chart_installs_with_the_values_of_each_cluster(cluster, tmp_path):
     build_file = yaml.safe_load((EXAMPLE / "chartgen.yaml").read_text())
     late = build_file["charts"][0]["late"]
     archive = chartgen.compile(EXAMPLE / "values.yaml", late=late).write_archive(tmp_path / "consul.tgz")
@@ -39,7 +39,7 @@ def test_one_chart_for_several_clusters(cluster, tmp_path):
 
 
 def assert_installed(api, expected, namespace):
-    """The objects are the same as with the values compiled in, except for checksums, which follow the values."""
+    """Assert that the objects equal those with baked values, except for checksums."""
     for file, data in expected.objects("consul", namespace):
         if "helm.sh/hook" in (data["metadata"].get("annotations") or {}):
             continue
@@ -48,8 +48,8 @@ def assert_installed(api, expected, namespace):
         assert not list(dropped(as_stored(data), api.live(data, namespace))), file
 
 
-def test_an_upgrade_keeps_the_values_of_the_installation(cluster, tmp_path):
-    """`--reuse-values` would keep the old chart's values, too (docs/guides/upgrades.md)."""
+def test_upgrade_keeps_install_time_values(cluster, tmp_path):
+    """`--reuse-values` would also keep the old chart's values (docs/guides/upgrades.md)."""
     old, new = (
         chartgen.compile(
             {"global": {"logLevel": level}}, late=["server.replicas"], version=version, strict=False
@@ -71,7 +71,7 @@ def test_an_upgrade_keeps_the_values_of_the_installation(cluster, tmp_path):
 
 
 def clusters():
-    """The values that the ApplicationSet makes for each cluster."""
+    """Return the values that the ApplicationSet generates for each cluster."""
     spec = yaml.safe_load((EXAMPLE / "applicationset.yaml").read_text())["spec"]
     text = spec["template"]["spec"]["source"]["helm"]["values"]
     for element in spec["generators"][0]["list"]["elements"]:
@@ -79,7 +79,7 @@ def clusters():
 
 
 @pytest.mark.parametrize("version", programs.HELM.values())
-def test_each_way_to_give_a_value_makes_the_same_objects(tmp_path, version):
+def test_all_ways_to_pass_a_value_render_the_same_objects(tmp_path, version):
     helm = programs.helm(version).folder / "helm"
     if not helm.exists():
         pytest.skip(f"Helm {version} is not built")
@@ -119,7 +119,7 @@ def name(data):
 
 
 def without_checksums(data):
-    """JSON in texts as data, without checksums, which follow the values."""
+    """Parse embedded JSON and remove checksums, which depend on the values."""
     if isinstance(data, dict):
         return {
             key: without_checksums(item)

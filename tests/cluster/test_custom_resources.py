@@ -1,4 +1,4 @@
-"""The definitions of custom resources, and resources of every kind, before the API server."""
+"""The API server accepts the CRDs and validates custom resources of every kind."""
 
 import re
 import time
@@ -19,14 +19,14 @@ DEFINED = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 
 class Definitions:
-    """The definitions of one release of Consul at a time, in a cluster."""
+    """Keeps the CRDs of one Consul version at a time installed in a cluster."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster, self.release = cluster, ""
         self.installed: list[Definition] = []
 
     def of(self, release: str) -> Cluster:
-        """The cluster with the definitions of `release`."""
+        """Install the CRDs of `release` and return the cluster."""
         if release != self.release:
             self.remove()
             self.release, self.installed = release, crd_expansion.definitions(release)
@@ -53,7 +53,7 @@ class Definitions:
 
 @pytest.fixture(scope="module")
 def definitions(cluster: Cluster) -> Iterator[Definitions]:
-    """Charts bring their own definitions, so these go afterwards."""
+    """Remove the CRDs afterward, because charts install their own."""
     definitions = Definitions(cluster)
     try:
         yield definitions
@@ -62,7 +62,7 @@ def definitions(cluster: Cluster) -> Iterator[Definitions]:
 
 
 def resources(file: str) -> list[Any]:
-    """(release, manifest with its comment, API version, kind) for each definition and each version that is served."""
+    """Return the Consul version, manifest, API version and kind for each served version of each CRD."""
     cases = []
     for one in ALL:
         spec = one.definition.body["spec"]
@@ -81,14 +81,14 @@ def resources(file: str) -> list[Any]:
 
 
 def ask(cluster: Cluster, text: str, api_version: str, kind: str, how: str) -> tuple[dict[str, Any], Answer]:
-    """(the resource as this kind, what the server answers to a dry run); `how` unknown fields are taken."""
+    """Return the resource and the response to a dry run. `how` is the field validation mode."""
     data: Any = yaml12.parse_yaml(text)
     data = {**data, "apiVersion": api_version, "kind": kind}
     folder, path = cluster.api.paths(data, "default")
     query = f"?dryRun=All&fieldValidation={how}"
     if "status" not in data:
         return data, cluster.api.request(f"{folder}{query}", "POST", data)
-    # a status is written by itself, to a resource that is there
+    # status is a subresource of an existing resource
     made = cluster.api.request(folder, "POST", {key: item for key, item in data.items() if key != "status"})
     assert made.fine, made.data["message"]
     try:
@@ -109,7 +109,9 @@ def test_valid_resource_is_admitted(
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
 @pytest.mark.parametrize(("release", "text", "api_version", "kind"), resources("invalid.yaml"))
-def test_invalid_field_is_named(definitions: Definitions, release: str, text: str, api_version: str, kind: str) -> None:
+def test_invalid_field_is_named_in_the_rejection(
+    definitions: Definitions, release: str, text: str, api_version: str, kind: str
+) -> None:
     _, answer = ask(definitions.of(release), text, api_version, kind, "Ignore")
     assert answer.status == 422, answer.data
     found = re.search(r"^# wrong at (\S+):", text, re.MULTILINE)

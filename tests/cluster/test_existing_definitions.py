@@ -1,4 +1,4 @@
-"""A chart for a cluster that has the Gateway API from somebody else, on a real API server with the real Helm."""
+"""Installing a chart in a cluster that already has the Gateway API CRDs."""
 
 import pytest
 
@@ -11,7 +11,7 @@ EXAMPLE = ROOT / "examples" / "gateway-api-present.yaml"
 DEFINITION = "CustomResourceDefinition"
 
 
-def test_the_chart_leaves_out_what_the_cluster_has(cluster, tmp_path):
+def test_chart_omits_existing_crds(cluster, tmp_path):
     whole, fitting = chartgen.compile({"server": {"replicas": 3}}), chartgen.compile(EXAMPLE)
     present = {data["metadata"]["name"] for _, data in fitting.objects() if data["kind"] == DEFINITION}
     namespace = "gateway-api"

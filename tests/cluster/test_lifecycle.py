@@ -1,6 +1,6 @@
-"""From install to uninstall, and again: every example and every compiled set, by the real Helm, on a real API server.
+"""Install, upgrade, roll back, test, uninstall and reinstall charts with Helm.
 
-The names of ClusterRoles and definitions are one to a cluster, so the releases come one after another.
+ClusterRoles and CRDs are cluster-scoped, so the releases run one after another.
 """
 
 import re
@@ -29,7 +29,7 @@ CASES = [
 
 
 @pytest.mark.parametrize(("cluster", "path"), CASES, indirect=["cluster"])
-def test_from_install_to_uninstall(cluster: Cluster, path: Path, tmp_path: Path) -> None:
+def test_release_survives_its_full_lifecycle(cluster: Cluster, path: Path, tmp_path: Path) -> None:
     chart = chartgen.compile(path)
     changed = chartgen.compile([path, {"global": {"logLevel": "warn"}}], version="0.2.0")
     first, second = chart.write_archive(tmp_path / "first.tgz"), changed.write_archive(tmp_path / "second.tgz")
@@ -58,20 +58,17 @@ def test_from_install_to_uninstall(cluster: Cluster, path: Path, tmp_path: Path)
         wipe(cluster.api, namespace, before)
 
 
-# ---------------------------------------------------------------- what is there
-
-
 # ---------------------------------------------------------------- what the documentation says
 
 
 def documented() -> list[tuple[set[str], str]]:
-    """(kinds, name) of each row of the page's table of objects that stay."""
+    """Return the kinds and name in each row of the table of objects that remain after an uninstall."""
     rows = re.findall(r"^\| ([^|]*) \| `([^|`]*)` \|", DOCUMENT.read_text("utf-8"), re.M)
     return [(set(re.findall(r"`(\w+)`", kinds)), name) for kinds, name in rows]
 
 
 def said_to_stay(chart: chartgen.Chart, namespace: str) -> set[Name]:
-    """What the page says that this chart leaves behind."""
+    """Return the objects that this chart leaves behind according to the documentation."""
     full = names.full(chart.values, RELEASE)
     objects = [data for _, data in chart.objects(RELEASE, namespace, upgrade=True)]
     there = {(data["kind"], data["metadata"]["name"]) for data in objects}

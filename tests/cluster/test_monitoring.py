@@ -1,4 +1,4 @@
-"""PodMonitors of different values, as the operator's own definition accepts them."""
+"""The Prometheus Operator's CRD accepts the chart's PodMonitors."""
 
 import pytest
 
@@ -21,7 +21,7 @@ SETS = {
 
 
 @pytest.mark.parametrize("name", SETS)
-def test_the_definition_accepts_each_pod_monitor(cluster, name):
+def test_crd_accepts_each_pod_monitor(cluster, name):
     objects = [data for _, data in chartgen.compile(SETS[name]).objects("consul", "default")]
     assert "server" in {data["metadata"]["labels"]["component"] for data in objects if data["kind"] == "PodMonitor"}
     monitored = [data for data in objects if data["kind"] in ("PodMonitor", "Deployment", "StatefulSet", "DaemonSet")]

@@ -1,7 +1,7 @@
-"""What strict mode accepts, the API server admits: values drawn from the schema, and what was found by drawing before.
+"""The API server admits what strict mode accepts, for random values and for past failures.
 
-The drawn sets are kept, and so the same in each run. `python -m tests.cluster draw` draws new ones for as long as one
-likes, and collects what is refused; `python -m tests.cluster keep` replaces the kept ones.
+The samples are saved, so every run uses the same. `python -m tests.cluster draw` tries new samples, and `python -m
+tests.cluster keep` replaces the saved ones.
 """
 
 import json
@@ -23,7 +23,7 @@ DRAWN, FOUND = lines(oracle.DRAWN.name), lines("found.jsonl")
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
-def test_what_is_drawn_and_accepted_is_admitted(cluster: Cluster) -> None:
+def test_accepted_random_values_are_admitted(cluster: Cluster) -> None:
     accepted = 0
     for one in DRAWN:
         try:
@@ -32,13 +32,13 @@ def test_what_is_drawn_and_accepted_is_admitted(cluster: Cluster) -> None:
             continue
         accepted += 1
         assert list(oracle.refusals(chart, cluster.asker)) == [], one
-    # a set that is refused today says nothing: with too many of them, `keep` draws new ones
+    # samples that are now rejected prove nothing; if there are too many, run `keep`
     assert accepted > len(DRAWN) * 3 / 4
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
 @pytest.mark.parametrize("found", FOUND, ids=lambda one: one["message"][:60])
-def test_what_was_refused_once_is_rejected_or_admitted(cluster: Cluster, found: dict[str, Any]) -> None:
+def test_past_failure_is_now_rejected_or_admitted(cluster: Cluster, found: dict[str, Any]) -> None:
     try:
         chart = chartgen.compile(drawing.of_json(found).values)
     except chartgen.Rejected:

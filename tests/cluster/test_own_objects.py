@@ -1,4 +1,4 @@
-"""Objects that users add to the chart, installed, changed and removed by the real Helm on a real API server."""
+"""Helm installs, upgrades and removes extra manifests."""
 
 import pytest
 
@@ -14,7 +14,7 @@ ADDED = {("CronJob", "mesh-consul-snapshot"), ("PersistentVolumeClaim", "mesh-co
 MESH = "objects: [{apiVersion: consul.hashicorp.com/v1alpha1, kind: Mesh, metadata: {name: mesh}}]"
 
 
-def test_objects_belong_to_the_release(cluster, tmp_path):
+def test_extra_manifests_belong_to_the_release(cluster, tmp_path):
     namespace = "own-objects"
     before = everything(cluster.api, namespace)
     first, second = built(EXAMPLE), built(EXAMPLE.replace("0 3 * * *", "0 4 * * *"), version="0.2.0")
@@ -31,7 +31,7 @@ def test_objects_belong_to_the_release(cluster, tmp_path):
         wipe(cluster.api, namespace, before)
 
 
-def test_helm_refuses_a_custom_resource_beside_its_definition(cluster, tmp_path):
+def test_helm_rejects_a_custom_resource_installed_with_its_crd(cluster, tmp_path):
     chart = built(MESH, strict=False)
     assert "object-before-definition" in {finding.code for finding in chart.diagnostics}
     with pytest.raises(Failed, match="no matches for kind"):

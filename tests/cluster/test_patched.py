@@ -1,4 +1,4 @@
-"""What chartgen refuses of a patched object, the API server refuses; the like that chartgen takes, it admits."""
+"""The API server and chartgen agree on which patched objects are valid."""
 
 import pytest
 
@@ -10,7 +10,7 @@ from tests.support.patches import REFUSED, file_of, read
 
 
 def refusals(cluster: Cluster, name: str, way: str) -> list[Refusal]:
-    """What the server says of the patched objects; chartgen is not asked whether it takes them."""
+    """Return the server's rejections of the patched objects, bypassing chartgen's validation."""
     chart = chartgen.compile({})
     patched = patching.applied(chart.documents, (read(file_of(name, way)),))
     assert not patched.findings
@@ -19,10 +19,10 @@ def refusals(cluster: Cluster, name: str, way: str) -> list[Refusal]:
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_refused(cluster: Cluster, name: str) -> None:
+def test_invalid_patched_object_is_rejected(cluster: Cluster, name: str) -> None:
     assert refusals(cluster, name, "refused")
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_admitted(cluster: Cluster, name: str) -> None:
+def test_valid_patched_object_is_admitted(cluster: Cluster, name: str) -> None:
     assert refusals(cluster, name, "admitted") == []

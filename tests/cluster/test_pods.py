@@ -1,4 +1,4 @@
-"""An API server accepts all pods with the settings in `pods`."""
+"""The API server admits all pods with the values under `pods`."""
 
 import pytest
 
@@ -38,10 +38,10 @@ ALL_SETTINGS = {
 
 
 @pytest.mark.parametrize("example", ["pods", "secure", "gateways", "openshift", "federation-primary"])
-def test_accepted(cluster: Cluster, example: str) -> None:
+def test_pods_with_all_values_are_admitted(cluster: Cluster, example: str) -> None:
     path = ROOT / "examples" / f"{example}.yaml"
     more = {} if example == "pods" else {"pods": {"defaults": ALL_SETTINGS, "cni": {"nodeSelector": None}}}
     objects = (data for _, data in chartgen.compile([path, more]).objects("consul", "default"))
-    # an API server of Kubernetes has no kinds of OpenShift
+    # plain Kubernetes does not have OpenShift's kinds
     made = [data for data in objects if "openshift" not in data["apiVersion"]]
     assert [*cluster.asker.refusals(made, "default")] == []

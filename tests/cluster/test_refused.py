@@ -1,4 +1,4 @@
-"""What chartgen refuses of values' parts, the API server refuses; the like that chartgen takes, it admits."""
+"""The API server and chartgen agree on which values produce valid objects."""
 
 from typing import Any
 
@@ -16,19 +16,19 @@ def refusals(cluster: Cluster, values: Any, *, strict: bool) -> list[Refusal]:
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_refused(cluster: Cluster, name: str) -> None:
+def test_invalid_values_are_rejected(cluster: Cluster, name: str) -> None:
     minor = int(cluster.version.split(".")[1])
     taken = minor >= CASES[name].get("since", minor + 1) or minor <= CASES[name].get("until", 0)
     assert bool(refusals(cluster, CASES[name]["refused"], strict=False)) is not taken
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_admitted(cluster: Cluster, name: str) -> None:
+def test_valid_values_are_admitted(cluster: Cluster, name: str) -> None:
     assert refusals(cluster, CASES[name]["admitted"], strict=True) == []
 
 
 @pytest.mark.parametrize("name", ["default", "all"])
-def test_the_longest_name_of_a_release(cluster: Cluster, name: str) -> None:
+def test_release_name_limit_matches_the_server(cluster: Cluster, name: str) -> None:
     everything = {
         "global": {"tls": {"enabled": True}, "gossipEncryption": {"autoGenerate": True}},
         "meshGateway": {"enabled": True},

@@ -1,4 +1,4 @@
-"""The way from one release of Consul to the next, and back, on a real API server with the real Helm."""
+"""Upgrading to the next Consul version and rolling back."""
 
 import os
 import re
@@ -37,7 +37,7 @@ OLD, NEW = list(consul_versions.all_releases())[-2:]
 
 
 def documented_way_back() -> str:
-    """What docs/guides/consul-upgrades.md says to run before the rollback."""
+    """Return the commands that docs/guides/consul-upgrades.md says to run before the rollback."""
     page = (ROOT / "docs" / "guides" / "consul-upgrades.md").read_text("utf-8")
     section = page.partition("### Roll back to 2.0")[2]
     found = re.search(r"^```sh\n(.*?)^```", section, re.M | re.S)
@@ -55,9 +55,9 @@ def shell(cluster: Cluster, commands: str) -> None:
 @pytest.mark.parametrize(
     "path", [path for path in compiled.EXAMPLES if WHOLE or path.stem in CORE_EXAMPLES], ids=lambda path: path.stem
 )
-def test_upgrade_to_the_newest_release_and_back(cluster: Cluster, path: Path, tmp_path: Path) -> None:
+def test_upgrade_to_the_newest_version_can_be_rolled_back(cluster: Cluster, path: Path, tmp_path: Path) -> None:
     namespace = f"release-{path.stem}"
-    # the old release has a known hole with ACLs, which its users have accepted
+    # the old version has a known ACL vulnerability
     old = chartgen.compile(path, consul=OLD, strict=False)
     new = chartgen.compile(path, consul=NEW, version="1.0.0")
     newer = new.write_archive(tmp_path / "new.tgz")
@@ -79,7 +79,7 @@ def test_upgrade_to_the_newest_release_and_back(cluster: Cluster, path: Path, tm
             # the same object, which was never deleted
             live = cluster.api.live(ROUTE, namespace)
             assert (live["metadata"]["uid"], live["spec"]) == (route["metadata"]["uid"], route["spec"])
-        # a rollback leaves the job that sets up ACLs, and Kubernetes refuses to change it
+        # a rollback leaves the ACL Job in place, and Jobs are immutable
         cluster.helm.upgrade(RELEASE, newer, namespace)
         kept(cluster, new, namespace, "upgrade")
     finally:
@@ -91,7 +91,7 @@ def annotate_release(release: str | None) -> dict[str, Any]:
     return {"metadata": {"annotations": {"meta.helm.sh/release-name": release}}}
 
 
-def test_only_an_old_job_for_acls_is_removed(cluster: Cluster, tmp_path: Path) -> None:
+def test_only_an_old_acl_job_is_removed(cluster: Cluster, tmp_path: Path) -> None:
     namespace = "old-job"
     secure = {"name": "consul", "tls": {"enabled": True}, "acls": {"manageSystemACLs": True}}
     chart = chartgen.compile({"global": secure})
@@ -116,7 +116,7 @@ def test_only_an_old_job_for_acls_is_removed(cluster: Cluster, tmp_path: Path) -
         assert jobs.run(cluster, job, namespace, tmp_path / "newer") == ""
         assert cluster.api.live(old, namespace)
         cluster.api.request(cluster.api.paths(job, namespace)[1] + "?propagationPolicy=Background", "DELETE")
-        # the API server notes full seconds
+        # timestamps have a resolution of one second
         time.sleep(1.1)
         cluster.api.apply(job, namespace)
         # `helm template | kubectl apply` creates the hook just after the Job, which must keep running

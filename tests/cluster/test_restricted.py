@@ -1,4 +1,4 @@
-"""A namespace that enforces the Pod Security Standard `restricted` starts exactly the pods that chartgen does not report."""
+"""Under the `restricted` Pod Security Standard, exactly the pods that chartgen does not report are admitted."""
 
 import pytest
 
@@ -22,7 +22,7 @@ def namespace(cluster):
     cluster.api.request(f"/api/v1/namespaces/{NAMESPACE}", "DELETE")
 
 
-def test_admission_agrees(cluster, namespace):
+def test_pod_security_admission_agrees_with_chartgen(cluster, namespace):
     refused = {}
     for path in [*compiled.EXAMPLES, *compiled.SETS]:
         for more in ({}, RESTRICTED):
@@ -35,19 +35,19 @@ def test_admission_agrees(cluster, namespace):
                 answer = cluster.api.request(namespace, "POST", pod)
                 message = answer.data.get("message", "")
                 if not answer.fine and "violates PodSecurity" not in message:
-                    # a pod outside of its workload lacks claims and the like
+                    # a pod without its workload lacks PVCs and similar objects
                     continue
                 broken = [*pod_security.violations(spec)]
                 assert answer.fine == (not broken), (path.stem, file, broken, message)
                 refused.setdefault(bool(more), set()).update([file] if broken else [])
-    # with the setting, only these pods are left, which need the node
+    # with `pods.restricted`, only the pods that need host access are rejected
     assert refused[True] < refused[False]
     assert {file.partition("-")[0] for file in refused[True]} <= {"client", "cni", "mesh", "server", "datadog"}, (
         refused[True]
     )
 
 
-def test_the_example_runs_in_a_restricted_namespace(cluster, namespace, tmp_path):
+def test_example_runs_in_a_restricted_namespace(cluster, namespace, tmp_path):
     chart = chartgen.compile(ROOT / "examples" / "restricted.yaml")
     assert not [each for each in chart.diagnostics if each.code == "pod-not-restricted"]
     cluster.helm.install("consul", chart.write_archive(tmp_path / "chart.tgz"), NAMESPACE)

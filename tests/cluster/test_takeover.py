@@ -1,6 +1,6 @@
-"""A release of the official chart, as it was observed, is upgraded in place.
+"""Upgrading a release of the official chart in place.
 
-The observations are kept beside the project; without them there is nothing to take over.
+These tests need the official chart's rendered objects, which are not in this repository.
 """
 
 from pathlib import Path
@@ -14,7 +14,7 @@ from tests.support.cluster import PAIRS, Cluster
 from tests.support.installation import kept, make_priorities
 from tests.support.official_objects import OBSERVED, WORKLOADS, Observed, as_chart, of_cases
 
-# set-ups that differ in what they run, and so in what could be lost
+# cases that run different components
 CASES = (
     "scenario/default",
     "scenario/secure-all-clients-sync",
@@ -38,7 +38,9 @@ def observed() -> Observed:
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
 @pytest.mark.parametrize("case", CASES)
-def test_upgrade_in_place(cluster: Cluster, case: str, observed: Observed, tmp_path: Path) -> None:
+def test_in_place_upgrade_keeps_objects_and_pvcs(
+    cluster: Cluster, case: str, observed: Observed, tmp_path: Path
+) -> None:
     told, objects = observed[case]
     release, namespace = told["release"], told["namespace"]
     chart = chartgen.compile(told["values"], strict=False)
@@ -47,7 +49,7 @@ def test_upgrade_in_place(cluster: Cluster, case: str, observed: Observed, tmp_p
     try:
         cluster.helm.install(release, as_chart(objects, tmp_path / "official"), namespace, wait=False)
         running = [one for one in objects if "helm.sh/hook" not in (one["metadata"].get("annotations") or {})]
-        # a job that set the release up is gone by now: a hook deletes it
+        # a hook has deleted the setup Job by now
         lived = {_name(one): live for one in running if (live := cluster.api.live(one, namespace))}
         claims = _claims(cluster, namespace)
         cluster.helm.upgrade(release, chart.write_archive(tmp_path / "ours.tgz"), namespace, "--reset-values")
@@ -68,7 +70,7 @@ def _name(data: dict[str, Any]) -> tuple[str, str]:
 
 
 def _claims(cluster: Cluster, namespace: str) -> list[Any]:
-    """What the namespace's claims are, down to the last change."""
+    """Return the namespace's PVCs, including their resource versions."""
     claims = cluster.api.get(f"/api/v1/namespaces/{namespace}/persistentvolumeclaims")["items"]
     return sorted((one["metadata"]["name"], one["metadata"]["uid"], str(one["spec"])) for one in claims)
 
@@ -80,7 +82,7 @@ def _rolled(then: dict[str, Any], now: dict[str, Any]) -> bool:
 def _spelt_differently(
     official: list[dict[str, Any]], chart: chartgen.Chart, release: str, namespace: str
 ) -> set[tuple[str, str]]:
-    """The workloads whose pods are written in other words in the chart."""
+    """Return the workloads whose pod templates the chart formats differently."""
     ours = {_name(data): data for _, data in chart.objects(release, namespace, upgrade=True)}
     return {
         _name(one)
@@ -90,7 +92,6 @@ def _spelt_differently(
 
 
 def _said(node: Any) -> Any:
-    """A pod template without what says nothing."""
     if isinstance(node, dict):
         return {key: _said(item) for key, item in node.items() if item not in (None, "", [], {})}
     return [_said(item) for item in node] if isinstance(node, list) else node

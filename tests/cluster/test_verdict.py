@@ -1,7 +1,6 @@
-"""The verdict on upgrades is the cluster's: the API server refuses what is said to be refused and nothing else, and the
-controllers make new revisions exactly where pods are said to restart.
+"""`diff` predicts exactly which updates the API server rejects and which restart pods.
 
-The drawn pairs are kept, and so the same in each run; `python -m tests.cluster verdict COUNT` draws thousands.
+The random pairs are saved, so every run uses the same. `python -m tests.cluster verdict COUNT` tries more.
 """
 
 import json
@@ -16,14 +15,14 @@ from tests.support.cluster import PAIRS, Cluster
 from tests.support.diff_cases import CASES, objects
 
 KEPT = [json.loads(line) for line in upgrades.PAIRS.read_text("utf-8").splitlines()]
-# whether a storage class lets its volumes grow
+# whether the storage class allows volume expansion
 KNOWN_TO_THE_CLUSTER = ("claim-grows",)
 EXAMPLES = [*zip(compiled.EXAMPLES, compiled.EXAMPLES[1:], strict=False)]
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
-def test_cases(cluster: Cluster) -> None:
-    """Each case of tests/cases/compared that is about one object of a kind that the server knows."""
+def test_server_agrees_on_the_diff_cases(cluster: Cluster) -> None:
+    """Covers each case in tests/cases/compared with one object of a kind that the server knows."""
     asked = upgrades.Asked(cluster.api)
     found = [
         disagreement
@@ -37,14 +36,14 @@ def test_cases(cluster: Cluster) -> None:
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
-def test_between_examples(cluster: Cluster) -> None:
+def test_server_agrees_on_upgrades_between_examples(cluster: Cluster) -> None:
     asked = upgrades.Asked(cluster.api)
     found = [one for old, new in EXAMPLES for one in asked.disagreements(compiled.chart(old), compiled.chart(new))]
     assert [str(one) for one in found] == []
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
-def test_drawn_pairs(cluster: Cluster) -> None:
+def test_server_agrees_on_random_upgrades(cluster: Cluster) -> None:
     asked = upgrades.Asked(cluster.api)
     found: list[upgrades.Disagreement] = []
     for line in KEPT:
@@ -55,12 +54,12 @@ def test_drawn_pairs(cluster: Cluster) -> None:
             continue
         found += asked.disagreements(old, new)
     assert [str(one) for one in found] == []
-    # pairs that are rejected today say nothing: with too many of them, `verdict COUNT --keep` draws new ones
+    # pairs that are now rejected prove nothing; if there are too many, run `verdict COUNT --keep`
     assert asked.counts["pairs"] > len(KEPT) * 3 / 4 and asked.counts["changes"] > len(KEPT) / 2
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
-def test_controllers_make_revisions_where_pods_are_said_to_restart(cluster: Cluster) -> None:
+def test_controllers_create_revisions_exactly_for_predicted_restarts(cluster: Cluster) -> None:
     cases = [
         change
         for folder in CASES

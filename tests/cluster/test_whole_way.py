@@ -1,4 +1,4 @@
-"""The whole way from the official chart of Consul 1.21 to the newest release: a takeover, then each release, as the pages say."""
+"""Migrating from the official chart for Consul 1.21, then upgrading through each Consul version."""
 
 import json
 import subprocess
@@ -16,7 +16,7 @@ from tests.support.cluster import Cluster
 from tests.support.official_objects import OBSERVED_1_21, WORKLOADS, as_chart, of_cases
 
 CASES = ("scenario/default", *(("scenario/secure-all-clients-sync",) if WHOLE else ()))
-# those that run: a chart of chartgen has newer ones
+# the running images; chartgen's defaults are newer
 IMAGES = {
     "image": "hashicorp/consul:1.21.5",
     "imageK8S": "hashicorp/consul-k8s-control-plane:1.8.16",
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.skipif(not OBSERVED_1_21.is_dir(), reason="the observed
 
 
 class Desk:
-    """A folder in which somebody upgrades a release."""
+    """A directory from which a user upgrades a release."""
 
     def __init__(self, folder: Path, cluster: Cluster, release: str, namespace: str) -> None:
         self.folder, self.cluster, self.release, self.namespace = folder, cluster, release, namespace
@@ -39,12 +39,12 @@ class Desk:
         return done.stdout
 
     def save_running(self) -> None:
-        """`helm get manifest > running.yaml`, as the page has it."""
+        """Run `helm get manifest > running.yaml`."""
         text = self.cluster.helm.run("get", "manifest", self.release, "--namespace", self.namespace)
         (self.folder / "running.yaml").write_text(text)
 
     def foretold(self, state: str, *options: str) -> set[str]:
-        """The workloads whose pods `diff` says restart in an upgrade to `state`."""
+        """Return the workloads that `diff` predicts will restart in an upgrade to `state`."""
         where = ("--release", self.release, "--namespace", self.namespace)
         told = json.loads(self.chartgen("diff", "running.yaml", state, *where, *options, "--format", "json"))
         return {
@@ -54,7 +54,7 @@ class Desk:
         }
 
     def upgraded(self, version: str) -> set[str]:
-        """The workloads that got a new pod template in an upgrade to a version of the chart."""
+        """Upgrade to a chart version, and return the workloads whose pod template changed."""
         before = self._templates()
         chart = self.folder / "charts" / f"consul-{version}.tgz"
         self.cluster.helm.upgrade(self.release, chart, self.namespace, "--reset-values")
@@ -71,7 +71,7 @@ class Desk:
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_from_1_21_to_the_newest_release(cluster: Cluster, case: str, tmp_path: Path) -> None:
+def test_predicted_restarts_hold_from_1_21_to_the_newest_version(cluster: Cluster, case: str, tmp_path: Path) -> None:
     told, objects = of_cases([case], OBSERVED_1_21)[case]
     release, namespace = told["release"], told["namespace"]
     values = {**told["values"], "global": {**told["values"].get("global", {}), **IMAGES}}

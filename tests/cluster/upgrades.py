@@ -1,6 +1,6 @@
-"""Upgrades before a cluster: what the verdict says of a change, and what the API server and the controllers make of it.
+"""Compare the predictions of `diff` with what the API server and the controllers do.
 
-Objects are applied on the server's side, as Helm 4 does: the old one for real, the new one over it.
+Objects are applied server-side, as by Helm 4: first the old object, then the new one.
 """
 
 import json
@@ -27,7 +27,7 @@ _TIMEOUT_SECONDS = 60
 
 @dataclass(frozen=True)
 class Said:
-    """What is to become of an object, or what did: whether it is refused, gets a new pod template, stays as it is."""
+    """The predicted or actual result of an update: rejected, restarted or unchanged."""
 
     refused: bool
     restarts: bool
@@ -50,14 +50,14 @@ class Disagreement:
 
 @dataclass
 class Asked:
-    """A server that is asked, and what came of it so far; the same pair of objects is asked once."""
+    """Tries updates on a server, once for each pair of objects."""
 
     api: Api
     counts: Counter[str] = field(default_factory=Counter)
     _seen: set[str] = field(default_factory=set)
 
     def disagreements(self, old: chartgen.Chart, new: chartgen.Chart) -> Iterator[Disagreement]:
-        """Where the server makes something else of an upgrade between two charts than the verdict says."""
+        """Find where the server disagrees with the prediction for an upgrade between two charts."""
         self.counts["pairs"] += 1
         for change in changed(old, new):
             key = json.dumps([change.old, change.new], sort_keys=True)
@@ -70,7 +70,7 @@ class Asked:
                 yield found
 
     def asked(self, change: Change) -> Disagreement | None:
-        """The disagreement about one object; None for agreement, and for what cannot be tried."""
+        """Return the disagreement about one object, or None if there is none or it cannot be tested."""
         assert change.old is not None and change.new is not None
         said = foreseen(change)
         try:
@@ -79,11 +79,11 @@ class Asked:
             self.counts["kind unknown"] += 1
             return None
         if not made.fine:
-            # a set that an API server does not take is another test's
+            # other tests cover objects that the API server rejects
             self.counts["not admitted"] += 1
             return None
         try:
-            # controllers may write into the object between two questions; a second time they are done
+            # controllers may update the object between two requests, so try twice
             for _ in range(2):
                 found, message = self._found(change)
                 if found == said:
@@ -91,7 +91,7 @@ class Asked:
         finally:
             remove(self.api, change.old)
         if found.refused and not said.refused and not apply(self.api, change.new, dry=True).fine:
-            # not that it is changed is refused, but the new object itself
+            # the new object itself is invalid, not the update
             self.counts["not admitted"] += 1
             return None
         self.counts["changes"] += 1
@@ -115,13 +115,13 @@ class Asked:
 
 
 def changed(old: chartgen.Chart, new: chartgen.Chart) -> list[Change]:
-    """The objects that both charts have and that differ; hooks are made anew, and never updated."""
+    """Return the objects that differ between two charts. Hooks are excluded, because they are recreated."""
     before, after = ([data for _, data in one.objects(RELEASE, NAMESPACE, upgrade=True)] for one in (old, new))
     return changed_objects(before, after)
 
 
 def changed_objects(old: Iterable[Mapping[str, Any]], new: Iterable[Mapping[str, Any]]) -> list[Change]:
-    """The same of objects."""
+    """Return the objects that differ between two lists."""
     return [
         one
         for one in changes(old, new, NAMESPACE)
@@ -133,7 +133,7 @@ def changed_objects(old: Iterable[Mapping[str, Any]], new: Iterable[Mapping[str,
 
 
 def foreseen(change: Change) -> Said:
-    """What the verdict says of an object that is there."""
+    """Return what `diff` predicts for an existing object."""
     refused = any(immutable.refused(change))
     restarts = not refused and workloads.replaces_pods(change)
     same = all(one.weight == "stored" or immutable.keeps(change, one) for one in change.fields)
@@ -141,7 +141,7 @@ def foreseen(change: Change) -> Said:
 
 
 def apply(api: Api, data: Mapping[str, Any], *, dry: bool = False) -> Answer:
-    """Applies an object as Helm does; raises UnknownKind."""
+    """Apply an object as Helm does. Raise UnknownKind."""
     whole = dict(data)
     api.make_namespace(whole["metadata"].get("namespace") or NAMESPACE)
     path = f"{api.paths(whole, NAMESPACE)[1]}?{_OURS}{'&dryRun=All' if dry else ''}"
@@ -149,7 +149,7 @@ def apply(api: Api, data: Mapping[str, Any], *, dry: bool = False) -> Answer:
 
 
 def remove(api: Api, data: Mapping[str, Any]) -> None:
-    """Deletes an object, what it made with it, and returns when its name is free."""
+    """Delete an object and its dependents, and wait until it is gone."""
     if data["kind"] == "CustomResourceDefinition":
         # the next one is applied over it
         return
@@ -170,7 +170,7 @@ def _template(data: Mapping[str, Any]) -> Any:
 
 
 def rolls(api: Api, change: Change) -> bool:
-    """Whether the controller of a workload makes a new revision of it, when it is upgraded for real."""
+    """Upgrade a workload, and return whether its controller creates a new revision."""
     assert change.old is not None and change.new is not None
     made = apply(api, change.old)
     assert made.fine, made.data.get("message")
@@ -184,7 +184,7 @@ def rolls(api: Api, change: Change) -> bool:
 
 
 def _revisions(api: Api, data: Mapping[str, Any]) -> set[str]:
-    """The names of a workload's revisions, once its controller has seen its newest state and is done with it."""
+    """Return the names of a workload's revisions once its controller has settled."""
     path = api.paths(dict(data), NAMESPACE)[1]
     for _ in range(_TIMEOUT_SECONDS * 10):
         live = api.get(path)
@@ -207,9 +207,9 @@ def _owned_revisions(api: Api, live: Mapping[str, Any]) -> list[dict[str, Any]]:
 
 
 def _has_replicas(live: Mapping[str, Any], sets: Iterable[Mapping[str, Any]]) -> bool:
-    """Whether some ReplicaSet of a Deployment is to have pods.
+    """Return whether any ReplicaSet of a Deployment wants pods.
 
-    None is while strategy Recreate takes the old pods away: the status says by then that the new generation was seen,
-    and the ReplicaSet for it is made once they are gone (Kubernetes, Deployments, "Recreate Deployment").
+    With the Recreate strategy, none does while the old pods terminate, although the status already shows the new
+    generation. The new ReplicaSet is created afterward.
     """
     return live["spec"]["replicas"] == 0 or any(one["spec"]["replicas"] for one in sets)

@@ -1,4 +1,4 @@
-"""Records what a released chartgen stores and how it answers, for the compatibility tests.
+"""Record the stored data and the behavior of a released chartgen for the compatibility tests.
 
     python -m tests.compatibility.record CHECKOUT tests/data/NAME
 
@@ -122,7 +122,7 @@ def record(checkout, destination):
     for call in CALLS:
         with tempfile.TemporaryDirectory() as scratch:
             observed = observe(call, run, Path(scratch))
-        # a call that the release did not have is no promise
+        # skip calls that this release did not support
         if not observed.pop("isUsageError"):
             calls[call] = observed
     rows = ",\n".join(f"{json.dumps(call)}: {json.dumps(observed)}" for call, observed in calls.items())

@@ -1,4 +1,4 @@
-"""Files that older versions of chartgen wrote work in this one; those of a newer format are refused."""
+"""Files from older chartgen versions still work, and files in a newer format are rejected."""
 
 import hashlib
 import shutil
@@ -20,9 +20,9 @@ def project(tmp_path: Path) -> Path:
     return shutil.copytree(OLD, tmp_path / "project")
 
 
-def test_a_build_leaves_released_charts_and_adds_the_next_patch(project: Path) -> None:
+def test_build_keeps_published_charts_and_adds_a_patch_version(project: Path) -> None:
     before = {path: path.read_bytes() for path in (project / "charts").glob("*.tgz")}
-    # the release of Consul that they are for, which has newer images today
+    # their Consul version has newer default images today
     done = run_chartgen("build", "--consul", "2.0", cwd=project)
     assert done.returncode == 0, done.stderr
     assert {path: path.read_bytes() for path in before} == before
@@ -32,7 +32,7 @@ def test_a_build_leaves_released_charts_and_adds_the_next_patch(project: Path) -
     ] * 2
 
 
-def test_a_build_with_new_values_takes_the_next_version(project: Path) -> None:
+def test_build_with_new_values_takes_the_next_version(project: Path) -> None:
     for name in ("east", "west"):
         with (project / "clusters" / f"{name}.yaml").open("a") as file:
             file.write("global: {logLevel: debug}\n")
@@ -50,7 +50,7 @@ def test_a_build_with_new_values_takes_the_next_version(project: Path) -> None:
     assert b"sessionAffinity: None" in files["templates/server-service.yaml"]
 
 
-def test_a_diff_shows_new_values(project: Path) -> None:
+def test_diff_shows_new_values(project: Path) -> None:
     images = (
         "--set",
         "global.image=hashicorp/consul:2.0.3",
@@ -63,7 +63,7 @@ def test_a_diff_shows_new_values(project: Path) -> None:
     assert "StatefulSet" in changed.stdout
 
 
-def test_verify_says_which_version_made_a_chart_and_how_to_run_it(project: Path) -> None:
+def test_verify_names_the_compiler_version_and_how_to_run_it(project: Path) -> None:
     done = run_chartgen("verify", EAST, cwd=project)
     assert done.returncode == 1
     assert "error[made-by-another]: this chart was built by chartgen 0.1.0 (commit 3bb8a56)" in done.stderr
@@ -71,7 +71,7 @@ def test_verify_says_which_version_made_a_chart_and_how_to_run_it(project: Path)
 
 
 @pytest.mark.parametrize("file", ["chartgen.yaml", "clusters/east.adopted.yaml"])
-def test_a_newer_format_is_refused(file: str, project: Path) -> None:
+def test_file_in_a_newer_format_is_rejected(file: str, project: Path) -> None:
     text = (project / file).read_text()
     (project / file).write_text(f"format: {FORMAT}\n{text}")
     assert run_chartgen("build", cwd=project).returncode == 0
@@ -81,7 +81,7 @@ def test_a_newer_format_is_refused(file: str, project: Path) -> None:
     assert f"found: format {FORMAT + 1}" in done.stderr
 
 
-def test_a_chart_of_a_newer_format_is_refused(tmp_path: Path) -> None:
+def test_chart_in_a_newer_format_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("{}\n")
     assert run_chartgen("build", "-f", "values.yaml", cwd=tmp_path).returncode == 0
     chart_yaml = tmp_path / "charts/consul/0.1.0/Chart.yaml"

@@ -97,7 +97,7 @@ def test_findings_are_plain_data(values):
         ("9.0.0", True, "chart-differs"),
     ],
 )
-def test_verify_tells_another_compiler_from_an_alteration(tmp_path, compiler, is_altered, code):
+def test_verify_distinguishes_another_compiler_from_tampering(tmp_path, compiler, is_altered, code):
     chart = chartgen.compile({"connectInject": {"enabled": False}})
     files = {name: text for name, text in chart.files.items() if name != checksums.FILE}
     files["Chart.yaml"] = files["Chart.yaml"].replace(f'"{chartgen.__version__}"', f'"{compiler}"')

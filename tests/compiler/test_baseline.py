@@ -1,4 +1,4 @@
-"""A chart with the spelling of what runs: the same objects in their release, its own in any other, by the real Helm engine."""
+"""A chart with a baseline keeps the running objects' formatting in their release, and uses its own elsewhere."""
 
 import json
 import random
@@ -45,37 +45,35 @@ def is_hook(data: dict[str, Any]) -> bool:
 
 
 def running(path: Path) -> list[dict[str, Any]]:
-    """A release of the values in a file, as another chart has written it."""
+    """Render the values as another chart might have formatted them."""
     return [respelled(data) for _, data in compiled.objects(path) if not is_hook(data)]
 
 
 def held(path: Path, runs: list[dict[str, Any]], *more: dict[str, Any]) -> Chart:
-    """The chart of values, which holds to what runs."""
     alterations = Alterations(baseline=Baseline(RELEASE, NAMESPACE, tuple(runs)))
     return pipeline.compile_sources(pipeline.read([str(path), *more]), Options(alterations=alterations))
 
 
 def installed(chart: Chart, folder: Path, release: str = RELEASE, namespace: str = NAMESPACE) -> Objects:
-    """What the real engine makes of it."""
     made = engine.objects(chart.write(folder / chart.version), release=release, namespace=namespace, upgrade=True)
     return by_identity(made)
 
 
 def manifest(runs: list[dict[str, Any]], path: Path) -> Path:
-    """What `helm get manifest` prints of a release."""
+    """Format objects as `helm get manifest` does."""
     path.write_text("".join(f"---\n# Source: consul/templates/x.yaml\n{yaml.safe_dump(data)}" for data in runs))
     return path
 
 
 @pytest.mark.parametrize("path", [*compiled.EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
-def test_what_runs_stays(path: Path, tmp_path: Path) -> None:
+def test_running_objects_are_unchanged(path: Path, tmp_path: Path) -> None:
     runs = running(path)
     chart, own = held(path, runs), compiled.chart(path)
     made = installed(chart, tmp_path)
     for data in runs:
         if data["kind"] != "Secret":
             assert made[identity(data, NAMESPACE)] == data
-    # the program says what Helm makes
+    # chartgen's output equals Helm's
     assert by_identity(data for _, data in chart.objects(RELEASE, NAMESPACE, upgrade=True)) == made
     for release, namespace in (("other", NAMESPACE), (RELEASE, "other")):
         plain = dict(own.objects(release, namespace, upgrade=True))
@@ -83,14 +81,14 @@ def test_what_runs_stays(path: Path, tmp_path: Path) -> None:
     assert engine.lint(chart.write(tmp_path / "linted")) == []
 
 
-def test_another_release_has_its_own_spelling(tmp_path: Path) -> None:
+def test_other_releases_ignore_the_baseline(tmp_path: Path) -> None:
     chart = held(SECURE, running(SECURE))
     for release, namespace in (("other", NAMESPACE), (RELEASE, "other")):
         own = installed(compiled.chart(SECURE), tmp_path / "own", release, namespace)
         assert installed(chart, tmp_path / "held", release, namespace) == own
 
 
-def test_what_means_something_else_is_not_held(tmp_path: Path) -> None:
+def test_changed_object_does_not_use_the_baseline(tmp_path: Path) -> None:
     runs = by_identity(running(SECURE))
     change = {"server": {"resources": {"requests": {"cpu": "57m"}}}}
     made = installed(held(SECURE, [*runs.values()], change), tmp_path)
@@ -100,7 +98,7 @@ def test_what_means_something_else_is_not_held(tmp_path: Path) -> None:
     assert all(made[key] == own[key] for key in made if key[3] == SERVERS)
 
 
-def test_pods_that_read_other_settings_are_not_held(tmp_path: Path) -> None:
+def test_pods_with_changed_configuration_do_not_use_the_baseline(tmp_path: Path) -> None:
     runs = by_identity(running(SECURE))
     made = installed(held(SECURE, [*runs.values()], {"global": {"datacenter": "elsewhere"}}), tmp_path)
     servers = next(key for key in made if key[1:] == ("StatefulSet", NAMESPACE, SERVERS))
@@ -114,7 +112,7 @@ def test_pods_that_read_other_settings_are_not_held(tmp_path: Path) -> None:
 
 @settings(max_examples=sample_size(15), deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.sets(st.integers(0, 200)))
-def test_each_object_is_held_by_itself(left_out: set[int]) -> None:
+def test_baseline_applies_per_object(left_out: set[int]) -> None:
     runs = [data for number, data in enumerate(running(SECURE)) if number not in left_out]
     there = by_identity(runs)
     made = by_identity(data for _, data in held(SECURE, runs).objects(RELEASE, NAMESPACE, upgrade=True))
@@ -145,7 +143,7 @@ def build(folder: Path, *options: str, stdin: str = "") -> dict[str, Any]:
     return chart
 
 
-def test_later_builds_hold_to_it(folder: Path) -> None:
+def test_later_builds_reuse_the_baseline(folder: Path) -> None:
     first = build(folder, "--baseline", "running.yaml")
     assert (first["adopted"]["release"], first["adopted"]["namespace"]) == (RELEASE, NAMESPACE)
     (folder / "running.yaml").unlink()
@@ -156,7 +154,7 @@ def test_later_builds_hold_to_it(folder: Path) -> None:
     assert build(folder)["digest"] != first["digest"]
 
 
-def test_from_standard_input_and_from_a_chart(folder: Path) -> None:
+def test_baseline_can_be_stdin_or_a_chart(folder: Path) -> None:
     first = build(folder, "--baseline", "-", stdin=(folder / "running.yaml").read_text())
     of_chart = build(
         folder, "--baseline", first["archive"], "--release", RELEASE, "--namespace", NAMESPACE, "-o", "second"
@@ -164,7 +162,7 @@ def test_from_standard_input_and_from_a_chart(folder: Path) -> None:
     assert of_chart["digest"] == first["digest"]
 
 
-def test_diff_and_render_hold_to_it(folder: Path) -> None:
+def test_diff_and_render_use_the_baseline(folder: Path) -> None:
     chart = build(folder, "--baseline", "running.yaml")["archive"]
     target = ("--release", RELEASE, "--namespace", NAMESPACE)
     assert "different flags" not in run_chartgen("diff", chart, "values.yaml", *target, cwd=folder).stdout
@@ -177,7 +175,7 @@ def test_diff_and_render_hold_to_it(folder: Path) -> None:
     assert runs in list(yaml.safe_load_all(rendered))
 
 
-def test_it_can_be_made_again(folder: Path) -> None:
+def test_chart_with_a_baseline_can_be_verified(folder: Path) -> None:
     archive = folder / build(folder, "--baseline", "running.yaml")["archive"]
     assert rebuild.verified(str(archive)).same
     with tarfile.open(archive) as there:
@@ -187,7 +185,7 @@ def test_it_can_be_made_again(folder: Path) -> None:
     assert not rebuild.verified(str(folder / "out/consul")).same
 
 
-def test_secrets_are_not_kept(folder: Path) -> None:
+def test_secrets_are_not_stored(folder: Path) -> None:
     secret = {
         "apiVersion": "v1",
         "kind": "Secret",
@@ -200,7 +198,7 @@ def test_secrets_are_not_kept(folder: Path) -> None:
     assert not any(b"hush" in data for data in reader.files(archive).values())
 
 
-def test_a_refused_build_keeps_nothing(folder: Path) -> None:
+def test_rejected_build_stores_no_baseline(folder: Path) -> None:
     first = build(folder)
     done = run_chartgen(
         "build", "-f", "values.yaml", "--baseline", "running.yaml", "--version", first["version"], cwd=folder
@@ -228,24 +226,24 @@ def test_nothing_to_adopt_leaves_no_file(folder: Path) -> None:
         ("a: [\n", (), "yaml-syntax"),
     ],
 )
-def test_what_is_no_baseline(folder: Path, text: str, options: tuple[str, ...], code: str) -> None:
+def test_invalid_baseline_is_rejected(folder: Path, text: str, options: tuple[str, ...], code: str) -> None:
     (folder / "running.yaml").write_text(text)
     done = run_chartgen("build", "-f", "values.yaml", "--baseline", "running.yaml", *options, cwd=folder)
     assert done.returncode == 1
     assert f"error[{code}]" in done.stderr
     assert not (folder / "charts").exists()
-    # a file that is kept is looked at in the same way
+    # a stored baseline is validated in the same way
     (folder / "values.adopted.yaml").write_text(text)
     done = run_chartgen("build", "-f", "values.yaml", cwd=folder)
     assert (done.returncode, f"error[{code}]" in done.stderr) == (1, True)
 
 
-def test_a_folder_that_is_no_chart(folder: Path) -> None:
+def test_directory_without_a_chart_is_rejected(folder: Path) -> None:
     done = run_chartgen("build", "-f", "values.yaml", "--baseline", ".", cwd=folder)
     assert (done.returncode, "error[no-chart]" in done.stderr) == (1, True), done.stderr
 
 
-def test_a_wrong_command_line(folder: Path) -> None:
+def test_invalid_baseline_options_are_usage_errors(folder: Path) -> None:
     for options, words in (
         (("-f", "-", "--baseline", "running.yaml"), "requires a values file"),
         (("-f", "values.yaml", "--release", "Mesh_"), "--release"),
@@ -275,7 +273,7 @@ def adopt(folder: Path, name: str) -> None:
     (folder / "clusters" / f"{name}.adopted.yaml").write_text(baseline_file.text(kept.kept))
 
 
-def test_what_is_kept_is_no_layer(tmp_path: Path) -> None:
+def test_baseline_file_is_not_a_values_layer(tmp_path: Path) -> None:
     fleet(tmp_path)
     adopt(tmp_path, "north")
     done = run_chartgen("build", "--format", "json", cwd=tmp_path)
@@ -289,7 +287,7 @@ def test_what_is_kept_is_no_layer(tmp_path: Path) -> None:
     assert "north.adopted.yaml: a baseline" in checked.stderr
 
 
-def test_what_is_kept_makes_another_chart(tmp_path: Path) -> None:
+def test_new_baseline_counts_as_a_chart_change(tmp_path: Path) -> None:
     fleet(tmp_path)
     for command in (("init", "-q"), ("add", "-A"), ("commit", "-q", "-m", "two clusters")):
         git(tmp_path, *command)
@@ -298,8 +296,8 @@ def test_what_is_kept_makes_another_chart(tmp_path: Path) -> None:
     assert [chart["name"] for chart in json.loads(done.stdout)["charts"]] == ["consul-south"]
 
 
-def test_a_release_that_grows_too_large_is_told() -> None:
-    """The second spelling is in the Secret in which Helm keeps a release, too."""
+def test_oversized_release_is_reported() -> None:
+    """The baseline's objects add to the size of Helm's release Secret."""
     noise = random.Random(3)
     runs = running(SECURE)
     for data in runs:

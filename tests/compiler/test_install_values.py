@@ -1,4 +1,4 @@
-"""Values that are set at the installation: a chart with them installs the same objects as one with the same values compiled in."""
+"""Install-time values render the same objects as baked values."""
 
 import json
 import subprocess
@@ -18,7 +18,7 @@ SECURE = EXAMPLES / "secure.yaml"
 
 
 def comparable(data):
-    """An object for a comparison: JSON in text as data, no checksums (they follow the values), no nulls."""
+    """Parse embedded JSON, and remove nulls and checksums, which depend on the values."""
     if isinstance(data, dict):
         return {
             key: "" if "checksum" in str(key) else comparable(item) for key, item in data.items() if item is not None
@@ -38,7 +38,7 @@ def objects(chart, values=None):
 
 
 def differences(folder, base, values):
-    """What differs between a chart that gets the values at the installation, and one that has them compiled in."""
+    """Compare a chart that gets the values at install time with one that has them baked in."""
     late = [dotted(path) for path in survey.settings() if tree.has(values, path)]
     fixed = chartgen.compile([base, values], strict=False).write(folder / "fixed")
     expected = objects(fixed)
@@ -55,11 +55,11 @@ def differences(folder, base, values):
         {"global": {"name": "eu", "extraLabels": {"team": "x"}}, "server": {"annotations": 'a: "{{ .Release.Name }}"'}},
     ],
 )  # fmt: skip
-def test_the_same_objects_as_with_the_values_compiled_in(tmp_path, values):
+def test_objects_equal_those_with_baked_values(tmp_path, values):
     assert differences(tmp_path, SECURE, values) == {}
 
 
-def test_without_other_values_the_chart_is_as_compiled(tmp_path):
+def test_objects_are_unchanged_without_overrides(tmp_path):
     late = chartgen.compile(SECURE, late=["server.replicas", "global.datacenter", "server.affinity"]).write(
         tmp_path / "late"
     )
@@ -74,7 +74,7 @@ def test_without_other_values_the_chart_is_as_compiled(tmp_path):
         ("ui.dashboardURLTemplates.service", "decides whether a key is in the JSON text|has no value at the build"),
     ],
 )
-def test_what_decides_is_refused(late, message):
+def test_value_used_in_a_condition_is_rejected(late, message):
     with pytest.raises(Rejected, match=f"{late} cannot be set at the installation: .*({message})"):
         chartgen.compile(SECURE, late=[late])
 
@@ -83,7 +83,7 @@ def test_what_decides_is_refused(late, message):
     ("late", "message"),
     [("server.replica", "unknown key server.replica"), ("server", "server is a section, not a value")],
 )
-def test_only_settings_can_be_left_open(late, message):
+def test_only_known_values_can_be_install_time_values(late, message):
     with pytest.raises(Rejected, match=message) as rejected:
         chartgen.compile({}, late=[late])
     assert "server." in rejected.value.diagnostics[0].hint
@@ -99,7 +99,7 @@ def test_only_settings_can_be_left_open(late, message):
         ({"server": {"replicas": 1e9}}, "/server/replicas"),
     ],
 )
-def test_helm_refuses_a_value_that_does_not_fit(tmp_path, values, message):
+def test_helm_rejects_an_invalid_install_time_value(tmp_path, values, message):
     chart = chartgen.compile(SECURE, late=["server.replicas", "global.datacenter"]).write(tmp_path / "chart")
     with pytest.raises(engine.HelmError, match=message):
         engine.render(chart, values=values)
@@ -117,7 +117,7 @@ def test_value_behind_an_optional_flag_cannot_become_null(tmp_path):
         engine.render(chart, values={"connectInject": {"metrics": {"defaultPrometheusScrapePort": None}}})
 
 
-def test_the_build_names_the_rules_that_helm_does_not_repeat():
+def test_build_lists_the_rules_that_helm_cannot_check():
     notes = [
         each.message for each in chartgen.compile({}, late=["server.replicas"]).diagnostics if each.weight == "note"
     ]
@@ -130,7 +130,7 @@ def test_the_build_names_the_rules_that_helm_does_not_repeat():
     ("server.replicas", "{spec: {replicas: 7}}", "changes less at the installation: a patch replaces it in an object"),
     ("server.replicas", "{spec: {revisionHistoryLimit: 7}}", None),
 ])  # fmt: skip
-def test_a_setting_without_effect(tmp_path, late, patch, message):
+def test_install_time_value_without_effect_is_reported(tmp_path, late, patch, message):
     patches = tmp_path / "patches.yaml"
     patches.write_text(f"patches: [{{kind: StatefulSet, name: server, merge: {patch}}}]\n")
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
@@ -142,7 +142,7 @@ def test_a_setting_without_effect(tmp_path, late, patch, message):
     assert warnings == ([f"warning[install-value-without-effect]: {late} {message}"] if message else [])
 
 
-def test_versions_follow_the_settings_that_can_be_set(tmp_path):
+def test_changing_install_time_keys_changes_the_version(tmp_path):
     steps = [
         ([], "0.1.0"),
         (["server.replicas"], "0.2.0"),
@@ -160,6 +160,6 @@ def test_versions_follow_the_settings_that_can_be_set(tmp_path):
 
 
 def run(*words):
-    """What chartgen prints."""
+    """Return chartgen's output."""
     command = [sys.executable, "-m", "chartgen", *map(str, words)]
     return subprocess.run(command, text=True, capture_output=True, check=True).stdout

@@ -1,4 +1,4 @@
-"""What a check concludes from a section that is wrong: nothing about the right ones, and nothing about what is below it."""
+"""An invalid section causes no follow-up findings, in other sections or below it."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -10,7 +10,7 @@ from chartgen.findings import Path, dotted
 from chartgen.values import source, tree
 from tests.support.checked import checked
 
-# each section is needed by settings of the others
+# each section is required by values in the others
 VAULT: dict[str, Any] = yaml.safe_load("""
 global:
   image: hashicorp/consul:2.1.1
@@ -40,7 +40,7 @@ def without(path: Path) -> dict[str, Any]:
 
 
 def mistakes(path: Path) -> Iterator[tuple[Path, dict[str, Any]]]:
-    """(the wrong key, the values with it) for each way to get a section wrong."""
+    """Return the invalid key and the values for each way to break a section."""
     key, section = str(path[-1]), tree.at(VAULT, path)
     for shape in ("text", [section]):
         yield path, tree.replaced(VAULT, path, shape)
@@ -56,19 +56,19 @@ def mistakes(path: Path) -> Iterator[tuple[Path, dict[str, Any]]]:
             yield wrong, tree.replaced(without(path), wrong, section)
 
 
-def test_the_set_up_is_right() -> None:
+def test_base_values_are_valid() -> None:
     assert checked([source.from_mapping(VAULT)]).findings == ()
 
 
 @pytest.mark.parametrize("path", list(sections(VAULT)), ids=dotted)
-def test_a_section_that_is_wrong_turns_no_other_into_a_mistake(path: Path) -> None:
+def test_invalid_section_causes_no_findings_elsewhere(path: Path) -> None:
     for wrong, values in mistakes(path):
         found = [one for one in checked([source.from_mapping(values)]).findings if one.severity != "note"]
         assert [dotted(one.path) for one in found if one.path[: len(wrong)] != wrong] == []
         assert found
 
 
-# what Kubernetes refuses, and what Helm writes differently
+# values that Kubernetes rejects, and values that Helm formats differently
 PARTS = {
     "resources": {"requests": {"storage": "1Gi"}},
     "securityContext": {"allowPrivilegeEscalation": False},
@@ -89,18 +89,18 @@ PARTS = {
     ],
     ids=str,
 )  # fmt: skip
-def test_nothing_below_an_unknown_key_is_judged(values: dict[str, Any], wrong: str, strict: bool) -> None:
+def test_values_below_an_unknown_key_are_not_validated(values: dict[str, Any], wrong: str, strict: bool) -> None:
     found = checked([source.from_mapping(values)], strict=strict).findings
     assert [(one.code, dotted(one.path)) for one in found] == [("unknown-key", wrong)]
 
 
-def test_no_text_below_an_unknown_key_is_judged() -> None:
+def test_strings_below_an_unknown_key_are_not_validated() -> None:
     read = source.read_text("common: {extraEnvironmentVars: {VERSION: 1.10}}\n", "values.yaml")
     assert [one.code for one in checked([read]).findings] == ["unknown-key"]
 
 
-def test_a_wrong_key_hides_no_mistake_beside_it() -> None:
-    """Only what was meant by the key is left open, not its section."""
+def test_unknown_key_does_not_hide_errors_in_its_section() -> None:
+    """Only rules that read the intended key are skipped."""
     values = {"global": {"tls": {"tls": {"httpsOnly": False}}, "peering": {"enabled": True}}}
     found = {one.code for one in checked([source.from_mapping(values)]).findings}
     assert {"unknown-key", "peering-without-tls"} <= found

@@ -1,4 +1,4 @@
-"""What is passed over, and what never is. How it is asked for is in tests/cases/commands."""
+"""Which findings can be ignored. tests/cases/commands covers the options."""
 
 from pathlib import Path
 
@@ -27,8 +27,8 @@ def told(folder: Path, options: Options) -> tuple[Finding, ...]:
 
 
 @pytest.mark.parametrize("folder", REJECTED, ids=lambda path: path.name)
-def test_whoever_ignores_all_is_told_what_nobody_takes(folder: Path) -> None:
-    """As strict as may be, and all ignored: what is left is what lenient mode refuses, too."""
+def test_ignoring_everything_leaves_only_fatal_errors(folder: Path) -> None:
+    """The remaining findings are those that lenient mode also rejects."""
     left = told(folder, Options(selection=Selection(ignore=("*",))))
     assert {finding.weight for finding in left} <= {"refused"}
     refused = {finding.code for finding in told(folder, Options(strict=False)) if finding.severity == "error"}
@@ -36,9 +36,9 @@ def test_whoever_ignores_all_is_told_what_nobody_takes(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("folder", REJECTED[::5], ids=lambda path: path.name)
-def test_select_and_ignore_share_all_between_them(folder: Path) -> None:
+def test_select_and_ignore_are_complementary(folder: Path) -> None:
     findings = told(folder, Options())
-    # a note is about what else was found
+    # notes refer to other findings
     codes = tuple(sorted({one.code for one in findings if one.weight not in ("refused", "note")}))[:1]
     ours = {(finding.code, finding.path) for finding in told(folder, Options(selection=Selection(select=codes)))}
     assert {(finding.code, finding.path) for finding in findings if finding.code in codes} <= ours
@@ -46,7 +46,7 @@ def test_select_and_ignore_share_all_between_them(folder: Path) -> None:
     assert not [finding for finding in others if finding.code in codes and finding.weight != "refused"]
 
 
-def test_codes_by_file() -> None:
+def test_codes_can_be_ignored_per_file() -> None:
     folder = next(path for path in REJECTED if path.name == "server-replicas-even")
     name = str(folder / "values.yaml")
     there = Selection(files=((f"{folder.parent}/*/values.yaml", ("server-*",)),))

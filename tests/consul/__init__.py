@@ -1,1 +1,1 @@
-"""What only running servers show: charts on a cluster whose pods really run Consul."""
+"""Tests with a cluster whose pods really run Consul."""

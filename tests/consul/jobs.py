@@ -1,4 +1,4 @@
-"""What the jobs of a chart make, since their program (consul-k8s-control-plane) cannot be built: keys, certificates and tokens."""
+"""Simulate the chart's Jobs, whose program cannot be built here: create keys, certificates and tokens."""
 
 import base64
 import json
@@ -15,20 +15,20 @@ from typing import Any
 from tests.cluster import programs
 from tests.cluster.api import MERGE, Api
 
-# the servers' certificates are for other names than the addresses that are used here
+# the servers' certificates do not cover the addresses used here
 _TLS = ssl._create_unverified_context()
 _AGENT_RULES = 'node_prefix "" { policy = "write" } service_prefix "" { policy = "read" }'
 
 
 def run(pod: dict[str, Any], container: dict[str, Any], api: Api) -> None:
-    """Makes what the container of a job would make; nothing for all others."""
+    """Create what a Job's container would create. Ignore other containers."""
     found = re.search(r"consul-k8s-control-plane ([a-z-]+)", " ".join(container.get("command", [])))
     if found is None or found[1] not in _JOBS:
         return
     prefix = pod["metadata"]["labels"]["job-name"].removesuffix(f"-{found[1]}")
     release = Release(api, pod["metadata"]["namespace"], prefix)
     while True:
-        # as the real program, it tries again while servers restart
+        # like the real program, retry while servers restart
         with suppress(OSError, IndexError):
             _JOBS[found[1]](release)
             return
@@ -36,7 +36,7 @@ def run(pod: dict[str, Any], container: dict[str, Any], api: Api) -> None:
 
 
 class Release:
-    """The Secrets and servers of a release whose names begin with `prefix`."""
+    """The Secrets and servers of a release whose object names start with `prefix`."""
 
     def __init__(self, api: Api, namespace: str, prefix: str) -> None:
         self._api, self._namespace, self._prefix = api, namespace, prefix
@@ -53,7 +53,7 @@ class Release:
             assert self._api.request(self._secrets, "POST", body).fine
 
     def servers(self) -> list[str]:
-        """The addresses of the servers' APIs."""
+        """Return the API addresses of the servers."""
         pods = f"/api/v1/namespaces/{self._namespace}/pods?labelSelector=component%3Dserver"
         port = "https://{}:8501" if self.secret("server-cert") else "http://{}:8500"
         addresses = [pod["status"].get("podIP") for pod in self._api.listed(pods)]
@@ -66,7 +66,7 @@ def gossip_encryption_autogenerate(release: Release) -> None:
 
 
 def tls_init(release: Release) -> None:
-    """A CA, unless there is one, and each time a new certificate that its first certificate signs."""
+    """Create a CA if there is none, and a new server certificate signed by it."""
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         authority, key = folder / "consul-agent-ca.pem", folder / "consul-agent-ca-key.pem"
@@ -83,7 +83,7 @@ def tls_init(release: Release) -> None:
 
 
 def server_acl_init(release: Release) -> None:
-    """The bootstrap token, unless there is one, and a token for each server."""
+    """Create the bootstrap token if there is none, and a token for each server."""
     first = release.servers()[0]
     if not release.secret("bootstrap-acl-token"):
         release.store("bootstrap-acl-token", {"token": _ask(first, "acl/bootstrap", {})["SecretID"]})
@@ -108,7 +108,7 @@ def _consul(folder: Path, *words: str) -> str:
 
 
 def _ask(server: str, question: str, body: Any, token: str = "") -> Any:
-    """What a server answers; `body` is written."""
+    """Send a request to a server; write `body` if given."""
     request = urllib.request.Request(
         f"{server}/v1/{question}", None if body is None else json.dumps(body).encode(),
         {"X-Consul-Token": token}, method="GET" if body is None else "PUT",

@@ -10,7 +10,7 @@ from pathlib import Path
 
 
 def process_of(pod: str) -> int:
-    """The first process in the container `consul` of a pod."""
+    """Return the first process in a pod's `consul` container."""
     script = re.compile(rf"/pods/{re.escape(pod)}-(\d+)/consul\.sh")
     found = []
     for folder in Path("/proc").glob("[0-9]*"):

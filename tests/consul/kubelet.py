@@ -1,10 +1,10 @@
-"""Runs the pods of a control plane on this machine: each has its own network, files, processes and host name.
+"""Run a control plane's pods locally, each with its own network, files, processes and host name.
 
-Containers of Consul's own image run for real, on the files of this machine with the built `consul`. All others only look
-as if they ran, since their programs cannot be built from Go modules: those of Jobs and init containers end well at once. What
-the jobs for keys, certificates and tokens would make, `tests.consul.jobs` makes.
+Consul containers run the built `consul` on this machine's files. All other containers are simulated, because their
+programs cannot be built from Go modules: Jobs and init containers succeed immediately, and `tests.consul.jobs` creates
+the keys, certificates and tokens.
 
-It needs root, and a network and a mount namespace that nobody else uses (`make test-consul` makes them).
+This needs root and private network and mount namespaces, which `make test-consul` creates.
 """
 
 import base64
@@ -32,20 +32,20 @@ Object = dict[str, Any]
 
 
 def run(command: str) -> None:
-    """Runs a command; raises RuntimeError with what it says where it fails."""
+    """Run a command. Raise RuntimeError with its output on failure."""
     done = subprocess.run(shlex.split(command), text=True, capture_output=True, check=False)
     if done.returncode:
         raise RuntimeError(f"{command}: {done.stderr.strip()}")
 
 
 def has_own_network() -> bool:
-    """Whether this process is in a network namespace without a way out, where pods can have any address."""
+    """Return whether this process is in an isolated network namespace, where pods can use any address."""
     return [name for _, name in socket.if_nameindex()] == ["lo"]
 
 
 def make_network() -> None:
-    """Makes the bridge that connects the pods."""
-    # `ip` names networks by files, which nobody else has to see
+    """Create the bridge that connects the pods."""
+    # `ip` identifies namespaces by files, which stay private
     Path("/run/netns").mkdir(exist_ok=True)
     run("mount -t tmpfs tmpfs /run/netns")
     for command in (
@@ -58,7 +58,7 @@ def make_network() -> None:
 
 
 class Kubelet:
-    """Starts and stops pods as the API server has them."""
+    """Starts and stops pods to match the API server."""
 
     def __init__(self, api: Api, folder: Path) -> None:
         self.api, self.folder = api, folder
@@ -72,7 +72,7 @@ class Kubelet:
         self._started = 0
 
     def once(self) -> None:
-        """One look at the API server."""
+        """Reconcile the pods once."""
         listed = self.api.listed("/api/v1/pods")
         for data in listed:
             uid, going = data["metadata"]["uid"], "deletionTimestamp" in data["metadata"]
@@ -91,7 +91,7 @@ class Kubelet:
         self._enlarge_volumes()
 
     def _enlarge_volumes(self) -> None:
-        """Gives each claim the size that it asks for, as a storage driver does."""
+        """Resize each PVC to its requested size, as a storage driver does."""
         for claim in self.api.listed("/api/v1/persistentvolumeclaims"):
             wanted, status = claim["spec"]["resources"]["requests"], claim.get("status", {})
             if status.get("phase") == "Bound" and status["capacity"]["storage"] != wanted["storage"]:
@@ -100,7 +100,7 @@ class Kubelet:
                 self.api.request(place, "PATCH", {"status": {"capacity": wanted}}, MERGE)
 
     def _write_names(self, pods: list[Object]) -> None:
-        """The hosts file of all pods: what the cluster's DNS would answer."""
+        """Write the hosts file that stands in for cluster DNS."""
         lines = [f"127.0.0.1 localhost\n{HOST} kubernetes.default.svc"]
         for pod in pods:
             spec, address = pod["spec"], pod["status"].get("podIP")
@@ -119,7 +119,7 @@ class Kubelet:
                 ):
                     lines.append(f"{address} {name}.{namespace}.svc {name}")
         text = "\n".join([*lines, ""])
-        # written in place: containers have this very file
+        # written in place, because containers mount this file
         hosts = self.folder / "hosts"
         if not hosts.exists() or hosts.read_text() != text:
             hosts.write_text(text)
@@ -143,7 +143,7 @@ class Pod:
         self.stopping = False
 
     def run(self) -> None:
-        """The life of the pod, in a thread of its own."""
+        """Run the pod in its own thread."""
         try:
             self._folder.mkdir(parents=True)
             self._connect()
@@ -161,11 +161,11 @@ class Pod:
             if not self.stopping:
                 self._report("Failed" if any(codes.values()) else "Succeeded", ready=False)
         except Exception:
-            # seen in the log of the control plane, and in a test that waits for the pod
+            # visible in the control plane's log, and as a timeout in the test
             traceback.print_exc()
 
     def delete(self) -> None:
-        """Ends the containers, the ones that do not listen after ten seconds, and lets the API server forget the pod."""
+        """Stop the containers, killing them after ten seconds, and delete the pod from the API server."""
         inner = [pid for process in self._processes.values() if (pid := _first_inside(process))]
         for signal in ("TERM", "KILL"):
             for pid in inner:
@@ -217,7 +217,7 @@ class Pod:
     # ------------------------------------------------------------ containers
 
     def _keep(self, container: Object, codes: dict[str, int]) -> None:
-        """Runs a container, and again as often as it ends where it is to run for ever; notes its exit code."""
+        """Run a container, restart it if its policy says so, and record its exit code."""
         try:
             codes[container["name"]] = self._run(container)
             while not self.stopping and self._spec.get("restartPolicy") == "Always":
@@ -228,7 +228,7 @@ class Pod:
             traceback.print_exc()
 
     def _run(self, container: Object) -> int:
-        """Runs a container until it ends; returns its exit code."""
+        """Run a container and return its exit code."""
         if not _is_consul(container):
             jobs.run(self._data, container, self._api)
             ends = container not in self._spec["containers"] or self._spec["restartPolicy"] != "Always"
@@ -246,7 +246,7 @@ class Pod:
         return code
 
     def _is_ready(self, container: Object) -> bool:
-        """What the readiness probe says, of which only commands are asked."""
+        """Run the readiness probe. Only exec probes are supported."""
         command = container.get("readinessProbe", {}).get("exec", {}).get("command")
         if not command or not _is_consul(container):
             return True
@@ -259,7 +259,7 @@ class Pod:
         )
 
     def _files(self, container: Object) -> Iterator[str]:
-        """The lines of a shell script that make the container's files in `$ROOT`: this machine's programs, and its volumes."""
+        """Return the shell commands that set up the container's files in `$ROOT`: host programs and volumes."""
         yield f"set -e; ROOT={self._folder}/{container['name']}; mount --make-rprivate /; mkdir -p $ROOT; mount -t tmpfs tmpfs $ROOT"
         yield "cd $ROOT; mkdir -p usr proc dev tmp etc/ssl consul/data consul/config run/secrets var; chmod 1777 tmp; ln -s ../run var/run"
         yield "for folder in bin lib lib64 sbin; do ln -s usr/$folder $folder; done"
@@ -274,7 +274,7 @@ class Pod:
             yield "mount -o remount,ro $ROOT"
 
     def _command(self, container: Object) -> str:
-        """The line that becomes the container's first process."""
+        """Return the command line of the container's first process."""
         variables = {
             "PATH": "/usr/local/bin:/usr/bin:/bin",
             "HOSTNAME": self._meta["name"],
@@ -308,7 +308,7 @@ class Pod:
     # ------------------------------------------------------------ volumes
 
     def _volume(self, volume: Object) -> Path:
-        """The folder with a volume's files."""
+        """Return the directory with a volume's files."""
         if "persistentVolumeClaim" in volume:
             claim = self._api.get(
                 f"{self._namespace}/persistentvolumeclaims/{volume['persistentVolumeClaim']['claimName']}"
@@ -333,14 +333,14 @@ class Pod:
         return folder
 
     def _entries(self, kind: str, name: str) -> dict[str, str]:
-        """What a ConfigMap or Secret holds, as soon as it is there."""
+        """Wait for a ConfigMap or Secret and return its data."""
         while not (found := self._api.get(f"{self._namespace}/{kind}/{name}")) and not self.stopping:
             time.sleep(0.3)
         data: dict[str, str] = found.get("data") or {}
         return {key: base64.b64decode(text).decode() for key, text in data.items()} if kind == "secrets" else data
 
     def _account(self) -> Path:
-        """A folder with the token of the pod's service account."""
+        """Return a directory with the pod's service account token."""
         folder = self._folder / "account"
         folder.mkdir(exist_ok=True)
         account = f"{self._namespace}/serviceaccounts/{self._spec.get('serviceAccountName') or 'default'}"
@@ -363,12 +363,12 @@ def _write(folder: Path, entries: dict[str, str], items: Iterable[Object] | None
         (folder / item["path"]).write_text(_known_settings(entries[item["key"]]))
 
 
-# options that the Consul that can be built does not have, by their section
+# options that the buildable Consul version lacks, by section
 _NEWER = {"limits": "request_limits", "telemetry": "enable_host_metrics"}
 
 
 def _known_settings(text: str) -> str:
-    """A configuration without these options."""
+    """Return the configuration without these options."""
     if not any(f'"{option}"' in text for option in _NEWER.values()):
         return text
     config = json.loads(text)
@@ -378,7 +378,7 @@ def _known_settings(text: str) -> str:
 
 
 def _first_inside(process: subprocess.Popen[bytes]) -> int | None:
-    """The first process of a container, which is the child of the one that made its namespaces."""
+    """Return a container's first process: the child of the process that created its namespaces."""
     try:
         children = Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()
     except OSError:

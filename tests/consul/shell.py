@@ -1,4 +1,4 @@
-"""A user's shell, in which tests follow run-books word by word."""
+"""A shell in which tests follow runbooks literally."""
 
 import os
 import re
@@ -11,7 +11,7 @@ from chartgen.schema import consul_versions
 from tests.support.paths import ROOT
 
 PLACE = "--release main --namespace mesh"
-# independent of the functions and variables that a run-book defines
+# independent of the functions and variables that a runbook defines
 SERVER = "kubectl exec main-consul-server-0 --namespace mesh --container consul --"
 TOKEN = "$(kubectl get secret main-consul-bootstrap-acl-token --namespace mesh --ignore-not-found \
   --output jsonpath='{.data.token}' | base64 --decode)"
@@ -19,7 +19,7 @@ KV = f'{SERVER} env CONSUL_HTTP_TOKEN="{TOKEN}" consul kv'
 
 
 class Shell:
-    """A user's shell in a folder with values.yaml. It keeps variables and functions from one step to the next."""
+    """A shell in a directory with values.yaml. Variables and functions persist between steps."""
 
     def __init__(
         self,
@@ -28,7 +28,7 @@ class Shell:
         bash: Sequence[str] = ("bash",),
         environment: Mapping[str, str] = {},
     ) -> None:
-        """`commands` are scripts by the name that the shell finds them by."""
+        """`commands` maps command names to scripts."""
         programs = folder / "bin"
         programs.mkdir()
         chartgen = f'PYTHONPATH={ROOT} exec {sys.executable} -m chartgen "$@"'
@@ -43,7 +43,7 @@ class Shell:
         self.run("set -e")
 
     def run(self, commands: str) -> str:
-        """What the commands print; fails if one of them does."""
+        """Return the output of the commands, asserting that each succeeds."""
         assert self._bash.stdin and self._bash.stdout
         self._bash.stdin.write(f"{{\n{commands}\n}} < /dev/null\necho; echo DONE\n")
         self._bash.stdin.flush()
@@ -55,15 +55,15 @@ class Shell:
         raise AssertionError(f"{commands}\n{''.join(lines)}")
 
     def follow(self, name: str, after: Callable[[str], None] = lambda step: None) -> list[str]:
-        """Runs the steps of a run-book, with data written before and read after. Returns what each step prints."""
-        # without their leader, servers refuse to write until they have elected another
+        """Run a runbook, writing data before and reading it afterward. Return the output of each step."""
+        # servers reject writes until they have elected a new leader
         self.run(f"for attempt in {{1..60}}; do {KV} put colour {name} && break; sleep 1; done")
         printed = self.steps(name, after)
         assert self.run(f"{KV} get colour").strip() == name
         return printed
 
     def steps(self, name: str, after: Callable[[str], None] = lambda step: None) -> list[str]:
-        """Runs the commands of each step, and then `after` with its text."""
+        """Run each step's commands, then call `after` with its text."""
         consul = consul_versions.newest().name
         text = self.run(f"chartgen runbook {name} -f values.yaml {PLACE} --consul {consul} --format markdown")
         steps = re.split(r"^## \d+\. ", text, flags=re.M)[1:]

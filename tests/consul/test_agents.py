@@ -1,4 +1,4 @@
-"""Agents of one release find the servers of another through Kubernetes, and join them, by the commands of docs/guides/client-agents.md."""
+"""Client agents discover and join the servers of another release, following docs/guides/client-agents.md."""
 
 import re
 from pathlib import Path
@@ -16,7 +16,7 @@ connectInject: {enabled: false}
 
 
 def block(kind: str, word: str) -> str:
-    """The block of the page with this word."""
+    """Return the page's code block that contains this word."""
     [found] = [text for text in re.findall(rf"^```{kind}\n(.*?)^```", PAGE, re.M | re.S) if word in text]
     return str(found)
 

@@ -1,4 +1,4 @@
-"""A real Prometheus scrapes running servers and agents, with TLS and ACLs, as the PodMonitors of the chart say."""
+"""Prometheus scrapes running servers and agents with TLS and ACLs, as configured by the chart's PodMonitors."""
 
 import base64
 import json
@@ -53,7 +53,7 @@ def pods(cluster, component):
 
 
 def token_of_the_page(cluster, ca):
-    """The token that the commands of docs/guides/monitoring.md create."""
+    """Create a token with the commands in docs/guides/monitoring.md."""
     ca.write_text(secret(cluster, {"name": "consul-ca-cert", "key": "tls.crt"}))
     wait_for(lambda: cluster.api.get(f"{SECRETS}/consul-bootstrap-acl-token"))
     first = secret(cluster, {"name": "consul-bootstrap-acl-token", "key": "token"})
@@ -78,7 +78,7 @@ def secret(cluster, reference):
 
 
 def scrape_config(cluster, monitor):
-    """What the operator makes of a PodMonitor with one endpoint."""
+    """Convert a PodMonitor with one endpoint as the Prometheus Operator does."""
     spec, name = monitor["spec"], monitor["metadata"]["name"]
     (endpoint,) = spec["podMetricsEndpoints"]
     server = {
@@ -107,7 +107,7 @@ def scrape_config(cluster, monitor):
 
 @contextmanager
 def prometheus(jobs, folder):
-    """A running Prometheus; yields a function that asks its API."""
+    """Run Prometheus and yield a function that queries its API."""
     config = folder / "prometheus.yml"
     config.write_text(
         yaml.safe_dump({"global": {"scrape_interval": "2s", "scrape_timeout": "2s"}, "scrape_configs": jobs})

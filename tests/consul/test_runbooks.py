@@ -1,6 +1,6 @@
-"""Each run-book from beginning to end on running servers, by the commands in its own text.
+"""Run each runbook's commands against running servers.
 
-The jobs of the chart only seem to run: `tests.consul.jobs` makes their keys, certificates and tokens. The mesh is not there.
+The chart's Jobs are simulated by `tests.consul.jobs`, and the service mesh does not run.
 """
 
 import re
@@ -81,7 +81,7 @@ def voters(printed: str) -> int:
     return len(re.findall(r"(?:leader|follower) +true", printed))
 
 
-def test_rotate_gossip(secure: Shell) -> None:
+def test_rotate_gossip_replaces_the_key(secure: Shell) -> None:
     first, _, last = secure.follow("rotate-gossip")
     keys = [re.findall(r"^ +(\S+=) \[3/3\]", printed, re.M) for printed in (first, last)]
     assert len({*keys[0]}) == 2
@@ -89,7 +89,7 @@ def test_rotate_gossip(secure: Shell) -> None:
     assert {*keys[1]} < {*keys[0]}
 
 
-def test_resize_storage(secure: Shell) -> None:
+def test_resize_storage_keeps_all_voters(secure: Shell) -> None:
     pods = "kubectl get pods --selector component=server --namespace mesh --output jsonpath='{.items[*].metadata.uid}'"
     before = secure.run(pods)
     *_, last = secure.follow("resize-storage")
@@ -102,8 +102,8 @@ def test_resize_storage(secure: Shell) -> None:
     secure.run("sed -i 's/storage: 1Gi/storage: 2Gi/' values.yaml")
 
 
-def test_replace_server(secure: Shell) -> None:
-    # a server that does not say goodbye
+def test_replace_server_restores_three_members(secure: Shell) -> None:
+    # a server that fails without leaving the cluster
     secure.run(
         f"kill -STOP $(PYTHONPATH={ROOT} {sys.executable} -c 'from tests.consul.kubectl import *; print(process_of(\"main-consul-server-2\"))')"
     )
@@ -111,14 +111,14 @@ def test_replace_server(secure: Shell) -> None:
     assert last.count("alive") == 3
 
 
-def test_recover_bootstrap_token(secure: Shell) -> None:
+def test_recover_bootstrap_token_creates_a_management_token(secure: Shell) -> None:
     secure.run("kubectl delete secret main-consul-bootstrap-acl-token --namespace mesh")
     *_, shown, deleted = secure.steps("recover-bootstrap-token")
     assert "global-management" in shown
     assert "true" in deleted
 
 
-def test_rotate_server_certificate(secure: Shell) -> None:
+def test_rotate_server_certificate_replaces_the_certificate(secure: Shell) -> None:
     made, used = secure.follow("rotate-server-certificate")
     old, new = re.findall("notAfter=(.*)", made)
     assert old != new
@@ -126,12 +126,12 @@ def test_rotate_server_certificate(secure: Shell) -> None:
     assert voters(used) == 3
 
 
-def test_rotate_ca(secure: Shell) -> None:
+def test_rotate_ca_keeps_all_voters(secure: Shell) -> None:
     *_, last = secure.follow("rotate-ca")
     assert voters(last) == 3
 
 
-def test_uninstall(secure: Shell) -> None:
+def test_uninstall_leaves_no_objects(secure: Shell) -> None:
     secure.run(f"{KV} put colour blue")
     *_, left = secure.steps("uninstall")
     assert "consul" not in left.partition("NAME ")[2]
@@ -146,13 +146,13 @@ def plain(cluster: Cluster, disks: None, tmp_path_factory: pytest.TempPathFactor
     shell.close()
 
 
-def test_enable_tls(plain: Shell) -> None:
+def test_enable_tls_keeps_all_voters(plain: Shell) -> None:
     *_, last = plain.follow("enable-tls")
     assert voters(last) == 3
     plain.run("echo 'global: {tls: {enabled: true}}' >> values.yaml")
 
 
-def test_enable_acls(plain: Shell) -> None:
+def test_enable_acls_keeps_all_voters(plain: Shell) -> None:
     # the step for the mesh needs an injector that runs, as in `test_mesh`
     plain.run("echo 'connectInject: {enabled: false}' >> values.yaml")
     *_, last = plain.follow("enable-acls")
@@ -161,8 +161,8 @@ def test_enable_acls(plain: Shell) -> None:
     assert "Permission denied" in refused
 
 
-def test_the_snapshot_of_the_uninstall(secure: Shell, plain: Shell) -> None:
-    """Another installation gets the data, and the tokens of the one before."""
+def test_uninstall_snapshot_can_be_restored(secure: Shell, plain: Shell) -> None:
+    """A new installation gets the data and tokens of the previous one."""
     restore = "cat > /tmp/backup.snap && consul snapshot restore /tmp/backup.snap"
     secure.run(f"""{SERVER} env CONSUL_HTTP_TOKEN="{TOKEN}" sh -c '{restore}' < "$BACKUP" """)
     assert secure.run(f'{SERVER} env CONSUL_HTTP_TOKEN="$TOKEN" consul kv get colour').strip() == "blue"

@@ -1,4 +1,4 @@
-"""Releases whose servers run: `helm test`, data over upgrades and a second install, custom resources over an uninstall."""
+"""Releases with running servers: `helm test`, data across upgrades and reinstalls, and uninstalling."""
 
 import base64
 import json
@@ -20,7 +20,7 @@ INTENTIONS = f"/apis/consul.hashicorp.com/v1alpha1/namespaces/{NAMESPACE}/servic
 WEBHOOKS = "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations"
 
 
-def test_life_of_a_release(cluster: Cluster, tmp_path: Path) -> None:
+def test_data_survives_upgrades_and_reinstallation(cluster: Cluster, tmp_path: Path) -> None:
     three, five = (archive(tmp_path, f"{count}.tgz", {"server": {"replicas": count}}) for count in (3, 5))
     api, helm = cluster.api, cluster.helm
     helm.install("consul", three, NAMESPACE)
@@ -51,7 +51,7 @@ def test_life_of_a_release(cluster: Cluster, tmp_path: Path) -> None:
     helm.uninstall("consul", NAMESPACE)
 
 
-def test_servers_with_tls_and_acls(cluster: Cluster, tmp_path: Path) -> None:
+def test_servers_run_with_tls_and_acls(cluster: Cluster, tmp_path: Path) -> None:
     values = {
         "server": {"replicas": 3},
         "global": {"tls": {"enabled": True}, "acls": {"manageSystemACLs": True}},
@@ -84,7 +84,7 @@ def servers(cluster: Cluster) -> list[dict[str, Any]]:
 
 
 def ask(cluster: Cluster, question: str, body: bytes | None = None) -> Any:
-    """What the HTTP API of the first server answers; `body` is written."""
+    """Send a request to the first server's HTTP API; write `body` if given."""
     address = servers(cluster)[0]["status"]["podIP"]
     request = urllib.request.Request(f"http://{address}:8500/v1/{question}", body, method="PUT" if body else "GET")
     with urllib.request.urlopen(request, timeout=10) as answer:
@@ -106,7 +106,7 @@ INTENTION = {
 
 
 def make_intention(cluster: Cluster) -> None:
-    """An intention as the injector leaves it; without the webhook, which asks an injector that does not run."""
+    """Create an intention as the injector leaves it, bypassing the webhook because the injector does not run."""
     api = cluster.api
     webhooks = api.get(f"{WEBHOOKS}/consul-connect-injector")
     assert api.request(f"{WEBHOOKS}/consul-connect-injector", "DELETE").fine

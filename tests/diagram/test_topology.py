@@ -20,7 +20,7 @@ def objects(values: Any) -> list[Any]:
 
 
 def drawn(*states: Any) -> tuple[set[str], str]:
-    """The titles in a picture, and its description."""
+    """Return the titles in a diagram and its description."""
     picture = ElementTree.fromstring(svg(*(installation(objects(state)) for state in states)))
     titles = {text.text or "" for text in picture.iter(f"{NAMESPACE}text") if text.get("class") == "title"}
     described = picture.find(f"{NAMESPACE}desc")
@@ -28,14 +28,14 @@ def drawn(*states: Any) -> tuple[set[str], str]:
     return titles, described.text or ""
 
 
-def test_each_line_leads_from_one_box_to_another() -> None:
+def test_each_line_connects_two_known_boxes() -> None:
     table = bundle.table("diagram")
     assert {line[end] for line in table["lines"] for end in ("from", "to")} <= table["boxes"].keys()
     places = [tuple(box["at"]) for box in table["boxes"].values()]
     assert len({*places}) == len(places)
 
 
-def test_what_runs() -> None:
+def test_diagram_shows_the_enabled_components() -> None:
     titles, text = drawn(
         {"server": {"replicas": 5}, "global": {"tls": {"enabled": True}}, "syncCatalog": {"enabled": True}}
     )
@@ -44,23 +44,23 @@ def test_what_runs() -> None:
     assert "Catalog sync to Servers on port 8501, with TLS." in text
 
 
-def test_servers_outside() -> None:
+def test_diagram_shows_external_servers() -> None:
     hosts = {"enabled": True, "hosts": ["consul.example.com"], "k8sAuthMethodHost": "https://api.example.com"}
     _, text = drawn({"server": {"enabled": False}, "externalServers": hosts})
     assert "Servers: external: consul.example.com, no TLS, no ACLs." in text
     assert "Injector to Servers on port 8501, 8502." in text
 
 
-def test_agents_whose_servers_are_elsewhere() -> None:
+def test_diagram_connects_clients_to_remote_servers() -> None:
     _, text = drawn(ROOT / "examples" / "client-cloud-join.yaml")
     assert "Servers: external." in text and "Client agents to Servers on port 8300, 8301." in text
 
 
-def test_servers_with_certificates_of_vault() -> None:
+def test_diagram_shows_tls_with_vault_certificates() -> None:
     assert "Servers: 3 pods, 10Gi each, TLS, ACLs, gossip key." in drawn(ROOT / "examples" / "vault.yaml")[1]
 
 
-def test_what_a_change_adds_and_removes() -> None:
+def test_diagram_marks_added_changed_and_removed_components() -> None:
     before = {"client": {"enabled": True}, "server": {"replicas": 3}}
     titles, text = drawn(
         {"server": {"replicas": 5}, "meshGateway": {"enabled": True}, "global": {"tls": {"enabled": True}}}, before
@@ -71,6 +71,6 @@ def test_what_a_change_adds_and_removes() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", compiled.EXAMPLES, ids=lambda path: path.stem)
-def test_each_example_has_a_picture(path: Path) -> None:
+def test_each_example_has_a_diagram(path: Path) -> None:
     titles, text = drawn(path)
     assert titles and all(title in text for title in titles)

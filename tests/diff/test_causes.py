@@ -1,4 +1,4 @@
-"""What is read of either side of a comparison, and the values that make a difference."""
+"""Loading the two sides of a comparison, and tracing differences to values."""
 
 import json
 import os
@@ -42,19 +42,19 @@ def causes(found: tuple[Change, ...]) -> dict[str, list[str]]:
 
 
 @pytest.mark.parametrize("path", (*compiled.EXAMPLES, *compiled.SETS[::5]), ids=lambda path: path.stem)
-def test_a_chart_is_worked_out_as_helm_does(path: Path, tmp_path: Path) -> None:
-    """Folder and archive of our own charts without Helm, and by its engine: the same objects as the values."""
+def test_chart_renders_as_with_helm(path: Path, tmp_path: Path) -> None:
+    """A compiled chart's directory and archive render the same objects as its values, with or without Helm."""
     chart = compiled.chart(path)
     expected = [data for _, data in compiled.objects(path)]
     folder, archive = read(chart.write(tmp_path / "chart"), chart.write_archive(tmp_path / "chart.tgz"))
     assert changes(expected, folder.objects) == changes(expected, archive.objects) == ()
-    # an empty set of values leads through Helm's engine
+    # empty values force rendering with Helm's engine
     (tmp_path / "none.yaml").write_text("{}\n")
     rendered, _ = read(f"{tmp_path / 'chart'},{tmp_path / 'none.yaml'}", tmp_path / "chart")
     assert changes(expected, rendered.objects) == ()
 
 
-def test_any_chart_with_values(tmp_path: Path) -> None:
+def test_third_party_chart_is_rendered_with_values(tmp_path: Path) -> None:
     (tmp_path / "templates").mkdir()
     (tmp_path / "Chart.yaml").write_text("apiVersion: v2\nname: other\nversion: 1.0.0\n")
     (tmp_path / "values.yaml").write_text("a: 1\n")
@@ -68,13 +68,13 @@ def test_any_chart_with_values(tmp_path: Path) -> None:
     assert codes(tmp_path, tmp_path) == ["helm-refuses"]
 
 
-def test_without_helm(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_third_party_chart_needs_the_helm_engine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "Chart.yaml").write_text("apiVersion: v2\nname: other\nversion: 1.0.0\n")
     monkeypatch.setitem(sys.modules, "helm_python", None)
     assert codes(tmp_path, tmp_path) == ["needs-helm-engine"]
 
 
-def test_what_kubectl_prints_is_what_was_asked_for(tmp_path: Path) -> None:
+def test_kubectl_output_equals_the_applied_objects(tmp_path: Path) -> None:
     asked = {
         "apiVersion": "v1", "kind": "Service", "metadata": {"name": "a", "namespace": "consul"},
         "spec": {"ports": [{"port": 80}]},
@@ -95,8 +95,8 @@ def test_what_kubectl_prints_is_what_was_asked_for(tmp_path: Path) -> None:
     assert effects.bump(found) is None
 
 
-def test_hooks_that_manifests_lack_are_not_missed_and_do_their_work(tmp_path: Path) -> None:
-    """As `helm get manifest` prints a release: the job that a hook deletes is made anew, whatever it changes."""
+def test_hooks_missing_from_manifests_are_not_changes(tmp_path: Path) -> None:
+    """`helm get manifest` omits hooks. A Job that a hook deletes is recreated, so any change to it is allowed."""
     values, manifests = tmp_path / "values.yaml", tmp_path / "manifests.json"
     values.write_text("global: {acls: {manageSystemACLs: true}, tls: {enabled: true}}\n")
     compiled_side, _ = read(values, values)
@@ -120,7 +120,7 @@ def test_hooks_that_manifests_lack_are_not_missed_and_do_their_work(tmp_path: Pa
         ("", []),
     ],
 )
-def test_what_is_no_side(text: str, expected: list[str], tmp_path: Path) -> None:
+def test_invalid_side_is_rejected(text: str, expected: list[str], tmp_path: Path) -> None:
     (tmp_path / "side.yaml").write_text(text)
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
     if not expected:
@@ -130,21 +130,21 @@ def test_what_is_no_side(text: str, expected: list[str], tmp_path: Path) -> None
     assert codes(tmp_path / "values.yaml", tmp_path / "side.yaml") == expected
 
 
-def test_only_the_new_values_have_to_be_right(tmp_path: Path) -> None:
+def test_only_the_new_values_must_be_valid(tmp_path: Path) -> None:
     (tmp_path / "wrong.yaml").write_text("server: {replica: 1}\n")
     (tmp_path / "right.yaml").write_text("server: {replicas: 3}\n")
     assert codes(tmp_path / "right.yaml", tmp_path / "wrong.yaml") == ["unknown-key"]
     assert between(tmp_path / "wrong.yaml", tmp_path / "right.yaml")
 
 
-def test_what_is_no_chart(tmp_path: Path) -> None:
+def test_invalid_chart_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "broken.tgz").write_bytes(b"no archive")
     assert codes(tmp_path, tmp_path / "broken.tgz") == ["no-chart", "no-chart"]
     assert codes(tmp_path / "missing.tgz", tmp_path / "missing.yaml") == ["file-not-found", "file-not-found"]
     assert codes("-", "-") == ["stdin-twice"]
 
 
-def test_a_cause_is_what_changes_the_field_and_nothing_else(tmp_path: Path) -> None:
+def test_causes_are_only_the_values_that_change_the_field(tmp_path: Path) -> None:
     (tmp_path / "old.yaml").write_text("server:\n  replicas: 3\n")
     (tmp_path / "new.yaml").write_text("server:\n  replicas: 5\n  logLevel: debug\nglobal:\n  datacenter: dc2\n")
     found = causes(between(tmp_path / "old.yaml", tmp_path / "new.yaml"))
@@ -156,18 +156,18 @@ def test_a_cause_is_what_changes_the_field_and_nothing_else(tmp_path: Path) -> N
     assert found[f"{injector}[CONSUL_DATACENTER].value"] == ["global.datacenter"]
 
 
-def test_a_cause_has_its_place(tmp_path: Path) -> None:
+def test_cause_has_a_source_location(tmp_path: Path) -> None:
     old, new = tmp_path / "old.yaml", tmp_path / "new.yaml"
     old.write_text("server:\n  replicas: 3\n")
     new.write_text("# nothing\n{}\n")
     (servers,) = (one for one in between(old, new) if one.kind == "StatefulSet")
-    # it is the default again: the old side has the line
+    # the value is back at its default, so the location is on the old side
     assert [one.set_by for one in servers.fields[0].causes] == [f"{old}:2"]
     (servers,) = (one for one in between(new, f"{old},server.replicas=5") if one.kind == "StatefulSet")
     assert [one.set_by for one in servers.fields[0].causes] == ["--set server.replicas=5"]
 
 
-# by name, the values, the flags and the patches of a chart
+# the values, flags and patches of each chart
 CHARTS: dict[str, tuple[str, dict[str, Any]]] = {
     "plain": ("server: {replicas: 3}", {}),
     "five": ("server:\n  replicas: 5\nui:\n  enabled: true\n", {}),
@@ -196,7 +196,7 @@ CHARTS: dict[str, tuple[str, dict[str, Any]]] = {
 
 
 def published(name: str, folder: Path) -> Path:
-    """The archive of one of the charts."""
+    """Publish one of the charts and return its archive."""
     text, asked = CHARTS[name]
     file = folder / f"{name}.yaml"
     file.write_text(text)
@@ -226,7 +226,7 @@ RUNTIME = f"{SERVERS} spec.template.spec.runtimeClassName"
     ("old", "new", "place", "expected"),
     [
         ("plain", "five", f"{SERVERS} spec.replicas", ["server.replicas {new}/values.yaml:154"]),
-        # it is the default again, which nobody set
+        # the value is back at its default, which has no location
         ("five", "kept", f"{SERVERS} spec.replicas", ["server.replicas {old}/values.yaml:154"]),
         ("kept", "old-cluster", f"{SERVERS} spec.persistentVolumeClaimRetentionPolicy.whenDeleted",
          [" --kube-version 1.36 → 1.22"]),
@@ -236,14 +236,16 @@ RUNTIME = f"{SERVERS} spec.template.spec.runtimeClassName"
         ("plain", "pinned", IMAGE, ["global.image --digests sha256:"]),
         ("plain", "gvisor", RUNTIME, [" {new}/patches/1.yaml:4"]),
         ("gvisor", "plain", RUNTIME, [" {old}/patches/1.yaml:4"]),
-        # both patch it, and the values that differ have no part in it
+        # both sides patch it, so the differing values are not a cause
         ("gvisor", "kata-five", RUNTIME, [" {new}/patches/1.yaml:5"]),
         ("gvisor", "kata-five", f"{SERVERS} spec.replicas", ["server.replicas {new}/values.yaml:154"]),
         ("plain", "without-dns", "Service/mesh-consul-dns", [" {new}/patches/1.yaml:4"]),
         ("without-dns", "plain", "Service/mesh-consul-dns", [" {old}/patches/1.yaml:4"]),
     ],
 )  # fmt: skip
-def test_causes_between_two_charts(old: str, new: str, place: str, expected: list[str], tmp_path: Path) -> None:
+def test_causes_are_found_between_two_charts(
+    old: str, new: str, place: str, expected: list[str], tmp_path: Path
+) -> None:
     sides = {"old": published(old, tmp_path), "new": published(new, tmp_path)}
     told = {}
     for one in between(sides["old"], sides["new"]):
@@ -255,7 +257,7 @@ def test_causes_between_two_charts(old: str, new: str, place: str, expected: lis
     assert all(one.startswith(text) for one, text in zip(found, wanted, strict=True)), found
 
 
-def test_patches_that_take_objects_away_are_named_for_values_and_folders_too(tmp_path: Path) -> None:
+def test_patch_that_deletes_an_object_is_its_cause(tmp_path: Path) -> None:
     old = published("plain", tmp_path)
     chart = pipeline.compile_sources(
         pipeline.read(tmp_path / "plain.yaml"),
@@ -276,7 +278,7 @@ def _without_dns(folder: Path) -> Path:
     return path
 
 
-def test_flags_that_differ(tmp_path: Path) -> None:
+def test_differing_build_flags_are_listed(tmp_path: Path) -> None:
     old, new = read(published("kept", tmp_path), published("mirrored", tmp_path))
     assert comparison.flags_apart(old, new) == (
         ("--kube-version", "1.36", None), ("--mirror", None, "registry.example.com/m"),
@@ -294,7 +296,7 @@ def test_flags_that_differ(tmp_path: Path) -> None:
     ]
 
 
-def test_a_chart_of_which_none_can_be_made_again_is_compared_all_the_same(tmp_path: Path) -> None:
+def test_chart_that_cannot_be_rebuilt_is_compared_without_causes(tmp_path: Path) -> None:
     chart = chartgen.compile({"server": {"replicas": 3}})
     chart.write(tmp_path / "old")
     folder = chart.write(tmp_path / "new")
@@ -308,13 +310,13 @@ def test_a_chart_of_which_none_can_be_made_again_is_compared_all_the_same(tmp_pa
 UPGRADED = sorted((TESTS / "cases" / "upgraded").iterdir())
 
 
-def test_each_example_has_a_second_version() -> None:
+def test_each_example_has_an_upgrade_case() -> None:
     assert [folder.name for folder in UPGRADED] == sorted(path.stem for path in compiled.EXAMPLES)
 
 
 @pytest.mark.parametrize("folder", UPGRADED, ids=lambda path: path.name)
-def test_what_is_said_of_the_second_version(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """`change.yaml` over the example, and in `difference.txt` what is said of it (CHARTGEN_UPDATE_CASES=1 rewrites it)."""
+def test_upgrade_report_matches_the_case(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """`difference.txt` is the report for `change.yaml` on top of the example. CHARTGEN_UPDATE_CASES=1 rewrites it."""
     monkeypatch.chdir(ROOT)
     example, change = f"examples/{folder.name}.yaml", f"tests/cases/upgraded/{folder.name}/change.yaml"
     old, new = read(example, f"{example},{change}")

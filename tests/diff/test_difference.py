@@ -1,7 +1,7 @@
-"""What differs between two states of a release, what that means to a cluster, and what an upgrade does with it.
+"""Differences between two states of a release, and their impact on a cluster.
 
-A folder of tests/cases/compared holds the objects `old.yaml` and `new.yaml` and, in `verdict.txt`, what is to be said of
-them (CHARTGEN_UPDATE_CASES=1 rewrites it). That a real API server says the same: tests/cluster/test_verdict.py.
+Each directory in tests/cases/compared has `old.yaml`, `new.yaml` and the expected `verdict.txt`, which
+CHARTGEN_UPDATE_CASES=1 rewrites. tests/cluster/test_verdict.py confirms the verdicts with an API server.
 """
 
 import copy
@@ -27,7 +27,7 @@ from tests.support.paths import ROOT
 
 
 def told(found: tuple[object_diff.Change, ...]) -> str:
-    """The verdict in short, for reviewing."""
+    """Summarize a verdict for review."""
     lines = [f"{effects.consequence(found)}, bump: {effects.bump(found)}"]
     for one in effects.impacts(found):
         lines.append(f"\n{one.change.what} {one.change.title}")
@@ -41,7 +41,7 @@ def told(found: tuple[object_diff.Change, ...]) -> str:
 
 
 @pytest.mark.parametrize("folder", CASES, ids=lambda path: path.name)
-def test_verdict(folder: Path) -> None:
+def test_verdict_matches_the_case(folder: Path) -> None:
     said = told(object_diff.changes(objects(folder / "old.yaml"), objects(folder / "new.yaml"), "consul"))
     expected = folder / "verdict.txt"
     if os.environ.get("CHARTGEN_UPDATE_CASES"):
@@ -50,7 +50,7 @@ def test_verdict(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("folder", CASES, ids=lambda path: path.name)
-def test_the_way_back_concerns_the_same_fields(folder: Path) -> None:
+def test_rollback_changes_the_same_fields(folder: Path) -> None:
     old, new = objects(folder / "old.yaml"), objects(folder / "new.yaml")
     there, back = object_diff.changes(old, new, "consul"), object_diff.changes(new, old, "consul")
     assert [one.title for one in there] == [one.title for one in back]
@@ -59,7 +59,7 @@ def test_the_way_back_concerns_the_same_fields(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("path", compiled.EXAMPLES, ids=lambda path: path.stem)
-def test_nothing_differs_from_itself(path: Path) -> None:
+def test_objects_do_not_differ_from_themselves(path: Path) -> None:
     found = [data for _, data in compiled.objects(path)]
     assert object_diff.changes(found, list(reversed(found))) == ()
     assert effects.bump(()) is None and effects.consequence(()) == "nothing"
@@ -76,13 +76,13 @@ def test_every_change_between_examples_has_a_verdict(old: Path, new: Path) -> No
         assert all(each.workaround and each.source for each in one.effects if each.consequence == "refused")
 
 
-def test_each_kind_of_a_chart_is_among_the_cases() -> None:
+def test_cases_cover_every_kind_in_the_chart() -> None:
     made = {data["kind"] for path in (*compiled.EXAMPLES, *compiled.SETS) for _, data in compiled.objects(path)}
     compared = {data["kind"] for folder in CASES for data in objects(folder / "old.yaml")}
     assert made - compared == set()
 
 
-def test_same_meaning_of_objects() -> None:
+def test_equivalent_objects_have_no_changes() -> None:
     old = [data for _, data in chartgen.compile({"server": {"resources": {"limits": {"cpu": "1000m"}}}}).objects()]
     new = [data for _, data in chartgen.compile({"server": {"resources": {"limits": {"cpu": 1}}}}).objects()]
     assert old != new
@@ -90,8 +90,7 @@ def test_same_meaning_of_objects() -> None:
     assert all(object_diff.means_the_same(*pair) for pair in zip(old, new, strict=True))
 
 
-def test_lines_that_begin_with_dashes() -> None:
-    """They look like the headings of a unified diff."""
+def test_lines_starting_with_dashes_are_not_diff_headers() -> None:
     old, new = (
         {"kind": "ConfigMap", "metadata": {"name": "a"}, "data": {"flags": f"-a\n--b={n}\n++c={n}"}} for n in "12"
     )
@@ -100,12 +99,12 @@ def test_lines_that_begin_with_dashes() -> None:
     assert [line.strip() for line in shown.splitlines()[5:10]] == ["-a", "---b=1", "-++c=1", "+--b=2", "+++c=2"]
 
 
-# what may stand in an object that somebody wrote by hand
+# malformed values that handwritten objects may contain
 ODD = (None, "", 0, True, [], {}, "x", ["x"], [None], [{}], {"a": None}, [[]], 1.5, "a\nb", {"name": None})
 
 
 def mutated(data: dict[str, Any], draw: random.Random) -> dict[str, Any]:
-    """The object with something odd in a few places."""
+    """Return the object with a few malformed values."""
     out = copy.deepcopy(data)
     for _ in range(draw.randint(1, 3)):
         places = [
@@ -127,8 +126,8 @@ def _paths(node: Any, path: tuple[Any, ...]) -> Iterator[tuple[Any, ...]]:
 
 
 @pytest.mark.parametrize("number", range(8))
-def test_odd_objects_are_compared_like_any_other(number: int) -> None:
-    """Manifests may hold what no API server takes."""
+def test_malformed_objects_can_be_compared(number: int) -> None:
+    """Manifests may contain objects that no API server accepts."""
     draw = random.Random(number)
     pool = [one for folder in CASES for one in objects(folder / "old.yaml")]
     pool += [data for _, data in compiled.objects(ROOT / "examples" / "federation-primary.yaml")]

@@ -1,4 +1,4 @@
-"""The page and the picture of an installation: what they say, and that they need nothing else."""
+"""HTML reports are self-contained and escape user input."""
 
 import re
 from html.parser import HTMLParser
@@ -8,7 +8,7 @@ from tests.support.commands import run_chartgen
 
 
 class Loaded(HTMLParser):
-    """What a page loads or runs, and the text in it."""
+    """Collects a page's text, and the resources and scripts that it loads."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -24,7 +24,7 @@ class Loaded(HTMLParser):
         self.text += data
 
 
-def test_a_page_needs_nothing_else_and_text_stays_text(tmp_path: Path) -> None:
+def test_report_is_self_contained_and_escapes_text(tmp_path: Path) -> None:
     evil = "<img src=x onerror=alert(1)>"
     (tmp_path / "values.yaml").write_text(
         f"server: {{replicas: 3}}\nclient: {{enabled: true, extraLabels: {{note: '{evil}'}}}}\n"
@@ -39,7 +39,7 @@ def test_a_page_needs_nothing_else_and_text_stays_text(tmp_path: Path) -> None:
     assert "values.yaml:1" in page.text
 
 
-def test_the_page_of_a_change(tmp_path: Path) -> None:
+def test_report_shows_an_upgrade(tmp_path: Path) -> None:
     (tmp_path / "old.yaml").write_text("server: {replicas: 3}\n")
     (tmp_path / "new.yaml").write_text("server: {replicas: 3, storage: 20Gi}\n")
     done = run_chartgen("page", "-f", "new.yaml", "--from", "old.yaml", cwd=tmp_path)

@@ -1,4 +1,4 @@
-"""Which files commands find in folders, and which they write: a repository with the values of many charts."""
+"""Which files commands read and edit in a repository with values for many charts."""
 
 import shutil
 from pathlib import Path
@@ -26,7 +26,7 @@ def contents(folder: Path) -> dict[str, str]:
 
 
 def changed(folder: Path, *arguments: str) -> set[str]:
-    """The files that a command changes."""
+    """Run a command and return the files that it changes."""
     before = contents(folder)
     commands.run(arguments)
     after = contents(folder)
@@ -41,22 +41,22 @@ def changed(folder: Path, *arguments: str) -> set[str]:
         ("migrate --from 0.36.0", {"apps/consul/values.yaml"}),
     ],
 )
-def test_only_values_for_consul_are_written(repository: Path, command: str, expected: set[str]) -> None:
+def test_only_consul_values_are_edited(repository: Path, command: str, expected: set[str]) -> None:
     assert changed(repository, *command.split(), ".") == expected
 
 
-def test_findings_are_about_consul_only(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_only_consul_values_are_checked(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert commands.run(["check", "--format", "concise", "."]) == 1
     told = capsys.readouterr()
     assert {
         line.partition(":")[0] for line in told.out.splitlines() if ".yaml:" in line and "[file-skipped]" not in line
     } == CONSULS
-    # what may be Consul's is named, so that nothing is left out silently
+    # files that may be Consul values are listed, so that none is skipped silently
     assert "apps/argocd/values-small.yaml was not checked: other charts use the same keys" in told.out
     assert "apps/monitoring/values.yaml was not checked" in told.out
 
 
-def test_beside_values_for_consul_only_settings_of_many_charts_are_consuls(
+def test_generic_keys_next_to_consul_values_count_as_consul_values(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -69,7 +69,7 @@ def test_beside_values_for_consul_only_settings_of_many_charts_are_consuls(
         Path(name).write_text(text)
     assert commands.run(["check", "."]) == 1
     assert "eu/values.yaml:2" in capsys.readouterr().out
-    # another chart's values beside them make it uncertain, and what is uncertain is never written
+    # values for another chart in the same directory make it uncertain, and uncertain files are never edited
     assert changed(tmp_path, "fix", ".") == set()
     Path("vault.yaml").write_text("injector:\n  enabled: true\nserver:\n  ha:\n    enabled: true\n")
     assert changed(tmp_path, "fix", ".") == set()
@@ -79,7 +79,7 @@ def test_beside_values_for_consul_only_settings_of_many_charts_are_consuls(
 
 
 @pytest.mark.parametrize("folder", ["vault", "argocd", "monitoring"])
-def test_the_folder_itself_says_whose_values_it_has(
+def test_directory_of_another_chart_is_not_edited(
     repository: Path, monkeypatch: pytest.MonkeyPatch, folder: str
 ) -> None:
     monkeypatch.chdir(repository / "apps" / folder)
@@ -87,8 +87,8 @@ def test_the_folder_itself_says_whose_values_it_has(
         assert changed(repository, command, ".") == set()
 
 
-def test_named_files_of_other_charts_stay(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """As with a pattern: `chartgen fix */values.yaml`."""
+def test_explicit_files_of_other_charts_are_not_edited(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """This happens with a glob, as in `chartgen fix */values.yaml`."""
     others = [
         "apps/vault/values.yaml",
         "apps/argocd/values.yaml",
@@ -100,7 +100,7 @@ def test_named_files_of_other_charts_stay(repository: Path, capsys: pytest.Captu
     assert "vendor/consul/values.yaml: it holds the defaults of the chart" in capsys.readouterr().err
 
 
-def test_a_named_file_may_have_what_other_charts_have_too(repository: Path) -> None:
+def test_explicit_file_with_generic_keys_is_edited(repository: Path) -> None:
     file = repository / "eu" / "one.yaml"
     file.parent.mkdir()
     file.write_text("server:\n  replica: 3\n")
@@ -108,7 +108,7 @@ def test_a_named_file_may_have_what_other_charts_have_too(repository: Path) -> N
     assert changed(repository, "fix", "eu/one.yaml") == {"eu/one.yaml"}
 
 
-def test_files_in_a_build_file_are_certain(repository: Path) -> None:
+def test_files_in_the_build_file_are_edited(repository: Path) -> None:
     file = repository / "eu" / "one.yaml"
     file.parent.mkdir()
     file.write_text("server:\n  replica: 3\n")
@@ -116,7 +116,7 @@ def test_files_in_a_build_file_are_certain(repository: Path) -> None:
     assert "eu/one.yaml" in changed(repository, "fix", ".")
 
 
-def test_links_lead_to_files_of_others(repository: Path, tmp_path: Path) -> None:
+def test_symlinked_files_are_not_edited(repository: Path, tmp_path: Path) -> None:
     elsewhere = tmp_path / "consul.yaml"
     elsewhere.write_text("connectInject:\n  enable: true\n")
     (repository / "apps/consul/link.yaml").symlink_to(elsewhere)
@@ -139,7 +139,9 @@ def test_values_below_a_key_are_edited_in_place(repository: Path) -> None:
     ],
     ids=["global-of-the-parent", "alias", "in-braces"],
 )
-def test_what_cannot_be_edited_in_place_stays(tmp_path: Path, text: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_file_that_cannot_be_edited_in_place_is_unchanged(
+    tmp_path: Path, text: str, capsys: pytest.CaptureFixture[str]
+) -> None:
     file = tmp_path / "values.yaml"
     file.write_text(text)
     assert commands.run(["fix", str(file)]) == 1
@@ -147,8 +149,8 @@ def test_what_cannot_be_edited_in_place_stays(tmp_path: Path, text: str, capsys:
     assert "skipped the values under consul" in capsys.readouterr().err
 
 
-def test_a_default_that_overrides_another_file_stays(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """values-staging.yaml is merged over values.yaml, so its `replicas: 1` means something."""
+def test_default_that_overrides_another_file_is_kept(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """values-staging.yaml is merged over values.yaml, so its `replicas: 1` has an effect."""
     monkeypatch.chdir(tmp_path)
     (tmp_path / "values.yaml").write_text("global:\n  datacenter: eu\nserver:\n  replicas: 5\n")
     staging = tmp_path / "values-staging.yaml"
@@ -191,8 +193,8 @@ def test_values_of_a_parent_chart_are_checked_in_place(
     )
 
 
-def test_the_global_of_the_parent_counts(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Helm passes it on, and it wins over that of the dependency."""
+def test_global_values_of_the_parent_apply(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    """Helm passes them to the subchart, where they take precedence."""
     file = tmp_path / "values.yaml"
     text = "consul:\n  global: {datacenter: a}\n  server: {replicas: 3}\n"
     file.write_text("global:\n  datacenter: a b\n" + text)
@@ -209,7 +211,7 @@ def test_hints_name_the_command_that_ran(tmp_path: Path, capsys: pytest.CaptureF
         assert f"| chartgen {command} -f -" in told.out + told.err
 
 
-def test_a_folder_for_consul_tells_whose_values_it_has(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_consul_directory_identifies_its_values(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     for name in ("consul/values-dc2.yaml", "apps/values-vault.yaml"):
         (tmp_path / name).parent.mkdir()
@@ -218,8 +220,8 @@ def test_a_folder_for_consul_tells_whose_values_it_has(tmp_path: Path, monkeypat
     assert changed(tmp_path, "fix", "--skip-others", "apps/values-vault.yaml") == set()
 
 
-def test_the_first_file_is_found_also_when_it_is_tidy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """`init` writes nothing that `tidy` removes, and a hook finds the file in any folder."""
+def test_starter_file_is_found_after_tidy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """`tidy` removes nothing that `init` writes, and a hook finds the file in any directory."""
     monkeypatch.chdir(tmp_path)
     (tmp_path / "eu").mkdir()
     assert commands.run(["init", "eu/values.yaml"]) == 0

@@ -1,4 +1,4 @@
-"""What CI systems are given: the action's steps and the pipeline's job, run as they stand, and the image's parts."""
+"""The GitHub action's steps, the GitLab job and the container image's inputs."""
 
 import json
 import os
@@ -25,7 +25,7 @@ PAGE = (ROOT / "docs" / "guides" / "ci.md").read_text(encoding="utf-8")
 # a check of a pull request, a push of the chart, GitLab's include, and the hooks of pre-commit
 WORKFLOW, PUSH, INCLUDE, _ = re.findall(r"```yaml\n(.*?)```", PAGE, re.S)
 WRONG = 'server:\n  replicas: "3"\n  replica: 3\n'
-# GitHub's stand-in: there are no comments yet, and it keeps the one that is written
+# a stand-in for GitHub that has no comments and records the posted one
 GH = """#!/usr/bin/env bash
 all="$*"
 case "$all" in *body=@*) cp "${all##*body=@}" "$GH_BODY" ;; esac
@@ -33,7 +33,7 @@ case "$all" in *body=@*) cp "${all##*body=@}" "$GH_BODY" ;; esac
 
 
 def bash(script: str, folder: Path, **environment: str) -> subprocess.CompletedProcess[str]:
-    """The script run as a runner of either system does it."""
+    """Run a script as a CI runner does."""
     known = {name: value for name, value in os.environ.items() if name not in ("PYTHONPATH", "VIRTUAL_ENV")}
     return subprocess.run(
         ["bash", "--noprofile", "--norc", "-eo", "pipefail", "-c", script],
@@ -43,7 +43,7 @@ def bash(script: str, folder: Path, **environment: str) -> subprocess.CompletedP
 
 @pytest.fixture(scope="module")
 def runner(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The folder of a runner, in which the action's first step has installed chartgen."""
+    """Return a runner directory in which the action has installed chartgen."""
     folder = tmp_path_factory.mktemp("runner")
     done = bash(
         STEPS["Install chartgen"]["run"],
@@ -57,7 +57,7 @@ def runner(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def step(name: str, runner: Path, folder: Path, given: dict[str, str], **more: str) -> subprocess.CompletedProcess[str]:
-    """A step of the action, its inputs given or as they are by default."""
+    """Run a step of the action with the given inputs and defaults for the rest."""
     inputs = {key: given.get(key, one["default"]) for key, one in ACTION["inputs"].items()}
     environment = {
         variable: inputs[match[1]]
@@ -67,7 +67,7 @@ def step(name: str, runner: Path, folder: Path, given: dict[str, str], **more: s
     return bash(STEPS[name]["run"], folder, **environment, RUNNER_TEMP=str(runner), **more)
 
 
-def test_findings_are_marked_and_written_as_sarif(runner: Path, tmp_path: Path) -> None:
+def test_findings_are_annotated_and_written_as_sarif(runner: Path, tmp_path: Path) -> None:
     (tmp_path / "consul-values.yaml").write_text(WRONG)
     (tmp_path / "good values.yaml").write_text("server:\n  replicas: 3\n")
     given = {"files": "consul-values.yaml\ngood values.yaml\n", "sarif": "out.sarif"}
@@ -79,7 +79,7 @@ def test_findings_are_marked_and_written_as_sarif(runner: Path, tmp_path: Path) 
     assert step("Check values", runner, tmp_path, given | {"fail-on": "never"}).returncode == 0
 
 
-def test_the_action_looks_through_the_folder_unless_told_otherwise(runner: Path, tmp_path: Path) -> None:
+def test_action_checks_the_whole_directory_by_default(runner: Path, tmp_path: Path) -> None:
     (tmp_path / "a").mkdir()
     (tmp_path / "a" / "values.yaml").write_text("server:\n  replicas: 2\n")
     (tmp_path / "base.yaml").write_text("server:\n  replicas: 2\n")
@@ -116,7 +116,7 @@ def test_comment_step_passes_its_inputs_to_the_command(runner: Path, tmp_path: P
     assert body.endswith((tmp_path / "summary").read_text())
 
 
-def test_the_job_for_gitlab_runs(runner: Path, tmp_path: Path) -> None:
+def test_gitlab_job_runs(runner: Path, tmp_path: Path) -> None:
     options, jobs = yaml.safe_load_all((ROOT / "ci" / "gitlab.yml").read_text(encoding="utf-8"))
     (tmp_path / "consul-values.yaml").write_text(WRONG)
     given = {"files": "consul-values.yaml", "requirement": str(ROOT), "arguments": "--kube-version 1.33"}
@@ -133,7 +133,7 @@ def test_the_job_for_gitlab_runs(runner: Path, tmp_path: Path) -> None:
 
 
 def schema_of(given: Any, name: str, folder: Path) -> None:
-    """Holds a document against the schema of its system."""
+    """Validate a document against the schema of its CI system."""
     file = folder / "document.json"
     file.write_text(json.dumps(given))
     done = subprocess.run(
@@ -142,7 +142,7 @@ def schema_of(given: Any, name: str, folder: Path) -> None:
     assert done.returncode == 0, done.stdout
 
 
-def test_the_files_have_the_form_of_their_systems(tmp_path: Path) -> None:
+def test_ci_files_conform_to_their_schemas(tmp_path: Path) -> None:
     schema_of(ACTION, "vendor.github-actions", tmp_path)
     # `on` is a word for true in YAML 1.1
     workflow = {"on" if key is True else key: value for key, value in yaml.safe_load(WORKFLOW).items()}
@@ -156,7 +156,7 @@ def test_the_files_have_the_form_of_their_systems(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", STEPS)
-def test_shellcheck_has_nothing_to_say(name: str, tmp_path: Path) -> None:
+def test_scripts_pass_shellcheck(name: str, tmp_path: Path) -> None:
     file = tmp_path / "step.sh"
     file.write_text(f"#!/usr/bin/env bash\nset -eo pipefail\n{STEPS[name]['run']}")
     # variables come from the step's environment
@@ -168,7 +168,7 @@ def test_shellcheck_has_nothing_to_say(name: str, tmp_path: Path) -> None:
 
 @pytest.mark.skipif(shutil.which("go") is None, reason="actionlint comes as a module of Go, which is not here")
 @pytest.mark.parametrize("workflow", [WORKFLOW, PUSH], ids=["check", "push"])
-def test_actionlint_has_nothing_to_say(workflow: str, tmp_path: Path) -> None:
+def test_workflows_pass_actionlint(workflow: str, tmp_path: Path) -> None:
     file = tmp_path / "workflow.yml"
     file.write_text(workflow)
     done = subprocess.run(
@@ -178,8 +178,8 @@ def test_actionlint_has_nothing_to_say(workflow: str, tmp_path: Path) -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_the_image_is_given_what_a_build_needs(tmp_path: Path) -> None:
-    """What the Dockerfile copies, through .dockerignore, and nothing else makes the whole wheel."""
+def test_docker_context_suffices_to_build_the_wheel(tmp_path: Path) -> None:
+    """Use only the files that the Dockerfile copies and .dockerignore allows."""
     copied = re.findall(r"^COPY ((?:[\w./]+ )+)/source/", (ROOT / "Dockerfile").read_text(encoding="utf-8"), re.M)
     names = [name for line in copied for name in line.split()]
     ignored = (ROOT / ".dockerignore").read_text(encoding="utf-8").splitlines()

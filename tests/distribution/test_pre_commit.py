@@ -1,4 +1,4 @@
-"""The hooks of `.pre-commit-hooks.yaml`, run by pre-commit as from a repository: it builds their environment itself."""
+"""The hooks in `.pre-commit-hooks.yaml`, installed and run by pre-commit."""
 
 import os
 import re
@@ -14,7 +14,7 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 
-# what a clone of the repository has that a build needs
+# the files that a build needs from a clone
 PARTS = (
     ".pre-commit-hooks.yaml", "pyproject.toml", "hatch_build.py", "README.md", "LICENSE", "chartgen", "templates", "schema", "docs/reference/rules",
 )  # fmt: skip
@@ -26,7 +26,7 @@ WRONG = 'server:\n  # as the default\n  storage: 10Gi\n  replicas: "3"\n'
 
 @pytest.fixture(scope="module")
 def hooks(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A repository with the hooks, as people's configuration names it."""
+    """Create a repository that provides the hooks."""
     folder = tmp_path_factory.mktemp("hooks")
     for part in PARTS:
         (folder / part).parent.mkdir(parents=True, exist_ok=True)
@@ -49,8 +49,8 @@ def project(tmp_path: Path) -> Path:
     return committed(tmp_path)
 
 
-def test_the_hooks_run(hooks: Path, project: Path, tmp_path_factory: pytest.TempPathFactory) -> None:
-    # pip takes several files there, with blanks between their names
+def test_hooks_run_in_pre_commit(hooks: Path, project: Path, tmp_path_factory: pytest.TempPathFactory) -> None:
+    # pip accepts several space-separated files here
     lock = shutil.copy(ROOT / "constraints.txt", tmp_path_factory.mktemp("lock"))
     environment = {name: value for name, value in os.environ.items() if name != "PYTHONPATH"} | {
         "PIP_CONSTRAINT": str(lock)

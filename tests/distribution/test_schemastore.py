@@ -1,4 +1,4 @@
-"""The entries for SchemaStore's catalogue: in its form, of these schemas, and for the files that are meant."""
+"""The entries for the SchemaStore catalog."""
 
 import json
 from pathlib import PurePosixPath
@@ -13,7 +13,7 @@ from tools import schema_build
 ENTRY = json.loads((ROOT / "editors/schemastore/catalog-entry.json").read_text(encoding="utf-8"))
 BUILD_FILE = json.loads((ROOT / "editors/schemastore/build-file-entry.json").read_text(encoding="utf-8"))
 ADDRESS = {"type": "string", "pattern": "^https://"}
-# what the catalogue asks of an entry
+# the catalog's requirements for an entry
 FORM = {
     "type": "object",
     "required": ["name", "url", "description"],
@@ -36,13 +36,13 @@ FORM = {
     ],
     ids=["values", "build file"],
 )
-def test_an_entry_names_its_schema_by_its_id(entry: dict[str, object], address: str, schema: str) -> None:
+def test_entry_url_is_the_schema_id(entry: dict[str, object], address: str, schema: str) -> None:
     jsonschema.Draft7Validator(FORM).validate(entry)
     assert entry["url"] == address
     assert json.loads((ROOT / "schema" / schema).read_bytes())["$id"] == entry["url"]
 
 
-def test_the_build_file_has_one_name() -> None:
+def test_build_file_entry_matches_only_its_name() -> None:
     assert BUILD_FILE["fileMatch"] == [project.FILE]
 
 
@@ -58,6 +58,6 @@ def test_the_build_file_has_one_name() -> None:
         ("consul/templates/deployment.yaml", False),
     ],
 )
-def test_it_is_for_the_files_that_are_meant(path: str, ours: bool) -> None:
+def test_values_entry_matches_only_consul_values(path: str, ours: bool) -> None:
     named = [pattern.removeprefix("**/") for pattern in ENTRY["fileMatch"]]
     assert any(PurePosixPath(path).match(pattern) for pattern in named) is ours

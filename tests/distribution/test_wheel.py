@@ -1,4 +1,4 @@
-"""What is published: the wheel, built and installed alone, compiles a chart from what it carries, on every Python."""
+"""The installed wheel builds charts without the repository, on every supported Python."""
 
 import email
 import hashlib
@@ -36,7 +36,7 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def clean(**more: str) -> dict[str, str]:
-    """The environment without what leads to this checkout."""
+    """Return the environment without references to this checkout."""
     kept = {name: value for name, value in os.environ.items() if name not in ("PYTHONPATH", "VIRTUAL_ENV")}
     return {**kept, "PYTHONSAFEPATH": "1", "UV_PYTHON_DOWNLOADS": "never", **more}
 
@@ -49,7 +49,7 @@ def run(*command: str | Path, folder: Path, stdin: str = VALUES, **more: str) ->
     return done.stdout
 
 
-def test_the_wheel_stands_alone(wheel: Path, tmp_path: Path) -> None:
+def test_wheel_works_without_the_repository(wheel: Path, tmp_path: Path) -> None:
     installed = tmp_path / "installed"
     subprocess.run(
         [sys.executable, "-m", "pip", "--disable-pip-version-check", "--quiet", "install", "--no-deps",
@@ -74,7 +74,7 @@ def test_the_wheel_stands_alone(wheel: Path, tmp_path: Path) -> None:
     assert '"$schema"' in chartgen("schema")
 
 
-def test_what_the_index_shows(wheel: Path) -> None:
+def test_wheel_has_package_metadata(wheel: Path) -> None:
     with zipfile.ZipFile(wheel) as archive:
         (name,) = (one for one in archive.namelist() if one.endswith(".dist-info/METADATA"))
         told = email.message_from_bytes(archive.read(name))
@@ -85,12 +85,12 @@ def test_what_the_index_shows(wheel: Path) -> None:
 
 
 def interpreter(version: str) -> Path | None:
-    """The Python of this version: on the path, or among those of pyenv."""
+    """Find a Python version on `PATH` or in pyenv."""
     name = f"python{version}"
     root = Path(os.environ.get("PYENV_ROOT", Path.home() / ".pyenv"))
     on_path = shutil.which(name)
     for candidate in (*([Path(on_path)] if on_path else []), *root.glob(f"versions/{version}*/bin/{name}")):
-        # a shim of pyenv is there for versions that are not chosen, too
+        # pyenv also has shims for inactive versions
         if subprocess.run([candidate, "-c", ""], capture_output=True).returncode == 0:
             return candidate
     return None
@@ -114,7 +114,7 @@ def test_each_python_builds_the_same_chart(version: str, wheel: Path, tmp_path: 
         wheel,
         folder=tmp_path,
     )
-    # a warning, of what a later Python drops for instance, is an error
+    # treat warnings, such as deprecations, as errors
     chartgen = (tmp_path / "venv/bin/python", "-W", "error", "-m", "chartgen")
     run(*chartgen, "build", "-f", "-", "-o", "charts", folder=tmp_path)
     here = tmp_path / "here"
@@ -128,8 +128,7 @@ def test_each_python_builds_the_same_chart(version: str, wheel: Path, tmp_path: 
     ).stdout  # fmt: skip
 
 
-def test_it_runs_without_being_installed(wheel: Path, tmp_path: Path) -> None:
-    """`uvx` and `pipx run`, each from the wheel."""
+def test_wheel_runs_with_uvx_and_pipx(wheel: Path, tmp_path: Path) -> None:
     lock = str(wheel.with_name(LOCK))
     kept = {
         "UV_TOOL_DIR": str(tmp_path / "uv"),
@@ -138,7 +137,7 @@ def test_it_runs_without_being_installed(wheel: Path, tmp_path: Path) -> None:
         "PIP_CONSTRAINT": lock,
     }
     for number, start in enumerate((("uv", "tool", "run", "--from", wheel), ("pipx", "run", "--spec", wheel))):
-        # what the index does not have anew is in the cache of each
+        # each tool's cache avoids repeated downloads
         command = (SCRIPTS / start[0], *start[1:], "chartgen")
         assert "Consul 2.1.1" in run(*command, "version", folder=tmp_path, **kept)
         run(*command, "build", "-f", "-", "-o", f"charts-{number}", folder=tmp_path, **kept)

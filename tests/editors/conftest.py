@@ -1,4 +1,4 @@
-"""The editor of these tests: the real yaml-language-server, driven over its standard input and output."""
+"""A fixture that runs yaml-language-server over standard input and output."""
 
 from collections.abc import Iterator
 

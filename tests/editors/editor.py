@@ -1,4 +1,4 @@
-"""yaml-language-server as an editor drives it: open a text, ask what it shows at a place."""
+"""Drive yaml-language-server as an editor does."""
 
 import asyncio
 import re
@@ -15,7 +15,7 @@ from chartgen.schema import bundled_paths
 SERVER = Path(__file__).parent / "node_modules" / "yaml-language-server" / "bin" / "yaml-language-server"
 SCHEMA = bundled_paths.SCHEMA / "values.schema.json"
 CURSOR = "¦"
-# a server that does not answer fails the test instead of hanging it
+# response timeout in seconds
 PATIENCE = 60
 
 Answer = TypeVar("Answer")
@@ -37,9 +37,9 @@ _CAPABILITIES = lsp.ClientCapabilities(
 
 
 class Editor:
-    """A running server with an empty workspace; as a context manager it ends the server.
+    """A running server with an empty workspace. Use it as a context manager.
 
-    `settings` are what a user has set for YAML beside the schema.
+    `settings` are the user's YAML settings other than the schema.
     """
 
     def __init__(self, workspace: Path, **settings: Any) -> None:
@@ -93,7 +93,7 @@ class Editor:
             lsp.InitializeParams(capabilities=_CAPABILITIES, process_id=None, root_uri=self.workspace.as_uri())
         )
         self._client.initialized(lsp.InitializedParams())
-        # the server asks for its settings on its own time: what it is asked before knows no schema
+        # the server requests its settings asynchronously, and has no schema until then
         told = self._published[self._open("noSuchSection: {}\n")]
         while not await told.get():
             pass
@@ -111,7 +111,7 @@ class Editor:
         return uri
 
     def problems(self, text: str, prefix: str = "consul") -> list[tuple[int, str]]:
-        """(line from 1, message) of everything that the server underlines in the text."""
+        """Return the 1-based line and the message of each diagnostic."""
 
         async def asked() -> list[lsp.Diagnostic]:
             return await self._published[self._open(text, prefix)].get()
@@ -119,7 +119,7 @@ class Editor:
         return [(one.range.start.line + 1, one.message) for one in self._run(asked())]
 
     def fixes(self, text: str) -> dict[str, list[str]]:
-        """The text after each quick fix that is offered, by the message of what it mends."""
+        """Return the text after each quick fix, by diagnostic message."""
 
         async def asked() -> dict[str, list[str]]:
             uri = self._open(text)
@@ -149,7 +149,7 @@ class Editor:
         return results
 
     def complete(self, text: str) -> dict[str, lsp.CompletionItem]:
-        """What is proposed at the cursor `¦`, by label."""
+        """Return the completion items at the cursor `¦`, by label."""
         bare, position = _split(text)
 
         async def asked() -> Any:
@@ -161,7 +161,7 @@ class Editor:
         return {item.label: item for item in self._run(asked()).items}
 
     def hover(self, text: str) -> str:
-        """The Markdown that is shown over the cursor `¦`; "" for nothing."""
+        """Return the hover Markdown at the cursor `¦`, or an empty string."""
         bare, position = _split(text)
 
         async def asked() -> lsp.Hover | None:
@@ -181,17 +181,17 @@ def _split(text: str) -> tuple[str, lsp.Position]:
 
 
 def inserted(item: lsp.CompletionItem) -> str:
-    """The snippet that choosing a proposal inserts."""
+    """Return the snippet that a completion item inserts."""
     return item.text_edit.new_text if item.text_edit else item.insert_text or ""
 
 
 def documentation(item: lsp.CompletionItem) -> str:
-    """The Markdown beside a proposal."""
+    """Return the Markdown of a completion item."""
     return item.documentation.value if isinstance(item.documentation, lsp.MarkupContent) else ""
 
 
 def chosen(text: str, item: lsp.CompletionItem) -> str:
-    """The text after a proposal was chosen at its cursor and every place to fill in left as it is proposed."""
+    """Return the text after accepting a completion item with its default placeholders."""
     before, _, after = text.partition(CURSOR)
     margin = re.match(r" *", before.rpartition("\n")[2])
     assert margin is not None

@@ -1,4 +1,4 @@
-"""Helix in a terminal, with the settings that docs/guides/editors.md gives, against `chartgen lsp`."""
+"""`chartgen lsp` in Helix, configured as in docs/guides/editors.md."""
 
 import os
 import re
@@ -20,7 +20,7 @@ WRONG = "server:\n  replics: 3\nglobal:\n  logLevel: warning\n"
 
 @pytest.fixture
 def helix(tmp_path: Path) -> Iterator[Terminal]:
-    """Helix with a file of values; it shows that it knows what is wrong there."""
+    """Open a values file in Helix and wait for its diagnostics."""
     documented = re.search(
         r"```toml\n(\[language-server\.chartgen\]\n.*?)```",
         (bundled_paths.ROOT / "docs" / "guides" / "editors.md").read_text(),
@@ -45,7 +45,7 @@ def helix(tmp_path: Path) -> Iterator[Terminal]:
         yield terminal
 
 
-def test_a_finding_is_shown_where_the_cursor_stands(helix: Terminal) -> None:
+def test_findings_are_shown_at_their_lines(helix: Terminal) -> None:
     helix.press("j", "l", "l")
     screen = helix.wait_for("unknown key server.replics", "(unknown-key)")
     assert re.search(r"^●\s+2\s", screen, re.M) and re.search(r"^●\s+4\s", screen, re.M)
@@ -56,7 +56,7 @@ def test_hover_is_shown(helix: Terminal) -> None:
     helix.wait_for("global.logLevel", "set by: values.yaml:4")
 
 
-def test_actions_mend(helix: Terminal, tmp_path: Path) -> None:
+def test_code_actions_fix_findings(helix: Terminal, tmp_path: Path) -> None:
     helix.press("j", "l", "l", "Space", "a")
     helix.wait_for("Rename server.replics to replicas", "Ignore unknown-key on this line", "Apply all safe fixes")
     helix.press("Enter")

@@ -1,4 +1,4 @@
-"""Neovim's own language client, without a screen, against `chartgen lsp`."""
+"""`chartgen lsp` in headless Neovim."""
 
 import json
 import os
@@ -21,7 +21,7 @@ WRONG = "server:\n  replics: 3\nglobal:\n  logLevel: warning\n"
 
 @pytest.fixture(scope="module")
 def said(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
-    """What the client had after each step of the session."""
+    """Return the client's state after each step of the session."""
     folder = tmp_path_factory.mktemp("neovim")
     (folder / "chartgen.yaml").write_text("charts: []\n")
     (folder / "values.yaml").write_text(WRONG)
@@ -49,7 +49,7 @@ def test_hover_is_shown(said: dict[str, Any]) -> None:
     assert "**global.logLevel**" in said["hover"] and "set by: values.yaml:4" in said["hover"]
 
 
-def test_actions_mend(said: dict[str, Any]) -> None:
+def test_code_actions_fix_findings(said: dict[str, Any]) -> None:
     assert said["actions"] == ["Rename server.replics to replicas", "Change global.logLevel to warn"]
     assert said["text"] == "server:\n  replicas: 3\nglobal:\n  logLevel: warn"
     assert said["left"] == 0
@@ -59,5 +59,5 @@ def test_keys_are_completed(said: dict[str, Any]) -> None:
     assert {"enabled", "service", "ingress"} <= {*said["completed"]}
 
 
-def test_the_build_file_has_findings(said: dict[str, Any]) -> None:
+def test_build_file_has_findings(said: dict[str, Any]) -> None:
     assert said["build_file"] == [[1, 0, "unknown key findngs"]]

@@ -1,6 +1,6 @@
-"""The packaged extension in VS Code itself, served to a browser, against `chartgen lsp`.
+"""The packaged extension in VS Code, served to a browser.
 
-The folder is one that nobody trusts at first: the session goes on only once it has findings all the same.
+The workspace starts out untrusted, and the session requires findings even then.
 """
 
 import json
@@ -43,7 +43,7 @@ SETTINGS = {
 
 @contextmanager
 def served(folder: Path) -> Iterator[str]:
-    """The address of a VS Code with the packaged extension, whose files are in `folder`."""
+    """Serve VS Code with the packaged extension and its files in `folder`. Yield the URL."""
     package = folder / "chartgen.vsix"
     subprocess.run(
         ["npx", "vsce", "package", "--allow-missing-repository", "--out", package],
@@ -74,7 +74,7 @@ def _address(running: subprocess.Popen[str]) -> str:
 
 @pytest.fixture(scope="module")
 def said(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
-    """What the window showed after each step of the session."""
+    """Return what the window showed after each step of the session."""
     folder = tmp_path_factory.mktemp("vscode")
     workspace = folder / "workspace"
     workspace.mkdir()
@@ -107,7 +107,7 @@ def test_quick_fixes_are_offered(said: dict[str, Any]) -> None:
     assert said["actions"] == ["Rename server.replics to replicas", "Ignore unknown-key on this line"]
 
 
-def test_a_save_mends_the_rest(said: dict[str, Any]) -> None:
+def test_saving_applies_the_remaining_fixes(said: dict[str, Any]) -> None:
     assert said["saved"] == "server:\n  replicas: 3\nglobal:\n  logLevel: warn\n"
 
 
@@ -116,6 +116,6 @@ def test_keys_are_completed_with_their_default(said: dict[str, Any]) -> None:
     assert "  replicas: 3\n  exposeGossipAndRPCPorts: false\n" in said["written"]
 
 
-def test_a_server_that_is_not_there_is_told_with_what_to_do(said: dict[str, Any]) -> None:
+def test_missing_server_is_reported_with_instructions(said: dict[str, Any]) -> None:
     assert "pip install 'chartgen[lsp]'" in said["told"] and "chartgen.command" in said["told"]
     assert "spawn no-such-chartgen" in said["told"]

@@ -1,4 +1,4 @@
-"""What people see in an editor while they write values: completion, hover, and what is underlined."""
+"""Completion, hover and diagnostics from the values schema in yaml-language-server."""
 
 import subprocess
 import sys
@@ -18,13 +18,13 @@ from tests.support.paths import ROOT
 from tools import schema_build
 
 EXAMPLES = sorted((ROOT / "examples").glob("*.yaml"))
-# a line that is wrong for certain: that it is underlined shows that the schema was applied to the text
+# a known error; its diagnostic proves that the schema was applied
 WRONG = "\nnoSuchSection: {}\n"
 WRONG_TOLD = "Property noSuchSection is not allowed."
 
 
 def sections(node: Any = None, path: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
-    """The path of each section of the values, the top first."""
+    """Return the path of each section, starting with the root."""
     node = schema.document() if node is None else node
     yield path
     for key, child in node.get("properties", {}).items():
@@ -33,7 +33,7 @@ def sections(node: Any = None, path: tuple[str, ...] = ()) -> Iterator[tuple[str
 
 
 def below(path: tuple[str, ...]) -> str:
-    """A text whose cursor is where a key of the section is to be written."""
+    """Return a text with the cursor at a new key in the section."""
     return "".join(f"{'  ' * depth}{key}:\n" for depth, key in enumerate(path)) + "  " * len(path) + "¦"
 
 
@@ -50,19 +50,19 @@ def below(path: tuple[str, ...]) -> str:
         ("client:\n  nodeMeta:\n    ¦", "pod-name", "pod-name: ${1:\\${HOSTNAME\\}}"),
     ],
 )
-def test_a_key_completes_with_its_default(editor: Editor, text: str, label: str, snippet: str) -> None:
+def test_key_completes_with_its_default(editor: Editor, text: str, label: str, snippet: str) -> None:
     assert inserted(editor.complete(text)[label]) == snippet
 
 
-def test_a_key_completes_with_its_text(editor: Editor) -> None:
+def test_key_completion_shows_the_description(editor: Editor) -> None:
     shown = documentation(editor.complete("server:\n  ¦")["replicas"])
     assert shown.startswith(schema.document()["properties"]["server"]["properties"]["replicas"]["description"])
     assert shown.endswith("Type: integer, default: `1`")
 
 
-def test_a_section_completes_without_the_defaults_in_it(editor: Editor) -> None:
+def test_section_completes_without_its_defaults(editor: Editor) -> None:
     proposed = editor.complete("¦")
-    # what chartgen does not build yet is not proposed
+    # values that chartgen does not build are not offered
     assert set(schema.document()["properties"]) - {"ai"} == set(proposed)
     assert inserted(proposed["global"]) == "global:\n  "
     assert inserted(proposed["connectInject"]) == "connectInject:\n  "
@@ -78,7 +78,7 @@ def test_a_section_completes_without_the_defaults_in_it(editor: Editor) -> None:
         ("server:\n  replicas: ¦", {"1", "3", "5"}, "1"),
     ],
 )
-def test_values_are_proposed(editor: Editor, text: str, values: set[str], default: str) -> None:
+def test_values_are_completed(editor: Editor, text: str, values: set[str], default: str) -> None:
     proposed = editor.complete(text)
     assert values <= proposed.keys()
     assert {label for label, item in proposed.items() if item.detail == "Default value"} == {default}
@@ -107,15 +107,15 @@ GATEWAYS = "connectInject:\n  enabled: true\ningressGateways:\n  enabled: true\n
         ("syncCatalog:\n  k8sAllowNamespaces: ¦", "default"),
     ],
 )
-def test_what_a_snippet_writes_is_valid(editor: Editor, text: str, label: str) -> None:
+def test_snippets_insert_valid_values(editor: Editor, text: str, label: str) -> None:
     written = chosen(text, editor.complete(text)[label])
     assert written.count("\n") >= text.count("\n")
     result = checked([source.read_text(written, "values.yaml")])
     assert [one.code for one in result.findings if one.severity == "error"] == [], written
 
 
-def test_whatever_is_chosen_is_yaml(editor: Editor) -> None:
-    """Each proposal in each section, one after the other in a file of its own."""
+def test_every_completion_inserts_valid_yaml(editor: Editor) -> None:
+    """Try each item of each section in a separate file."""
     wrong = []
     for path in sections():
         text = below(path)
@@ -130,7 +130,7 @@ def test_whatever_is_chosen_is_yaml(editor: Editor) -> None:
     assert wrong == []
 
 
-def test_every_key_is_proposed_but_the_deprecated(editor: Editor) -> None:
+def test_all_keys_except_deprecated_keys_are_completed(editor: Editor) -> None:
     for path in sections():
         node = schema.document()
         for key in path:
@@ -161,7 +161,7 @@ def test_every_key_is_proposed_but_the_deprecated(editor: Editor) -> None:
         ("global:\n  enablePod¦SecurityPolicies: true\n", ["**Deprecated:** "]),
     ],
 )  # fmt: skip
-def test_hover(editor: Editor, text: str, told: list[str]) -> None:
+def test_hover_describes_the_value(editor: Editor, text: str, told: list[str]) -> None:
     shown = editor.hover(text)
     assert [one for one in told if one not in shown] == [], shown
 
@@ -200,8 +200,8 @@ def test_mistakes_are_underlined_once(editor: Editor, text: str, told: list[tupl
 
 
 @pytest.mark.parametrize("value", ["3.5", "a b!", "[[1]]", "{}", "-5", "null"])
-def test_no_mistake_is_told_twice(editor: Editor, value: str) -> None:
-    """One wrong value in the place of each setting: what is told of one is one thing, in words of its own."""
+def test_invalid_value_gets_one_diagnostic(editor: Editor, value: str) -> None:
+    """Set each value to an invalid one in turn, and expect one specific message."""
     lines: list[str] = []
 
     def write(node: Any, depth: int) -> None:
@@ -227,27 +227,27 @@ def test_no_mistake_is_told_twice(editor: Editor, value: str) -> None:
     assert not [message for _, message in problems if "schema" in message or "(" in message.split(" ")[0]]
 
 
-def test_a_deprecated_value_is_told(editor: Editor) -> None:
+def test_deprecated_value_is_reported(editor: Editor) -> None:
     ((line, told),) = editor.problems("global:\n  enablePodSecurityPolicies: true\n")
     assert line == 2
     assert "Pod Security Admission" in told
 
 
 def mistakes(problems: list[tuple[int, str]]) -> set[str]:
-    """What is told of a text, but for settings that are right and on their way out."""
+    """Return the diagnostics other than deprecations."""
     leaving = {leaf.node.get("deprecationMessage") for leaf in schema_build.leaves(schema.document())}
     return {told for _, told in problems} - leaving
 
 
 @pytest.mark.parametrize("file", EXAMPLES, ids=lambda path: path.name)
-def test_nothing_is_wrong_with_an_example(editor: Editor, file: Path) -> None:
+def test_examples_have_no_errors(editor: Editor, file: Path) -> None:
     lines = file.read_text(encoding="utf-8").splitlines()
     text = "\n".join(line for line in lines if "yaml-language-server" not in line)
     assert mistakes(editor.problems(text + WRONG)) == {WRONG_TOLD}
 
 
-def test_the_starter_file_finds_its_schema(editor: Editor) -> None:
-    """What `chartgen init --schema` writes works at once: the file's first line leads to the schema beside it."""
+def test_starter_file_finds_its_schema(editor: Editor) -> None:
+    """The first line that `chartgen init --schema` writes points to the schema next to the file."""
     for flags in ([], ["--full"]):
         file = editor.workspace / "plain-starter.yaml"
         schema_file = editor.workspace / "consul-values.schema.json"
@@ -257,8 +257,8 @@ def test_the_starter_file_finds_its_schema(editor: Editor) -> None:
         assert mistakes(problems) == {WRONG_TOLD}
 
 
-def test_a_value_that_is_gone_is_told_with_what_to_write_today(editor: Editor) -> None:
-    """Each value that a release since 2018 had, at its name, once; those below a section that is gone, with it."""
+def test_removed_value_is_reported_with_its_replacement(editor: Editor) -> None:
+    """Each value removed since 2018 is reported once, at its key or at its removed section."""
     entries = removed.entries()
     known = set(sections())
     tops = [path for path in entries if not any(path[:length] in entries for length in range(1, len(path)))]
@@ -276,20 +276,20 @@ def test_a_value_that_is_gone_is_told_with_what_to_write_today(editor: Editor) -
 @pytest.mark.parametrize(
     ("text", "told", "mended"),
     [
-        # a word of other charts: the one name that it has here
+        # a key from other charts, with exactly one equivalent here
         ("server:\n  replicaCount: 3\n", "Use replicas instead of replicaCount.", ["server:\n  replicas: 3\n"]),
         ("client:\n  enable: true\n", "Use enabled instead of enable.", ["client:\n  enabled: true\n"]),
-        # dozens of keys are no choice
+        # too many candidates to offer
         ("server:\n  replica: 3\n", "Property replica is not allowed.", []),
         ("globl: {}\n", "Property globl is not allowed.", []),
-        # what is gone has no other name
+        # a removed key has no replacement
         ("global:\n  imageEnvoy: x\n", None, []),
         ("server:\n  enabled: maybe\n", 'Expected one of true, false, "-"',
          ["server:\n  enabled: true\n", "server:\n  enabled: false\n", 'server:\n  enabled: "-"\n']),
     ],
     ids=lambda one: one.split("\n")[-2].strip() if isinstance(one, str) and "\n" in one else "",
 )  # fmt: skip
-def test_quick_fixes_are_few_and_right(editor: Editor, text: str, told: str | None, mended: list[str]) -> None:
+def test_quick_fixes_are_correct(editor: Editor, text: str, told: str | None, mended: list[str]) -> None:
     ((message, offered),) = editor.fixes(text).items()
     assert told in (None, message)
     assert offered == mended
@@ -300,10 +300,10 @@ def test_quick_fixes_are_few_and_right(editor: Editor, text: str, told: str | No
 @pytest.mark.parametrize(
     ("text", "label", "snippet"),
     [
-        # what the gateways have where an entry says nothing
+        # the gateway defaults
         ("ingressGateways:\n  gateways:\n    - name: a\n      ¦", "replicas", "replicas: ${1:1}"),
         ("terminatingGateways:\n  gateways:\n    - name: a\n      ¦", "replicas", "replicas: ${1:1}"),
-        # nothing is proposed where nothing is known
+        # unknown sections have no completions
         ("server:\n  tolerations:\n    - ¦", "tolerationSeconds", "tolerationSeconds: "),
         ("server:\n  topologySpreadConstraints:\n    - ¦", "minDomains", "minDomains: "),
         ("server:\n  containerSecurityContext:\n    server:\n      ¦", "runAsUser", "runAsUser: "),
@@ -311,12 +311,12 @@ def test_quick_fixes_are_few_and_right(editor: Editor, text: str, told: str | No
         ("client:\n  aclInit:\n    startupStagger:\n      ¦", "minSeconds", "minSeconds: ${1:0}"),
     ],
 )  # fmt: skip
-def test_no_number_is_made_up(editor: Editor, text: str, label: str, snippet: str) -> None:
+def test_completion_does_not_invent_a_number(editor: Editor, text: str, label: str, snippet: str) -> None:
     assert inserted(editor.complete(text)[label]) == snippet
 
 
-def test_yaml_is_read_as_helm_reads_it_where_that_is_set(tmp_path: Path) -> None:
-    """`yes` and `on` are true for Helm; the editor knows with the setting that docs/guides/editors.md names."""
+def test_yaml_version_setting_matches_helm(tmp_path: Path) -> None:
+    """Helm reads `yes` and `on` as true. The editor does so with the setting in docs/guides/editors.md."""
     text = "server:\n  enabled: yes\nclient:\n  enabled: on\n"
     with Editor(tmp_path / "1.2") as editor:
         assert len(editor.problems(text)) == 2

@@ -1,4 +1,4 @@
-"""`chartgen explain`: what a setting is, what set it, and which objects it reaches."""
+"""`chartgen explain`: what a value means, where it was set, and which objects it affects."""
 
 import re
 
@@ -32,7 +32,7 @@ def objects(path: str, text: str) -> set[str]:
     return {name for name, _ in affected_objects.reached(found.path, validated(text).merged.effective)}
 
 
-def test_a_setting() -> None:
+def test_value_is_described() -> None:
     shown = told("server.replicas", "server:\n  replicas: 5\n")
     for line in (
         r"server\.replicas",
@@ -49,8 +49,8 @@ def test_a_setting() -> None:
 
 
 @pytest.mark.parametrize("path", ["client.enabled", "dns.enableRedirection"])
-def test_each_rule_that_reads_a_setting_is_listed(path: str) -> None:
-    """Most rules read a switch through a fact, and do not name it."""
+def test_each_rule_that_reads_a_value_is_listed(path: str) -> None:
+    """Most rules read a boolean indirectly, through a fact."""
     found = validated("client: {enabled: true}")
     reading = {code for code, read in found.reads.items() if tuple(path.split(".")) in read}
     assert len(reading) > 1
@@ -77,8 +77,8 @@ def test_each_rule_that_reads_a_setting_is_listed(path: str) -> None:
         ),
     ],
 )  # fmt: skip
-def test_rules_that_read_few_settings_come_first(path: str, codes: list[str]) -> None:
-    """New rules may stand between them."""
+def test_rules_that_read_few_values_come_first(path: str, codes: list[str]) -> None:
+    """Only the relative order is checked, so that new rules can be added."""
     listed = [rule["code"] for rule in explain.data(path, validated())["rules"]]
     assert [code for code in listed if code in codes] == codes
     shown = " ".join(told(path).split())
@@ -100,19 +100,19 @@ def test_rules_that_read_few_settings_come_first(path: str, codes: list[str]) ->
         ("install-value-unchecked", "note", "note"),
     ],
 )
-def test_a_code_has_the_severity_of_its_findings(code: str, strict: str, lenient: str) -> None:
+def test_code_has_the_severity_of_its_findings(code: str, strict: str, lenient: str) -> None:
     finding = Finding(code, "a message")
     assert (finding.severity, finding._replace(lenient=True).severity) == (strict, lenient)
     explained = explain.data(code, validated())
     assert (explained["severity"], explained["lenient"]) == (strict, lenient)
 
 
-def test_nothing_lists_the_sections() -> None:
+def test_empty_subject_lists_the_sections() -> None:
     rows = told("").splitlines()[2:]
     assert [row.split()[0] for row in rows] == list(schema.document()["properties"])
 
 
-def test_a_section_lists_its_keys_and_what_is_set_in_it() -> None:
+def test_section_lists_its_keys_and_overrides() -> None:
     shown = told("global.tls", "global:\n  tls:\n    enabled: true\n")
     assert "global.tls.enabled: true  (values.yaml:3)" in shown
     keys = [line.split()[0] for line in shown.partition("  keys\n")[2].splitlines()]
@@ -127,7 +127,7 @@ def test_a_section_lists_its_keys_and_what_is_set_in_it() -> None:
         "ingressGateways.gateways.service",
     ],
 )
-def test_a_key_of_a_list_entry(name: str) -> None:
+def test_key_of_a_list_item_is_found(name: str) -> None:
     found = setting_named(name)
     assert found is not None
     assert (found.name, found.path) == (
@@ -137,7 +137,7 @@ def test_a_key_of_a_list_entry(name: str) -> None:
     assert {"type", "ports"} <= found.keys.keys()
 
 
-def test_a_list_lists_the_keys_of_its_entries() -> None:
+def test_list_shows_the_keys_of_its_items() -> None:
     shown = told("ingressGateways.gateways")
     assert "keys of each item\n    name " in shown
     assert "nothing with these values, because ingressGateways.enabled is false" in shown
@@ -148,13 +148,13 @@ def test_a_list_lists_the_keys_of_its_entries() -> None:
     [
         # read by templates
         ("server.extraLabels", "server: {extraLabels: {a: b}}", "StatefulSet/RELEASE-consul-server", "DaemonSet/"),
-        # only through what follows from the values
+        # only through facts
         ("global.acls.manageSystemACLs", "{}", "Job/RELEASE-consul-server-acl-init", "DaemonSet/"),
-        # what another value would add
+        # objects that another value would add
         ("client.enabled", "{}", "DaemonSet/RELEASE-consul-client", "StatefulSet/RELEASE-consul-client"),
-        # what it would take away
+        # objects that it would remove
         ("ui.enabled", "{}", "Service/RELEASE-consul-ui", "DaemonSet/"),
-        # the definitions that it switches, and no others
+        # only the CRDs that it enables
         ("connectInject.apiGateway.manageExternalCRDs", "{}",
          "CustomResourceDefinition/httproutes.gateway.networking.k8s.io", "CustomResourceDefinition/service"),
         ("global.installK8sNetworkingCRDs", "{}",
@@ -162,24 +162,24 @@ def test_a_list_lists_the_keys_of_its_entries() -> None:
         ("global.crds.enableTcpRoute", "{}",
          "CustomResourceDefinition/tcproutes.gateway.networking.k8s.io", "CustomResourceDefinition/gateways"),
         ("global.openshift.enabled", "{}", "StatefulSet/RELEASE-consul-server", "CustomResourceDefinition/service"),
-        # of an entry: what the list reaches
+        # a list item affects the same objects as its list
         ("ingressGateways.gateways[].name", "{ingressGateways: {enabled: true}, connectInject: {enabled: true}}",
          "Deployment/RELEASE-consul-ingress-gateway", "DaemonSet/"),
     ],
 )  # fmt: skip
-def test_what_a_value_reaches(path: str, text: str, some: str, none: str) -> None:
+def test_affected_objects_are_listed(path: str, text: str, some: str, none: str) -> None:
     found = objects(path, text)
     assert some in found
     assert not any(name.startswith(none) for name in found)
 
 
-def test_rejected_values_have_no_reach() -> None:
+def test_affected_objects_are_unknown_for_invalid_values() -> None:
     assert "unknown because the values have errors" in told(
         "server.replicas", "{ingressGateways: {enabled: true}, connectInject: {enabled: false}}"
     )
 
 
-def test_a_removed_setting() -> None:
+def test_removed_value_is_described() -> None:
     shown = told("global.bootstrapACLs")
     assert "Removed after chart 0.21.0" in shown
     assert "set global.acls.manageSystemACLs" in shown
@@ -195,7 +195,7 @@ def test_a_removed_setting() -> None:
         ("unknown-keys", "did you mean unknown-key?"),
     ],
 )
-def test_what_is_misspelt_is_suggested(what: str, meant: str) -> None:
+def test_misspelled_subject_gets_a_suggestion(what: str, meant: str) -> None:
     with pytest.raises(Rejected) as caught:
         told(what)
     (one,) = caught.value.diagnostics
@@ -203,13 +203,13 @@ def test_what_is_misspelt_is_suggested(what: str, meant: str) -> None:
 
 
 @pytest.mark.parametrize("code", [*rules.kinds()])
-def test_every_code(code: str) -> None:
+def test_every_finding_code_is_described(code: str) -> None:
     shown = told(code)
     assert shown.startswith(f"{code}\n\n")
     assert "```" not in shown and len(shown) > len(code) + 20
 
 
-def test_every_setting_can_be_explained() -> None:
+def test_every_value_is_described() -> None:
     for leaf in schema_build.leaves(WHOLE):
         found = setting_named(".".join(leaf.path))
         assert found is not None
@@ -218,7 +218,7 @@ def test_every_setting_can_be_explained() -> None:
 
 
 @pytest.mark.parametrize("width", [40, 80])
-def test_it_fits_the_terminal(width: int) -> None:
+def test_output_fits_the_terminal(width: int) -> None:
     for what in ("server.replicas", "global.tls", "ingressGateways.gateways"):
         shown = explain.answer(what, validated(), width=width)
         assert max(map(len, shown.splitlines())) <= max(width, 60)

@@ -1,4 +1,4 @@
-"""Follows each hint that says what to set or to remove, and checks the values again."""
+"""Apply each hint that sets or removes a value, and check the values again."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -17,18 +17,18 @@ from tests.support.checked import checked
 from tests.support.paths import TESTS
 
 FILES = sorted((TESTS / "cases" / "rejected").glob("*/*.yaml"))
-# settings that a running cluster keeps: another value means another cluster, or a disk that Kubernetes does not change
+# values that must not change in a running cluster: they identify the cluster or an immutable volume
 _LASTING = ("global.name", "global.datacenter", "global.domain", "server.storage", "server.storageClass")
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: f"{file.parent.name}-{file.stem}")
-def test_hints_are_right(file: Path) -> None:
+def test_following_a_hint_resolves_its_finding(file: Path) -> None:
     wrong = [*wrong_hints(file.read_text(encoding="utf-8"))]
     assert not wrong, "\n".join(wrong)
 
 
 def wrong_hints(text: str) -> Iterator[str]:
-    """What goes wrong for somebody who follows the hints about these values: a line for each."""
+    """Yield a message for each problem that results from following the hints for these values."""
     try:
         before = checked([source.read_text(text, "values.yaml")])
     except Rejected:
@@ -43,11 +43,11 @@ def wrong_hints(text: str) -> Iterator[str]:
 
 
 def _followed(before: Checked, way: tuple[Edit, ...]) -> tuple[Any, list[str]]:
-    """The values after the edits, and what is wrong with edits that change nothing."""
+    """Return the edited values, and a message for each edit that has no effect."""
     values, idle = before.merged.user, []
     for edit in way:
         for length in range(1, len(edit.path)):
-            # a text with YAML or JSON in it, such as extraConfig: people edit what is in it
+            # embedded YAML or JSON, such as extraConfig, is edited inside the string
             if isinstance(tree.at(values, edit.path[:length]), str):
                 values = tree.replaced(values, edit.path[:length], tree.at(before.opened.user, edit.path[:length]))
         was = values
@@ -60,7 +60,7 @@ def _followed(before: Checked, way: tuple[Edit, ...]) -> tuple[Any, list[str]]:
 
 
 def _unsolved(finding: Finding, before: Checked, after: Checked) -> Iterator[str]:
-    """The finding, if it is still there, and errors that are new."""
+    """Report the finding if it remains, and any new errors."""
     old, new = ([*findings.single(each.findings)] for each in (before, after))
     if _count(old, finding) <= _count(new, finding):
         yield "the finding is still there"
@@ -75,7 +75,7 @@ def _count(among: list[Finding], finding: Finding) -> int:
 
 
 def _losses(finding: Finding, before: Checked, after: Checked) -> Iterator[str]:
-    """What a running cluster loses, except by a setting that the finding is about."""
+    """Report what a running cluster would lose, other than through the finding's own value."""
     servers, fewer = _servers(before), _servers(after)
     if fewer < servers and findings.dotted(finding.path) not in ("server.replicas", "server.enabled"):
         yield f"{fewer} servers instead of {servers}"
@@ -86,10 +86,10 @@ def _losses(finding: Finding, before: Checked, after: Checked) -> Iterator[str]:
 
 
 def _kept(found: Checked) -> dict[str, Any]:
-    """What a running cluster has to keep, by the settings: names, disks, and the registries and repositories of images."""
+    """Return what a running cluster must keep: names, volumes, and image registries and repositories."""
     kept = {path: tree.at(found.merged.effective, path.split(".")) for path in _LASTING}
     for option in ("datacenter", "domain"):
-        # the servers prefer their extraConfig
+        # extraConfig takes precedence for the servers
         own = tree.at(found.opened.user, ("server", "extraConfig", option))
         kept[f"global.{option}"] = own or kept[f"global.{option}"]
     return kept | {
@@ -99,15 +99,15 @@ def _kept(found: Checked) -> dict[str, Any]:
 
 
 def _servers(found: Checked) -> int:
-    """How many servers the user has: older charts had three by default, and `bootstrapExpect` tells."""
+    """Return the number of servers. Older charts defaulted to three, and `bootstrapExpect` reveals it."""
     server = found.view["server"]
     return max(whole_number(server["replicas"]), whole_number(server["bootstrapExpect"])) if found.facts.server else 0
 
 
 def _repository(image: Any) -> Any:
-    """An image's registry and repository. Another tag is another release, not another place.
+    """Return an image's registry and repository, without the tag.
 
-    On Docker Hub, Consul has moved to the repositories of its maker, where the Enterprise edition has one of its own.
+    On Docker Hub, Consul has moved to HashiCorp's namespace, where Enterprise has a separate repository.
     """
     parts = reference(image) if isinstance(image, str) else None
     if parts is None:

@@ -1,4 +1,4 @@
-"""Findings as data: they survive what processes and caches do with them."""
+"""Findings survive pickling, and stay compatible with older versions."""
 
 import copy
 import dataclasses
@@ -12,7 +12,7 @@ from chartgen.findings import Fix, Mend
 from chartgen.findings.kinds import KINDS, About, Weight
 
 
-def test_what_is_rejected_survives_another_process() -> None:
+def test_rejected_exception_survives_pickling() -> None:
     with pytest.raises(chartgen.Rejected) as caught:
         chartgen.compile({"server": {"replica": 3, "replicas": "three"}})
     for again in (pickle.loads(pickle.dumps(caught.value)), copy.copy(caught.value), copy.deepcopy(caught.value)):
@@ -22,7 +22,7 @@ def test_what_is_rejected_survives_another_process() -> None:
         assert "unknown-key: unknown key server.replica" in str(again)
 
 
-def test_the_names_and_the_number_of_fields_in_chartgen_0_1_still_work() -> None:
+def test_fields_of_chartgen_0_1_still_work() -> None:
     old, new = Mend("remove", ("server",)), Fix("remove", ("client",))
     # the tuple as it was: 13 fields, the ninth with the name `mend`
     finding = chartgen.Diagnostic("code", "message", "told", (), (), "", "", "", old, (), False, (), ())
@@ -42,13 +42,13 @@ def test_the_names_and_the_number_of_fields_in_chartgen_0_1_still_work() -> None
     assert chartgen.Diagnostic(**finding._asdict()) == finding
 
 
-def test_the_table_uses_the_words_that_the_program_knows() -> None:
+def test_findings_table_uses_known_categories() -> None:
     assert {kind.weight for kind in KINDS.values()} <= {*get_args(Weight)}
     assert {kind.about for kind in KINDS.values()} <= {*get_args(About)}
 
 
-def test_many_findings_are_errors_only_if_one_is() -> None:
-    """In lenient mode, unknown settings are warnings, however many there are."""
+def test_too_many_warnings_do_not_become_an_error() -> None:
+    """In lenient mode, unknown keys are warnings regardless of their number."""
     values = {"server": {f"setting{number}": 1 for number in range(600)}}
     chart = chartgen.compile(values, strict=False)
     assert {each.severity for each in chart.diagnostics if each.code == "too-many-findings"} == {"warning"}

@@ -1,4 +1,4 @@
-"""The grammar of Go's templates and what its functions yield, against the real Helm engine over drawn texts."""
+"""Compare the Go template parser and evaluator with Helm's engine on random templates."""
 
 import json
 import re
@@ -49,7 +49,7 @@ def chart() -> Any:
 
 
 def helm(text: str) -> tuple[str, str]:
-    """(what Helm makes of a text, "") or ("", its error)."""
+    """Return a function that renders a text with Helm, returning the output and the error."""
     options = {"name": "mesh", "namespace": "net", "is_install": True, "is_upgrade": False}
     try:
         out = _native.call_string("helm_render", chart()._raw(), json.dumps({"given": text}), json.dumps(options))
@@ -145,7 +145,7 @@ JOINED = st.lists(PIECES | st.sampled_from([" ", "\n", " -", "- ", "\t", "\r\n"]
 @example("{{ `}}` }}")
 @example("{{ -1e309 }}")
 @example('{{define "a"}}{{define "b"}}{{end}}{{end}}')
-def test_a_text_is_read_where_go_reads_it_and_refused_where_go_refuses_it(text: str) -> None:
+def test_parser_accepts_the_same_templates_as_go(text: str) -> None:
     try:
         parse(text)
         malformed = ""
@@ -158,12 +158,12 @@ def test_a_text_is_read_where_go_reads_it_and_refused_where_go_refuses_it(text: 
 
 
 @pytest.mark.parametrize("name", sorted(FUNCTION_NAMES))
-def test_a_function_is_one_of_helms(name: str) -> None:
+def test_known_functions_exist_in_helm(name: str) -> None:
     assert "cannot parse" not in helm(f"{{{{ if false }}}}{{{{ {name} }}}}{{{{ end }}}}")[1]
 
 
 @pytest.mark.parametrize("name", ["env", "expandenv", "mustFromYaml", "secret", "key", "nosuch"])
-def test_a_function_that_helm_does_not_have(name: str) -> None:
+def test_unknown_function_is_rejected(name: str) -> None:
     assert "not defined" in helm(f"{{{{ {name} }}}}")[1]
     with pytest.raises(Malformed):
         parse(f"{{{{ {name} }}}}")
@@ -241,8 +241,8 @@ TEMPLATES = st.one_of(
 
 @settings(max_examples=sample_size(500), deadline=None)
 @given(TEMPLATES)
-def test_what_is_worked_out_is_what_helm_makes(text: str) -> None:
-    """Or it is left to Helm: a template is never worked out to something else."""
+def test_evaluation_matches_helm(text: str) -> None:
+    """A template may be deferred to Helm, but never evaluates to a different result."""
     made, error = helm(text)
     try:
         expansion = expand(parse(text), DATA)
@@ -264,7 +264,7 @@ def test_what_is_worked_out_is_what_helm_makes(text: str) -> None:
         '{{ define "a" }}b{{ end }}{{ template "a" . }}', "{{ tpl `{{ .Values.text }}` . }}", "{{ toYaml .Values.map }}",
     ],
 )  # fmt: skip
-def test_what_is_left_to_helm(text: str) -> None:
+def test_unsupported_template_is_deferred_to_helm(text: str) -> None:
     with pytest.raises(CannotEvaluate):
         expand(parse(text), DATA)
 
@@ -283,7 +283,7 @@ def test_what_is_left_to_helm(text: str) -> None:
         '{{ required "set it" .Values.nope }}', "{{ fail `no` }}", "{{ include . .Values.text }}",
     ],
 )  # fmt: skip
-def test_the_statements(text: str) -> None:
+def test_statements_evaluate_as_in_helm(text: str) -> None:
     made, error = helm(text)
     try:
         assert expand(parse(text), DATA).text == made
@@ -291,7 +291,7 @@ def test_the_statements(text: str) -> None:
         assert error
 
 
-def test_where_text_comes_from() -> None:
+def test_output_is_mapped_to_source_offsets() -> None:
     text = "a{{/* x */}}b\n{{ .Values.text }}\n  {{- `c` }}d"
     expansion = expand(parse(text), DATA)
     assert expansion.text == "ab\nabccd"
@@ -299,12 +299,12 @@ def test_where_text_comes_from() -> None:
     assert expansion.origin(len(expansion.text)) == len(text)
 
 
-def test_what_is_missing() -> None:
+def test_missing_values_are_listed() -> None:
     text = "{{ .Values.nope }}{{ .Env }}{{ .Values.zone | default `x` }}{{ if .Values.other }}{{ end }}"
     assert [names for names, _ in expand(parse(text), DATA).missing] == [("Values", "nope"), ("Env",)]
 
 
-def test_which_values_a_template_names() -> None:
+def test_referenced_values_are_listed() -> None:
     text = (
         '{{ if .Values.a.b }}{{ else }}{{ $.Values.c }}{{ end }}{{ index .Values "d-e" "f" }}'
         '{{ define "x" }}{{ (get .Values.g "h") | quote }}{{ end }}{{ .Release.Name }}'
@@ -323,7 +323,7 @@ def test_which_values_a_template_names() -> None:
         "`" * 99_999,
     ],
 )
-def test_no_text_takes_long_or_runs_out_of_stack(text: str) -> None:
+def test_large_template_parses_quickly_without_recursion_error(text: str) -> None:
     if text[0] == "{":
         with pytest.raises(Malformed):
             parse(text)

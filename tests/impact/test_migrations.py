@@ -42,7 +42,7 @@ from tests.support.paths import ROOT
         ("secure", "global.logLevel=debug", {}),
     ],
 )
-def test_what_consul_makes_of_it(path: str, change: str, about: dict[str, Any]) -> None:
+def test_consul_impact_is_reported(path: str, change: str, about: dict[str, Any]) -> None:
     side = ROOT / "examples" / f"{path}.yaml"
     found = comparison.read(str(side), f"{side},{change}", NOTHING, Options(strict=False), TARGET)
     told = consul.advice(comparison.compared(*found, TARGET))
@@ -50,8 +50,8 @@ def test_what_consul_makes_of_it(path: str, change: str, about: dict[str, Any]) 
     assert all(one.reason and one.source and one.steps for one in told)
 
 
-def test_turning_back_is_told_too() -> None:
-    """From secure to default, and from verified to not."""
+def test_disabling_security_is_reported() -> None:
+    """Covers secure to default, and verified to unverified."""
     secure, default = (ROOT / "examples" / f"{name}.yaml" for name in ("secure", "default"))
     told = {one.about for one in consul.advice(between(secure, default))}
     assert told >= {"gossip encryption", "TLS", "ACLs"}
@@ -59,7 +59,7 @@ def test_turning_back_is_told_too() -> None:
 
 
 def _extra(**settings: object) -> dict[str, Any]:
-    """Settings of servers and client agents."""
+    """Return values that configure both servers and client agents."""
     text = json.dumps(settings)
     return {"server": {"extraConfig": text}, "client": {"extraConfig": text}}
 
@@ -76,7 +76,7 @@ def _acls(**extra: object) -> dict[str, Any]:
     return {"global": {"acls": {"manageSystemACLs": True}}, **_extra(**extra)}
 
 
-# the levels between "off" and "on", as a running cluster was led through them
+# the levels between disabled and enabled, in the order that a running cluster must pass them
 LEVELS: dict[str, list[dict[str, Any]]] = {
     "gossip encryption": [
         {}, _gossip(encrypt_verify_incoming=False, encrypt_verify_outgoing=False),
@@ -90,8 +90,8 @@ LEVELS: dict[str, list[dict[str, Any]]] = {
 
 
 @pytest.mark.parametrize("about", LEVELS)
-def test_single_steps_are_safe_and_several_at_once_are_not(about: str, tmp_path: Path) -> None:
-    """Up and down; the steps that are printed are as many as there are levels to go."""
+def test_only_single_steps_are_safe(about: str, tmp_path: Path) -> None:
+    """In both directions, one step is printed for each level in between."""
     levels = [tmp_path / f"{number}.json" for number, _ in enumerate(LEVELS[about])]
     for path, level in zip(levels, LEVELS[about], strict=True):
         path.write_text(json.dumps(level))
@@ -112,7 +112,7 @@ def test_single_steps_are_safe_and_several_at_once_are_not(about: str, tmp_path:
                 assert len(upgrades) == (1 if has_runbook else abs(first - last))
 
 
-def test_a_pull_request_reads_the_steps_before_the_objects() -> None:
+def test_markdown_shows_the_steps_before_the_objects() -> None:
     example = ROOT / "examples" / "default.yaml"
     found = between(example, f"{example},global.gossipEncryption.autoGenerate=true")
     shown = comment.markdown(
@@ -122,7 +122,7 @@ def test_a_pull_request_reads_the_steps_before_the_objects() -> None:
     assert shown.index("1. Give the agents the key") < shown.index("| object |")
 
 
-def test_client_agents_have_to_take_each_step_too(tmp_path: Path) -> None:
+def test_client_agents_must_also_take_each_step(tmp_path: Path) -> None:
     lenient = {"encrypt_verify_incoming": False, "encrypt_verify_outgoing": False}
     servers_only = {**_gossip(), "server": {"extraConfig": json.dumps(lenient)}}
     (tmp_path / "new.json").write_text(json.dumps(servers_only))
@@ -148,7 +148,7 @@ def test_client_agents_have_to_take_each_step_too(tmp_path: Path) -> None:
         ("1.21.7-ent", "2.0.3-ent", ""),
     ],
 )
-def test_the_way_between_releases_of_consul(old: str, new: str, way: str) -> None:
+def test_consul_upgrade_path_is_checked(old: str, new: str, way: str) -> None:
     example = ROOT / "examples" / "default.yaml"
     sides = [f"{example},global.image=hashicorp/consul:{version}" for version in (old, new)]
     changes = between(*sides)
@@ -160,7 +160,7 @@ def test_the_way_between_releases_of_consul(old: str, new: str, way: str) -> Non
     assert [step.consul for step in told.get("Consul version", ())] == way.split()
 
 
-def test_the_primary_is_told_by_the_servers_configuration(tmp_path: Path) -> None:
+def test_primary_datacenter_is_read_from_the_server_configuration(tmp_path: Path) -> None:
     base = ROOT / "examples" / "federation-secondary.yaml"
     told = consul.advice(between(base, f"{base},global.federation.primaryDatacenter=dc9"))
     assert {one.about for one in told} == {"primary datacenter"}

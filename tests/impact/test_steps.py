@@ -1,4 +1,4 @@
-"""Following the steps of `diff` from drawn running values to drawn new values, with Helm rendering every state."""
+"""Follow the steps of `diff` between random values, with Helm rendering every state."""
 
 import json
 import random
@@ -107,7 +107,7 @@ def assert_cluster_survives(old: State, new: State) -> None:
 
 @dataclass
 class Operator:
-    """Somebody who runs a release, and follows the advice on the way to the requested values."""
+    """A user who runs a release and follows the advice to reach the requested values."""
 
     directory: Path
     values: Values

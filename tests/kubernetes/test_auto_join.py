@@ -1,4 +1,4 @@
-"""Agents that find servers through Kubernetes: how their texts are read, and the rights that the chart brings for them."""
+"""Kubernetes auto-join strings: parsing, and the RBAC permissions that the chart grants for them."""
 
 from pathlib import Path
 from typing import Any
@@ -21,7 +21,7 @@ def agents(join: list[str], **more: Any) -> dict[str, Any]:
 
 
 def rights(chart: chartgen.Chart, release: str = "agents", namespace: str = "apps") -> dict[str, tuple[str, str, str]]:
-    """By namespace: the name of the role with which agents list pods there, and the name and namespace of their account."""
+    """Return the pod-listing Role and the service account's name and namespace, by namespace."""
     objects = [data for _, data in chart.objects(release, namespace)]
     listing = [{"apiGroups": [""], "resources": ["pods"], "verbs": ["list"]}]
     roles = {
@@ -50,7 +50,7 @@ def rights(chart: chartgen.Chart, release: str = "agents", namespace: str = "app
         ('{{ GetInterfaceIP "eth0" }}', {}),
     ],
 )
-def test_entries(text: str, entries: dict[str, str]) -> None:
+def test_auto_join_string_is_parsed(text: str, entries: dict[str, str]) -> None:
     assert auto_join.entries(text) == entries
 
 
@@ -64,13 +64,13 @@ def test_entries(text: str, entries: dict[str, str]) -> None:
         ("provider=", "provider="),
     ],
 )
-def test_unreadable_text(text: str, rest: str) -> None:
+def test_malformed_string_is_rejected(text: str, rest: str) -> None:
     with pytest.raises(auto_join.Unreadable) as found:
         auto_join.entries(text)
     assert str(found.value) == rest
 
 
-def test_rights_where_agents_list_pods() -> None:
+def test_permissions_are_granted_where_agents_list_pods() -> None:
     join = [
         IN_CONSUL,
         'namespace="other" provider="k8s" host_network=true',
@@ -86,22 +86,22 @@ def test_rights_where_agents_list_pods() -> None:
     assert rights(chartgen.compile(agents(join[3:]))) == {}
 
 
-def test_rights_in_the_namespace_of_the_release() -> None:
-    """Only the installation tells which one that is. Servers may search too, for those of another release."""
+def test_permissions_default_to_the_release_namespace() -> None:
+    """The namespace is known only at install time. Servers may also search for those of another release."""
     text = '{"retry_join": ["provider=k8s namespace={{ .Release.Namespace }}"]}'
     chart = chartgen.compile({"server": {"extraConfig": text}})
     own = "consul-consul-server"
     assert rights(chart, "consul", "blue") == {"blue": (f"{own}-auto-join-blue", own, "blue")}
 
 
-def test_rights_of_texts_that_are_set_at_the_installation() -> None:
+def test_install_time_strings_keep_their_permissions() -> None:
     chart = chartgen.compile(agents([IN_CONSUL]), late=["client.join", "client.extraConfig"])
     assert [*rights(chart)] == ["consul"]
 
 
 @pytest.mark.parametrize("late", [[], ["server.ports.serflan.port"]])
-def test_moved_gossip_port(tmp_path: Path, late: list[str]) -> None:
-    """Servers say where agents join them that look for their pods."""
+def test_servers_advertise_a_custom_gossip_port(tmp_path: Path, late: list[str]) -> None:
+    """Agents that discover the server pods need to know the port."""
 
     def port(values: dict[str, Any]) -> Any:
         folder = chartgen.compile(values, late=late).write(tmp_path / "chart")

@@ -17,7 +17,7 @@ from chartgen.kubernetes import image_name
         ("[2001:db8::1]:5000/a:1", "[2001:db8::1]:5000", "a", "1"),
     ],
 )
-def test_parts_of_a_name(image: str, registry: str, repository: str, tag: str) -> None:
+def test_reference_is_split_into_parts(image: str, registry: str, repository: str, tag: str) -> None:
     parts = image_name.reference(image)
     assert parts is not None
     assert (*parts.full, parts.tag) == (registry, repository, tag)
@@ -25,7 +25,7 @@ def test_parts_of_a_name(image: str, registry: str, repository: str, tag: str) -
 
 
 @pytest.mark.parametrize("text", ["", "Consul", "a b", "consul:", "a//b", "consul:2@sha256:ab", "-a", "a" * 2000])
-def test_no_name(text: str) -> None:
+def test_invalid_reference_is_rejected(text: str) -> None:
     assert image_name.reference(text) is None
 
 
@@ -34,6 +34,6 @@ def test_no_name(text: str) -> None:
     [("", True), ("latest", True), ("2", True), ("v2", True), ("2-alpine", True), ("stable-slim", True), ("edge", True),
      ("3.9", False), ("2.0.3", False), ("2024-11-05", False), ("1.36.1-musl", False), ("a1b2c3d", False)],
 )  # fmt: skip
-def test_floating_tags(tag: str, floating: bool) -> None:
+def test_floating_tags_are_recognized(tag: str, floating: bool) -> None:
     parts = image_name.reference(f"example/a:{tag}".removesuffix(":"))
     assert parts is not None and parts.floating is floating

@@ -19,8 +19,8 @@ OWN = {
 
 
 @pytest.mark.parametrize("example", compiled.EXAMPLES, ids=lambda path: path.stem)
-def test_no_place_is_missed(example: Path) -> None:
-    """Wherever the text of an image stands in an object, a use of it is found, and no other one."""
+def test_every_image_occurrence_is_found(example: Path) -> None:
+    """The uses found match the occurrences of each image in the object's text."""
     known = set(OWN.values())
     for _, data in compiled.chart(example).objects("RELEASE", "NAMESPACE", upgrade=True):
         found = [use.image for use in images.uses(data)]
@@ -33,7 +33,7 @@ def test_no_place_is_missed(example: Path) -> None:
             )
 
 
-def test_other_names_take_their_places() -> None:
+def test_images_are_replaced_in_place() -> None:
     data = {
         "kind": "Pod",
         "metadata": {"name": "a"},

@@ -1,4 +1,4 @@
-"""Versions of Kubernetes as people write them."""
+"""Parsing and validation of Kubernetes versions."""
 
 import pytest
 
@@ -19,14 +19,14 @@ from tests.cluster import programs
         ("0.9", "error"),
     ],
 )
-def test_versions_that_there_are(text: str, severity: str | None) -> None:
+def test_version_is_validated(text: str, severity: str | None) -> None:
     assert [one.severity for one in kube_version.findings(text)] == ([severity] if severity else [])
 
 
-def test_the_newest_is_the_newest_with_schemas() -> None:
+def test_newest_tested_version_has_schemas() -> None:
     assert strict_schemas.versions()[-1] == kube_version.NEWEST_TESTED
 
 
-def test_the_oldest_maintained_and_the_newest_are_asked_on_a_cluster() -> None:
+def test_cluster_tests_cover_the_oldest_maintained_and_newest_versions() -> None:
     asked = [tuple(map(int, one.split(".")[:2])) for one in programs.KUBERNETES.values()]
     assert asked == [kube_version.NEWEST_TESTED, kube_version.MAINTAINED]

@@ -1,4 +1,4 @@
-"""The table of merge keys against the schemas of Kubernetes itself."""
+"""Compare the table of merge keys with the Kubernetes schemas."""
 
 import json
 from pathlib import Path
@@ -9,7 +9,7 @@ import kubernetes_validate
 from chartgen.kubernetes import merge_keys
 
 SCHEMAS = Path(kubernetes_validate.__file__).parent / "kubernetes-json-schema"
-# kinds with parts that no chart of Consul has, or that nobody patches: status is the cluster's
+# parts that no Consul chart has or that are never patched, such as status
 KINDS = {
     "apps/v1": ("Deployment", "StatefulSet", "DaemonSet"),
     "batch/v1": ("Job", "CronJob"),
@@ -29,7 +29,7 @@ def newest() -> Path:
 
 
 def lists(kind: str, definitions: dict[str, Any], node: Any, path: tuple[Any, ...], seen: tuple[str, ...]) -> Any:
-    """(path, merge key, strategy) of each list of an object, and each map that is replaced."""
+    """Yield the path, merge key and strategy of each list and each replaced map."""
     while "$ref" in node:
         name = node["$ref"].rpartition("/")[2]
         if name in seen:
@@ -45,7 +45,7 @@ def lists(kind: str, definitions: dict[str, Any], node: Any, path: tuple[Any, ..
             yield from lists(kind, definitions, below, (*path, key), seen)
 
 
-def test_every_list_of_every_kind() -> None:
+def test_merge_keys_match_the_kubernetes_schemas() -> None:
     definitions = json.loads((newest() / "_definitions.json").read_text(encoding="utf-8"))["$defs"]
     count = 0
     for version, kinds in KINDS.items():
@@ -70,6 +70,6 @@ def test_every_list_of_every_kind() -> None:
     assert count > 300
 
 
-def test_custom_resources_have_no_keys() -> None:
+def test_custom_resources_have_no_merge_keys() -> None:
     assert not merge_keys.is_built_in("consul.hashicorp.com/v1alpha1")
     assert not merge_keys.is_built_in("gateway.networking.k8s.io/v1")

@@ -1,4 +1,4 @@
-"""`chartgen lsp` as an editor drives it: a real client that starts the process and talks to it over stdio."""
+"""A language client that starts `chartgen lsp` and communicates over standard input and output."""
 
 import asyncio
 import os
@@ -11,16 +11,16 @@ from lsprotocol import types as lsp
 from pygls.lsp.client import LanguageClient
 
 CURSOR = "¦"
-# a server that does not answer fails the test instead of hanging it
+# response timeout in seconds
 PATIENCE = 60
-# how long what only the chart's objects tell may be waited for
+# how long to wait for findings about rendered objects
 SETTLING = 5
 
 Answer = TypeVar("Answer")
 
 
 def capabilities(encodings: Sequence[str] = ()) -> lsp.ClientCapabilities:
-    """What the client of these tests can do; without `encodings` it counts as editors did before they could say so."""
+    """Return the client's capabilities. Without `encodings`, the protocol's default UTF-16 applies."""
     return lsp.ClientCapabilities(
         general=lsp.GeneralClientCapabilities(
             position_encodings=[lsp.PositionEncodingKind(one) for one in encodings] or None
@@ -36,7 +36,7 @@ def capabilities(encodings: Sequence[str] = ()) -> lsp.ClientCapabilities:
 
 
 class Client:
-    """A running server with a workspace; as a context manager it ends the server."""
+    """A running server with a workspace. Use it as a context manager."""
 
     def __init__(self, workspace: Path, settings: Any = None, encodings: Sequence[str] = ()) -> None:
         self.workspace, self.settings, self.encodings = workspace, settings, encodings
@@ -96,7 +96,7 @@ class Client:
         return (self.workspace / name).as_uri()
 
     def open(self, text: str, name: str = "values.yaml") -> list[lsp.Diagnostic]:
-        """What is told of a text when it is opened."""
+        """Open a document and return its diagnostics."""
         uri = self.uri(name)
         if uri in self._texts:
             self.close(name)
@@ -110,7 +110,7 @@ class Client:
         return self.told(name)
 
     def close(self, name: str = "values.yaml") -> list[lsp.Diagnostic]:
-        """What is told of a document when it is closed."""
+        """Close a document and return its diagnostics."""
         uri = self.uri(name)
         del self._texts[uri]
 
@@ -124,7 +124,7 @@ class Client:
         return list(self.run(closed()).diagnostics)
 
     def told(self, name: str = "values.yaml") -> list[lsp.Diagnostic]:
-        """What is told of the document's newest version."""
+        """Wait for the diagnostics of the document's latest version."""
         return self.run(self._newest(name))
 
     async def _newest(self, name: str) -> list[lsp.Diagnostic]:
@@ -135,7 +135,7 @@ class Client:
                 return list(told.diagnostics)
 
     def change(self, text: str, name: str = "values.yaml") -> None:
-        """Changes the text of an open document."""
+        """Replace the text of an open document."""
         uri = self.uri(name)
         self._versions[uri] += 1
 
@@ -150,13 +150,13 @@ class Client:
         self.run(changed())
 
     def asked(self, method: str, place: str, name: str = "values.yaml", **more: Any) -> Any:
-        """What is answered to a request about the cursor in a text that is opened for it."""
+        """Open a text and send a request for its cursor position."""
         before, _, after = place.partition(CURSOR)
         self.open(before + after, name)
         return self.ask(method, position(before), name, **more)
 
     def ask(self, method: str, at: lsp.Position, name: str = "values.yaml", **more: Any) -> Any:
-        """What is answered to a request about a place in an open document."""
+        """Send a request for a position in an open document."""
         kind: Callable[..., Any] = lsp.METHOD_TO_TYPES[method][2] or (lambda **_: None)
 
         async def answered() -> Any:
@@ -171,7 +171,7 @@ class Client:
         return self.run(answered())
 
     def request(self, method: str, params: Any) -> Any:
-        """What is answered to a request."""
+        """Send a request and return the result."""
 
         async def answered() -> Any:
             return await self._client.protocol.send_request_async(method, params)
@@ -180,6 +180,6 @@ class Client:
 
 
 def position(before: str) -> lsp.Position:
-    """The place behind a text, in units of UTF-16."""
+    """Return the position at the end of a text, in UTF-16 code units."""
     line = before.rpartition("\n")[2]
     return lsp.Position(before.count("\n"), len(line.encode("utf-16-le")) // 2)

@@ -1,4 +1,4 @@
-"""The language server of these tests: the real one, in a process of its own."""
+"""A fixture that runs the language server in a separate process."""
 
 from collections.abc import Iterator
 

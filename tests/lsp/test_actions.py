@@ -1,4 +1,4 @@
-"""What an editor offers to do: mends, comments that ignore a finding, definitions, names of anchors, the outline."""
+"""Code actions, go-to-definition, rename and the document outline."""
 
 from pathlib import Path
 from typing import Any
@@ -12,7 +12,6 @@ from tests.support.lsp import told
 
 
 def applied(text: str, change: lsp.WorkspaceEdit | None, uri: str) -> str:
-    """The text with a client's edits."""
     assert change is not None and change.changes is not None and [*change.changes] == [uri]
     lines = text.splitlines(True)
     starts = [sum(map(len, lines[:number])) for number in range(len(lines) + 1)]
@@ -27,7 +26,7 @@ def applied(text: str, change: lsp.WorkspaceEdit | None, uri: str) -> str:
 
 
 def offered(client: Client, text: str, only: list[str] | None = None) -> list[lsp.CodeAction]:
-    """What is offered at the cursor of a text, which is opened for it."""
+    """Open a text and return the code actions at its cursor."""
     before, _, after = text.partition(CURSOR)
     client.open(before + after)
     at = position(before)
@@ -49,14 +48,14 @@ MENDED = [
     ("server:\r\n  # why\r\n  replic¦s: 3\r\n", "Rename server.replics to replicas", "server:\r\n  # why\r\n  replicas: 3\r\n"),
     ("global:\n  logLevel: warn¦ing # loud\n", "Change global.logLevel to warn", "global:\n  logLevel: warn # loud\n"),
     ("ü: 1\nserver: {replic¦s: 3}\n", "Rename server.replics to replicas", "ü: 1\nserver: {replicas: 3}\n"),
-    # what cannot be read stays as it is
+    # unreadable lines are left unchanged
     ("client:\n  enabled true\nserver:\n  replic¦s: 3\n", "Rename server.replics to replicas",
      "client:\n  enabled true\nserver:\n  replicas: 3\n"),
 ]  # fmt: skip
 
 
 @pytest.mark.parametrize(("text", "title", "after"), MENDED)
-def test_a_certain_mend_is_offered(client: Client, text: str, title: str, after: str) -> None:
+def test_safe_fix_is_offered(client: Client, text: str, title: str, after: str) -> None:
     action = next(one for one in offered(client, text) if one.title == title)
     assert action.kind == lsp.CodeActionKind.QuickFix
     assert action.is_preferred
@@ -72,13 +71,13 @@ IGNORED = [
 
 
 @pytest.mark.parametrize(("text", "after"), IGNORED)
-def test_a_finding_can_be_ignored(client: Client, text: str, after: str) -> None:
+def test_finding_can_be_ignored(client: Client, text: str, after: str) -> None:
     action = next(one for one in offered(client, text) if one.title == "Ignore server-replicas-even on this line")
     assert applied(text.replace(CURSOR, ""), action.edit, client.uri("values.yaml")) == after
     assert client.open(after) == []
 
 
-def test_what_nobody_takes_cannot_be_ignored(client: Client) -> None:
+def test_fatal_error_cannot_be_ignored(client: Client) -> None:
     text = "global:\n  acls:\n    bootstrapToken:\n      secretName¦: a\n"
     codes = [one.code for one in client.open(text.replace(CURSOR, ""))]
     titles = [one.title for one in offered(client, text)]
@@ -86,7 +85,7 @@ def test_what_nobody_takes_cannot_be_ignored(client: Client) -> None:
     assert titles == ["Ignore acl-tokens-unused on this line"]
 
 
-def test_all_is_fixed_on_save(client: Client) -> None:
+def test_fix_all_applies_every_safe_fix(client: Client) -> None:
     text = 'server:\n  replics: "3"\n  priorityClassNam: fast # why\nglobal:\n  logLevel: INFOS¦\n'
     (action,) = offered(client, text, ["source.fixAll"])
     assert action.kind == "source.fixAll.chartgen"
@@ -96,24 +95,24 @@ def test_all_is_fixed_on_save(client: Client) -> None:
     assert offered(client, after + CURSOR, ["source.fixAll"]) == []
 
 
-def test_only_what_is_asked_for_is_offered(client: Client) -> None:
+def test_only_requested_action_kinds_are_offered(client: Client) -> None:
     assert offered(client, "server:\n  replic¦s: 3\n", ["refactor"]) == []
 
 
 ANCHORS = "x-a: &small\n  cpu: 1\nserver:\n  resources: &small {limits: {cpu: 1}}\nclient:\n  resources: *sm¦all\n"
 
 
-def test_an_alias_leads_to_its_anchor(client: Client) -> None:
+def test_alias_definition_is_its_anchor(client: Client) -> None:
     (found,) = client.asked(lsp.TEXT_DOCUMENT_DEFINITION, ANCHORS)
     assert found.range == lsp.Range(lsp.Position(3, 14), lsp.Position(3, 19))
 
 
-def test_every_place_of_an_anchor(client: Client) -> None:
+def test_references_include_the_anchor_and_its_aliases(client: Client) -> None:
     found = client.asked(lsp.TEXT_DOCUMENT_REFERENCES, ANCHORS, context=lsp.ReferenceContext(include_declaration=True))
     assert [one.range.start.line for one in found] == [3, 5]
 
 
-def test_an_anchor_and_its_aliases_are_renamed(client: Client) -> None:
+def test_anchor_and_its_aliases_are_renamed(client: Client) -> None:
     change = client.asked(lsp.TEXT_DOCUMENT_RENAME, ANCHORS, new_name="tiny")
     text = ANCHORS.replace(CURSOR, "")
     after = applied(text, change, client.uri("values.yaml"))
@@ -121,12 +120,12 @@ def test_an_anchor_and_its_aliases_are_renamed(client: Client) -> None:
 
 
 @pytest.mark.parametrize("name", ["not a name", "", "x]"])
-def test_a_name_that_no_anchor_can_have_is_refused(client: Client, name: str) -> None:
+def test_invalid_anchor_name_is_rejected(client: Client, name: str) -> None:
     with pytest.raises(Exception, match="an anchor name"):
         client.asked(lsp.TEXT_DOCUMENT_RENAME, ANCHORS, new_name=name)
 
 
-def test_a_finding_leads_to_its_other_place(client: Client) -> None:
+def test_definition_goes_to_the_related_location_of_a_finding(client: Client) -> None:
     text = "externalServers:\n  ena¦bled: true\n  hosts: [a]\nserver:\n  enabled: true\n"
     found = client.asked(lsp.TEXT_DOCUMENT_DEFINITION, text)
     assert 4 in {one.range.start.line for one in found}
@@ -136,7 +135,7 @@ def outlined(symbols: Any) -> list[Any]:
     return [(one.name, outlined(one.children or ())) for one in symbols]
 
 
-def test_the_outline(client: Client) -> None:
+def test_outline_lists_nested_keys(client: Client) -> None:
     text = "server:\n  replicas: 3\n  tolerations:\n    - key: a\n      effect: b\n    - c\nx-a: &n {b: 1}\ny: *n\n"
     client.open(text)
     document = lsp.TextDocumentIdentifier(client.uri("values.yaml"))
@@ -149,7 +148,7 @@ def test_the_outline(client: Client) -> None:
     assert [(one.start_line, one.end_line) for one in folds] == [(0, 5), (2, 5), (3, 4)]
 
 
-def test_a_section_that_ends_with_an_alias_ends_there(client: Client) -> None:
+def test_section_range_ends_at_a_trailing_alias(client: Client) -> None:
     text = "x-a: &n {b: 1}\nserver:\n  replicas: 1\n  annotations: *n\n\n# below\nclient:\n  - d: 1\n  - *n\n# below\nui:\n  <<: *n\n"
     client.open(text)
     document = lsp.TextDocumentIdentifier(client.uri("values.yaml"))
@@ -164,8 +163,8 @@ def test_a_section_that_ends_with_an_alias_ends_there(client: Client) -> None:
     assert [(one.start_line, one.end_line) for one in folds] == [(1, 3), (6, 8), (10, 11)]
 
 
-def test_a_file_below(tmp_path: Path) -> None:
-    """The settings name a file over which every other is laid: what it sets counts, and is found."""
+def test_base_file_is_merged_and_navigable(tmp_path: Path) -> None:
+    """The client's settings name a file that underlies every document."""
     (tmp_path / "base.yaml").write_text("# shared\nserver:\n  replicas: 2\nglobal:\n  name: a\n")
     with Client(tmp_path, {"base": ["base.yaml"]}) as client:
         text = "server:\n  replicas: 3\nglobal:\n  na¦me: b\n"
@@ -175,7 +174,7 @@ def test_a_file_below(tmp_path: Path) -> None:
         assert found.range.start == lsp.Position(4, 2)
         hovered = client.asked(lsp.TEXT_DOCUMENT_HOVER, "global:\n  na¦me: b\n").contents.value
         assert "set by: values.yaml:2" in hovered
-        # what the file below has wrong is told in it, and what contradicts it here
+        # errors in the base file are reported there; conflicts with it are reported here
         text = "server:\n  bootstrapExpect: 5\n"
         found = client.open(text)
         assert {one.code for one in found} >= {"bootstrap-expect-above-replicas"}
@@ -183,7 +182,7 @@ def test_a_file_below(tmp_path: Path) -> None:
         assert (tmp_path / "base.yaml").as_uri() in related
 
 
-def test_what_the_project_says_counts(tmp_path: Path) -> None:
+def test_project_ignore_rules_apply(tmp_path: Path) -> None:
     (tmp_path / "chartgen.yaml").write_text("findings:\n  files:\n    'old/*': [server-replicas-even]\n")
     with Client(tmp_path) as client:
         text = "server:\n  replicas: 2\n"
@@ -191,7 +190,7 @@ def test_what_the_project_says_counts(tmp_path: Path) -> None:
         assert client.open(text, "old/values.yaml") == []
 
 
-def test_every_file_where_that_is_asked_for(tmp_path: Path) -> None:
+def test_all_files_are_checked_on_request(tmp_path: Path) -> None:
     with Client(tmp_path, {"files": "all"}) as client:
         assert [one.code for one in client.open("replicaCount: 1\n", "other.yaml")] == [
             "unknown-key",

@@ -1,4 +1,4 @@
-"""`chartgen.yaml` itself in an editor: the findings that `check` has of it, and what may be written where."""
+"""Diagnostics, hover and completion in `chartgen.yaml`."""
 
 import json
 from pathlib import Path
@@ -21,7 +21,7 @@ WRONG = {
 
 
 def folder(client: Client, name: str) -> Path:
-    """A folder of the client's workspace with a file of values."""
+    """Create a directory with a values file in the client's workspace."""
     here = client.workspace / name.replace(" ", "-")
     here.mkdir(exist_ok=True)
     (here / "base.yaml").write_text("server:\n  replicas: 3\n")
@@ -29,7 +29,7 @@ def folder(client: Client, name: str) -> Path:
 
 
 @pytest.mark.parametrize("what", WRONG)
-def test_findings_are_those_of_check(client: Client, what: str) -> None:
+def test_diagnostics_match_check(client: Client, what: str) -> None:
     here, text = folder(client, what), WRONG[what]
     (here / NAME).write_text(text)
     answer = json.loads(run_chartgen("check", "--format", "json", cwd=here).stdout)
@@ -39,7 +39,7 @@ def test_findings_are_those_of_check(client: Client, what: str) -> None:
     assert sorted((one.code, one.range.start.line + 1, one.range.start.character + 1) for one in told) == wanted
 
 
-def test_findings_go_while_it_is_typed(client: Client) -> None:
+def test_diagnostics_clear_after_an_edit(client: Client) -> None:
     here = folder(client, "typed")
     name = f"{here.name}/{NAME}"
     assert client.open("charts:\n  - name: a\n    values: [bass.yaml]\n", name)
@@ -47,13 +47,13 @@ def test_findings_go_while_it_is_typed(client: Client) -> None:
     assert client.told(name) == []
 
 
-def test_hover(client: Client) -> None:
+def test_hover_describes_a_key(client: Client) -> None:
     shown = client.asked(lsp.TEXT_DOCUMENT_HOVER, "findings:\n  fail¦On: never\n", NAME)
     assert shown.range == lsp.Range(lsp.Position(1, 2), lsp.Position(1, 8))
     assert "**findings.failOn**" in shown.contents.value and 'default    "error"' in shown.contents.value
 
 
-def test_hover_of_a_value_that_is_set(client: Client) -> None:
+def test_hover_describes_a_value_under_set(client: Client) -> None:
     place = "charts:\n  - name: a\n    set:\n      server.repl¦icas: 3\n"
     assert "**server.replicas**" in client.asked(lsp.TEXT_DOCUMENT_HOVER, place, NAME).contents.value
 
@@ -69,15 +69,15 @@ def test_hover_of_a_value_that_is_set(client: Client) -> None:
         ("defaults:\n  set:\n    ¦", {"server", "global"}),
     ],
 )
-def test_completion(client: Client, place: str, some: set[str]) -> None:
+def test_keys_are_completed(client: Client, place: str, some: set[str]) -> None:
     assert CURSOR in place
     labels = {one.label for one in client.asked(lsp.TEXT_DOCUMENT_COMPLETION, place, NAME).items}
     assert some <= labels
-    # what other charts call a setting has no place here
+    # keys of other charts do not apply here
     assert not {"replicaCount", "acl.enabled"} & labels
 
 
-def test_outline(client: Client) -> None:
+def test_outline_lists_the_charts(client: Client) -> None:
     client.open("charts:\n  - name: a\n    values: [a.yaml]\n", NAME)
     (charts,) = client.request(
         lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL,

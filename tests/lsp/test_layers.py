@@ -1,4 +1,4 @@
-"""A document that is a layer of charts of the build file: what lies below and above it counts, and is found."""
+"""A document that is a layer in the build file is checked together with the other layers."""
 
 from pathlib import Path
 
@@ -42,22 +42,22 @@ def hovered(client: Client, text: str, name: str) -> str:
     return str(client.asked(lsp.TEXT_DOCUMENT_HOVER, text, name).contents.value)
 
 
-def test_hover_says_what_set_it_in_the_layers(repository: Path) -> None:
+def test_hover_shows_the_layer_that_sets_a_value(repository: Path) -> None:
     with Client(repository) as client:
         told = hovered(client, "server:\n  exposeService: {}\n  stor¦age:\n", "clusters/eu/one.yaml")
         assert "Used by chart `c-one`" in told
         told = hovered(client, "ser¦ver: {}\n", "clusters/eu/one.yaml")
         assert "storage: 20Gi" in told or "regions/eu.yaml" in told
-        # what lies above, the chart's `set` here, has the last word
+        # higher layers, here the chart's `set`, take precedence
         told = hovered(client, "global:\n  data¦center: mine\n", "clusters/eu/one.yaml")
         assert '"of-one"\n           set by: chartgen.yaml:9' in told
-        # a file of several charts is looked at without what lies above it
+        # a file shared by several charts is checked without higher layers
         told = hovered(client, "server:\n  storage¦Class: gp4\n", "regions/us.yaml")
         assert '"gp4"\n           set by: regions/us.yaml:2' in told
         assert "Used by 2 charts, whose later layers are not applied here: `c-three`, `c-two`" in told
 
 
-def test_definition_leads_to_the_layer_below_that_sets_it(repository: Path) -> None:
+def test_definition_goes_to_the_lower_layer(repository: Path) -> None:
     with Client(repository) as client:
         for text, file, line in (
             ("server:\n  stor¦age: 30Gi\n", "regions/eu.yaml", 1),
@@ -70,20 +70,20 @@ def test_definition_leads_to_the_layer_below_that_sets_it(repository: Path) -> N
         assert not client.asked(lsp.TEXT_DOCUMENT_DEFINITION, "server:\n  repli¦cas: 5\n", "base.yaml")
 
 
-def test_findings_are_those_of_the_chart(repository: Path) -> None:
+def test_diagnostics_use_the_merged_layers(repository: Path) -> None:
     with Client(repository) as client:
         found = client.open("server:\n  bootstrapExpect: 5\n", "clusters/eu/one.yaml")
         (told,) = (each for each in found if each.code == "bootstrap-expect-above-replicas")
         related = [each.location.uri for each in told.related_information or ()]
         assert (repository / "base.yaml").as_uri() in related
-        # the same file is one of no chart, and has no layers, once the build file says so
+        # once the build file no longer lists it, the file has no layers
         (repository / "chartgen.yaml").write_text("charts: []\n")
         client.change("server:\n  bootstrapExpect: 3\n", "clusters/eu/one.yaml")
         (told,) = client.told("clusters/eu/one.yaml")
         assert "there are only 1" in told.message and not told.related_information
 
 
-def test_a_new_cluster_has_its_layers(repository: Path) -> None:
+def test_new_cluster_file_gets_its_layers(repository: Path) -> None:
     with Client(repository) as client:
         client.open("ui:\n  enabled: true\n", "clusters/eu/one.yaml")
         (repository / "clusters/eu/new.yaml").write_text("{}\n")
@@ -91,7 +91,7 @@ def test_a_new_cluster_has_its_layers(repository: Path) -> None:
         assert found.uri == (repository / "regions/eu.yaml").as_uri()
 
 
-def test_a_layer_that_cannot_be_read_leaves_the_rest(repository: Path) -> None:
+def test_unreadable_layer_does_not_hide_findings(repository: Path) -> None:
     (repository / "regions/eu.yaml").write_text("server: {\n")
     with Client(repository) as client:
         assert [each.code for each in client.open("ui:\n  enable: true\n", "clusters/eu/one.yaml")] == ["unknown-key"]
@@ -101,14 +101,14 @@ def test_a_layer_that_cannot_be_read_leaves_the_rest(repository: Path) -> None:
 
 
 @pytest.mark.parametrize("said", ["charts: 3\n", "charts: [\n", BUILD_FILE.replace("base.yaml", "gone.yaml")])
-def test_a_broken_build_file_is_no_reason_to_be_silent(repository: Path, said: str) -> None:
+def test_broken_build_file_does_not_hide_findings(repository: Path, said: str) -> None:
     (repository / "chartgen.yaml").write_text(said)
     with Client(repository) as client:
         found = client.open("ui:\n  enable: true\n", "clusters/eu/one.yaml")
         assert "unknown-key" in [each.code for each in found]
 
 
-def test_the_clients_base_comes_before_the_build_file(repository: Path) -> None:
+def test_client_base_takes_precedence_over_the_build_file(repository: Path) -> None:
     (repository / "other.yaml").write_text("server:\n  replicas: 1\n")
     with Client(repository, {"base": ["other.yaml"]}) as client:
         text = "server:\n  repli¦cas: 5\n"
@@ -116,13 +116,13 @@ def test_the_clients_base_comes_before_the_build_file(repository: Path) -> None:
         assert found.uri == (repository / "other.yaml").as_uri()
 
 
-def test_the_release_of_the_chart_applies(tmp_path: Path) -> None:
+def test_consul_version_of_the_chart_applies(tmp_path: Path) -> None:
     (tmp_path / "chartgen.yaml").write_text('charts: [{name: old, consul: "2.0", values: [old.yaml]}]\n')
     (tmp_path / "old.yaml").touch()
     text = "connectInject:\n  cni:\n    enabled: true\n    toler¦ations: [{operator: Exists}]\n"
     with Client(tmp_path) as client:
         codes = [found.code for found in client.open(text.replace(CURSOR, ""), "old.yaml")]
-        # the images of 2.0 have holes
+        # the 2.0 images have known vulnerabilities
         assert [code for code in codes if code != "known-hole"] == ["setting-of-other-release"]
         assert client.asked(lsp.TEXT_DOCUMENT_HOVER, text, "old.yaml") is None
         assert client.open(text.replace(CURSOR, ""), "new.yaml") == []

@@ -1,4 +1,4 @@
-"""A file that is broken in one section keeps what is found in the others."""
+"""A syntax error in one section does not hide the findings in other sections."""
 
 import random
 
@@ -16,7 +16,7 @@ from tests.support.paths import ROOT
 
 SEED, ROUNDS = 20, 100
 HERE = Place(ROOT, BuildFile(), "values.yaml")
-# a section with findings of each kind: a name, a type, a word, a contradiction within, text with YAML in it
+# a section with each kind of finding: unknown key, wrong type, bad enum value, contradiction and embedded YAML
 WRONG = """\
 client:
   enabled: true
@@ -51,7 +51,7 @@ def analysed(text: str, before: Analysis | None = None) -> Analysis:
 
 
 def found(known: Analysis) -> set[tuple[str, str, int]]:
-    """(code, message, line from the end) of what is found in `client`, the last section."""
+    """Return the code, message and line from the end of each finding in `client`, the last section."""
     text = known.text.text
     count = text.count("\n")
     start = text.rindex("client:\n")
@@ -64,7 +64,7 @@ def found(known: Analysis) -> set[tuple[str, str, int]]:
 
 
 def edited(text: str, draw: random.Random) -> str:
-    """The text with a few characters typed into it, or taken away."""
+    """Insert or delete a few characters."""
     for _ in range(draw.randint(1, 3)):
         place = draw.randrange(len(text))
         if draw.random() < 0.3:
@@ -74,13 +74,13 @@ def edited(text: str, draw: random.Random) -> str:
     return text
 
 
-def test_what_is_broken_hides_nothing_of_another_section() -> None:
+def test_syntax_error_does_not_hide_findings_in_other_sections() -> None:
     before = analysed(BROKEN + WRONG)
     known = found(before)
     assert len({code for code, *_ in known}) >= 4
     draw, broken = random.Random(SEED), 0
     for _ in range(ROUNDS):
-        # what is glued to the next section is that section's
+        # text inserted directly before the next section belongs to that section
         text = edited(BROKEN, draw).rstrip("\n") + "\n" + WRONG
         try:
             source.read_text(text, "values.yaml")
@@ -92,7 +92,7 @@ def test_what_is_broken_hides_nothing_of_another_section() -> None:
         mistyped = [one for one in elsewhere if one.code != "yaml-syntax"]
         missing = known - found(now)
         if mistyped:
-            # rules wait for what can be read and is wrong, as they do in `check`
+            # as in `check`, rules that read invalid values are skipped
             missing = {one for one in missing if one[0] not in rules.by_slug()}
         assert not missing, (text, missing)
     assert broken > ROUNDS / 3
@@ -108,27 +108,27 @@ def test_what_is_broken_hides_nothing_of_another_section() -> None:
         ("server:\n   replicas: 3\n  storage: 10Gi\nclient:\n  enabled: true\n", [2]),
     ],
 )
-def test_only_what_cannot_be_read_is_left_out(text: str, blank: list[int]) -> None:
+def test_only_unreadable_lines_are_skipped(text: str, blank: list[int]) -> None:
     read = tolerant_reader.read(text, "values.yaml")
     pairs = zip(text.splitlines(), read.text.splitlines(), strict=True)
     assert [number for number, (line, kept) in enumerate(pairs) if line != kept] == blank
     assert [one.code for one in read.findings] == ["yaml-syntax"]
 
 
-def test_what_is_wrong_in_two_sections_is_told_of_both() -> None:
+def test_syntax_errors_in_two_sections_are_both_reported() -> None:
     read = tolerant_reader.read("server:\n  a b\n  c: 1\nclient:\n  d: 'e\n", "values.yaml")
     assert [one.spans[0].line <= 3 for one in read.findings] == [True, False]
 
 
-def test_rules_wait_for_what_cannot_be_read() -> None:
+def test_rules_that_read_unreadable_values_are_skipped() -> None:
     text = "global:\n  tls:\n    enabled: 'tr\n    caCert:\n      secretName: a\nserver:\n  replicas: 2\n"
     codes = {one.code for one in analysed(text).findings}
     assert {"yaml-syntax", "rules-wait", "server-replicas-even"} <= codes
-    # nobody knows whether TLS is on
+    # it is unknown whether TLS is enabled
     assert "tls-settings-unused" not in codes
 
 
-def test_a_value_stays_while_somebody_types_in_its_line() -> None:
+def test_value_is_remembered_while_its_line_is_edited() -> None:
     text = "global:\n  tls:\n    enabled: false\n    caCert:\n      secretName: a\n"
     before = analysed(text)
     now = analysed(text.replace("false", "'"), before)
@@ -136,8 +136,8 @@ def test_a_value_stays_while_somebody_types_in_its_line() -> None:
     assert {one.code for one in now.findings} == {"tls-settings-unused", "yaml-syntax"}
 
 
-def test_no_rule_waits_for_a_value_that_nobody_sees() -> None:
-    """The value was wrong, and then its section cannot be read."""
+def test_hidden_invalid_value_does_not_skip_rules() -> None:
+    """The value was invalid before its section became unreadable."""
     text = "global:\r\n  datacenter: 'a b'\r\nserver:\r\n  extraConfig: '{\"log_level\": \"INFO\"}'\r\n"
     before = analysed(text)
     assert {one.code for one in before.findings} == {"bad-format", "rules-wait"}
@@ -160,13 +160,13 @@ def test_no_rule_waits_for_a_value_that_nobody_sees() -> None:
         ("a: |\n  ¦", None),
     ],
 )
-def test_where_a_line_stands(text: str, path: tuple[str, ...] | None) -> None:
+def test_path_is_inferred_from_indentation(text: str, path: tuple[str, ...] | None) -> None:
     lines = text.replace("¦", "").split("\n")
     column = len(text.partition("¦")[0].rpartition("\n")[2])
     assert indentation.above(lines, len(lines) - 1, column) == path
 
 
-def test_an_alias_of_a_line_that_cannot_be_read_is_not_reported():
+def test_alias_of_an_unreadable_anchor_is_not_reported():
     text = "server:\n  annotations: &notes {a: b: c}\nclient:\n  annotations: *notes\nui:\n  labels: *other\n"
     aliases = [
         finding for finding in tolerant_reader.read(text, "values.yaml").findings if finding.code == "unknown-anchor"

@@ -1,4 +1,4 @@
-"""What an editor gets from the server: findings, hover, completion."""
+"""Diagnostics, hover and completion from the language server."""
 
 import pytest
 from lsprotocol import types as lsp
@@ -10,13 +10,13 @@ from tests.support.lsp import checked, told
 WRONG = "server:\n  replicas: 2\n  replicaz: 4\nglobal:\n  tls:\n    caCert:\n      secretName: x\n"
 
 
-def test_findings_are_those_of_check(client: Client) -> None:
+def test_diagnostics_match_check(client: Client) -> None:
     shown = client.open(WRONG)
     assert told(shown) == checked(WRONG)
     assert {one.code for one in shown} == {"server-replicas-even", "unknown-key", "tls-settings-unused"}
 
 
-def test_a_finding_has_its_range_and_the_page_of_its_rule(client: Client) -> None:
+def test_diagnostic_has_a_range_and_a_documentation_link(client: Client) -> None:
     even = next(one for one in client.open(WRONG) if one.code == "server-replicas-even")
     assert even.range == lsp.Range(lsp.Position(1, 2), lsp.Position(1, 10))
     assert even.severity == lsp.DiagnosticSeverity.Warning
@@ -24,12 +24,12 @@ def test_a_finding_has_its_range_and_the_page_of_its_rule(client: Client) -> Non
     assert even.code_description.href.endswith("/rules/server-replicas-even.md")
 
 
-def test_what_does_nothing_is_tagged(client: Client) -> None:
+def test_unused_value_is_tagged_as_unnecessary(client: Client) -> None:
     unused = next(one for one in client.open(WRONG) if one.code == "tls-settings-unused")
     assert unused.tags == (lsp.DiagnosticTag.Unnecessary,)
 
 
-def test_the_other_place_of_a_finding(client: Client) -> None:
+def test_diagnostic_has_related_locations(client: Client) -> None:
     text = "externalServers:\n  enabled: true\n  hosts: [a]\nserver:\n  enabled: true\n"
     both = next(one for one in client.open(text) if one.code == "both-own-and-external-servers")
     assert both.related_information
@@ -44,23 +44,23 @@ def test_the_other_place_of_a_finding(client: Client) -> None:
         ("other.yaml", "replicaCount: 1\nimage:\n  tag: x\n"),
     ],
 )
-def test_other_files_are_left_alone(client: Client, name: str, text: str) -> None:
+def test_unrelated_files_are_not_checked(client: Client, name: str, text: str) -> None:
     assert client.open(text, name) == []
 
 
-def test_findings_about_rendered_objects(client: Client) -> None:
+def test_findings_about_rendered_objects_are_shown(client: Client) -> None:
     text = "server:\n  extraContainers:\n    - {name: consul, image: a:1.0.0}\n"
     assert [one.code for one in client.open(text)] == ["refused-by-kubernetes"]
     client.change(text + "  replicas: 3\n")
     assert [one.code for one in client.told()] == ["refused-by-kubernetes"]
 
 
-def test_a_file_that_is_closed_has_no_findings(client: Client) -> None:
+def test_closing_a_file_clears_its_diagnostics(client: Client) -> None:
     assert client.open(WRONG, "values-closed.yaml")
     assert client.close("values-closed.yaml") == []
 
 
-def test_hover(client: Client) -> None:
+def test_hover_describes_a_value(client: Client) -> None:
     shown = client.asked(lsp.TEXT_DOCUMENT_HOVER, "server:\n  repl¦icas: 3\n")
     assert shown.range == lsp.Range(lsp.Position(1, 2), lsp.Position(1, 10))
     text = shown.contents.value
@@ -71,8 +71,7 @@ def test_hover(client: Client) -> None:
     assert "server-replicas-even: " in text
 
 
-def test_hover_shows_text_as_it_is(client: Client) -> None:
-    """What is Markdown in a value is no Markdown of the hover's."""
+def test_hover_escapes_markdown_in_values(client: Client) -> None:
     lines = [
         "```",
         "# Heading",
@@ -89,7 +88,7 @@ def test_hover_shows_text_as_it_is(client: Client) -> None:
     assert 'value      "see `values`"\n           set by: values.yaml:3' in shown
 
 
-def test_hover_of_what_is_no_setting(client: Client) -> None:
+def test_unknown_key_has_no_hover(client: Client) -> None:
     assert client.asked(lsp.TEXT_DOCUMENT_HOVER, "ser¦vers:\n  replicas: 3\nserver: {}\n") is None
 
 
@@ -118,7 +117,7 @@ COMPLETED = [
 
 
 @pytest.mark.parametrize(("text", "label", "inserted"), COMPLETED)
-def test_completion(client: Client, text: str, label: str, inserted: str) -> None:
+def test_completion_inserts_the_expected_text(client: Client, text: str, label: str, inserted: str) -> None:
     items = {one.label: one for one in client.asked(lsp.TEXT_DOCUMENT_COMPLETION, text).items}
     assert items[label].text_edit.new_text == inserted
     edited = items[label].text_edit.range
@@ -128,10 +127,10 @@ def test_completion(client: Client, text: str, label: str, inserted: str) -> Non
 @pytest.mark.parametrize(
     "text", ["server:\n  # ¦", "server:\n  extraConfig: |\n    {¦\n", "server:\n  noSuchKey:\n    ¦"]
 )
-def test_nothing_is_proposed_in_comments_text_and_what_is_unknown(client: Client, text: str) -> None:
+def test_comments_strings_and_unknown_sections_have_no_completion(client: Client, text: str) -> None:
     assert not client.asked(lsp.TEXT_DOCUMENT_COMPLETION, text).items
 
 
-def test_what_is_there_is_not_proposed_again(client: Client) -> None:
+def test_existing_keys_are_not_offered_again(client: Client) -> None:
     items = client.asked(lsp.TEXT_DOCUMENT_COMPLETION, "server:\n  replicas: 3\n  ¦").items
     assert "replicas" not in {one.label for one in items}

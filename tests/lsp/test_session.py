@@ -1,4 +1,4 @@
-"""An editing session with a real client: after every edit the server tells what `check` finds in the same text."""
+"""In a random editing session, the server's diagnostics match `check` after every edit."""
 
 import random
 from pathlib import Path
@@ -26,7 +26,7 @@ LINES = [
 
 
 def place(text: str, draw: random.Random) -> int:
-    """An offset that is not between the two characters of a line's end."""
+    """Return a random offset that does not split a CRLF."""
     offset = draw.randrange(len(text) + 1)
     return offset - (text[offset - 1 : offset + 1] == "\r\n")
 
@@ -34,7 +34,7 @@ def place(text: str, draw: random.Random) -> int:
 @pytest.mark.parametrize(
     ("encoding", "end", "edits"), [("utf-16", "\n", 50), ("utf-8", "\r\n", 30), ("utf-32", "\n", 30)]
 )
-def test_a_session(tmp_path: Path, encoding: str, end: str, edits: int) -> None:
+def test_diagnostics_match_check_after_every_edit(tmp_path: Path, encoding: str, end: str, edits: int) -> None:
     draw, text, equal = random.Random(7), START.replace("\n", end), 0
     good, broken = text, 0
     with Client(tmp_path, {"files": "all"}, () if encoding == "utf-16" else (encoding, "utf-16")) as client:
@@ -59,7 +59,7 @@ def test_a_session(tmp_path: Path, encoding: str, end: str, edits: int) -> None:
                 assert any(one.severity == lsp.DiagnosticSeverity.Error for one in shown)
                 broken += 1
                 if draw.random() < 0.7 or broken > 2:
-                    # a slip that is taken back
+                    # undo the typo
                     client.change(good)
                     text = good
                     client.told()

@@ -1,4 +1,4 @@
-"""What an API server refuses, found offline at the user's value, by a check as by a build; and the like that it admits."""
+"""Objects that the API server would reject are reported offline, at the user's value."""
 
 import base64
 import random
@@ -21,7 +21,7 @@ def verdict(values: Any) -> Checked:
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_refused(name: str) -> None:
+def test_invalid_values_are_rejected(name: str) -> None:
     values = CASES[name]["refused"]
     errors = [one for one in verdict(values).findings if one.severity == "error"]
     assert errors
@@ -32,7 +32,7 @@ def test_refused(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_admitted(name: str) -> None:
+def test_valid_values_are_accepted(name: str) -> None:
     values = CASES[name]["admitted"]
     assert not any_error(verdict(values).findings)
     for _, data in chartgen.compile([BASE, values]).objects():
@@ -40,7 +40,7 @@ def test_admitted(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", [name for name in CASES if "since" in CASES[name]])
-def test_what_newer_versions_take(name: str) -> None:
+def test_newer_kubernetes_version_accepts_the_values(name: str) -> None:
     values, since = CASES[name]["refused"], CASES[name]["since"]
 
     def errors(minor: int) -> bool:
@@ -63,7 +63,7 @@ def test_what_newer_versions_take(name: str) -> None:
         ({"ui": {"service": {"additionalSpec": "trafficDistribution: PreferClose"}}}, 31),
     ],
 )
-def test_fields_that_older_versions_have_not(values: Any, since: int) -> None:
+def test_field_missing_in_an_older_version_is_rejected(values: Any, since: int) -> None:
     def codes(minor: int) -> list[str]:
         read = pipeline.read([values])
         found = pipeline.check(read, Options(kube_version=f"1.{minor}")).findings
@@ -73,7 +73,7 @@ def test_fields_that_older_versions_have_not(values: Any, since: int) -> None:
     assert codes(since) == []
 
 
-def test_a_field_that_older_versions_drop_is_a_warning() -> None:
+def test_field_that_older_versions_drop_is_a_warning() -> None:
     volume = {"name": "plugins", "image": {"reference": "plugins:1"}}
     values = {"pods": {"server": {"volumes": [volume]}}}
 
@@ -86,7 +86,7 @@ def test_a_field_that_older_versions_drop_is_a_warning() -> None:
 
 
 def noise(size: int) -> str:
-    """Text that does not compress."""
+    """Return incompressible text."""
     return base64.b64encode(random.Random(size).randbytes(size)).decode()
 
 
@@ -94,7 +94,7 @@ def certificates(count: int) -> list[str]:
     return [f"-----BEGIN CERTIFICATE-----\n{noise(5000 + one)}\n-----END CERTIFICATE-----\n" for one in range(count)]
 
 
-def test_text_that_no_object_holds() -> None:
+def test_oversized_object_is_rejected() -> None:
     config = {"ui_config": {"dashboard_url_templates": {"service": noise(800_000)}}}
     found = verdict({"server": {"extraConfig": config}}).findings
     assert "refused-by-kubernetes" in {one.code for one in found}
@@ -103,14 +103,14 @@ def test_text_that_no_object_holds() -> None:
 
 
 @pytest.mark.parametrize(("count", "severities"), [(8, []), (18, ["warning"]), (30, ["error"])])
-def test_how_near_a_release_is_to_its_bound(count: int, severities: list[str]) -> None:
+def test_severity_rises_with_the_release_size(count: int, severities: list[str]) -> None:
     found = verdict({"global": {"trustedCAs": certificates(count)}}).findings
     told = [one for one in found if one.code == "release-too-large"]
     assert [one.severity for one in told] == severities
     assert all("% of the size limit" in one.message for one in told)
 
 
-def test_a_release_near_its_bound_can_be_ignored() -> None:
+def test_release_size_warning_can_be_ignored() -> None:
     given = pipeline.read([BASE, {"global": {"trustedCAs": certificates(18)}}])
     found = pipeline.check(given, Options(selection=Selection(ignore=("release-too-large",))))
     assert found.chart is not None

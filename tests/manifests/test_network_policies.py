@@ -1,4 +1,4 @@
-"""NetworkPolicies: those of the chart open what each component needs, and own ones that do not are reported."""
+"""The chart's NetworkPolicies open the required ports, and extra policies that block them are reported."""
 
 import re
 
@@ -27,7 +27,7 @@ CODE = "network-policy-closes-port"
 
 
 def found(text, values=None):
-    """(line, message) of each finding about NetworkPolicies."""
+    """Return the line and message of each finding about NetworkPolicies."""
     return [(each.spans[0].line, each.message) for each in built(text, values).diagnostics if each.code == CODE]
 
 
@@ -59,7 +59,7 @@ def test_each_port_of_a_component_is_open(path):
             assert set(ports(template)) <= open_ports.get(component, set()), component
 
 
-def test_a_policy_without_the_port_of_proxies():
+def test_policy_that_blocks_the_proxy_port_is_reported():
     assert found(POLICY % ", ".join(PORTS)) == []
     [(line, message)] = found(POLICY % ", ".join(PORTS[:1] + PORTS[2:]))
     assert line == 7
@@ -76,18 +76,18 @@ def test_a_policy_without_the_port_of_proxies():
         "{podSelector: {}, ingress: [{ports: [{port: 8000, endPort: 9000}, {port: 8301, protocol: UDP}]}]}",
     ],
 )
-def test_policies_that_close_no_needed_port(spec):
+def test_policy_that_blocks_no_required_port_is_accepted(spec):
     head = "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: own}"
     assert found(f"objects: [{{{head}, spec: {spec}}}]") == []
 
 
-def test_a_policy_that_closes_everything_beside_those_of_the_chart():
+def test_deny_all_policy_is_accepted_with_the_chart_policies():
     text = "objects: [{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: own}, spec: {podSelector: {}}}]"
     assert len(found(text)) == 2
     assert found(text, OPEN) == []
 
 
-def test_the_table_of_the_page_has_the_ports_of_the_chart():
+def test_documented_ports_match_the_chart():
     values = {**OPEN, "client": {"enabled": True}, "syncCatalog": {"enabled": True, "metrics": {"enabled": True}},
               "meshGateway": {"enabled": True}, "terminatingGateways": {"enabled": True}}  # fmt: skip
     rows = dict(re.findall(r"^\| `([\w-]+)` \| ([^|]*) \|", PAGE, re.M))

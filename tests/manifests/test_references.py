@@ -1,4 +1,4 @@
-"""The documents of a chart hold together, and what breaks that is found: each test breaks one thing in a sound chart."""
+"""Broken references between a chart's objects are found. Each test breaks one reference in a valid chart."""
 
 import copy
 from collections.abc import Callable
@@ -187,12 +187,12 @@ BREAKS: dict[str, tuple[Callable[[list[Document]], None], set[tuple[str, str]]]]
 }  # fmt: skip
 
 
-def test_a_sound_chart_has_no_finding(documents: list[Document], chart: chartgen.Chart) -> None:
+def test_valid_chart_has_no_findings(documents: list[Document], chart: chartgen.Chart) -> None:
     assert found(documents, chart) == set()
 
 
 @pytest.mark.parametrize("name", BREAKS)
-def test_each_break_is_found(name: str, documents: list[Document], chart: chartgen.Chart) -> None:
+def test_each_broken_reference_is_reported(name: str, documents: list[Document], chart: chartgen.Chart) -> None:
     break_it, expected = BREAKS[name]
     break_it(documents)
     assert found(documents, chart) == {
@@ -200,7 +200,7 @@ def test_each_break_is_found(name: str, documents: list[Document], chart: chartg
     }
 
 
-def test_an_object_made_twice_is_found(documents: list[Document], chart: chartgen.Chart) -> None:
+def test_duplicate_object_is_reported(documents: list[Document], chart: chartgen.Chart) -> None:
     again = next(one for one in documents if one.kind == "DaemonSet")
     documents.append(replace(again, template="other.yaml"))
     assert found(documents, chart) == {
@@ -212,19 +212,19 @@ def test_an_object_made_twice_is_found(documents: list[Document], chart: chartge
     }
 
 
-def test_the_programs_that_make_secrets_are_known(documents: list[Document], chart: chartgen.Chart) -> None:
+def test_secrets_created_by_jobs_are_known(documents: list[Document], chart: chartgen.Chart) -> None:
     wanted = {one.found for one in references.check(documents, merge([source.from_mapping(VALUES)], {}), ())}
     assert wanted == MADE
 
 
-def test_names_in_the_values_are_outside(documents: list[Document], chart: chartgen.Chart) -> None:
+def test_names_from_values_are_external_references(documents: list[Document], chart: chartgen.Chart) -> None:
     values = {**VALUES, "server": {"replicas": 3}}
     assert {one.found for one in references.check(documents, merge([source.from_mapping(values)], {}), MADE)} == {
         "own-certs"
     }
 
 
-def test_a_reference_from_values_that_leads_nowhere() -> None:
+def test_dangling_reference_in_values_is_a_warning() -> None:
     values: dict[str, Any] = {
         "global": {"tls": {"enabled": True}},
         "server": {"enabled": False},
@@ -236,7 +236,7 @@ def test_a_reference_from_values_that_leads_nowhere() -> None:
     assert [one for one in chartgen.compile(values).diagnostics if one.code == "dangling-reference"] == []
 
 
-def test_with_vault_the_token_for_the_licence_is_a_secret_of_the_cluster() -> None:
+def test_license_job_token_is_a_kubernetes_secret_with_vault() -> None:
     acls = {"manageSystemACLs": True, "bootstrapToken": {"secretName": "secret/token", "secretKey": "token"}}
     licence = {"secretName": "secret/licence", "secretKey": "key", "enableLicenseAutoload": False}
     roles = {f"{role}Role": "any" for role in ("consulServer", "consulClient", "consulCA", "manageSystemACLs")}

@@ -1,5 +1,4 @@
-"""Every object of every example and compiled set is one that a strict Kubernetes takes; what it would not take is shown
-where the user wrote it."""
+"""All examples and compiled sets pass the strict Kubernetes schemas, and violations point to the user's value."""
 
 import subprocess
 import sys
@@ -17,7 +16,7 @@ from tests.support import compiled
 from tests.support.paths import TESTS
 
 VERSIONS = [(1, 29), (1, 33), max(strict_schemas.versions())]
-# kinds of others: OpenShift, Multus, and the policies that Kubernetes dropped in 1.25
+# third-party kinds (OpenShift, Multus), and the policies that Kubernetes removed in 1.25
 FOREIGN = {"SecurityContextConstraints", "NetworkAttachmentDefinition", "PodMonitor", "PodSecurityPolicy"}
 
 
@@ -42,7 +41,7 @@ def test_custom_resource_definitions_are_valid() -> None:
             assert list(strict_schemas.violations(data, version)) == [], (data["metadata"]["name"], version)
 
 
-# (values, the line that is to blame, what is found there)
+# (values, the line of the finding, the value found there)
 REFUSED = {
     "a misspelt field": (
         "server:\n  replicas: 3\n  affinity:\n    nodeAffinitty: {}\n",
@@ -73,7 +72,7 @@ REFUSED = {
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_what_is_refused_is_shown_where_it_was_written(name: str, tmp_path: Path) -> None:
+def test_violation_is_reported_at_its_source(name: str, tmp_path: Path) -> None:
     text, line, found = REFUSED[name]
     file = tmp_path / "values.yaml"
     file.write_text(text)
@@ -84,12 +83,12 @@ def test_what_is_refused_is_shown_where_it_was_written(name: str, tmp_path: Path
     assert {(one.spans[0].line, one.found) for one in findings} == {(line, found)}
 
 
-def test_what_only_helm_knows_is_left_unchecked() -> None:
+def test_install_time_expressions_are_not_validated() -> None:
     chart = chartgen.compile({"server": {"nodeSelector": "{{ if .Release.IsInstall }}a: b{{ end }}"}})
     assert strict_schemas.check(chart.documents, None, merge((), {})) == []
 
 
-def test_versions_without_schemas() -> None:
+def test_version_without_schemas_is_reported() -> None:
     chart = chartgen.compile({})
     with pytest.raises(chartgen.Rejected) as caught:
         strict_schemas.check(chart.documents, (1, 22), merge((), {}))
@@ -104,12 +103,12 @@ def build(*options: str) -> subprocess.CompletedProcess[str]:
 
 def test_build_validates_on_demand(tmp_path: Path) -> None:
     values = tmp_path / "values.yaml"
-    # a field that the next version but three has
+    # a field from a later Kubernetes version
     values.write_text(
         "server:\n  extraContainers:\n    - {name: a, image: b, restartPolicy: OnFailure, restartPolicyRules: [{action: Restart}]}\n"
     )
     command = ["-f", str(values), "-o", str(tmp_path / "charts"), "--validate", "--kube-version", "1.30"]
-    # told without the schemas, too
+    # also reported without the strict schemas
     command += ["--ignore", "refused-by-kubernetes"]
     refused = build(*command)
     assert refused.returncode == 1

@@ -1,4 +1,4 @@
-"""Several builds in one folder, one after the other, as people run them."""
+"""Sequences of builds in one directory, as users run them."""
 
 import json
 import re
@@ -14,14 +14,14 @@ PRODUCTION = "global: {datacenter: production}\nserver: {replicas: 5}\n"
 
 
 def build(folder, *options):
-    """The data of the build's chart, with the codes of the findings."""
+    """Build a chart, and return its JSON data with the finding codes."""
     done = run_chartgen("build", *options, "--format", "json", cwd=folder)
     assert done.returncode == 0, done.stderr + done.stdout
     answer = json.loads(done.stdout)
     return {**answer["chart"], "codes": [finding["code"] for finding in answer["diagnostics"]]}
 
 
-def test_a_second_cluster_gets_a_warning(tmp_path):
+def test_second_cluster_gets_a_warning(tmp_path):
     (tmp_path / "staging.yaml").write_text(STAGING)
     (tmp_path / "production.yaml").write_text(PRODUCTION)
     assert build(tmp_path, "-f", "staging.yaml")["version"] == "0.1.0"
@@ -37,7 +37,7 @@ def test_a_second_cluster_gets_a_warning(tmp_path):
 
 
 def next_command(done):
-    """The command that a build or a comparison prints at its end."""
+    """Return the command that a build or a comparison prints last."""
     return done.stdout.rstrip().splitlines()[-1].strip().partition("   # ")[0]
 
 
@@ -47,8 +47,8 @@ DIFF = "helm get manifest consul --namespace consul | chartgen diff - charts/con
 DIFF_OF_UNKNOWN_RELEASE = "helm get manifest RELEASE --namespace NAMESPACE | chartgen diff - charts/consul-{}.tgz"
 
 
-def test_each_build_prints_the_command_that_is_safe_next(tmp_path):
-    """Nobody knows which version runs, so an upgrade begins with a look at what it does: also when the chart is built again."""
+def test_each_build_prints_a_safe_next_command(tmp_path):
+    """The running version is unknown, so an upgrade starts with a diff, even after a rebuild."""
     commands = []
     for server in ("{}", "{}", "{storage: 20Gi}", "{storage: 20Gi}", "{storage: 20Gi, logLevel: debug}"):
         (tmp_path / "values.yaml").write_text(f"server: {server}\n")
@@ -58,7 +58,6 @@ def test_each_build_prints_the_command_that_is_safe_next(tmp_path):
 
 
 def running(folder, *options):
-    """The manifests of a running release."""
     return run_chartgen("render", *options, "--namespace", "consul", cwd=folder).stdout
 
 
@@ -71,7 +70,7 @@ def running(folder, *options):
     ],
     ids=["the same", "an older Consul", "smaller volumes"],
 )
-def test_a_build_with_the_running_release_says_what_diff_says(replaced, command, warning, tmp_path):
+def test_build_with_a_baseline_prints_the_same_command_as_diff(replaced, command, warning, tmp_path):
     (tmp_path / "values.yaml").write_text("global: {name: consul}\n")
     manifests = running(tmp_path, "-f", "values.yaml")
     # only the image of the servers has a version of Consul itself
@@ -90,7 +89,7 @@ def test_a_build_with_the_running_release_says_what_diff_says(replaced, command,
     assert "helm upgrade" not in compared.stdout or not warning
 
 
-def test_without_a_release_diff_leads_to_the_installation(tmp_path):
+def test_diff_without_a_release_suggests_installing(tmp_path):
     run_chartgen("build", "-f", "-", stdin="{}", cwd=tmp_path)
     done = run_chartgen("diff", "-", "charts/consul-0.1.0.tgz", "--namespace", "consul", stdin="", cwd=tmp_path)
     assert next_command(done) == INSTALL.format("0.1.0")
@@ -98,8 +97,8 @@ def test_without_a_release_diff_leads_to_the_installation(tmp_path):
 
 
 @pytest.mark.parametrize("command", ["build", "render", "images", "runbook uninstall"])
-def test_forgotten_values_give_a_warning(command, tmp_path):
-    """The command that it prints works, and has the other options."""
+def test_forgotten_values_file_gets_a_warning(command, tmp_path):
+    """The suggested command works and keeps the other options."""
     (tmp_path / "prometheus.yaml").write_text("scrape_configs: []\n")
     if command == "build":
         assert run_chartgen("build", cwd=tmp_path).returncode == 0
@@ -120,7 +119,7 @@ def test_state_without_a_file_gives_a_warning(tmp_path):
     assert "warning[no-values]" in done.stderr and "values.yaml,server.replicas=5" in done.stderr
 
 
-def test_a_stale_chart_is_built_with_the_command_in_its_hint(tmp_path):
+def test_stale_chart_is_built_with_the_command_in_its_hint(tmp_path):
     (tmp_path / "values.yaml").write_text(STAGING)
     check = ("build", "-f", "values.yaml", "--set", "server.logLevel=debug", "-o", "out", "--check")
     (typed,) = re.findall("run `chartgen (.*)`", run_chartgen(*check, cwd=tmp_path).stderr)
@@ -129,7 +128,7 @@ def test_a_stale_chart_is_built_with_the_command_in_its_hint(tmp_path):
 
 
 @pytest.mark.parametrize("folder", ["version", "none"])
-def test_the_named_folder_exists(folder, tmp_path):
+def test_reported_directory_exists(folder, tmp_path):
     (tmp_path / "values.yaml").write_text(STAGING)
     built = build(tmp_path, "-f", "values.yaml", "--folder", folder)
     assert (tmp_path / built["folder"]).is_dir()
@@ -138,7 +137,7 @@ def test_the_named_folder_exists(folder, tmp_path):
     assert (tmp_path / place).exists()
 
 
-def test_the_name_of_a_file_changes_no_version(tmp_path):
+def test_file_name_does_not_affect_the_version(tmp_path):
     for number, name in enumerate(("values.yaml", "values.yml", "other/values-2026-12-22.yaml")):
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(f"connectInject: {{replicas: {2 * number + 3}}}\n")
@@ -146,7 +145,7 @@ def test_the_name_of_a_file_changes_no_version(tmp_path):
         assert (built["version"], built["codes"]) == (f"0.1.{number}", [])
 
 
-def test_a_renamed_file_with_the_same_values_is_no_warning(tmp_path):
+def test_renamed_file_with_the_same_values_gets_no_warning(tmp_path):
     (tmp_path / "values.yaml").write_text(STAGING)
     build(tmp_path, "-f", "values.yaml")
     (tmp_path / "values.yaml").rename(tmp_path / "consul.yaml")
@@ -159,7 +158,7 @@ def test_a_renamed_file_with_the_same_values_is_no_warning(tmp_path):
     assert build(tmp_path, "-f", "consul.yaml")["codes"] == []
 
 
-def test_a_further_layer_is_the_same_cluster(tmp_path):
+def test_additional_layer_counts_as_the_same_cluster(tmp_path):
     (tmp_path / "values.yaml").write_text(STAGING)
     (tmp_path / "more.yaml").write_text("server: {logLevel: debug}\n")
     build(tmp_path, "-f", "values.yaml")
@@ -167,7 +166,7 @@ def test_a_further_layer_is_the_same_cluster(tmp_path):
     assert (layered["version"], layered["codes"]) == ("0.1.1", [])
 
 
-def test_the_folder_of_a_checkout_changes_no_byte(tmp_path):
+def test_checkout_path_does_not_affect_the_chart(tmp_path):
     digests = []
     for name in ("a", "b"):
         (tmp_path / name / "clusters").mkdir(parents=True)
@@ -186,7 +185,7 @@ def git(folder, *arguments):
 
 
 def test_git_shows_only_the_lines_that_change(tmp_path):
-    """Only the folder is committed, and each build starts from a fresh checkout."""
+    """Only the chart directory is committed, and each build starts from a fresh checkout."""
     (tmp_path / "values.yaml").write_text(STAGING)
     (tmp_path / "chartgen.yaml").write_text("charts: [{name: consul, values: [values.yaml], folder: name}]\n")
     (tmp_path / ".gitignore").write_text("charts/*.tgz\ncharts/index.yaml\n")
@@ -206,8 +205,8 @@ def test_git_shows_only_the_lines_that_change(tmp_path):
     assert git(tmp_path, "status", "--short", "--", "charts").count("??") == 0
 
 
-def test_what_a_branch_left_decides_nothing_on_main(tmp_path):
-    """Git has only the folder of the chart, so the archives and the index of an unmerged branch stay."""
+def test_leftovers_of_a_branch_do_not_affect_main(tmp_path):
+    """Git tracks only the chart directory, so the archives and index of an unmerged branch remain."""
     values = tmp_path / "values.yaml"
     values.write_text(STAGING)
     (tmp_path / ".gitignore").write_text("charts/*.tgz\ncharts/index.yaml\n")
@@ -231,7 +230,7 @@ def test_what_a_branch_left_decides_nothing_on_main(tmp_path):
     assert run_chartgen("build", *options, "--check", cwd=tmp_path).returncode == 0
 
 
-def test_the_folder_of_a_chart_can_move(tmp_path):
+def test_chart_directory_can_move(tmp_path):
     (tmp_path / "values.yaml").write_text(STAGING)
     build(tmp_path, "-f", "values.yaml")
     assert build(tmp_path, "-f", "values.yaml", "--folder", "name")["folder"] == "charts/consul"

@@ -1,6 +1,6 @@
-"""Rejected, accepted and migrated values as files.
+"""The cases of rejected, accepted and migrated values in tests/cases.
 
-`values.yaml` in, `report.txt` out (CHARTGEN_UPDATE_CASES=1 rewrites).
+The input is `values.yaml` and the expected output is `report.txt`, which CHARTGEN_UPDATE_CASES=1 rewrites.
 """
 
 import os
@@ -31,7 +31,7 @@ UPDATE = bool(os.environ.get("CHARTGEN_UPDATE_CASES"))
 
 
 def findings(folder: Path) -> str:
-    """The text report of the folder's values, as a user in that folder sees it."""
+    """Return the text report for a case, as if run from its directory."""
     text = (folder / "values.yaml").read_bytes()
     try:
         read = source.read_text(text, "values.yaml")
@@ -41,7 +41,7 @@ def findings(folder: Path) -> str:
 
 
 @pytest.mark.parametrize("folder", REJECTED, ids=lambda path: path.name)
-def test_report(folder: Path) -> None:
+def test_report_matches_the_case(folder: Path) -> None:
     told = findings(folder)
     expected = folder / "report.txt"
     if UPDATE:
@@ -51,7 +51,7 @@ def test_report(folder: Path) -> None:
 
 @pytest.mark.parametrize("slug", sorted(rules.by_slug()))
 def test_every_rule_has_a_rejected_case(slug: str) -> None:
-    """Lenient, as the schema may refuse the same values first: where it tells the same, it does so with the rule's weight."""
+    """Check in lenient mode, because the schema may reject the same values first."""
     weight, rule = rules.by_slug()[slug]
     read = source.read_text((CASES / "rejected" / slug / "values.yaml").read_bytes(), "values.yaml")
     result = checked([read], strict=False)
@@ -66,33 +66,29 @@ def test_every_rule_has_a_rejected_case(slug: str) -> None:
     assert found[slug] == ("error" if weight == "refused" else "warning")
 
 
-def test_near_misses_stand_beside_the_rule_that_they_miss() -> None:
+def test_every_near_miss_belongs_to_a_rule() -> None:
     beside = {path.parent.name for path in _beside("near-miss*.yaml")}
     assert len(beside) > 50 and beside <= rules.by_slug().keys()
 
 
 @pytest.mark.parametrize("path", _beside("near-miss*.yaml"), ids=lambda path: f"{path.parent.name}-{path.stem}")
-def test_near_miss(path: Path) -> None:
-    """What only looks like the contradiction does not trip the rule, which was asked."""
+def test_near_miss_does_not_trigger_the_rule(path: Path) -> None:
+    """The rule must have run."""
     result = checked([source.read_text(path.read_bytes(), path.name)], strict=False)
     assert path.parent.name in result.reads
     assert path.parent.name not in {one.code for one in result.findings}
 
 
 @pytest.mark.parametrize("path", _beside("doubtful*.yaml"), ids=lambda path: f"{path.parent.name}-{path.stem}")
-def test_doubtful(path: Path) -> None:
-    """A set-up in which what looks contradictory may be right is warned of, and compiled."""
+def test_doubtful_values_compile_with_a_warning(path: Path) -> None:
     result = checked([source.read_text(path.read_bytes(), path.name)])
     assert {one.code: one.severity for one in result.findings}[path.parent.name] == "warning"
     assert "error" not in {one.severity for one in result.findings}
 
 
 @pytest.mark.parametrize("folder", MIGRATED, ids=lambda path: path.name)
-def test_migration(folder: Path) -> None:
-    """Values of an earlier year become `migrated.yaml`; `report.txt` has what was done and what is left.
-
-    Another run changes nothing.
-    """
+def test_migration_matches_the_case_and_is_idempotent(folder: Path) -> None:
+    """Old values become `migrated.yaml`, and `report.txt` lists the changes and the remaining findings."""
     since = CHART_VERSIONS.get(folder.name)
     after, done, left = fix.migrate(fix.read(str(folder / "values.yaml")), "values.yaml", since=since)
     told = "".join(f"done: {one.message}; {one.hint}\n" for one in done) + "\n" + text_report.format_findings(left)
@@ -105,8 +101,8 @@ def test_migration(folder: Path) -> None:
 
 
 @pytest.mark.parametrize("file", ACCEPTED, ids=lambda path: path.stem)
-def test_values_as_people_write_them_raise_no_alarm(file: Path, tmp_path: Path) -> None:
-    """Not even a warning; and Helm installs what they compile to."""
+def test_realistic_values_have_no_findings(file: Path, tmp_path: Path) -> None:
+    """Helm also renders the compiled chart."""
     assert checked([source.read_file(str(file))]).findings == ()
     assert engine.objects(compile(file).write(tmp_path))
 
@@ -123,7 +119,7 @@ def test_values_as_people_write_them_raise_no_alarm(file: Path, tmp_path: Path) 
         ("\"\": 1\n", ["unknown-key"], ["unknown-key"]),
     ],
 )  # fmt: skip
-def test_a_mistake_is_told_once_and_alike_in_both_modes(text: str, strict: list[str], lenient: list[str]) -> None:
+def test_mistake_is_reported_once_in_both_modes(text: str, strict: list[str], lenient: list[str]) -> None:
     read = source.read_text(text, "values.yaml")
     for mode, expected in ((True, strict), (False, lenient)):
         told = [one for one in checked([read], strict=mode).findings if one.severity != "note"]
@@ -131,8 +127,8 @@ def test_a_mistake_is_told_once_and_alike_in_both_modes(text: str, strict: list[
 
 
 @pytest.mark.parametrize(("on", "severity"), [("true", "error"), ("false", "warning")])
-def test_a_wrong_pull_policy_is_refused_if_there_are_pods(on: str, severity: str) -> None:
-    """Helm installs the official chart with it where no pod has it."""
+def test_invalid_pull_policy_is_rejected_only_with_pods(on: str, severity: str) -> None:
+    """Helm installs the official chart if no pod uses the policy."""
     text = f"global: {{enabled: {on}, imagePullPolicy: Sometimes}}\nconnectInject: {{enabled: false}}\ntests: {{enabled: false}}\n"
     found = checked([source.read_text(text, "values.yaml")], strict=False).findings
     assert severity in {one.severity for one in found}

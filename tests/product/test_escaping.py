@@ -1,4 +1,4 @@
-"""Users' text in what people read: it gives a terminal no orders, and does not end its place in Markdown."""
+"""User input is escaped in terminal and Markdown output."""
 
 import json
 import re
@@ -32,7 +32,7 @@ LONG = f'server:\n  replicas: 3\n  annotations: {{"example.com/note": "{ODD}\\n{
         "values -f new.yaml --provenance --changed",
     ],
 )
-def test_no_command_prints_what_a_terminal_obeys(
+def test_no_command_prints_control_sequences(
     line: str,
     values: str,
     tmp_path: Path,
@@ -59,11 +59,11 @@ def test_no_command_prints_what_a_terminal_obeys(
         (" a", "`  a `"),
     ],
 )
-def test_code_has_more_backticks_than_its_text(text: str, shown: str) -> None:
+def test_inline_code_uses_enough_backticks(text: str, shown: str) -> None:
     assert user_text.code(text) == shown
 
 
-def test_a_block_has_longer_fences_than_its_text() -> None:
+def test_code_block_uses_a_long_enough_fence() -> None:
     assert user_text.block(["a"], "yaml") == ["```yaml", "a", "```"]
     assert user_text.block(["```", "# Heading", "`````"]) == ["``````", "```", "# Heading", "`````", "``````"]
 
@@ -72,16 +72,16 @@ def test_plain_text_has_no_markup() -> None:
     assert user_text.plain("a|b `c` <d> [e](f) [0]") == r"a\|b \`c\` &lt;d> [e\](f) [0]"
 
 
-def test_the_readme_of_a_chart_has_values_as_they_are() -> None:
+def test_chart_readme_shows_values_literally() -> None:
     values = {"global": {"datacenter": "a`b|c"}}
     text = readme.text(chartgen.compile({}).chart_yaml, "chartgen build", values, [], ())
     assert '| `global.datacenter` | ``"a`b\\|c"`` |\n' in text
 
 
-def test_a_long_diff_fits_into_a_comment(
+def test_long_diff_fits_into_a_comment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """GitHub refuses a comment of more than 65,536 characters: details are left out, the table has every object."""
+    """GitHub limits comments to 65,536 characters. Details are dropped, but the table lists every object."""
     monkeypatch.chdir(tmp_path)
 
     def written(file: str, gateways: int, note: str) -> None:

@@ -1,4 +1,4 @@
-"""Every example compiles, passes the real engine's lint and renders to the objects that chartgen lists."""
+"""Every example compiles, passes `helm lint`, and renders the objects that chartgen lists."""
 
 from pathlib import Path
 
@@ -18,16 +18,16 @@ def example(request: pytest.FixtureRequest) -> Path:
     return path
 
 
-def test_no_finding(example: Path) -> None:
+def test_example_has_no_errors(example: Path) -> None:
     assert [one for one in chartgen.compile(example).diagnostics if one.severity == "error"] == []
 
 
-def test_lint(example: Path, tmp_path: Path) -> None:
+def test_example_passes_helm_lint(example: Path, tmp_path: Path) -> None:
     folder = chartgen.compile(example).write(tmp_path / "consul")
     assert engine.lint(folder) == []
 
 
-def test_engine_renders_what_chartgen_says(example: Path, tmp_path: Path) -> None:
+def test_helm_renders_the_same_objects_as_chartgen(example: Path, tmp_path: Path) -> None:
     chart = chartgen.compile(example)
     rendered = engine.objects(chart.write(tmp_path / "consul"), release="mesh", namespace="consul")
     plain = [data for data in yaml12.parse_yaml(chart.manifests("mesh", "consul", every_hook=True), multi=True) if data]
@@ -44,14 +44,14 @@ def kinds(name: str) -> set[tuple[str, str]]:
     return {(data["kind"], data["metadata"]["name"]) for _, data in chart.objects("r", "default")}
 
 
-def test_default_is_three_servers_and_agents_everywhere() -> None:
+def test_quickstart_has_three_servers_and_client_agents() -> None:
     chart = chartgen.compile(ROOT / "examples" / "default.yaml")
     found = {data["kind"]: data for _, data in chart.objects("r", "default")}
     assert found["StatefulSet"]["spec"]["replicas"] == 3
     assert ("DaemonSet", "consul-client") in kinds("default")
 
 
-def test_agents_alone_join_by_the_cloud() -> None:
+def test_client_only_example_uses_cloud_auto_join() -> None:
     found = kinds("client-cloud-join")
     assert ("DaemonSet", "r-consul-client") in found
     assert not any(kind == "StatefulSet" for kind, _ in found)
@@ -84,8 +84,8 @@ def workload(name: str) -> dict[str, dict]:
     return {one["kind"]: one for one in yaml12.parse_yaml(text, multi=True)}
 
 
-def test_workloads_fit_together() -> None:
-    """Services select their pods, the upstream is the other service, and its port is the one that the UI calls."""
+def test_example_workloads_are_consistent() -> None:
+    """Services select their pods, and the upstream has the name and port that the UI calls."""
     redis, ui = workload("redis"), workload("redis-ui")
     for one in (redis, ui):
         pod = one["Deployment"]["spec"]["template"]
@@ -99,7 +99,7 @@ def test_workloads_fit_together() -> None:
     assert template["spec"]["containers"][0]["env"][0]["value"].endswith(f"127.0.0.1:{port}")
 
 
-def test_the_intention_is_one_that_the_cluster_takes() -> None:
+def test_example_intention_is_valid() -> None:
     intention = workload("redis-intention")["ServiceIntentions"]
     spec = intention["spec"]
     assert spec["destination"]["name"] == workload("redis")["Service"]["metadata"]["name"]

@@ -1,4 +1,4 @@
-"""The objects on the pages about Argo CD and Flux: valid, of one release, and about the chart that is built."""
+"""The Argo CD and Flux manifests in the documentation are valid and match the built chart."""
 
 import re
 import shutil
@@ -14,7 +14,7 @@ import yaml
 import chartgen
 from tests.support.paths import ROOT
 
-# where the definitions of their kinds lie, as modules of Go that the tests of a developer may have fetched
+# the Go modules with the CRDs of these kinds, which may be in the developer's module cache
 DEFINITIONS = {
     "Application": ("github.com/argoproj/argo-cd/v3@v3.2.0", "manifests/crds/application-crd.yaml"),
     "OCIRepository": (
@@ -46,7 +46,7 @@ def modules() -> Path | None:
 
 
 def closed(node: Any) -> Any:
-    """A structural schema in which a field that it does not name is an error, as `kubectl apply` has it."""
+    """Return a structural schema that rejects unknown fields, as `kubectl apply` does."""
     if not isinstance(node, dict):
         return node
     made = {key: closed(value) if isinstance(value, dict) else value for key, value in node.items()}
@@ -57,7 +57,7 @@ def closed(node: Any) -> Any:
 
 
 @pytest.mark.parametrize("kind", DEFINITIONS)
-def test_an_object_has_the_form_of_its_definition(kind: str) -> None:
+def test_manifest_conforms_to_its_crd(kind: str) -> None:
     module, file = DEFINITIONS[kind]
     root = modules()
     path = root / module / file if root else None
@@ -70,17 +70,17 @@ def test_an_object_has_the_form_of_its_definition(kind: str) -> None:
     (served,) = (one for one in definition["spec"]["versions"] if one["name"] == version)
     assert served["served"]
     form = served["schema"]["openAPIV3Schema"]
-    # metadata is Kubernetes' own
+    # Kubernetes validates metadata itself
     shape = closed({**form, "properties": {**form["properties"], "metadata": {"type": "object"}}})
     assert [error.message for error in jsonschema_rs.validator_for(shape).iter_errors(given)] == []
 
 
-def test_they_are_about_the_chart_that_is_built() -> None:
+def test_manifests_refer_to_the_built_chart() -> None:
     chart = chartgen.compile({"global": {"argocd": {"enabled": True}, "acls": {"manageSystemACLs": True},
                                          "tls": {"enabled": True}}})  # fmt: skip
     source = BY_KIND["Application"]["spec"]["source"]
     assert source["chart"] == chart.name == BY_KIND["OCIRepository"]["spec"]["url"].rpartition("/")[2]
-    # an OCI registry is named without its scheme there, and no values are handed to what has its own
+    # OCI registries have no scheme there, and a compiled chart takes no values
     assert "://" not in source["repoURL"] and source["helm"].keys() == {"releaseName"}
     release = BY_KIND["HelmRelease"]["spec"]
     assert not release.keys() & {"values", "valuesFrom", "chart"}
@@ -94,8 +94,8 @@ def test_they_are_about_the_chart_that_is_built() -> None:
     assert [name.endswith("-server-acl-init") for name in hooks] == [True]
 
 
-def test_what_they_are_to_leave_alone_is_what_the_chart_leaves_open() -> None:
-    """The CA of the webhooks, which what runs writes: each kind is named for Argo CD, and no CA is in the chart."""
+def test_ignored_fields_are_those_that_the_chart_omits() -> None:
+    """Webhook CA bundles are written at run time: Argo CD ignores each kind, and the chart has no CA."""
     made = chartgen.compile({"connectInject": {"enabled": True}})
     webhooks = [data for _, data in made.objects("consul", "consul", upgrade=False) if "webhooks" in data]
     assert webhooks

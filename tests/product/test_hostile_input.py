@@ -1,4 +1,4 @@
-"""Input that wants to break the program: each gets an error in words, within bounded memory, and leaves nothing behind."""
+"""Hostile input gets a clear error within bounded memory, and leaves no files behind."""
 
 import os
 import signal
@@ -21,7 +21,7 @@ MEMORY = 450_000
 def run(
     *arguments: str, stdin: int | None = None, cwd: Path | None = None, limits: str = f"ulimit -v {MEMORY}"
 ) -> subprocess.CompletedProcess[str]:
-    """The program, in a shell that limits it first."""
+    """Run the program with resource limits."""
     return subprocess.run(
         ["sh", "-c", f'{limits}; exec "$@"', "sh", sys.executable, "-m", "chartgen", *arguments],
         stdin=stdin if stdin is not None else subprocess.DEVNULL,
@@ -33,7 +33,7 @@ def run(
 
 
 def is_told(done: subprocess.CompletedProcess[str]) -> None:
-    """One or more errors in words, and no more of them than anyone reads."""
+    """Assert that the program reported errors, without a traceback or excessive output."""
     assert done.returncode == 1, done.stderr[-2000:]
     assert "error" in done.stdout + done.stderr
     assert "Traceback" not in done.stderr and "bug in chartgen" not in done.stderr
@@ -41,7 +41,7 @@ def is_told(done: subprocess.CompletedProcess[str]) -> None:
 
 
 def nested_aliases(item: str) -> bytes:
-    """Nine levels of ten aliases each: a thousand million values in a few hundred bytes."""
+    """Return nine levels of ten aliases: a billion values in a few hundred bytes."""
     levels = [f"{chr(98 + n)}: &{chr(98 + n)} " + item.replace("@", f"*{chr(97 + n)}") + "\n" for n in range(9)]
     return ("a: &a {x: 1}\n" + "".join(levels)).encode()
 
@@ -95,13 +95,13 @@ HOSTILE = {
 
 
 @pytest.mark.parametrize("name", HOSTILE)
-def test_hostile_values_are_told(name: str, tmp_path: Path) -> None:
+def test_hostile_values_are_rejected(name: str, tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_bytes(HOSTILE[name])
     is_told(run("check", "values.yaml", cwd=tmp_path))
 
 
-def test_more_findings_than_anyone_reads(tmp_path: Path) -> None:
-    # with a section that only this chart has; otherwise they are the values of another one
+def test_findings_are_capped_at_500(tmp_path: Path) -> None:
+    # the Consul-specific section keeps the file from being classified as another chart's values
     (tmp_path / "values.yaml").write_bytes(b"connectInject: {}\n" + HOSTILE["unknown keys"])
     done = run("check", "values.yaml", cwd=tmp_path)
     assert "there are more than 500 findings" in done.stdout
@@ -109,7 +109,7 @@ def test_more_findings_than_anyone_reads(tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(not Path("/dev/zero").exists(), reason="there is no such device")
-def test_a_device_without_end() -> None:
+def test_endless_device_is_rejected() -> None:
     is_told(run("check", "/dev/zero"))
 
 
@@ -120,7 +120,7 @@ def test_a_device_without_end() -> None:
         ("images", "-"), ("diff", "-", "/dev/null"), ("build", "-f", "/dev/null", "--baseline", "-"),
     ],
 )  # fmt: skip
-def test_standard_input_without_end(command: tuple[str, ...], tmp_path: Path) -> None:
+def test_endless_stdin_is_rejected(command: tuple[str, ...], tmp_path: Path) -> None:
     with subprocess.Popen(["yes", "a: 1"], stdout=subprocess.PIPE) as endless:
         assert endless.stdout is not None
         is_told(run(*command, stdin=endless.stdout.fileno(), cwd=tmp_path))
@@ -129,7 +129,7 @@ def test_standard_input_without_end(command: tuple[str, ...], tmp_path: Path) ->
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_pipe_is_a_file(tmp_path: Path) -> None:
+def test_named_pipe_is_read_as_a_file(tmp_path: Path) -> None:
     """As in `chartgen check <(helm get values consul)`."""
     os.mkfifo(tmp_path / "pipe")
     with subprocess.Popen(
@@ -153,28 +153,28 @@ def test_a_pipe_is_a_file(tmp_path: Path) -> None:
     ],
     ids=lambda flag: flag[:20],
 )
-def test_hostile_flags_are_told(flag: str) -> None:
+def test_hostile_flags_are_rejected(flag: str) -> None:
     is_told(run("check", flag))
 
 
 @pytest.fixture
 def large(tmp_path: Path) -> Iterator[Path]:
-    """Values that take a while to compile, in a folder of their own."""
+    """Write values that take a while to compile to a separate directory."""
     gateways = "".join(f"  - name: gateway-{number}\n" for number in range(100))
     file = tmp_path / "large.yaml"
     file.write_text(f"connectInject:\n  enabled: true\ningressGateways:\n  enabled: true\n  gateways:\n{gateways}")
     yield file
 
 
-def test_a_full_disk_leaves_nothing(large: Path, tmp_path: Path) -> None:
-    """Files of more than 40 blocks cannot be written: the chart's small ones can, the archive and the definitions not."""
+def test_full_disk_leaves_no_files(large: Path, tmp_path: Path) -> None:
+    """The 40-block limit allows the chart's small files, but not the archive or the CRDs."""
     done = run("build", "-f", str(large), "-o", "out", cwd=tmp_path, limits="ulimit -f 40")
     assert done.returncode == 2
     assert done.stderr.startswith("error: ")
     assert [path for path in (tmp_path / "out").rglob("*") if path.is_file()] == []
 
 
-def test_a_folder_that_cannot_be_written(tmp_path: Path) -> None:
+def test_unwritable_output_is_reported(tmp_path: Path) -> None:
     (tmp_path / "out").write_text("a file\n")
     done = run("build", "-f", str(ROOT / "examples/quickstart.yaml"), "-o", "out", cwd=tmp_path)
     assert done.returncode == 2
@@ -189,7 +189,7 @@ def test_interruption_leaves_nothing_half_written(sent: signal.Signals, code: in
         [sys.executable, "-m", "chartgen", "build", "-f", str(large), "-o", str(out)],
         stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
     ) as started:  # fmt: skip
-        # it is writing as soon as there is a folder; when it was faster than we look, it has written all
+        # writing has started once the directory exists, and may already have finished
         while started.poll() is None and not out.exists():
             time.sleep(0.001)
         started.send_signal(sent)

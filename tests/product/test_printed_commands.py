@@ -1,7 +1,7 @@
-"""The commands that chartgen prints run in the folder and the state in which it prints them.
+"""The commands that chartgen prints work in the directory and state in which they are printed.
 
-Of those for a cluster, only the flags are checked, except for what `diff` advises: that runs on the objects of its case.
-Run-books have tests of their own, and so have the commands that need a registry.
+Cluster commands only have their flags checked, except the advice of `diff`, which runs on the objects of its case.
+Runbooks and registry commands are tested elsewhere.
 """
 
 import re
@@ -20,7 +20,7 @@ from tests.support.diff_cases import objects
 from tests.support.paths import TESTS
 
 CASES = TESTS / "cases"
-# they print values that chartgen reads: of a file that only its owner can read, or from elsewhere
+# programs that print values for chartgen to read
 PRINT_VALUES = ("age", "ansible-vault", "curl", "sops")
 PROGRAMS = "|".join(("chartgen", "helm", "kubectl", "yq", *PRINT_VALUES))
 # commands between backticks, or alone on an indented line, perhaps with a comment
@@ -33,7 +33,7 @@ NAMED = ("mine.yaml", "production.yaml", "apps/consul/values.yaml", "charts/cons
 
 
 def cases(pattern: str) -> list[Path]:
-    """The expected texts that have commands, one for each set of commands."""
+    """Return one expected output file for each distinct set of commands."""
     found = {}
     for path in sorted(CASES.glob(pattern)):
         commands = tuple(PRINTED.findall(path.read_text("utf-8")))
@@ -47,21 +47,21 @@ def name_of(file: Path) -> str:
 
 
 @pytest.mark.parametrize("file", cases("commands/*/output.txt"), ids=name_of)
-def test_what_a_command_prints_runs(file: Path, tmp_path: Path) -> None:
+def test_commands_in_output_run(file: Path, tmp_path: Path) -> None:
     reader = without_cluster(tmp_path)
     reader.folder.rmdir()
     follow(reader, told(file.parent, reader.folder))
 
 
 @pytest.mark.parametrize("file", cases("rejected/*/report.txt"), ids=name_of)
-def test_what_a_hint_says_runs(file: Path, tmp_path: Path) -> None:
+def test_commands_in_hints_run(file: Path, tmp_path: Path) -> None:
     reader = without_cluster(tmp_path)
     shutil.copy(file.with_name("values.yaml"), reader.folder)
     follow(reader, file.read_text("utf-8"))
 
 
 def follow(reader: Reader, text: str) -> None:
-    """Runs the commands in a text, one after the other."""
+    """Run the commands in a text in order."""
     for program in PRINT_VALUES:
         reader.add_program(program, "echo 'server: {replicas: 3}'")
     for name in NAMED:
@@ -81,7 +81,7 @@ def follow(reader: Reader, text: str) -> None:
 
 
 def test_each_command_prints_the_next(tmp_path: Path) -> None:
-    """From the first values to an upgrade, by nothing but printed commands."""
+    """Get from the first values to an upgrade using only printed commands."""
     reader = without_cluster(tmp_path)
     commands = []
 
@@ -100,8 +100,8 @@ def test_each_command_prints_the_next(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("file", cases("compared/*/verdict.txt"), ids=name_of)
-def test_the_safe_way_leads_to_the_upgrade(file: Path, tmp_path: Path) -> None:
-    """After its commands, Kubernetes does not refuse the new objects."""
+def test_workaround_makes_the_upgrade_possible(file: Path, tmp_path: Path) -> None:
+    """After the printed commands, Kubernetes accepts the new objects."""
     reader = without_cluster(tmp_path)
     old, new = (objects(file.with_name(f"{side}.yaml")) for side in ("old", "new"))
     cluster = Cluster(tmp_path / "cluster.json")
@@ -113,7 +113,7 @@ def test_the_safe_way_leads_to_the_upgrade(file: Path, tmp_path: Path) -> None:
     assert effects.consequence(object_diff.changes(left, new, "consul")) != "refused"
 
 
-# what somebody has who reads the help of a command
+# the project in which the examples run
 USED = f"""
 for name in values base staging production old new main values-2019; do echo 'server: {{replicas: 3}}' > $name.yaml; done
 echo '{{defaults: {{values: [values.yaml], folder: none}}, charts: [{{name: consul-production}}, {{name: consul-eu-1}}]}}' > chartgen.yaml
@@ -136,8 +136,8 @@ def used(tmp_path_factory: pytest.TempPathFactory) -> Reader:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", COMMANDS)
-def test_the_examples_in_the_help_of_a_command_run(name: str, used: Reader, tmp_path: Path) -> None:
-    """Each by itself: `init` in an empty folder, the others where there are values, a build file, charts and a release."""
+def test_examples_in_help_run(name: str, used: Reader, tmp_path: Path) -> None:
+    """Each runs separately: `init` in an empty directory, the others in a project with charts and a release."""
     text = cli.get_command(click.Context(cli), name).help
     # click leaves a paragraph after \b as it is
     lines = text.partition("\b\n")[2].partition("\n\n")[0].strip().splitlines()

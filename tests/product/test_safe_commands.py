@@ -1,4 +1,4 @@
-"""No command that chartgen documents or prints deletes data without a backup that has content, or goes back to an unnamed revision."""
+"""No command for users deletes data without a non-empty backup, or rolls back to an unspecified revision."""
 
 import re
 
@@ -11,14 +11,14 @@ from tests.support.commands import run_chartgen
 ROOT = bundled_paths.ROOT
 # what `diff` prints is in the expected files of the last two
 FOLDERS = ("docs", "examples", "schema", "templates", "tests/cases/compared", "tests/cases/upgraded")
-# nothing is lost with them: Helm, a controller or git has what they are made of
+# safe to delete, because Helm, a controller or git can recreate them
 MADE_AGAIN = {"application", "clusterrolebinding", "daemonset", "deployment", "job", "lease", "pod", "pods", "rolebinding",
               "rolebindings", "roles", "service", "serviceaccounts"}  # fmt: skip
 CHECKED = re.compile(r"""(?:test -s|grep --quiet '[^']+') \S+ &&""")
 
 
 def texts() -> dict[str, str]:
-    """Each text with commands for users: pages, values, templates, what `diff` prints, and the run-books."""
+    """Return each text with commands: pages, values, templates, `diff` output and runbooks."""
     files = [ROOT / "README.md", *(file for folder in FOLDERS for file in sorted((ROOT / folder).rglob("*")))]
     found = {
         file.relative_to(ROOT).as_posix(): file.read_text("utf-8")
@@ -34,12 +34,12 @@ def texts() -> dict[str, str]:
 
 
 def commands(text: str) -> list[str]:
-    """What a user runs at once: lines that `\\` or `&&` joins are one command."""
+    """Split a text into commands, joining continuation lines and `&&` chains."""
     return re.sub(r"(\\|&&)\n\s*", lambda found: found[1].strip("\\") + " ", text).splitlines()
 
 
 def harm(text: str) -> list[str]:
-    """The commands that may delete what nobody has saved, or go back to the wrong revision."""
+    """Return the commands that may delete unsaved data or roll back to the wrong revision."""
     found = []
     for line in commands(text):
         for deletion in re.finditer(r"kubectl delete (?:-\S+ )*([\w,{}.()]+)([^`;|]*)", line):
@@ -65,5 +65,5 @@ def test_nothing_is_deleted_without_a_backup() -> None:
         "helm rollback consul --namespace consul",
     ],
 )
-def test_harm_is_seen(text: str) -> None:
+def test_unsafe_command_is_detected(text: str) -> None:
     assert len(harm(text)) == 1

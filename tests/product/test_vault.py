@@ -1,4 +1,4 @@
-"""docs/guides/vault.md with a real Vault: the commands run, and pods then get what the chart's annotations ask for."""
+"""Follow docs/guides/vault.md with a real Vault, and check that pods can read the secrets in their annotations."""
 
 import os
 import re
@@ -23,7 +23,7 @@ PREFIX = "vault.hashicorp.com/"
 
 @pytest.fixture
 def reader(tmp_path: Path) -> Iterator[Reader]:
-    """The administrator of a new Vault."""
+    """Yield a shell that administers a new Vault."""
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         address = f"127.0.0.1:{free.getsockname()[1]}"
@@ -46,7 +46,7 @@ def reader(tmp_path: Path) -> Iterator[Reader]:
 
 
 def pods() -> Iterator[tuple[str, dict[str, str]]]:
-    """The ServiceAccount and the annotations of each pod that Vault's injector changes."""
+    """Return the service account and annotations of each pod that Vault's injector changes."""
     for _, data in chartgen.compile(ROOT / "examples" / "vault.yaml").objects("consul", "consul"):
         template: Any = data if data["kind"] == "Pod" else (data.get("spec") or {}).get("template") or {}
         annotations = (template.get("metadata") or {}).get("annotations") or {}
@@ -54,7 +54,7 @@ def pods() -> Iterator[tuple[str, dict[str, str]]]:
             yield template["spec"].get("serviceAccountName", "default"), annotations
 
 
-def test_pods_get_what_they_ask_for(reader: Reader) -> None:
+def test_pods_can_read_their_secrets(reader: Reader) -> None:
     for block in blocks("docs/guides/vault.md"):
         # outside a cluster, Vault does not find its CA
         reader.run(block.replace("kubernetes_host=", "disable_local_ca_jwt=true kubernetes_host="))

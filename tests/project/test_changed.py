@@ -1,5 +1,4 @@
-"""Which charts of a build file a command line chooses: by name, by what changed since a revision, by shard; and which of
-them are published as they are made now."""
+"""Selecting charts by name, by changes since a revision and by shard, and detecting stale charts."""
 
 import shutil
 import subprocess
@@ -55,7 +54,7 @@ def git(*arguments: str) -> None:
 
 @pytest.fixture
 def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A repository whose build file is in a folder of it, as it is committed; the current folder is that of the file."""
+    """Commit a build file in a subdirectory of a repository, and change to that subdirectory."""
     for name, text in FILES.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text)
@@ -68,7 +67,7 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def since(revision: str = "HEAD") -> tuple[list[str], list[str]]:
-    """The names of the charts that are other ones than at a revision, and of those that are gone."""
+    """Return the names of the charts that changed since a revision, and of those that were removed."""
     found = find_changes(charts_in(project.read()), Revision(revision))
     return [pair.new.name for pair in found.changed], [build.name for build in found.removed]
 
@@ -80,19 +79,19 @@ ALL = ["c-a", "c-b", "c-c", "alone"]
     ("file", "text", "touched"),
     [
         ("base.yaml", "server: {replicas: 5}\n", ALL),
-        # what means the same is no change
+        # equivalent values are not a change
         ("base.yaml", "# a comment\nserver:\n  replicas: 3\n", []),
         ("ours/regions/eu.yaml", "global: {logLevel: debug}\n", ["c-a", "c-b"]),
         ("ours/clusters/us/c.yaml", "global: {logLevel: warn}\n", []),
         ("ours/clusters/us/c.yaml", "global: {logLevel: trace}\n", ["c-c"]),
-        # three is not the text "3", nor true the number 1
+        # 3 differs from "3", and true from 1
         ("base.yaml", 'server: {replicas: "3"}\n', ALL),
         ("ours/clusters/eu/a.yaml", "ui: {enabled: 1}\n", ["c-a"]),
         ("ours/shared/two.yaml", "client: {grpc: false}\n", ["alone"]),
         ("ours/shared/two.yaml", "client: {enabled: true}\n", []),
         ("ours/clusters/eu/new.yaml", "{}\n", ["c-new"]),
         ("ours/clusters/eu/a.yaml", "ui: {enabled: true\n", ["c-a"]),
-        # what is asked of findings changes what a check says
+        # finding options affect the result of a check
         ("ours/clusters/eu/a.yaml", "# chartgen: ignore-file[equals-default]\nui: {enabled: true}\n", ["c-a"]),
         ("ours/chartgen.yaml", BUILD_FILE.replace("datacenter: dc", "datacenter: dc1"), ["c-a", "c-b", "c-c"]),
         ("ours/chartgen.yaml", BUILD_FILE.replace("  - name: alone", "  - name: alone\n    strict: false"), ["alone"]),
@@ -100,26 +99,26 @@ ALL = ["c-a", "c-b", "c-c", "alone"]
         ("ours/chartgen.yaml", "# a comment\n" + BUILD_FILE, []),
     ],
 )  # fmt: skip
-def test_what_a_change_touches(repository: Path, file: str, text: str, touched: list[str]) -> None:
+def test_change_selects_only_the_affected_charts(repository: Path, file: str, text: str, touched: list[str]) -> None:
     assert since() == ([], [])
     (repository / file).write_text(text)
     assert sorted(since()[0]) == sorted(touched)
-    # committed or not is the same
+    # uncommitted changes count too
     git("-C", str(repository), "add", ".")
     git("-C", str(repository), "commit", "-m", "second")
     assert since() == ([], [])
     assert sorted(since("HEAD~1")[0]) == sorted(touched)
 
 
-def test_charts_that_are_gone_are_told(repository: Path) -> None:
+def test_removed_charts_are_listed(repository: Path) -> None:
     Path("clusters/eu/b.yaml").unlink()
     assert since() == ([], ["c-b"])
     Path("clusters/eu/a.yaml").rename("clusters/us/a.yaml")
-    # the same chart of other layers
+    # the same chart from different layers
     assert since() == (["c-a"], ["c-b"])
 
 
-def test_a_revision_without_the_file_had_no_charts(repository: Path) -> None:
+def test_all_charts_are_new_without_an_old_build_file(repository: Path) -> None:
     git("rm", "-q", "--cached", "chartgen.yaml")
     git("commit", "-m", "none")
     assert since() == (ALL, [])
@@ -139,12 +138,14 @@ def test_links_are_followed(repository: Path) -> None:
     assert since() == (["c-a", "c-link"], [])
 
 
-def test_a_revision_finds_what_the_disk_does(repository: Path) -> None:
+def test_revision_matches_the_same_files_as_the_disk(repository: Path) -> None:
     for pattern in ("*.yaml", "**/*.yaml", "clusters/*/[!b]*.yaml", "shared/**", "clusters/eu", "../*.yaml"):
         assert list(Revision("HEAD").find_matches(pattern)) == list(Disk().find_matches(pattern)), pattern
 
 
-def test_what_is_no_revision(repository: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:  # fmt: skip
+def test_unknown_revision_is_reported(
+    repository: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
+) -> None:
     with pytest.raises(GitError, match="revision never not found"):
         Revision("never")
     done = run_chartgen("check", "--changed-since", "--output=x", cwd=Path())
@@ -154,7 +155,7 @@ def test_what_is_no_revision(repository: Path, tmp_path_factory: pytest.TempPath
         Revision("HEAD")
 
 
-def test_shards_are_parts_of_the_whole(repository: Path) -> None:
+def test_shards_partition_the_charts(repository: Path) -> None:
     for parts in (1, 2, 3, 4, 7):
         names: list[str] = []
         for part in range(1, parts + 1):
@@ -164,7 +165,7 @@ def test_shards_are_parts_of_the_whole(repository: Path) -> None:
         assert sorted(names) == sorted(ALL)
 
 
-def test_what_is_published_is_held_against_what_is_made(repository: Path) -> None:
+def test_build_check_reports_stale_charts(repository: Path) -> None:
     def told(*arguments: str) -> tuple[int, str]:
         done = run_chartgen("build", "--check", *arguments, cwd=Path())
         return done.returncode, done.stderr
@@ -185,7 +186,7 @@ def test_what_is_published_is_held_against_what_is_made(repository: Path) -> Non
 
 
 @pytest.mark.parametrize("damage", ["edited", "removed", "added", "archive", "no-archive"])
-def test_what_was_done_to_a_published_chart_is_stale(repository: Path, damage: str) -> None:
+def test_modified_published_chart_is_stale(repository: Path, damage: str) -> None:
     assert run_chartgen("build", "--chart", "alone", cwd=Path()).returncode == 0
     folder, archive = Path("charts/alone/0.1.0"), Path("charts/alone-0.1.0.tgz")
     if damage == "edited":
@@ -215,12 +216,12 @@ def test_what_was_done_to_a_published_chart_is_stale(repository: Path, damage: s
         (("diff", "--chart", "c-a", "--chart", "c-c"), "global.logLevel (regions/us.yaml:1)"),
     ],
 )
-def test_a_chart_stands_for_its_values(repository: Path, arguments: tuple[str, ...], told: str) -> None:
+def test_chart_option_selects_its_values(repository: Path, arguments: tuple[str, ...], told: str) -> None:
     done = run_chartgen(*arguments, cwd=repository / "ours")
     assert (done.returncode, told in done.stdout) == (0, True), done
 
 
-def test_a_chart_is_compared_with_what_is_published_of_it(repository: Path) -> None:
+def test_chart_is_compared_with_its_published_version(repository: Path) -> None:
     done = run_chartgen("diff", "--chart", "c-a", cwd=repository / "ours")
     assert (done.returncode, "c-a has not been built in charts" in done.stderr) == (1, True), done
     assert run_chartgen("build", "-q", "--chart", "c-a", cwd=repository / "ours").returncode == 0
@@ -244,6 +245,6 @@ def test_a_chart_is_compared_with_what_is_published_of_it(repository: Path) -> N
         ("diff", "regions/eu.yaml"),
     ],
 )
-def test_what_is_no_single_chart(repository: Path, arguments: tuple[str, ...]) -> None:
+def test_ambiguous_chart_selection_is_a_usage_error(repository: Path, arguments: tuple[str, ...]) -> None:
     done = run_chartgen(*arguments, cwd=repository / "ours")
     assert (done.returncode, done.stdout, "Error: " in done.stderr) == (2, "", True), done

@@ -1,4 +1,4 @@
-"""A fleet that the workers of a Dask scheduler build has the same files as one that is built here, whatever happens."""
+"""Dask workers build the same files as a local build, even after failures."""
 
 import json
 import os
@@ -22,13 +22,13 @@ from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
 
-# seconds for anything that has to happen
+# timeout in seconds
 PATIENCE = 120
 
 
 @contextmanager
 def program(name, *options, folder, code=ROOT):
-    """A program of Dask with the chartgen in the folder `code`; it ends with the block."""
+    """Run a Dask program with the chartgen in the directory `code`."""
     with (folder / f"{name}-{time.monotonic_ns()}.log").open("wb") as log:
         process = subprocess.Popen(
             [sys.executable, "-m", f"distributed.cli.dask_{name}", "--no-dashboard", *options],
@@ -42,7 +42,7 @@ def program(name, *options, folder, code=ROOT):
 
 
 class Dask:
-    """A scheduler on this machine, and its workers."""
+    """A local scheduler and its workers."""
 
     def __init__(self, folder):
         self.folder = folder
@@ -83,7 +83,7 @@ def dask(tmp_path_factory):
 
 @pytest.fixture
 def twice(tmp_path):
-    """The same fleet in two folders. Some files have mistakes, and the base is above the folder of the build file."""
+    """Write the same fleet to two directories, with some invalid files and a base above the build file."""
     first, second = tmp_path / "here" / "fleet", tmp_path / "there" / "fleet"
     first.mkdir(parents=True)
     fleets.written(first, 40, seed=3, mistakes=0.1)
@@ -97,20 +97,20 @@ def twice(tmp_path):
 
 @pytest.fixture
 def nobody():
-    """An address at which nobody answers."""
+    """Yield an address on which nothing listens."""
     with socket.socket() as bound:
         bound.bind(("127.0.0.1", 0))
         yield f"tcp://127.0.0.1:{bound.getsockname()[1]}"
 
 
 def build(folder, *options):
-    """The exit code and the output of a build."""
+    """Return the exit code and output of a build."""
     done = run_process("build", "--format", "json", *options, cwd=folder)
     return done.returncode, json.loads(done.stdout)
 
 
 def start_build(folder, address):
-    """A build that has some of its charts, but not all."""
+    """Start a build and wait until it has written some of its charts."""
     process = subprocess.Popen(
         [sys.executable, "-m", "chartgen", "build", "--quiet", "--scheduler", address],
         cwd=folder,
@@ -141,7 +141,7 @@ def test_workers_build_the_same_charts(dask, twice):
     assert any(chart["step"] for chart in answer["charts"])
 
 
-def test_a_worker_dies_during_the_build(dask, twice):
+def test_build_survives_the_death_of_a_worker(dask, twice):
     here, there = twice
     process = start_build(there, dask.address)
     dask.workers[0].kill()
@@ -149,7 +149,7 @@ def test_a_worker_dies_during_the_build(dask, twice):
     assert written(there) == written(here)
 
 
-def test_an_interruption_leaves_complete_charts(dask, twice):
+def test_interruption_leaves_complete_charts(dask, twice):
     _, there = twice
     process = start_build(there, dask.address)
     process.send_signal(signal.SIGINT)
@@ -168,7 +168,7 @@ def different_version(folder):
 
 
 def no_chartgen(folder):
-    # it hides the chartgen that an environment has
+    # shadows the installed chartgen
     (folder / "chartgen").mkdir(parents=True)
     (folder / "chartgen" / "__init__.py").write_text("")
 
@@ -176,7 +176,7 @@ def no_chartgen(folder):
 @pytest.mark.parametrize(
     ("install", "found"), [(different_version, "has chartgen 9.9.9 on"), (no_chartgen, "has no compatible chartgen")]
 )
-def test_a_worker_with_a_different_chartgen_is_refused(install, found, tmp_path, twice):
+def test_worker_with_a_different_chartgen_is_rejected(install, found, tmp_path, twice):
     _, there = twice
     install(tmp_path / "code")
     (tmp_path / "dask").mkdir()
@@ -193,12 +193,12 @@ def test_a_worker_with_a_different_chartgen_is_refused(install, found, tmp_path,
     assert not list((there / "charts").rglob("*.tgz"))
 
 
-def test_a_worker_that_joins_later_checks_the_versions_itself():
+def test_worker_that_joins_later_checks_the_versions_itself():
     with pytest.raises(fleet_dask.OtherProgram, match="Python"):
         fleet_dask.compile_sent("chartgen 9.9.9 on Python 3.11.0", b"", {})
 
 
-def test_no_scheduler_answers(nobody, twice):
+def test_unreachable_scheduler_is_reported(nobody, twice):
     here, _ = twice
     for address in (nobody, "nonsense://"):
         done = run_process("build", "--scheduler", address, cwd=here)
@@ -207,7 +207,7 @@ def test_no_scheduler_answers(nobody, twice):
         assert not (here / "charts").exists() or not list((here / "charts").iterdir())
 
 
-def test_a_scheduler_needs_a_build_file_and_builds(nobody, twice):
+def test_scheduler_needs_a_build_file_and_builds(nobody, twice):
     here, _ = twice
     done = run_process("build", "-f", "base.yaml", "--scheduler", nobody, cwd=here.parent)
     assert (done.returncode, "chartgen.yaml" in done.stderr) == (2, True)

@@ -1,4 +1,4 @@
-"""The build file: which builds `charts:` of chartgen.yaml come to, and what is told of all of them together."""
+"""Expanding `charts:` in chartgen.yaml into builds, and reporting on them together."""
 
 import json
 import os
@@ -37,7 +37,7 @@ def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def listed(text: str, **files: str) -> Charts:
-    """The builds of a file in the current folder, beside files whose names have `__` for a slash, and .yaml."""
+    """Write a build file and values files (`__` in a name is a slash), and return the builds."""
     for name, content in files.items():
         path = Path(name.replace("__", "/") + ".yaml")
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -59,7 +59,7 @@ def values(build: Build) -> dict[str, object]:
     return layer(build.read(ValuesFiles(Disk())).sources)
 
 
-def test_the_layer_with_all_variables_decides() -> None:
+def test_layer_with_all_variables_defines_the_charts() -> None:
     found = listed(
         "charts:\n"
         "  - name: c-{cluster}\n"
@@ -86,7 +86,7 @@ def test_the_layer_with_all_variables_decides() -> None:
     assert codes(found) == []
 
 
-def test_a_glob_is_a_layer_of_several_files() -> None:
+def test_glob_is_a_layer_of_several_files() -> None:
     found = listed(
         "charts:\n  - name: '{cluster}'\n    values: ['parts/*.yaml', 'clusters/{cluster}/**/*.yaml']\n",
         parts__b="{}",
@@ -101,12 +101,12 @@ def test_a_glob_is_a_layer_of_several_files() -> None:
     }
 
 
-def test_what_stands_in_a_name_is_no_pattern() -> None:
+def test_variable_value_is_not_a_glob() -> None:
     found = listed("charts:\n  - name: a\n    values: ['{x}/*.yaml']\n", **{"[ab]__one": "{}", "a__two": "{}"})
     assert [build.files for build in found.builds] == [("[ab]/one.yaml",), ("a/two.yaml",)]
 
 
-def test_what_all_charts_ask_of_the_files_is_asked_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_shared_patterns_are_matched_once(monkeypatch: pytest.MonkeyPatch) -> None:
     asked: list[str] = []
     has, matching = Disk.has, Disk.find_matches
     monkeypatch.setattr(Disk, "has", lambda tree, path: asked.append(path) or has(tree, path))
@@ -127,7 +127,7 @@ def test_hidden_files_are_found_by_name_only() -> None:
     assert files_of(found) == {"c": ("seen.yaml",), "d": (".hidden.yaml",)}
 
 
-def test_a_layer_may_be_optional() -> None:
+def test_layer_may_be_optional() -> None:
     text = "charts:\n  - name: c\n    values: [{file: a.yaml, optional: true}, {file: b.yaml}]\n"
     assert files_of(listed(text, b="{}")) == {"c": ("b.yaml",)}
     assert files_of(listed(text, a="{}")) == {"c": ("a.yaml", "b.yaml")}
@@ -135,12 +135,12 @@ def test_a_layer_may_be_optional() -> None:
     assert (nothing.builds, nothing.findings) == ((), ())
 
 
-def test_a_variable_that_stands_twice_is_the_same() -> None:
+def test_repeated_variable_has_one_value() -> None:
     found = listed("charts:\n  - name: '{c}'\n    values: ['{c}/{c}.yaml']\n", a__a="{}", a__b="{}", b__b="{}")
     assert [build.name for build in found.builds] == ["a", "b"]
 
 
-def test_defaults_hold_for_those_that_do_not_say_it_and_layers_lie_below() -> None:
+def test_defaults_apply_and_their_layers_come_first() -> None:
     found = listed(
         "defaults:\n"
         "  values: [base.yaml]\n"
@@ -170,7 +170,7 @@ def test_defaults_hold_for_those_that_do_not_say_it_and_layers_lie_below() -> No
     assert values(other) == {"server": {"replicas": 5, "extraLabels": {"a": "b"}}, "ui": {"enabled": True}}
 
 
-def test_a_set_is_a_layer_with_its_places() -> None:
+def test_set_is_a_layer_with_source_locations() -> None:
     (build,) = listed(
         "charts:\n"
         "  - name: c\n"
@@ -193,41 +193,41 @@ def test_a_set_is_a_layer_with_its_places() -> None:
         assert [span.line for span in spans_of(path, build.sets)] == [line]
 
 
-def test_one_bad_entry_leaves_the_others() -> None:
+def test_invalid_entry_does_not_affect_the_others() -> None:
     found = listed("charts:\n  - name: '{x}'\n  - name: a\n    values: [none.yaml]\n  - name: fine\n")
     assert codes(found) == ["unknown-variable", "values-missing"]
     assert [(build.name, bool(build.findings)) for build in found.builds] == [("a", True), ("fine", False)]
 
 
-def test_what_defaults_have_wrong_is_told_once() -> None:
+def test_error_in_defaults_is_reported_once() -> None:
     found = listed("defaults: {output: 'out/{x}'}\ncharts: [{name: a}, {name: b}, {name: c, output: d}]\n")
     assert codes(found) == ["unknown-variable"]
-    # who says it otherwise does not have it
+    # a chart's own value overrides the default
     assert [build.name for build in found.builds] == ["c"]
 
 
-def test_two_charts_of_one_name_need_two_folders() -> None:
+def test_charts_with_the_same_name_need_different_outputs() -> None:
     assert codes(listed("charts: [{name: a}, {name: a, output: ./charts/}]\n")) == ["chart-twice"]
     assert codes(listed("charts: [{name: a}, {name: a, output: other}]\n")) == []
 
 
-def test_other_tools_braces_stay() -> None:
+def test_braces_of_other_tools_are_preserved() -> None:
     (build,) = listed("charts: [{name: a, set: {global.name: '${x}{{ .Release.Name }}'}}]\n").builds
     assert values(build) == {"global": {"name": "${x}{{ .Release.Name }}"}}
 
 
 @pytest.mark.parametrize("text", ["", "charts: []\n", "charts: null\ndefaults: null\n", "findings: {}\n"])
-def test_a_file_without_charts_is_one(text: str) -> None:
+def test_build_file_without_charts_is_valid(text: str) -> None:
     assert not project.of(text.encode()).has_charts
     assert charts_in(project.of(text.encode())).builds == ()
 
 
-def test_the_schema_says_what_the_table_of_keys_reads() -> None:
+def test_schema_and_key_table_agree() -> None:
     whole = json.loads((bundled_paths.SCHEMA / "chartgen.schema.json").read_bytes())
     jsonschema.Draft7Validator.check_schema(whole)
     own = whole["properties"]["charts"]["items"]["properties"]
     assert own.keys() - {"name", "values", "set"} == set(KEYS)
-    # what holds for a chart holds as a default
+    # every chart option also works as a default
     assert whole["properties"]["defaults"]["properties"] == {key: value for key, value in own.items() if key != "name"}
     assert {*KEYS.values(), *FILE_FIELDS} <= set(Build._fields)
 
@@ -241,7 +241,7 @@ _DATA = st.recursive(
 
 
 @given(st.dictionaries(_NAMES, _DATA, max_size=4))
-def test_it_is_read_or_told_as_jsonschema_has_it(data: dict[str, object]) -> None:
+def test_validation_agrees_with_jsonschema(data: dict[str, object]) -> None:
     whole = json.loads((bundled_paths.SCHEMA / "chartgen.schema.json").read_bytes())
     text = json.dumps(data).encode()
     try:
@@ -269,14 +269,14 @@ def test_it_is_read_or_told_as_jsonschema_has_it(data: dict[str, object]) -> Non
         ("a+b/{a}.yaml", "a+b/x.yaml", True),
     ],
 )
-def test_patterns(pattern: str, path: str, found: bool) -> None:
+def test_patterns_match_paths(pattern: str, path: str, found: bool) -> None:
     assert patterns.matches(pattern, path) is found
     Path(path).parent.mkdir(parents=True, exist_ok=True)
     Path(path).write_text("{}")
     assert (path in Disk().find_matches(patterns.as_glob(pattern))) is found
 
 
-def test_the_example_checks_without_a_finding(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_fleet_example_has_no_findings(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(FLEET)
     whole = charts_in(project.read())
     assert [build.name for build in whole.builds] == [
@@ -288,7 +288,7 @@ def test_the_example_checks_without_a_finding(monkeypatch: pytest.MonkeyPatch) -
     assert [made.findings for made in fleet.check(whole)] == [()] * 4
 
 
-def test_a_comment_that_does_something_in_one_chart_is_not_idle() -> None:
+def test_ignore_comment_used_by_one_chart_is_not_unused() -> None:
     found = listed(
         "charts:\n  - name: '{c}'\n    values: [base.yaml, 'in/{c}.yaml']\n",
         base="# chartgen: ignore-file[server-replicas-even]\nserver: {replicas: 2}\n",
@@ -302,7 +302,7 @@ def test_a_comment_that_does_something_in_one_chart_is_not_idle() -> None:
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="there are no pseudo-terminals")
-def test_a_bar_is_for_terminals() -> None:
+def test_progress_bar_appears_only_in_a_terminal() -> None:
     import pty
 
     Path("chartgen.yaml").write_text("charts: [{name: a}, {name: b}]\n")
@@ -315,14 +315,14 @@ def test_a_bar_is_for_terminals() -> None:
             while part := os.read(ours, 4096):
                 told += part
         except OSError:
-            # what is read once the other side is closed
+            # the output that remains after the other end is closed
             pass
         os.close(ours)
         assert (done.returncode, b"checking" in told, b"100%" in told) == (0, shown, shown)
     assert run_chartgen("check", cwd=Path()).stderr == "2 charts: 2 valid\n"
 
 
-def test_what_is_changed_beyond_values_is_as_on_the_command_line() -> None:
+def test_mirror_and_patches_work_as_on_the_command_line() -> None:
     patches = (bundled_paths.ROOT / "examples" / "patches" / "patches.yaml").read_text(encoding="utf-8")
     Path("p.yaml").write_text(patches)
     Path("chartgen.yaml").write_text(
@@ -339,7 +339,7 @@ def test_what_is_changed_beyond_values_is_as_on_the_command_line() -> None:
         archive = f"{name}-0.1.0.tgz"
         assert (Path("all") / archive).read_bytes() == (Path("each") / archive).read_bytes()
     assert run_chartgen("build", "--check", cwd=Path()).returncode == 0
-    # on the command line they hold for all charts: a mirror over the file's, patches after a chart's own
+    # flags apply to all charts: the mirror replaces the file's, and patches follow each chart's own
     Path("q.yaml").write_text(MORE)
     flags = ("--mirror", "registry.example.com/n", "--patches", "q.yaml")
     assert run_chartgen("build", "-o", "said", *flags, cwd=Path()).returncode == 0
@@ -364,7 +364,7 @@ def test_what_is_changed_beyond_values_is_as_on_the_command_line() -> None:
             assert done.returncode in (1, 2) and "rejected: d" in done.stderr, done.stderr
 
 
-def test_check_finds_what_is_wrong_with_patches() -> None:
+def test_check_reports_invalid_patches() -> None:
     Path("p.yaml").write_text("patches: [{kind: StatefulSet, name: consul-srver, merge: {spec: {replicas: 3}}}]\n")
     Path("chartgen.yaml").write_text("charts: [{name: a, patches: [p.yaml]}]\n")
     for command in ("check", "build"):

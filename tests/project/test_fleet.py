@@ -1,4 +1,4 @@
-"""A fleet has the same findings and the same files as its charts built one by one, whatever happens in between."""
+"""A fleet produces the same findings and files as building its charts one by one."""
 
 import random
 import threading
@@ -38,7 +38,7 @@ def charts_of(layers, output, *, folder=True) -> Charts:
 
 
 def one_by_one(builds: Charts, output):
-    """Builds each chart by itself, and returns the findings about each."""
+    """Build each chart separately and return its findings."""
     findings = []
     for build in builds.builds:
         try:
@@ -57,7 +57,7 @@ def layers(tmp_path_factory):
 
 
 @pytest.mark.parametrize("workers", [1, 2])
-def test_a_fleet_is_the_same_as_its_charts(workers, layers, tmp_path):
+def test_fleet_equals_separate_builds(workers, layers, tmp_path):
     together, alone = charts_of(layers, tmp_path / "together"), tmp_path / "alone"
     made = fleet.build(together, workers=workers)
     assert [each.findings for each in made] == one_by_one(together, alone)
@@ -70,7 +70,7 @@ def test_a_fleet_is_the_same_as_its_charts(workers, layers, tmp_path):
     assert [each.findings for each in fleet.check(together, workers=workers)] == [each.findings for each in made]
 
 
-def test_observed_values_in_a_fleet(tmp_path):
+def test_fleet_of_case_values_equals_separate_builds(tmp_path):
     drawn = random.Random(7).sample(OBSERVED, 40)
     together, alone = charts_of([(str(path),) for path in drawn], tmp_path / "together"), tmp_path / "alone"
     made = fleet.build(together, workers=2)
@@ -78,7 +78,7 @@ def test_observed_values_in_a_fleet(tmp_path):
     assert written(tmp_path / "together") == written(alone)
 
 
-def test_archives_without_folders_are_the_same(layers, tmp_path):
+def test_archives_are_the_same_without_directories(layers, tmp_path):
     some = layers[:6]
     fleet.build(charts_of(some, tmp_path / "whole"), workers=1)
     fleet.build(charts_of(some, tmp_path / "packed", folder=False), workers=1)
@@ -87,7 +87,7 @@ def test_archives_without_folders_are_the_same(layers, tmp_path):
 
 
 @pytest.mark.parametrize("workers", [1, 2])
-def test_an_interruption_leaves_complete_charts(workers, layers, tmp_path):
+def test_interruption_leaves_complete_charts(workers, layers, tmp_path):
     count = 0
 
     def done(build):
@@ -107,7 +107,7 @@ def test_an_interruption_leaves_complete_charts(workers, layers, tmp_path):
         assert written(tmp_path / build.name / "0.1.0") == {path: text.encode() for path, text in fresh.files.items()}
 
 
-def test_a_folder_without_a_chart_stays_and_other_charts_are_written(layers, tmp_path):
+def test_unrelated_directory_is_kept_and_other_charts_are_written(layers, tmp_path):
     (tmp_path / "chart-1" / "0.1.0").mkdir(parents=True)
     (tmp_path / "chart-1" / "0.1.0" / "thesis.tex").write_text("years of work")
     two = [layer for layer in layers if layer][:1] * 3
@@ -120,7 +120,7 @@ def test_a_folder_without_a_chart_stays_and_other_charts_are_written(layers, tmp
     }  # fmt: skip
 
 
-def test_a_version_that_appears_during_the_build_is_not_overwritten(layers, tmp_path):
+def test_version_that_appears_during_the_build_is_not_overwritten(layers, tmp_path):
     def done(build):
         if build.name == "chart-1":
             chartgen.compile({"server": {"replicas": 5}}, name="chart-1").publish(tmp_path)
@@ -132,7 +132,7 @@ def test_a_version_that_appears_during_the_build_is_not_overwritten(layers, tmp_
     assert {entry["version"] for entry in index.read(tmp_path).entries["chart-1"]} == {"0.1.0", told[1]}
 
 
-def test_an_unreadable_index_is_reported(layers, tmp_path):
+def test_unreadable_index_is_reported(layers, tmp_path):
     (tmp_path / "index.yaml").write_text("entries: 5\n")
     made = fleet.build(charts_of(layers[:2], tmp_path), workers=1)
     assert [each.findings[-1].code for each in made] == ["bad-index", "bad-index"]
@@ -140,7 +140,7 @@ def test_an_unreadable_index_is_reported(layers, tmp_path):
 
 @pytest.fixture
 def thread():
-    """A second thread, next to which no process may be forked."""
+    """Run a second thread, which makes forking unsafe."""
     stop = threading.Event()
     thread = threading.Thread(target=stop.wait)
     thread.start()
@@ -149,14 +149,14 @@ def thread():
     thread.join()
 
 
-def test_builds_next_to_a_thread(layers, tmp_path, thread):
+def test_fleet_builds_while_another_thread_runs(layers, tmp_path, thread):
     fleet.build(charts_of(layers[:18], tmp_path / "spawned"), workers=2)
     fleet.build(charts_of(layers[:18], tmp_path / "here"), workers=1)
     assert written(tmp_path / "spawned") == written(tmp_path / "here")
 
 
 @pytest.mark.parametrize("workers", [1, 2])
-def test_stale_charts_are_the_same_as_one_by_one(workers, layers, tmp_path):
+def test_stale_check_equals_separate_checks(workers, layers, tmp_path):
     whole = charts_of(layers, tmp_path)
     fleet.build(whole._replace(builds=whole.builds[::2]), workers=1)
     alone = []
@@ -172,7 +172,7 @@ def test_stale_charts_are_the_same_as_one_by_one(workers, layers, tmp_path):
 
 
 @pytest.mark.parametrize("workers", [1, 2])
-def test_an_index_that_is_a_folder_is_an_error(workers, layers, tmp_path):
+def test_index_that_is_a_directory_is_an_error(workers, layers, tmp_path):
     whole = charts_of(layers, tmp_path)
     (tmp_path / "index.yaml").mkdir()
     with pytest.raises(IsADirectoryError):

@@ -12,7 +12,7 @@ from tests.support.paths import ROOT
 from tests.support.pool_worker import double
 
 
-def test_processes_share_the_work_and_end():
+def test_workers_share_the_work_and_exit():
     results = list(pool.run(double, range(100), 2))
     assert [doubled for doubled, _ in results] == [2 * number for number in range(100)]
     processes = {pid for _, pid in results}
@@ -29,12 +29,12 @@ def end_at_7(number):
     return number
 
 
-def test_a_process_that_ends_too_early_is_reported():
+def test_early_worker_exit_is_reported():
     with pytest.raises(ChildProcessError, match="exited unexpectedly"):
         list(pool.run(end_at_7, range(40), 2))
 
 
-def test_an_error_in_a_process_is_raised_here():
+def test_worker_exception_is_raised_in_the_parent():
     with pytest.raises(ValueError, match="invalid literal"):
         list(pool.run(int, ["1", "x", "3"], 2))
 
@@ -50,7 +50,7 @@ time.sleep(60)
 """
 
 
-def test_processes_end_when_their_parent_is_killed():
+def test_workers_exit_when_their_parent_is_killed():
     parent = subprocess.Popen([sys.executable, "-c", STARTED], cwd=ROOT, stdout=subprocess.PIPE, text=True)
     processes = {int(pid) for pid in parent.stdout.readline().split()}
     parent.send_signal(signal.SIGKILL)

@@ -1,4 +1,4 @@
-"""Builds that ask registries: small servers of these tests. tests/registry has real ones."""
+"""Builds that query stub registries. tests/registry uses real registries."""
 
 import hashlib
 import json
@@ -23,7 +23,7 @@ from tests.support.commands import run_process
 
 @pytest.fixture
 def silent() -> Iterator[str]:
-    """The address of a registry that accepts connections, and says nothing."""
+    """Yield the address of a registry that accepts connections but never responds."""
     with socket.socket() as server:
         server.bind(("127.0.0.1", 0))
         server.listen(64)
@@ -39,7 +39,7 @@ def described(data: bytes, kind: str) -> dict[str, object]:
 
 
 def answers(charts: Mapping[str, bytes]) -> dict[str, tuple[str, bytes]]:
-    """What a registry answers that has these charts: the type and the content, by the end of the address.
+    """Return the content type and body by URL suffix for a registry with these charts.
 
     Source: "OCI Distribution Specification".
     """
@@ -59,7 +59,7 @@ def answers(charts: Mapping[str, bytes]) -> dict[str, tuple[str, bytes]]:
 
 @contextmanager
 def registry(charts: Mapping[str, bytes]) -> Iterator[str]:
-    """The address of a registry that has these charts by their versions, and can only be read. It speaks plain HTTP."""
+    """Yield the address of a read-only HTTP registry with these chart versions."""
     known = answers(charts)
 
     class Registry(BaseHTTPRequestHandler):
@@ -85,7 +85,7 @@ def registry(charts: Mapping[str, bytes]) -> Iterator[str]:
 
 
 def build(folder: Path, *registries: str, version: str = "auto") -> list[Result]:
-    """Builds a chart for each registry."""
+    """Build one chart for each registry."""
     builds = [
         Build(f"chart-{number}", output=str(folder), registry=registry, version=version)
         for number, registry in enumerate(registries)
@@ -97,8 +97,8 @@ def findings(made: list[Result]) -> list[list[tuple[str, str]]]:
     return [[(finding.code, finding.severity) for finding in each.findings] for each in made]
 
 
-def test_a_silent_registry_costs_one_build_a_few_seconds(silent: str, tmp_path: Path) -> None:
-    """The version has to be found there, as no chart was built before: so it is an error, and its hint has a way out."""
+def test_unresponsive_registry_times_out(silent: str, tmp_path: Path) -> None:
+    """No chart was built before, so the version must come from the registry. The error's hint has a workaround."""
     started = time.monotonic()
     made = build(tmp_path, *[silent] * 20)
     assert time.monotonic() - started < 60
@@ -112,7 +112,9 @@ def test_a_silent_registry_costs_one_build_a_few_seconds(silent: str, tmp_path: 
     assert again.summary is not None and again.summary.version == "0.1.0"
 
 
-def test_a_silent_registry_does_not_hide_another(silent: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_unresponsive_registry_does_not_affect_another(
+    silent: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(pulls, "_TIMEOUT_SECONDS", 15)
     with registry({}) as empty:
         made = build(tmp_path, *[silent] * 10, empty)
@@ -121,7 +123,7 @@ def test_a_silent_registry_does_not_hide_another(silent: str, tmp_path: Path, mo
 
 
 @pytest.mark.parametrize("has_build_file", [False, True], ids=["values", "chartgen.yaml"])
-def test_the_hint_after_a_refused_push_makes_the_next_version(has_build_file: bool, tmp_path: Path) -> None:
+def test_hint_after_a_rejected_push_builds_the_next_version(has_build_file: bool, tmp_path: Path) -> None:
     pushed = chartgen.compile({"server": {"replicas": 3, "logLevel": "debug"}}, version="0.1.0").archive()
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
     assert run_process("build", "-f", "values.yaml", cwd=tmp_path).returncode == 0

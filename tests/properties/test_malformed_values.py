@@ -1,4 +1,4 @@
-"""Values of every odd shape in every place: a check keeps what it promises, and nothing trips over one."""
+"""Malformed values at any key never crash chartgen, and `check` agrees with `build`."""
 
 import copy
 import random
@@ -20,7 +20,7 @@ SHAPES: tuple[Any, ...] = (
     None, [], ["a", 1, None], {}, {"a": {"b": [1]}}, 0, -3, 2.5, "", "text", "a: b\n", True, False, [[["x"]]],
     {"": None}, "\x07", "two\nlines", "x" * 300, [{}], [{"name": None}], [{"a": 1}, "b"],
 )  # fmt: skip
-# nearly everything is on, so that nearly every value is read
+# nearly everything is enabled, so that nearly every value is read
 EVERYTHING = yaml.safe_load((TESTS / "data/everything-on.yaml").read_text())
 PLACES = list(schema.leaves())
 
@@ -42,7 +42,7 @@ def read(values: Any, path: ValuePath, value: Any) -> Read:
 
 
 def built(given: Read, options: Options) -> bool:
-    """Whether a chart comes out, and manifests of it; anything but a rejection is a bug, and comes through."""
+    """Return whether a chart and its manifests can be built. Any exception other than a rejection propagates."""
     try:
         pipeline.compile_sources(given, options).manifests("consul", "default")
     except Rejected as rejected:
@@ -51,7 +51,7 @@ def built(given: Read, options: Options) -> bool:
     return True
 
 
-def test_what_the_odd_values_are_put_into_is_valid() -> None:
+def test_base_values_are_valid() -> None:
     given = Read((source.from_mapping(EVERYTHING),))
     assert not any_error(pipeline.check(given, Options()).findings)
     assert built(given, Options())
@@ -59,18 +59,18 @@ def test_what_the_odd_values_are_put_into_is_valid() -> None:
 
 @pytest.mark.parametrize("strict", [True, False], ids=["strict", "lenient"])
 @pytest.mark.parametrize(("path", "value"), drawn("check", 60), ids=lambda one: str(one)[:40])
-def test_what_a_check_lets_pass_is_built(path: ValuePath, value: Any, strict: bool) -> None:
+def test_malformed_value_builds_exactly_if_check_passes(path: ValuePath, value: Any, strict: bool) -> None:
     given, options = read(EVERYTHING, path, value), Options(strict=strict)
     assert any_error(pipeline.check(given, options).findings) != built(given, options)
 
 
 @pytest.mark.parametrize(("path", "value"), drawn("explain", 15), ids=lambda one: str(one)[:40])
-def test_explain_takes_whatever_a_file_holds(path: ValuePath, value: Any) -> None:
+def test_explain_handles_malformed_values(path: ValuePath, value: Any) -> None:
     checked = pipeline.check(read({}, path, value), Options(strict=False))
     assert dotted(path) in explain.answer(dotted(path), checked)
 
 
-# what was met with such values before
+# regression cases
 MET = [
     ({"podSecurityContext": "text", "server": {"extraContainers": "a: b\n"}, "image": {"tag": "x"}}, False),
     ({"ConsulDnsPort": 1, "extraEnv": "a", "connectInject": {"apiGateway": [{}]}}, False),
@@ -92,8 +92,8 @@ def test_check_and_build_agree(values: dict[str, Any], strict: bool) -> None:
     assert any_error(pipeline.check(given, options).findings) != built(given, options)
 
 
-def test_sections_are_judged_one_by_one() -> None:
-    """The schema asks for nothing between two sections, so that each can be judged by itself."""
+def test_sections_can_be_validated_independently() -> None:
+    """The schema has no constraints that span sections."""
     texts = {"$schema", "$id", "$defs", "title", "description"}
     assert schema.document().keys() - texts == {"type", "properties", "patternProperties", "additionalProperties"}
     assert schema.document()["additionalProperties"] is False

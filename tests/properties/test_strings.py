@@ -1,6 +1,6 @@
-"""Any text comes out of Helm where it belongs and as it went in, whatever setting it is given to, or it is refused.
+"""Any string in any value is either rejected or rendered by Helm unchanged and in the right location.
 
-All settings that take text get the same one at once, in a few charts that have every component on between them.
+All string values get the same string at once, in a few charts that together enable every component.
 """
 
 import json
@@ -27,9 +27,9 @@ from tests.support.strings import Place
 
 pytestmark = pytest.mark.slow
 
-# (sets of values that are laid over one another, settings that are left as they are)
+# (layered sets of values, values that are left unchanged)
 Context = tuple[tuple[str, ...], tuple[Place, ...]]
-# what a rule refuses, or what switches the component off, in some of the contexts
+# values that a rule rejects or that disable a component in some contexts
 MESH_SERVICE: Place = ("meshGateway", "consulServiceName")
 INGRESS: Place = ("ingressGateways", "gateways", 0, "name")
 TERMINATING: Place = ("terminatingGateways", "gateways", 0, "name")
@@ -57,7 +57,7 @@ CONTEXTS: dict[str, Context] = {
 NAMES: set[Place] = {("nameOverride",), ("fullnameOverride",), ("global", "name")}
 # text that a script writes to a file
 CERTIFICATES: set[Place] = {("global", "trustedCAs", 0), ("server", "snapshotAgent", "caCert")}
-# what a user's text is trimmed of before it is used: quotes around a selector, which a shell would have taken away
+# quotes around these values are stripped, as a shell would strip them
 TRIMMED: set[Place] = {
     ("connectInject", "aclBindingRuleSelector"),
     ("global", "metrics", "prefixFilter", "allowList", 0),
@@ -65,26 +65,26 @@ TRIMMED: set[Place] = {
 }
 # where the shell expands `${NAME}`, as users expect
 EXPANDED: Place = ("client", "nodeMeta")
-# deeper settings are those of Kubernetes' own objects, many times over
+# deeper values are repeated fields of Kubernetes objects
 DEPTH = 7
-# one entry stands for all configuration of an agent, which goes through as a whole
+# one entry represents all agent configuration, which is passed through as a whole
 AGENT: tuple[Place, ...] = (
     ("server", "extraConfig", "node_meta", "note"),
     ("client", "extraConfig", "node_meta", "note"),
 )
-# settings in which any text is refused, or counts as no more than on, or reaches no object
+# values that reject arbitrary strings, treat them as true, or reach no object
 SWITCHES = {"enabled", "enableRedirection", "defaultEnabled"}
 WITHOUT_TEXT: tuple[Place, ...] = (
     ("global", "imagePullPolicy"),  # one of three words
     ("global", "metrics", "datadog", "dogstatsd", "dogstatsdTags"),  # key:value
     ("global", "metrics", "datadog", "namespace"),  # Datadog's own objects, made elsewhere
     ("global", "metrics", "podMonitors", "interval"),  # a duration
-    ("global", "crds", "existing"),  # names of definitions, which the chart leaves out
+    ("global", "crds", "existing"),  # names of CRDs that the chart omits
     ("connectInject", "disruptionBudget", "maxUnavailable"),  # a number
     ("syncCatalog", "metrics", "port"),  # a number
     ("global", "secretsBackend", "vault", "adminPartitionsRole"),  # only in a named partition
-    ("global", "secretsBackend", "vault", "featureGateSetRole"),  # of a job that chartgen does not make
-    ("pods",),  # with the same name everywhere, variables and volumes are one; test_pods has texts of its own
+    ("global", "secretsBackend", "vault", "featureGateSetRole"),  # for a Job that chartgen does not create
+    ("pods",),  # identical names would merge variables and volumes; test_pods.py covers these
     # the official chart does nothing with these either
     ("connectInject", "apiGateway", "serviceAccount", "annotations"),
     # of these only memory and CPU
@@ -107,7 +107,7 @@ PLACES = (*(place for place in strings.places() if place[1:2] != ("extraConfig",
 
 @dataclass(frozen=True)
 class Marked:
-    """A context with its settings, those of them that end in a shell command, and what Helm makes of the markers."""
+    """A context with its string values, those that end up in shell commands, and the objects rendered with markers."""
 
     base: dict[str, Any]
     places: tuple[tuple[int, Place], ...]
@@ -137,7 +137,7 @@ def _marked(name: str, folder: Path) -> Marked:
     apart = (*apart, AUTH_METHOD if name == "vault" else AUTH_METHOD_PREFIX)
     files = [str(TESTS / "cases" / "compiled" / f"{one}.yaml") for one in sets]
     base = values.layer([source.read_file(file) for file in files])
-    # a volume has a type; two kinds of gateways have no name in common
+    # volumes need a type, and ingress and terminating gateways need distinct names
     for path in (("server",), ("client",), ("server", "snapshotAgent"), ("terminatingGateways", "defaults"),
                  ("terminatingGateways", "gateways", 0)):  # fmt: skip
         base = strings.put(base, (*path, "extraVolumes", 0, "type"), "secret")
@@ -160,12 +160,12 @@ def _marked(name: str, folder: Path) -> Marked:
     reached = strings.markers(objects)
     in_shell = strings.markers([text for one in objects for text in strings.scripts(one)])
     there = tuple((number, place) for number, place in chosen if number in reached)
-    # what reaches nothing here is left as it was
+    # values that reach no object in this context are left unchanged
     return Marked(base, there, frozenset(in_shell), rendered(filled(base, there, None), folder))
 
 
 def wrong(name: str, text: str, folder: Path) -> list[strings.Wrong]:
-    """Where a text did not come out as it went in. Settings that refuse it, by rule, keep their marker."""
+    """Return where a string was not rendered unchanged. Values that reject it by rule keep their marker."""
     context = marked(name)
     given, kept = [], set()
     for number, place in context.places:
@@ -186,13 +186,13 @@ def wrong(name: str, text: str, folder: Path) -> list[strings.Wrong]:
 
 
 @pytest.mark.parametrize("text", HOSTILE, ids=ascii)
-def test_hostile_text_arrives(text: str, tmp_path: Path) -> None:
+def test_hostile_string_is_preserved(text: str, tmp_path: Path) -> None:
     assert wrong("whole", text, tmp_path / "chart") == []
 
 
 @pytest.mark.parametrize("number", range(2))
 @pytest.mark.parametrize("name", [name for name in CONTEXTS if name != "whole"])
-def test_hostile_text_arrives_elsewhere(name: str, number: int, tmp_path: Path) -> None:
+def test_hostile_string_is_preserved_in_other_contexts(name: str, number: int, tmp_path: Path) -> None:
     assert wrong(name, HOSTILE[number], tmp_path / "chart") == []
 
 
@@ -205,15 +205,15 @@ def test_hostile_text_arrives_elsewhere(name: str, number: int, tmp_path: Path) 
 @given(
     text=st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\ufdd0\ufdd1"), min_size=1, max_size=30)
 )
-def test_any_text_arrives(text: str, tmp_path: Path) -> None:
+def test_random_string_is_preserved(text: str, tmp_path: Path) -> None:
     assert wrong("whole", text, tmp_path / "chart") == []
 
 
 @pytest.mark.parametrize("value", [True, 1.5], ids=str)
 @pytest.mark.parametrize("name", CONTEXTS)
-def test_what_is_no_text_becomes_what_go_prints(name: str, value: bool | float, tmp_path: Path) -> None:
+def test_non_string_is_formatted_as_in_go(name: str, value: bool | float, tmp_path: Path) -> None:
     context = marked(name)
-    # what names an object must be text, and so must what the tests find their way by
+    # object names, and the keys by which the tests find entries, must be strings
     names = {"name", "secretName", "namespace", "caCert", "openshiftSCCName", strings.KEY}
     kept = {
         number
@@ -226,18 +226,18 @@ def test_what_is_no_text_becomes_what_go_prints(name: str, value: bool | float, 
             given = strings.put(given, place, value)
     text = strings.Text("true" if value is True else str(value), frozenset(kept))
     found = strings.misplaced(context.objects, rendered(given, tmp_path / "chart"), text)
-    # where it is part of no text, it may stand as it is
+    # outside a string, the value may keep its type
     assert [one for one in found if one[2] is not value and one[2] != value] == []
 
 
-def test_every_setting_is_tried() -> None:
+def test_every_string_value_is_covered() -> None:
     reached = {place for name in CONTEXTS for _, place in marked(name).places}
     missing = [place for place in PLACES if len(place) <= DEPTH and place not in reached and place[-1] not in SWITCHES]
     assert [place for place in missing if not any(place[: len(one)] == one for one in WITHOUT_TEXT)] == []
 
 
 @pytest.mark.parametrize("text", ["a\nb", "\x00", "\x85", "\u2028"], ids=ascii)
-def test_text_that_no_command_can_hold_is_refused(text: str) -> None:
+def test_control_character_in_a_command_is_rejected(text: str) -> None:
     context = marked("whole")
     in_shell = [one for one in context.places if one[0] in context.in_shell and one[1] not in CERTIFICATES]
     assert len(in_shell) > 50
@@ -245,14 +245,14 @@ def test_text_that_no_command_can_hold_is_refused(text: str) -> None:
     for one in in_shell[:: len(in_shell) // 5]:
         with pytest.raises(chartgen.Rejected) as caught:
             chartgen.compile(filled(harmless, (one,), text), strict=False)
-        # what else is wrong with the shapes of so many markers is told as well
+        # the markers also cause unrelated findings
         errors = [found for found in caught.value.diagnostics if found.code == "unwritable-value"]
         assert [found.severity for found in errors] == ["error"] * len(errors) != []
         assert {found.path[: len(one[1]) - 1] for found in errors} == {one[1][:-1]}
 
 
 @pytest.mark.parametrize("text", ["\ud800", "a\ufdd0b", "\ufdd1"], ids=ascii)
-def test_text_that_is_no_text_is_refused(text: str) -> None:
+def test_invalid_unicode_is_rejected(text: str) -> None:
     with pytest.raises(chartgen.Rejected):
         chartgen.compile({"server": {"annotations": {"note": text}}}, strict=False)
 
@@ -265,7 +265,7 @@ def test_charts_of_hostile_values_pass_lint(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("text", [text for text in HOSTILE if not CONTROL.search(text)], ids=ascii)
-def test_words_are_those_of_a_real_shell(text: str) -> None:
+def test_word_splitting_matches_a_real_shell(text: str) -> None:
     script = f"printf '%s\\0' {scalar.sh(text)} {scalar.sh_expand(text.replace('$', ''))} a\\\n b # c"
     printed = subprocess.run(["sh", "-c", script], capture_output=True, check=True).stdout.decode().split("\0")[:-1]
     assert strings.words(script) == ["printf", "%s\\0", *printed]
@@ -280,8 +280,8 @@ def test_words_are_those_of_a_real_shell(text: str) -> None:
     )
 )  # fmt: skip
 @settings(max_examples=sample_size(100), deadline=None)
-def test_json_in_a_line_is_that_of_python(data: object) -> None:
-    # what was written before is known, and another type of the same value is another one
+def test_inline_json_matches_python(data: object) -> None:
+    # results are cached, and equal values of different types must not share an entry
     for each in (
         data,
         data,
@@ -305,7 +305,7 @@ def test_json_in_a_line_is_that_of_python(data: object) -> None:
         assert type(each) is str or scalar.finalize(each) == written
 
 
-def test_what_json_does_not_have_is_refused() -> None:
+def test_non_json_value_is_rejected() -> None:
     for wrong in (float("nan"), [float("inf")], {"a": float("-inf")}):
         with pytest.raises(ValueError, match="not JSON compliant"):
             scalar.json_text(wrong)

@@ -1,4 +1,4 @@
-"""What several workers built, brought together in one folder: the same as if one had built it."""
+"""Merging the outputs of several workers gives the same result as a single build."""
 
 import shutil
 from pathlib import Path
@@ -20,7 +20,7 @@ def files(folder: str) -> dict[str, bytes]:
 
 @pytest.fixture(autouse=True)
 def built(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """All charts in `whole`, and two shards of them."""
+    """Build all charts into `whole`, and again as two shards."""
     monkeypatch.chdir(tmp_path)
     Path("chartgen.yaml").write_text(CHARTS)
     assert run_chartgen("build", "-o", "whole", cwd=tmp_path).returncode == 0
@@ -36,24 +36,24 @@ def refused(*folders: str, into: str = "out") -> list[str]:
     return [finding.code for finding in caught.value.diagnostics]
 
 
-def test_shards_together_are_the_whole_to_the_byte() -> None:
+def test_merged_shards_equal_a_single_build() -> None:
     for order in (("shard-1", "shard-2"), ("shard-2", "shard-1")):
         shutil.rmtree("out", ignore_errors=True)
         merged = merge(order, "out")
         assert sorted(str(entry["name"]) for entry in merged.added) == ["a", "b", "c"]
         assert files("out") == files("whole")
-        # again is no change
+        # merging again changes nothing
         assert merge(order, "out").added == ()
         assert files("out") == files("whole")
 
 
-def test_into_one_of_them() -> None:
+def test_shard_can_be_the_destination() -> None:
     merged = merge(["shard-1", "shard-2"], "shard-1")
     assert [entry["name"] for entry in merged.added] == ["b"]
     assert files("shard-1") == files("whole")
 
 
-def test_what_was_published_before_stays() -> None:
+def test_previously_published_charts_are_kept() -> None:
     shutil.copytree("shard-1", "out")
     assert run_chartgen("build", "-o", "out", "--name", "old", "--set", "ui.enabled=true", cwd=Path()).returncode == 0
     merge(["shard-1", "shard-2"], "out")
@@ -67,13 +67,13 @@ def test_archives_alone_are_enough() -> None:
     assert "a-0.1.0.tgz" in files("out") and not Path("out/a").exists()
 
 
-def test_one_version_with_two_contents_is_refused() -> None:
+def test_conflicting_contents_of_one_version_are_rejected() -> None:
     assert run_chartgen("build", "-o", "other", "--name", "a", "--set", "ui.enabled=true", cwd=Path()).returncode == 0
     assert refused("shard-1", "other") == ["version-published"]
     assert refused("other", into="whole") == ["version-published"]
 
 
-def test_what_is_wrong_is_told_at_once() -> None:
+def test_all_errors_are_reported_in_one_run() -> None:
     Path("none").mkdir()
     Path("shard-1/a-0.1.0.tgz").unlink()
     archive = Path("shard-2/b-0.1.0.tgz")
@@ -82,13 +82,13 @@ def test_what_is_wrong_is_told_at_once() -> None:
     assert run_chartgen("index", "merge", "none", cwd=Path()).returncode == 2
 
 
-def test_an_entry_leads_nowhere_else() -> None:
+def test_index_entry_cannot_point_outside_its_directory() -> None:
     text = Path("shard-2/index.yaml").read_text()
     Path("shard-2/index.yaml").write_text(text.replace("name: b", "name: ../../b"))
     assert refused("shard-2") == ["bad-index"]
 
 
-def test_a_shard_without_charts_can_be_merged() -> None:
+def test_shard_without_charts_can_be_merged() -> None:
     Path("few").mkdir()
     Path("few/chartgen.yaml").write_text("charts: [{name: only}]\n")
     for number in ("1", "2"):

@@ -1,4 +1,4 @@
-"""`chartgen verify`: a chart is made again of what it carries."""
+"""`chartgen verify` rebuilds a chart from its own contents."""
 
 import contextlib
 import gzip
@@ -26,7 +26,7 @@ from tests.support.sampling import sample_size
 
 
 @pytest.mark.parametrize("example", (*compiled.EXAMPLES, *compiled.SETS), ids=lambda path: path.stem)
-def test_every_example_is_made_again(example: Path, tmp_path: Path) -> None:
+def test_every_example_verifies(example: Path, tmp_path: Path) -> None:
     made = compiled.chart(example).publish(tmp_path)
     assert rebuild.verified(str(made.archive)).findings == ()
     assert rebuild.verified(str(made.folder)).same
@@ -41,7 +41,7 @@ def test_every_example_is_made_again(example: Path, tmp_path: Path) -> None:
         {"global": {"name": None}, "server": {"extraConfig": '{"log_level": "WARN"}'}},
     ],
 )
-def test_odd_values_are_made_again(values: dict[str, object], tmp_path: Path) -> None:
+def test_unusual_values_verify(values: dict[str, object], tmp_path: Path) -> None:
     chart = chartgen.compile(values, strict=False, kube_version="1.33")
     assert rebuild.verified(str(chart.publish(tmp_path).archive)).findings == ()
 
@@ -57,7 +57,7 @@ _PLACES = st.sampled_from([*schema.leaves(), ("other",), ("server", "other")])
 @settings(max_examples=sample_size(100), deadline=None, derandomize=True)
 @given(st.lists(st.tuples(_PLACES, _DATA), max_size=4))
 @example([(("global", "tls"), [None]), (("global", "tls", "enabled"), "")])
-def test_what_it_is_made_of_has_one_digest(drawn: list[tuple[tuple[str, ...], Any]]) -> None:
+def test_inputs_digest_is_canonical(drawn: list[tuple[tuple[str, ...], Any]]) -> None:
     user: dict[str, Any] = {}
     for path, data in drawn:
         user = tree.replaced(user, path, data)
@@ -67,20 +67,20 @@ def test_what_it_is_made_of_has_one_digest(drawn: list[tuple[tuple[str, ...], An
     assert metadata.inputs_digest(settled, ["--lenient"]) == hashlib.sha256(text.encode()).hexdigest()
 
 
-def test_with_the_changes_since_the_version_before(tmp_path: Path) -> None:
+def test_chart_with_a_change_list_verifies(tmp_path: Path) -> None:
     versions.published(chartgen.compile({}), tmp_path)
     made = versions.published(chartgen.compile({"server": {"replicas": 5}}), tmp_path)
     assert made.decision.chart.changes
     assert rebuild.verified(str(made.published.archive)).same
 
 
-def test_with_the_key_that_it_is_signed_with(tmp_path: Path) -> None:
+def test_chart_with_a_signing_key_verifies(tmp_path: Path) -> None:
     key = ("0123456789" * 4, "https://example.com/key.asc")
     chart = chartgen.compile({})._replace(sign_key=key)
     made = versions.published(chart, tmp_path)
     assert metadata.sign_key_in(made.decision.chart.chart_yaml["annotations"]) == key
     assert rebuild.verified(str(made.published.archive)).same
-    # the chart is the same without it, and what is published stays
+    # the chart is otherwise identical, so the published version is kept
     again = versions.published(chartgen.compile({}), tmp_path)
     assert again.decision.unchanged and not again.published.written
     assert again.published.digest == made.published.digest
@@ -93,7 +93,7 @@ def test_with_the_key_that_it_is_signed_with(tmp_path: Path) -> None:
     assert key[0] in (tmp_path / "charts" / "consul" / "0.0.1" / "Chart.yaml").read_text()
 
 
-def test_what_was_changed_is_told_with_its_line(tmp_path: Path) -> None:
+def test_modified_file_is_reported_with_its_line(tmp_path: Path) -> None:
     folder = chartgen.compile({"server": {"replicas": 3}}).publish(tmp_path).folder
     service = folder / "templates" / "server-service.yaml"
     service.write_text(service.read_text().replace("port: 8500", "port: 8599"))
@@ -106,7 +106,7 @@ def test_what_was_changed_is_told_with_its_line(tmp_path: Path) -> None:
     assert service.read_text().splitlines()[told.spans[0].line - 1].strip() == "port: 8599"
 
 
-def test_other_values_make_another_chart(tmp_path: Path) -> None:
+def test_modified_values_are_detected(tmp_path: Path) -> None:
     folder = chartgen.compile({"server": {"replicas": 3}}).publish(tmp_path).folder
     values = folder / "values.yaml"
     values.write_text(values.read_text().replace("replicas: 3", "replicas: 5", 1))
@@ -114,13 +114,13 @@ def test_other_values_make_another_chart(tmp_path: Path) -> None:
     assert {"Chart.yaml", "values.schema.json", "server-statefulset.yaml"} <= files
 
 
-def test_an_archive_that_is_packed_otherwise_is_told(tmp_path: Path) -> None:
+def test_repacked_archive_is_reported(tmp_path: Path) -> None:
     archive = chartgen.compile({}).publish(tmp_path).archive
     archive.write_bytes(gzip.compress(gzip.decompress(archive.read_bytes()), 1))
     assert [one.code for one in rebuild.verified(str(archive)).findings] == ["chart-differs"]
 
 
-def test_what_cannot_be_made_again_is_told(tmp_path: Path) -> None:
+def test_chart_that_cannot_be_rebuilt_is_reported(tmp_path: Path) -> None:
     folder = chartgen.compile({}).publish(tmp_path).folder
     about = folder / "Chart.yaml"
     whole = about.read_text()
@@ -143,7 +143,7 @@ def test_what_cannot_be_made_again_is_told(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("part", range(1, 10))
-def test_an_archive_that_is_damaged_is_no_chart(part: int, tmp_path: Path) -> None:
+def test_corrupt_archive_is_rejected(part: int, tmp_path: Path) -> None:
     archive = chartgen.compile({}).publish(tmp_path).archive
     data = bytearray(archive.read_bytes())
     at = len(data) * part // 10
@@ -152,12 +152,12 @@ def test_an_archive_that_is_damaged_is_no_chart(part: int, tmp_path: Path) -> No
     with pytest.raises(chartgen.Rejected) as caught:
         rebuild.verified(str(archive))
     assert caught.value.diagnostics[0].code in ("no-chart", "cannot-be-rebuilt", "not-utf-8", "yaml-syntax")
-    # what stands before the damage may be read
+    # data before the corruption may still be readable
     with contextlib.suppress(chartgen.Rejected):
         charts.state(str(archive), Target())
 
 
-def test_an_archive_that_is_cut_off_is_no_chart(tmp_path: Path) -> None:
+def test_truncated_archive_is_rejected(tmp_path: Path) -> None:
     archive = chartgen.compile({}).publish(tmp_path).archive
     data = archive.read_bytes()
     with tarfile.open(archive) as tar:
@@ -177,7 +177,7 @@ def test_an_archive_that_is_cut_off_is_no_chart(tmp_path: Path) -> None:
             assert [found.code for found in caught.value.diagnostics] == ["no-chart"]
 
 
-def test_exit_codes(tmp_path: Path) -> None:
+def test_exit_code_reflects_the_result(tmp_path: Path) -> None:
     archive = chartgen.compile({}).publish(tmp_path).archive
     good = run_chartgen("verify", str(archive), "--format", "json")
     assert (good.returncode, json.loads(good.stdout)["verified"]["same"]) == (0, True)

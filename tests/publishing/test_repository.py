@@ -1,4 +1,4 @@
-"""Charts pushed to a registry that hides repositories until somebody asks to push to them, as quay.io does."""
+"""Pushing to a registry that hides repositories until a client requests push access, as quay.io does."""
 
 import base64
 import hashlib
@@ -20,7 +20,7 @@ LOGIN = base64.b64encode(b"chartgen:secret").decode()
 
 
 class Hiding(ThreadingHTTPServer):
-    """What the registry has: repositories, and their blobs and manifests by name and digest or tag."""
+    """The registry's state: repositories with their blobs and manifests."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), Answers)
@@ -29,7 +29,7 @@ class Hiding(ThreadingHTTPServer):
 
 
 class Answers(BaseHTTPRequestHandler):
-    """A token is the text of what it allows, such as `team/consul:pull,push`."""
+    """Handles requests. A token is its scope as text, such as `team/consul:pull,push`."""
 
     server: Hiding
     protocol_version = "HTTP/1.1"
@@ -56,7 +56,7 @@ class Answers(BaseHTTPRequestHandler):
         query = urllib.parse.parse_qs(address.query)
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
         if address.path == "/token":
-            # the engine asks by a form first, and then as everybody does
+            # Helm first requests a token with a POST form, then falls back to GET
             return self.token(query) if self.command == "GET" else self.answer(404)
         found = re.fullmatch(r"/v2/(.+)/(?:manifests|blobs)/(.*)", address.path)
         assert found is not None
@@ -88,7 +88,7 @@ class Answers(BaseHTTPRequestHandler):
 
 @pytest.fixture
 def hiding(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Hiding]:
-    """The registry, with a login for it in Helm's file."""
+    """Run the registry and add its credentials to Helm's configuration."""
     with Hiding() as server:
         thread = threading.Thread(target=server.serve_forever)
         thread.start()
@@ -110,17 +110,17 @@ def push(folder: Path, server: Hiding, replicas: int = 3) -> registry.Pushed:
     return registry.push(str(archive), f"oci://127.0.0.1:{server.server_port}/team", plain_http=True)
 
 
-def test_a_repository_that_does_not_exist_is_created(tmp_path: Path, hiding: Hiding) -> None:
+def test_missing_repository_is_created(tmp_path: Path, hiding: Hiding) -> None:
     assert push(tmp_path, hiding).written
     assert hiding.repositories == {"team/consul"}
-    # what is there is found, and not overwritten
+    # an existing version is found and not overwritten
     assert not push(tmp_path, hiding).written
     with pytest.raises(Rejected) as rejected:
         push(tmp_path, hiding, replicas=5)
     assert [one.code for one in rejected.value.diagnostics] == ["version-published"]
 
 
-def test_a_bad_login_is_refused(tmp_path: Path, hiding: Hiding) -> None:
+def test_wrong_credentials_are_rejected(tmp_path: Path, hiding: Hiding) -> None:
     log_in(tmp_path, hiding, base64.b64encode(b"chartgen:wrong").decode())
     with pytest.raises(Rejected) as rejected:
         push(tmp_path, hiding)

@@ -1,4 +1,4 @@
-"""Which version a build gets, by what is published and by what is another in it."""
+"""Choosing a build's version from the published charts and the changes since then."""
 
 import gzip
 import hashlib
@@ -19,7 +19,7 @@ from chartgen.publishing import version as versions
 from tests.support.commands import run_chartgen
 
 BASE = {"server": {"replicas": 3}}
-# what is another than BASE, and by how much the version grows
+# a change from BASE, and the resulting version
 STEPS: dict[str, tuple[dict[str, Any], str]] = {
     "nothing": ({}, "0.1.0"),
     "a default that is spelt out": ({"server": {"replicas": 3, "storage": "10Gi"}}, "0.1.0"),
@@ -34,7 +34,7 @@ def entries(folder: Path) -> list[str]:
 
 
 @pytest.mark.parametrize("name", STEPS)
-def test_the_step_follows_from_the_change(name: str, tmp_path: Path) -> None:
+def test_version_bump_follows_the_change(name: str, tmp_path: Path) -> None:
     changed, version = STEPS[name]
     first = versions.published(chartgen.compile(BASE), tmp_path)
     assert (first.decision.chart.version, first.published.written) == ("0.1.0", True)
@@ -44,7 +44,7 @@ def test_the_step_follows_from_the_change(name: str, tmp_path: Path) -> None:
     assert second.decision.previous == "0.1.0"
 
 
-def test_the_changes_stand_in_the_chart(tmp_path: Path) -> None:
+def test_chart_lists_its_changes(tmp_path: Path) -> None:
     versions.published(chartgen.compile(BASE), tmp_path)
     changed = chartgen.compile({**BASE, "connectInject": {"replicas": 5}, "syncCatalog": {"enabled": True}})
     made = versions.published(changed, tmp_path).decision.chart
@@ -66,16 +66,16 @@ def test_the_changes_stand_in_the_chart(tmp_path: Path) -> None:
         (["1.2.3"], "prerelease", "1.2.4-rc.1"),
         (["1.3.0-rc.1", "1.2.3"], "prerelease", "1.3.0-rc.2"),
         (["1.3.0-rc.1", "1.2.3"], "minor", "1.3.0"),
-        # what is another since the last release has room in the pre-release
+        # the pre-release already allows for a change of this size
         (["1.3.0-rc.1", "1.2.3"], None, "1.3.0-rc.2"),
-        # … and has none
+        # the change is too large for the pre-release
         (["1.2.4-beta.3", "1.2.3"], None, "1.3.0-rc.1"),
         (["v1.2.3"], "patch", "1.2.4"),
-        # the newest is found by number, not by text
+        # versions are compared numerically
         (["1.9.0", "1.10.0"], "patch", "1.10.1"),
     ],
 )
-def test_steps_as_semantic_versioning_has_them(
+def test_bumps_follow_semantic_versioning(
     there: list[str], step: versions.Step | None, version: str, tmp_path: Path
 ) -> None:
     old = chartgen.compile(BASE)
@@ -87,27 +87,27 @@ def test_steps_as_semantic_versioning_has_them(
 
 
 @pytest.mark.parametrize("text", ["1.4", "latest", "01.2.3", "1.2.3-", "", "vv1.0.0"])
-def test_what_is_no_version_is_refused(text: str, tmp_path: Path) -> None:
+def test_invalid_version_is_rejected(text: str, tmp_path: Path) -> None:
     done = run_chartgen("build", "-f", "-", "--version", text, stdin="{}", cwd=tmp_path)
     assert (done.returncode, "error[bad-version]" in done.stderr) == (2, True)
     assert not (tmp_path / "charts").exists()
 
 
-def test_a_v_before_a_version_is_no_part_of_it(tmp_path: Path) -> None:
+def test_v_prefix_is_stripped(tmp_path: Path) -> None:
     done = run_chartgen("build", "-f", "-", "--version", "v1.4.0-rc.1+build.5", "-q", stdin="{}", cwd=tmp_path)
     assert done.returncode == 0
     assert entries(tmp_path / "charts") == ["1.4.0-rc.1+build.5"]
 
 
-def test_a_published_version_is_built_again_as_it_was(tmp_path: Path) -> None:
-    """Also when versions below it have come since, with which it would be compared now."""
+def test_published_version_rebuilds_identically(tmp_path: Path) -> None:
+    """This holds even if lower versions, which it would now be compared with, were published later."""
     for values, number in (({}, "1.0.0"), ({"server": {"replicas": 3}}, "1.2.0"), (BASE, "1.1.0")):
         versions.published(chartgen.compile(values), tmp_path, number)
     again = versions.published(chartgen.compile({"server": {"replicas": 3}}), tmp_path, "1.2.0")
     assert not again.published.written
 
 
-def test_another_chartgen_alone_makes_no_version(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_new_chartgen_version_alone_causes_no_bump(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     versions.published(chartgen.compile(BASE), tmp_path)
     monkeypatch.setattr("chartgen.chart.metadata.__version__", "9.9.9")
     again = versions.published(chartgen.compile(BASE), tmp_path)
@@ -116,8 +116,8 @@ def test_another_chartgen_alone_makes_no_version(tmp_path: Path, monkeypatch: py
 
 
 @pytest.mark.parametrize("folder", [True, False])
-def test_another_packing_alone_makes_no_version(folder: bool, tmp_path: Path) -> None:
-    """One member, as archives had at first, and as others pack charts."""
+def test_different_packing_alone_causes_no_bump(folder: bool, tmp_path: Path) -> None:
+    """Early chartgen versions and other tools write a single gzip member."""
     made = versions.published(chartgen.compile(BASE), tmp_path, folder=folder).published
     one_member = gzip.compress(gzip.decompress(made.archive.read_bytes()), mtime=0)
     made.archive.write_bytes(one_member)
@@ -127,14 +127,14 @@ def test_another_packing_alone_makes_no_version(folder: bool, tmp_path: Path) ->
     assert (again.decision.unchanged, again.published.written, entries(tmp_path)) == (True, False, ["0.1.0"])
     assert made.archive.read_bytes() == one_member
     assert not stale.compare(chartgen.compile(BASE), Build("consul", output=str(tmp_path))).stale
-    # it is compared with as any other
+    # it serves as the previous version like any other
     changed = versions.published(chartgen.compile({"server": {"replicas": 5}}), tmp_path, folder=folder)
     assert ("StatefulSet/RELEASE-consul-server: spec.replicas from 3 to 5") in dict(
         changed.decision.chart.changes
     ).values()
 
 
-def test_an_archive_that_is_gone_is_told(tmp_path: Path) -> None:
+def test_missing_archive_is_reported(tmp_path: Path) -> None:
     for name, stdin, code in (("a", "{}", 0), ("b", "server: {replicas: 3}", 2)):
         done = run_chartgen("build", "-f", "-", "-o", "out", stdin=stdin, cwd=tmp_path)
         assert done.returncode == code, name
@@ -144,8 +144,8 @@ def test_an_archive_that_is_gone_is_told(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("missing", [("index.yaml",), ("index.yaml", "consul-0.1.0.tgz")])
-def test_charts_without_an_index_are_published(missing: tuple[str, ...], tmp_path: Path) -> None:
-    """As where git has the charts and not their index, or the folders and not the archives."""
+def test_charts_without_an_index_count_as_published(missing: tuple[str, ...], tmp_path: Path) -> None:
+    """Git may track the charts without the index, or the directories without the archives."""
     made = versions.published(chartgen.compile(BASE), tmp_path).published
     for name in missing:
         (tmp_path / name).unlink()
@@ -162,7 +162,7 @@ def test_charts_without_an_index_are_published(missing: tuple[str, ...], tmp_pat
 def test_archives_of_other_tools_are_never_overwritten(
     engine: bool, name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """As `helm package` leaves them: in a folder without an index."""
+    """`helm package` writes them to a directory without an index."""
     if not engine:
         monkeypatch.setitem(sys.modules, "helm_python", None)
     files = {
@@ -180,7 +180,7 @@ def test_archives_of_other_tools_are_never_overwritten(
     assert (tmp_path / name).read_bytes() == before
 
 
-def test_a_build_says_what_it_decided(tmp_path: Path) -> None:
+def test_build_reports_its_version_decision(tmp_path: Path) -> None:
     told = []
     for stdin in ("{}", "{}", "server: {logLevel: debug}"):
         done = run_chartgen("build", "-f", "-", "--format", "json", stdin=stdin, cwd=tmp_path)

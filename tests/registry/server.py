@@ -1,6 +1,6 @@
-"""OCI registries on loopback, of the real registry's program: open, with passwords, with tokens, with TLS.
+"""Real OCI registries on loopback: open, with passwords, with tokens, or with TLS.
 
-Each keeps what it is given in a folder of its own, and ends with the `with` that started it.
+Each is a context manager and stores its data in its own directory.
 """
 
 import base64
@@ -23,13 +23,13 @@ from tests.cluster import programs
 USER, PASSWORD = "chartgen", "secret"
 # of PASSWORD, as `htpasswd -B` makes them
 _HASH = "$2b$04$abcdefghijklmnopqrstuu2r9OfJnfCsdneAXAGHnS4UpFFP8WIrW"
-# what does not come up fails the run instead of hanging it
+# startup timeout in seconds
 _TIMEOUT_SECONDS = 60
 
 
 @dataclass(frozen=True)
 class Registry:
-    """A running registry: its address, and the certificate that it has where it speaks TLS."""
+    """A running registry's address, and its certificate if it uses TLS."""
 
     host: str
     folder: Path
@@ -37,14 +37,14 @@ class Registry:
 
     @property
     def login(self) -> dict[str, Any]:
-        """A file of logins, as Helm and Docker keep it, with this registry's."""
+        """Return a Helm or Docker credentials file for this registry."""
         both = base64.b64encode(f"{USER}:{PASSWORD}".encode()).decode()
         return {"auths": {self.host: {"auth": both}}}
 
 
 @contextmanager
 def running(folder: Path, *, tls: bool = False, auth: Mapping[str, Any] | None = None) -> Iterator[Registry]:
-    """A registry that keeps what it has in `folder`; raises RuntimeError with its log where it does not come up."""
+    """Run a registry with its data in `folder`. Raise RuntimeError with its log if it fails to start."""
     folder.mkdir(parents=True, exist_ok=True)
     port = _free_port()
     http: dict[str, Any] = {"addr": f"127.0.0.1:{port}", "secret": "loopback"}
@@ -58,7 +58,7 @@ def running(folder: Path, *, tls: bool = False, auth: Mapping[str, Any] | None =
     (folder / "config.yml").write_text(json.dumps(config))
     program = programs.program(programs.registry(), "registry")
     log = folder / "log"
-    # variables of the registry's would change what its file says
+    # the registry's environment variables would override its configuration file
     env = {name: text for name, text in os.environ.items() if not name.startswith(("REGISTRY_", "OTEL_"))}
     env["OTEL_TRACES_EXPORTER"] = "none"
     with log.open("wb") as told:
@@ -79,7 +79,7 @@ def running(folder: Path, *, tls: bool = False, auth: Mapping[str, Any] | None =
 
 @contextmanager
 def none() -> Iterator[str]:
-    """The address of no registry: the port is taken, and nothing listens there."""
+    """Yield an address whose port is bound but not listening."""
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         yield f"127.0.0.1:{closed.getsockname()[1]}"
@@ -87,7 +87,7 @@ def none() -> Iterator[str]:
 
 @contextmanager
 def with_passwords(folder: Path, *, tls: bool = False) -> Iterator[Registry]:
-    """A registry that only USER may use."""
+    """Run a registry that only USER can access."""
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "htpasswd").write_text(f"{USER}:{_HASH}\n")
     auth = {"htpasswd": {"realm": "loopback", "path": str(folder / "htpasswd")}}
@@ -97,7 +97,7 @@ def with_passwords(folder: Path, *, tls: bool = False) -> Iterator[Registry]:
 
 @contextmanager
 def read_only(folder: Path) -> Iterator[Registry]:
-    """A registry whose tokens, for anybody who logs in, are for pulling alone."""
+    """Run a registry that grants only pull tokens."""
     folder.mkdir(parents=True, exist_ok=True)
     certificate = _certificate(folder, "tokens")
     with ExitStack() as stack:
@@ -117,8 +117,7 @@ def read_only(folder: Path) -> Iterator[Registry]:
 
 
 def _tokens_for_pulling(certificate: Path) -> type[BaseHTTPRequestHandler]:
-    """What gives out tokens, by the registry's "Token Authentication Specification": whoever asks for more than pulling
-    gets a token for pulling."""
+    """Serve tokens per the "Token Authentication Specification", granting only pull access."""
     chain = base64.b64encode(_openssl("x509", "-in", str(certificate), "-outform", "DER")).decode()
 
     class Tokens(BaseHTTPRequestHandler):
@@ -140,11 +139,11 @@ def _tokens_for_pulling(certificate: Path) -> type[BaseHTTPRequestHandler]:
             self.send_header("Content-Type", "application/json")
             self.send_header("Content-Length", str(len(answer)))
             self.end_headers()
-            # the engine uploads several parts at once, and lets go of the others when one is refused
+            # Helm uploads several blobs at once, and aborts the others when one is rejected
             with suppress(BrokenPipeError):
                 self.wfile.write(answer)
 
-        # the engine asks for a token by a form first where it has a login
+        # with credentials, Helm first requests a token with a POST form
         do_POST = BaseHTTPRequestHandler.send_error
 
         def log_message(self, *_: Any) -> None:
@@ -158,7 +157,7 @@ def _base64(data: bytes) -> bytes:
 
 
 def _certificate(folder: Path, name: str) -> Path:
-    """A certificate of 127.0.0.1 that nobody has signed, with its key beside it."""
+    """Create a self-signed certificate and key for 127.0.0.1."""
     made = folder / f"{name}.crt"
     _openssl(
         "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-subj", "/CN=loopback",

@@ -1,4 +1,4 @@
-"""Builds that follow the versions in a registry. test_pages.py runs the documented commands."""
+"""Builds choose the next version from a registry. test_pages.py runs the documented commands."""
 
 import json
 import shutil
@@ -21,7 +21,7 @@ def registry(tmp_path):
 
 
 def ci_run(desk, registry, values, *options):
-    """Builds in a fresh checkout and pushes. Returns the version."""
+    """Build in a fresh checkout and push. Return the version."""
     shutil.rmtree(desk.folder / "charts", ignore_errors=True)
     (desk.folder / "values.yaml").write_text(values)
     remote = f"oci://{registry.host}/charts"
@@ -43,7 +43,7 @@ def test_pre_releases_follow_the_registry(desk, registry):
     assert versions == ["0.1.1-rc.1", "0.1.1-rc.2", "0.1.1"]
 
 
-def test_the_charts_of_a_build_file(desk, registry):
+def test_charts_of_a_build_file_follow_their_registry(desk, registry):
     (desk.folder / "chartgen.yaml").write_text(
         f"defaults: {{registry: 'oci://{registry.host}/charts'}}\n"
         "charts:\n" + "".join(f"  - {{name: consul-{name}, values: [{name}.yaml]}}\n" for name in "abcdef")
@@ -58,7 +58,7 @@ def test_the_charts_of_a_build_file(desk, registry):
         assert desk.chartgen("push", "--plain-http").returncode == 0
 
 
-def test_a_chart_that_was_never_pushed_does_not_hide_the_registry(desk, registry):
+def test_chart_that_was_never_pushed_does_not_hide_the_registry(desk, registry):
     ci_run(desk, registry, "server: {replicas: 3}")
     shutil.rmtree(desk.folder / "charts")
     desk.build(values="server: {replicas: 3, logLevel: debug}\n")
@@ -68,7 +68,7 @@ def test_a_chart_that_was_never_pushed_does_not_hide_the_registry(desk, registry
     assert json.loads(done.stdout)["chart"]["version"] == "0.1.1"
 
 
-def test_without_the_registry_nothing_is_written(desk):
+def test_unreachable_registry_writes_nothing(desk):
     (desk.folder / "values.yaml").write_text("{}")
     with server.none() as host:
         remote = f"oci://{host}/charts"

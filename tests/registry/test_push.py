@@ -1,4 +1,4 @@
-"""Charts pushed to real registries and pulled by the real Helm: what arrives, who may, and what is refused."""
+"""Pushing charts to real registries and pulling them with Helm."""
 
 import hashlib
 import json
@@ -41,28 +41,28 @@ def write(path: Path, data: Any) -> None:
 
 
 @pytest.mark.parametrize("helm", HELMS)
-def test_what_is_pushed_is_what_helm_pulls(helm: str, desk: Desk, registry: Registry) -> None:
+def test_helm_pulls_the_pushed_archive(helm: str, desk: Desk, registry: Registry) -> None:
     archive = desk.build()
     pushed = desk.push(archive, registry)["pushed"]
     assert pushed["reference"] == f"oci://{registry.host}/charts/consul:0.1.0"
     assert (pushed["written"], pushed["provenance"]) == (True, None)
     pulled = desk.pulled(registry, helm=helm)
     assert pulled == archive.read_bytes() and digest(pulled) == pushed["digest"]
-    # the digest of the manifest names the same chart, whatever becomes of the tag
+    # the manifest digest identifies the chart regardless of the tag
     by_digest = f"{registry.host}/charts/consul@{pushed['manifest']}"
     shown = desk.helm(helm, "show", "chart", f"oci://{by_digest}", "--plain-http")
     assert "name: consul" in shown.stdout, shown.stderr
 
 
-def test_a_version_with_metadata(desk: Desk, registry: Registry) -> None:
-    """A tag takes no plus sign, and Helm knows how to ask for one."""
+def test_version_with_build_metadata_can_be_pushed(desk: Desk, registry: Registry) -> None:
+    """Tags cannot contain a plus sign, so Helm uses an underscore."""
     archive = desk.build("1.0.0-rc.1+build.7")
     assert desk.push(archive, registry)["pushed"]["reference"].endswith(":1.0.0-rc.1_build.7")
     assert desk.pulled(registry, "1.0.0-rc.1+build.7") == archive.read_bytes()
     assert not desk.push(archive, registry)["pushed"]["written"]
 
 
-def test_the_same_content_is_pushed_once(desk: Desk, registry: Registry) -> None:
+def test_same_content_is_pushed_once(desk: Desk, registry: Registry) -> None:
     archive = desk.build()
     first = desk.push(archive, registry)["pushed"]
     # built by somebody else, at another time
@@ -70,8 +70,8 @@ def test_the_same_content_is_pushed_once(desk: Desk, registry: Registry) -> None
     assert desk.push(archive, registry)["pushed"] == {**first, "written": False}
 
 
-def test_several_charts_at_once(desk: Desk, registry: Registry) -> None:
-    """A pattern such as charts/consul-*.tgz matches every version that was built; one that is refused keeps no other back."""
+def test_several_charts_can_be_pushed_at_once(desk: Desk, registry: Registry) -> None:
+    """A glob matches every built version, and one rejected chart does not block the others."""
     archives = [str(desk.build(version)) for version in ("0.1.0", "0.1.1")]
     to = (f"oci://{registry.host}/charts", "--plain-http")
     done = desk.chartgen("push", archives[0], "missing.tgz", archives[1], *to)
@@ -81,7 +81,7 @@ def test_several_charts_at_once(desk: Desk, registry: Registry) -> None:
     assert "2 charts: 2 unchanged" in again.stdout + again.stderr
 
 
-def test_other_content_is_refused(desk: Desk, registry: Registry) -> None:
+def test_different_content_for_a_pushed_version_is_rejected(desk: Desk, registry: Registry) -> None:
     archive = desk.build()
     before = archive.read_bytes()
     desk.push(archive, registry)
@@ -94,12 +94,12 @@ def test_other_content_is_refused(desk: Desk, registry: Registry) -> None:
     assert digest(other).removeprefix("sha256:") in finding["found"]
     assert digest(before).removeprefix("sha256:") in finding["expected"]
     assert desk.pulled(registry) == before
-    # a version more stands beside it
+    # an additional version is pushed next to it
     assert desk.push(desk.build("0.1.1", "server:\n  replicas: 5\n"), registry)["pushed"]["written"]
 
 
-def test_the_same_manifest_on_every_machine(desk: Desk, registry: Registry, tmp_path: Path) -> None:
-    """Helm writes into it when the archive was; SOURCE_DATE_EPOCH says which time that is."""
+def test_manifest_is_reproducible(desk: Desk, registry: Registry, tmp_path: Path) -> None:
+    """Helm records the archive's creation time, which SOURCE_DATE_EPOCH determines."""
     archive = desk.build()
     first = desk.push(archive, registry, SOURCE_DATE_EPOCH="1767225600")["pushed"]
     os.utime(archive, (0, 1_000_000_000))
@@ -109,7 +109,7 @@ def test_the_same_manifest_on_every_machine(desk: Desk, registry: Registry, tmp_
     assert desk.codes(archive, registry, SOURCE_DATE_EPOCH="soon") == ["bad-epoch"]
 
 
-def test_no_plain_http_unasked(desk: Desk, registry: Registry) -> None:
+def test_plain_http_is_opt_in(desk: Desk, registry: Registry) -> None:
     archive = desk.build()
     done = desk.chartgen("push", str(archive), f"oci://{registry.host}/charts")
     assert done.returncode == 2 and done.stdout == ""
@@ -117,12 +117,12 @@ def test_no_plain_http_unasked(desk: Desk, registry: Registry) -> None:
     assert not (registry.folder / "kept").exists()
 
 
-def test_nobody_there(desk: Desk, tmp_path: Path) -> None:
+def test_unreachable_registry_is_reported(desk: Desk, tmp_path: Path) -> None:
     with server.none() as host:
         assert desk.codes(desk.build(), Registry(host, tmp_path)) == ["registry-unreachable"]
 
 
-def test_tls(desk: Desk, tmp_path: Path) -> None:
+def test_tls_needs_a_trusted_certificate(desk: Desk, tmp_path: Path) -> None:
     archive = desk.build()
     with server.running(tmp_path / "tls", tls=True) as registry:
         assert desk.codes(archive, registry) == ["registry-unreachable"]
@@ -130,8 +130,8 @@ def test_tls(desk: Desk, tmp_path: Path) -> None:
         assert desk.codes(archive, registry, "--plain-http") == ["registry-refuses"]
 
 
-def test_the_charts_of_a_build_file(desk: Desk, registry: Registry) -> None:
-    """Each goes where its `registry` says, as it was built last; what is refused stops no other."""
+def test_charts_of_a_build_file_are_pushed(desk: Desk, registry: Registry) -> None:
+    """Each chart's latest build goes to its `registry`, and one rejected chart does not block the others."""
 
     def push(*options: str) -> dict[str, Any]:
         done = desk.chartgen("push", "--plain-http", "--format", "json", *options)
@@ -165,7 +165,7 @@ def test_the_charts_of_a_build_file(desk: Desk, registry: Registry) -> None:
 
 
 class TestLogins:
-    """A registry that wants a name and a password."""
+    """A registry that requires a user name and password."""
 
     @pytest.fixture
     def closed(self, tmp_path: Path) -> Iterator[Registry]:
@@ -178,7 +178,7 @@ class TestLogins:
         assert (told["exit"], finding["code"]) == (2, "registry-login")
         assert f"helm registry login {closed.host}" in finding["hint"]
 
-    def test_a_wrong_one(self, desk: Desk, closed: Registry) -> None:
+    def test_wrong_one(self, desk: Desk, closed: Registry) -> None:
         login = closed.login
         login["auths"][closed.host]["auth"] = "Y2hhcnRnZW46Z3Vlc3NlZA=="
         write(desk.helm_logins, login)
@@ -203,8 +203,8 @@ class TestLogins:
         write(desk.docker_logins, closed.login)
         assert desk.push(desk.build(), closed)["pushed"]["written"]
 
-    def test_as_a_helper_keeps_it(self, desk: Desk, closed: Registry) -> None:
-        """A program of Docker's kind that keeps passwords, which its file names."""
+    def test_credential_helper_is_used(self, desk: Desk, closed: Registry) -> None:
+        """Docker's configuration names a helper program that stores the password."""
         helper = desk.folder / "bin" / "docker-credential-loopback"
         helper.parent.mkdir()
         kept = json.dumps({"ServerURL": closed.host, "Username": USER, "Secret": PASSWORD})
@@ -224,7 +224,7 @@ class TestLogins:
 
 @pytest.fixture(scope="module")
 def exported(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
-    """A folder with secring.gpg and pubring.gpg: keys of `ops` and, behind the passphrase in `passphrase`, of `safe`."""
+    """Export secring.gpg and pubring.gpg with the keys `ops` and `safe`. The file `passphrase` unlocks `safe`."""
     if shutil.which("gpg") is None:
         pytest.skip("gpg is missing, which makes the keys")
     folder = tmp_path_factory.mktemp("exported")
@@ -254,11 +254,11 @@ def exported(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
 
 
 class TestSigned:
-    """Archives with a .prov file, made with keys as gpg exports them."""
+    """Archives with a .prov file, signed with keys exported from gpg."""
 
     @pytest.fixture
     def keys(self, desk: Desk, exported: Path) -> Path:
-        """The desk's folder, with the keys."""
+        """Copy the keys to the working directory."""
         shutil.copytree(exported, desk.folder, dirs_exist_ok=True)
         return desk.folder
 
@@ -280,7 +280,7 @@ class TestSigned:
         # once is enough
         assert not desk.push(archive, registry)["pushed"]["written"]
 
-    def test_a_signature_can_come_later(self, desk: Desk, registry: Registry, keys: Path) -> None:
+    def test_signature_can_come_later(self, desk: Desk, registry: Registry, keys: Path) -> None:
         archive = desk.build()
         assert desk.push(archive, registry)["pushed"]["written"]
         signed = desk.push(archive, registry, *self.SIGN, "safe", "--passphrase-file", "passphrase")["pushed"]
@@ -308,7 +308,7 @@ class TestSigned:
         archive = desk.build()
         assert desk.codes(archive, registry, *self.SIGN, *options) == [code]
         assert not Path(f"{archive}.prov").exists()
-        # nothing was pushed unsigned in its stead
+        # no unsigned chart was pushed instead
         assert desk.push(archive, registry)["pushed"]["written"]
 
     def test_what_the_chart_says_of_its_key(self, desk: Desk, registry: Registry, keys: Path) -> None:
@@ -327,7 +327,7 @@ class TestSigned:
         verified = desk.helm(HELMS[0], "verify", str(archive), "--keyring", str(keys / "pubring.gpg")).stdout
         assert f"Fingerprint: {fingerprint}" in verified
 
-    def test_a_signature_of_another(self, desk: Desk, registry: Registry, keys: Path) -> None:
+    def test_signature_of_another(self, desk: Desk, registry: Registry, keys: Path) -> None:
         archive = desk.build()
         desk.push(archive, registry, *self.SIGN, "ops")
         other = desk.build("0.1.1")

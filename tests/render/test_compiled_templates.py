@@ -1,4 +1,4 @@
-"""The module with all templates: it is renewed when a template changes, and errors have the lines of the templates."""
+"""Precompiled templates are refreshed after a change, and errors point to template lines."""
 
 import os
 import shutil
@@ -33,7 +33,7 @@ def notes(checkout: Path) -> str:
     return (checkout / "charts/consul/0.1.0/templates/NOTES.txt").read_text()
 
 
-def test_a_changed_template_is_compiled_again(checkout: Path) -> None:
+def test_changed_template_is_recompiled(checkout: Path) -> None:
     file = checkout / NOTES
     before = notes(checkout)
     module = checkout / "build/compiled_templates.py"
@@ -44,7 +44,7 @@ def test_a_changed_template_is_compiled_again(checkout: Path) -> None:
     assert notes(checkout) == before + "One more line\n"
 
 
-def test_a_checkout_that_cannot_be_written(checkout: Path) -> None:
+def test_read_only_checkout_still_builds(checkout: Path) -> None:
     # a file where the folder would be
     (checkout / "build").write_text("")
     assert "consul" in notes(checkout)

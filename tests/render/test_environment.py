@@ -1,4 +1,4 @@
-"""How templates are compiled: what stands alone on a line, and the texts in Helm's own language."""
+"""The Jinja environments: indentation of standalone expressions, and Helm templates as text."""
 
 import yaml12
 
@@ -14,7 +14,7 @@ PORTS = """\
 """
 
 
-def test_what_is_alone_on_a_line_is_indented_as_the_line_is() -> None:
+def test_standalone_expression_is_indented_like_its_line() -> None:
     template = environment.shared().from_string(
         PORTS + "containers:\n- ports:\n  {{ ports([\n    'http', 'grpc',\n  ]) }}\n  args: {{ [1, 2] }}\n"
     )
@@ -28,16 +28,15 @@ def test_what_is_alone_on_a_line_is_indented_as_the_line_is() -> None:
     }
 
 
-def test_nothing_leaves_the_line_empty() -> None:
+def test_empty_expression_leaves_a_blank_line() -> None:
     assert environment.shared().from_string(PORTS + "a:\n  {{ ports([]) }}\nb: 1\n").render() == "a:\n  \nb: 1\n"
 
 
-def test_a_condition_alone_on_a_line_counts_as_one() -> None:
+def test_standalone_conditional_is_indented() -> None:
     template = environment.shared().from_string("a:\n  {{ 'one' if on else 'other' }}\n")
     assert template.render(on=False) == "a:\n  other\n"
 
 
-def test_texts_are_in_helms_language() -> None:
-    """A value's braces are data, the text's own are Helm's."""
+def test_helm_syntax_is_kept_in_text_and_escaped_in_values() -> None:
     template = environment.plain().from_string("  {{ .Release.Name }}\n[[ value ]], [[ nothing ]]\n")
     assert template.render(value="a {{ b }}\nc", nothing=None) == '  {{ .Release.Name }}\na {{ "{{" }} b }}\nc, \n'

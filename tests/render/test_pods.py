@@ -1,4 +1,4 @@
-"""Settings for every pod: they reach all pods of all sets of values."""
+"""The values under `pods` reach every pod in every configuration."""
 
 from pathlib import Path
 from typing import Any
@@ -31,7 +31,7 @@ FOR_ALL = {
 
 
 def templates(node: Any) -> list[dict[str, Any]]:
-    """Each pod template in an object, wherever it is."""
+    """Yield each pod template in an object, at any depth."""
     if isinstance(node, list):
         return [found for item in node for found in templates(item)]
     if not isinstance(node, dict):
@@ -41,7 +41,7 @@ def templates(node: Any) -> list[dict[str, Any]]:
 
 
 def pods_of(chart: chartgen.Chart) -> list[tuple[str, dict[str, Any]]]:
-    """(workload, pod template) of each pod that the chart makes, those of all hooks included."""
+    """Return the workload and pod template of each pod in the chart, including hooks."""
     objects = [document for document in chart.documents if document.kind != "CustomResourceDefinition"]
     return [(pods.workload(document), found) for document in objects for found in templates(document.data)]
 
@@ -60,7 +60,7 @@ def test_all_pods_are_reached(path: Path) -> None:
 @pytest.mark.parametrize(
     "text", ["a\"b'c\\d{{e}}$f`g`#h: i", " {{ .Release.Name }} ", "two\nlines\n", "0755", "\u2028"], ids=ascii
 )
-def test_text_arrives_as_it_is(text: str, tmp_path: Path) -> None:
+def test_strings_are_preserved(text: str, tmp_path: Path) -> None:
     given = {"annotations": {"note": text}, "env": [{"name": "TEXT", "value": text}]}
     chart = chartgen.compile({"pods": {"defaults": given}}).write(tmp_path / "chart")
     for data in engine.objects(chart):
@@ -69,14 +69,14 @@ def test_text_arrives_as_it_is(text: str, tmp_path: Path) -> None:
             assert all(given["env"][0] in container["env"] for container in compiled.containers(pod))
 
 
-def test_the_schema_has_all_workloads() -> None:
+def test_schema_has_all_workloads() -> None:
     made = {workload for path in SETS for workload, _ in pods_of(compiled.chart(path))}
     assert made | {pods.DEFAULTS, pods.API_GATEWAY, pods.RESTRICTED} == {
         *schema.document()["properties"]["pods"]["properties"]
     }
 
 
-def test_explain_names_the_setting_that_wins() -> None:
+def test_explain_names_the_value_that_takes_precedence() -> None:
     field = "spec.template.spec.priorityClassName"
     own = ("--set", "server.priorityClassName=own")
     for more, wins, loses in (
@@ -88,14 +88,14 @@ def test_explain_names_the_setting_that_wins() -> None:
         assert wins in text and loses not in text
 
 
-def test_diff_names_the_setting_as_the_cause() -> None:
+def test_diff_names_the_value_as_the_cause() -> None:
     new = f"{EXAMPLE},pods.defaults.priorityClassName=low,pods.server.nodeSelector.disk=hdd"
     text = run_chartgen("diff", "-v", EXAMPLE, new, cwd=ROOT).stdout
     assert "disk: ssd → hdd  # pods.server.nodeSelector" in text
     assert "priorityClassName: system-cluster-critical → low  # pods.defaults.priorityClassName" in text
 
 
-def test_a_map_that_is_open_until_the_installation_is_not_merged(tmp_path: Path) -> None:
+def test_install_time_map_cannot_be_merged(tmp_path: Path) -> None:
     late = ("--set", "server.nodeSelector.disk=ssd", "--late", "server.nodeSelector")
     made = run_chartgen("build", "-f", EXAMPLE, *late, "-o", str(tmp_path), cwd=ROOT)
     assert "bad-pods" in made.stdout + made.stderr
@@ -103,7 +103,7 @@ def test_a_map_that_is_open_until_the_installation_is_not_merged(tmp_path: Path)
 
 
 @pytest.mark.parametrize("strict", [True, False])
-def test_an_unknown_setting_is_reported(strict: bool) -> None:
+def test_unknown_key_is_reported(strict: bool) -> None:
     (one, *_) = checked(
         [source.from_mapping({"pods": {"defaults": {"nodSelector": {"a": "b"}}}}, "v")], strict=strict
     ).findings

@@ -1,6 +1,6 @@
-"""Users' templates: every setting in which Helm expands them, in every spelling, comes out of Helm as the plain form does.
+"""Every templated value, in every notation, renders in Helm like its plain form.
 
-The objects of a plain map or list are the yardstick; whatever a text cannot be rendered for is refused by `check`.
+A plain map or list is the reference. `check` rejects strings that cannot be rendered.
 """
 
 import json
@@ -23,7 +23,7 @@ from tests.support.paths import ROOT
 
 Leaf = Callable[[str], str]
 
-# values with all templated settings on between them
+# values that together enable every templated value
 BASES: dict[str, dict[str, Any]] = {
     "whole": {
         "global": {"tls": {"enabled": True}, "acls": {"manageSystemACLs": True}},
@@ -96,7 +96,7 @@ def places(context: str) -> list[strings.Place]:
 
 
 def objects(given: Any, *, upgrade: bool = False) -> dict[str, Any]:
-    """What the engine renders, by kind and name."""
+    """Return the objects that Helm renders, by kind and name."""
     return rendered(chartgen.compile(given, strict=False), upgrade=upgrade)
 
 
@@ -107,11 +107,11 @@ def rendered(chart: chartgen.Chart, *, upgrade: bool = False) -> dict[str, Any]:
 
 
 def by_identity(found: Iterable[dict[str, Any]]) -> dict[str, Any]:
-    """Objects by kind and name, without what sums up a text, and with JSON in it read."""
+    """Index objects by kind and name, removing checksums and parsing embedded JSON."""
     return {
         f"{one['kind']}/{one['metadata']['name']}": comparable(one)
         for one in found
-        # holds the values as they are spelt; custom resources have no templates
+        # contains the values verbatim; CRDs have no templates
         if one["metadata"]["name"] != "helm-values" and one["kind"] != "CustomResourceDefinition"
     }
 
@@ -134,7 +134,7 @@ def comparable(node: Any) -> Any:
 
 
 def everywhere(name: str, spell: Callable[[Any, strings.Place], Any]) -> dict[str, Any]:
-    """The set with each templated setting spelt, the users' own values beside them."""
+    """Return the set with each templated value in the given notation, plus the user's custom values."""
     given = {**BASES[name], "mine": {str(number): plain(one) for number, one in enumerate(PLACES)}}
     for one in places(name):
         given = strings.put(given, one, spell(plain(one), one))
@@ -151,7 +151,7 @@ def yardstick(name: str, *, upgrade: bool = False) -> dict[str, Any]:
 
 
 def block(data: Any, leaf: Leaf, indent: str = "") -> str:
-    """Block YAML, each scalar and key written by `leaf`."""
+    """Format block YAML, with `leaf` formatting each scalar and key."""
     if isinstance(data, dict) and data:
         return "".join(
             f"{indent}{key}: {inner}\n" if not nested else f"{indent}{key}:\n{inner}"
@@ -172,7 +172,7 @@ def scalar(data: Any, leaf: Leaf) -> str:
 
 
 def flow(data: Any, leaf: Leaf) -> str:
-    """JSON, each text written by `leaf`."""
+    """Format JSON, with `leaf` formatting each string."""
     if isinstance(data, dict):
         return "{" + ", ".join(f"{json.dumps(key)}: {flow(item, leaf)}" for key, item in data.items()) + "}"
     if isinstance(data, list):
@@ -203,7 +203,7 @@ def spelling(name: str, leaf: Leaf, write: Callable[[Any, Leaf], str] = block, a
 
 
 def shaped(name: str, text: str) -> None:
-    """A spelling in which an action makes the whole; NUMBER stands for the number of the setting."""
+    """Add a notation in which one action produces the whole value. NUMBER is the index of the value."""
     filled: Spelling = lambda _, at: text.replace("NUMBER", str(PLACES.index(at)))  # noqa: E731
     in_json = filled if "Json" in text else lambda data, at: filled(data, at).replace("toYaml", "toJson")
     SPELLINGS[name] = filled, in_json
@@ -268,8 +268,8 @@ def spelt(name: str) -> Callable[[Any, strings.Place], Any]:
 
 
 @pytest.mark.parametrize("context", BASES)
-def test_every_templated_setting_reaches_an_object(context: str) -> None:
-    """Else the comparison below would say nothing about it."""
+def test_every_templated_value_reaches_an_object(context: str) -> None:
+    """Otherwise, the comparison below would prove nothing about it."""
 
     def marked(data: Any, at: strings.Place) -> Any:
         mark = {f"zq{PLACES.index(at)}z": "x"}
@@ -277,14 +277,14 @@ def test_every_templated_setting_reaches_an_object(context: str) -> None:
 
     reached = strings.markers(objects(everywhere(context, marked)))
     silent = [one for number, one in enumerate(PLACES) if one in places(context) and number not in reached]
-    # those of the gateway itself stand in their place
+    # the gateway's own values replace them
     assert [one for one in silent if "defaults" not in one] == []
 
 
 @pytest.mark.parametrize("context", BASES)
 @pytest.mark.parametrize("name", SPELLINGS)
-def test_a_spelling_means_what_the_plain_form_means(name: str, context: str) -> None:
-    """In Helm, and in what `render` prints, which says so where it cannot tell."""
+def test_each_notation_equals_the_plain_form(name: str, context: str) -> None:
+    """This holds in Helm and in `render`, which reports templates that it cannot evaluate."""
     chart = chartgen.compile(everywhere(context, spelt(name)), strict=False)
     made = rendered(chart)
     wanted = yardstick(context)
@@ -309,7 +309,7 @@ ONLY_HELM = (
 
 
 def findings(text: str, *, strict: bool = True) -> list[tuple[str, str]]:
-    """(code, what is underlined) of each finding."""
+    """Return the code and underlined text of each finding."""
     read = [source.read_text(text, "values.yaml")]
     return [
         (one.code, one.spans[0].text[one.spans[0].column - 1 : one.spans[0].end_column - 1])
@@ -321,24 +321,24 @@ def findings(text: str, *, strict: bool = True) -> list[tuple[str, str]]:
 @pytest.mark.parametrize(
     "text",
     [
-        # text for other programs, in the two ways that Go has
+        # Go's two ways to escape template text for other programs
         "server: {annotations: 'a: \"{{ `{{Service.Name}}` }}\"'}",
         "server:\n  annotations: |\n    a: '{{ \"{{ .Data.token }}\" }}'\n",
         'server:\n  extraConfig: |\n    {"node_meta": {"a": {{ .Release.Name | quote }}}}\n',
         "server: {nodeSelector: 'zone: {{ .Values.global.datacenter }}'}",
         "server: {annotations: '{{- /* }} */ -}}'}",
-        # a value of one's own, however it is asked for
+        # a custom value, in each way to refer to it
         "server: {annotations: 'a: {{ .Values.myteam }}'}\nmyteam: infra",
         "server: {annotations: 'a: {{ $.Values.my.team | upper }}'}\nmy: {team: infra}",
         'server: {annotations: \'a: {{ index .Values "my-team" "name" }}\'}\nmy-team: {name: infra}',
         "server: {annotations: 'a: {{ .Values.server.owner }}', owner: infra}",
     ],
 )
-def test_what_the_official_chart_takes_is_taken(text: str) -> None:
+def test_templates_valid_in_the_official_chart_are_accepted(text: str) -> None:
     assert findings(text) == []
 
 
-def test_nobody_reads_templates_of_what_is_off() -> None:
+def test_templates_of_disabled_components_are_not_evaluated() -> None:
     text = (
         "server: {enabled: false}\nexternalServers: {enabled: true, hosts: [a.example], httpsPort: 8500}\nui: {enabled: false}\n"
         "client: {annotations: '{{ nosuch }}'}"
@@ -361,33 +361,33 @@ def test_nobody_reads_templates_of_what_is_off() -> None:
         ("server: {tolerations: '[{key: {{ .Values.server.replicas }}}]'}", "wrong-type", "{"),
         ("server: {nodeSelector: '{{ .Release.Name }}'}", "wrong-type", "{"),
         ("server: {extraConfig: '{\"a\": {{ .Release.Name }}}'}", "extra-config-not-json", "{"),
-        # nobody reads it, whatever reads another
+        # unused, even though a similar key is used
         ("server: {annotations: 'a: {{ .Values.server.owner }}', owner: a, ownr: b}", "unknown-key", "ownr"),
         ("server: {annotations: 'a: {{ .Values.team }}'}\nteam: a\ntaem: b", "unknown-key", "taem"),
     ],
 )  # fmt: skip
-def test_what_no_chart_can_render_is_told(text: str, code: str, shown: str) -> None:
+def test_invalid_template_is_reported(text: str, code: str, shown: str) -> None:
     found = findings(text)
     assert [one for one, _ in found] == [code]
     assert found[0][1].startswith(shown) or found[0][1] == shown
 
 
 @pytest.mark.parametrize("key", ["annotations", "tolerations", "affinity", "nodeSelector", "resources", "extraConfig"])
-def test_what_only_helm_can_tell_is_no_finding(key: str) -> None:
+def test_template_that_only_helm_can_evaluate_is_accepted(key: str) -> None:
     write = flow if key in CONFIGS else block
     text = "{{ if .Release.IsInstall }}\n" + write(PLAIN[key], json.dumps) + "\n{{ end }}"
     assert chartgen.compile({"server": {key: text}}).diagnostics == ()
 
 
-def test_an_own_value_is_in_the_chart_and_frozen() -> None:
+def test_custom_value_is_baked_into_the_chart() -> None:
     chart = chartgen.compile({"server": {"annotations": "a: {{ .Values.myteam }}"}, "myteam": "infra"})
     assert "myteam: infra" in chart.files["values.yaml"]
     assert '"myteam": {"default": "infra"}' in chart.files["values.schema.json"]
 
 
 @pytest.mark.parametrize("wrapped", ['"{"log_level": "DEBUG"}"', '""', ' "{"log_level": "DEBUG"}"\n'])
-def test_quotes_around_a_configuration_are_no_part_of_it(wrapped: str) -> None:
-    """As the official comments spell it for --set; the official chart takes them away."""
+def test_quotes_around_extra_config_are_stripped(wrapped: str) -> None:
+    """The official chart documents such quotes for --set, and strips them."""
     read = [source.from_mapping({"server": {"extraConfig": wrapped}})]
     assert [one.code for one in checked(read).findings] == []
     config = chartgen.compile({"server": {"extraConfig": wrapped}})

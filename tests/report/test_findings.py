@@ -1,4 +1,4 @@
-"""Reports: what people read in a terminal, and what programs read, held against the schemas of those formats."""
+"""Formatting findings for terminals and for other programs."""
 
 import ast
 import io
@@ -36,7 +36,7 @@ for name in formats.FORMATS:
     import_module(f"chartgen.report.{name}")
 
 CASES = sorted(path for path in (TESTS / "cases" / "rejected").iterdir() if path.is_dir())
-# what is refused while it is read
+# input that is rejected during parsing
 BROKEN = (
     "a: [1, 2",
     "server: {}\nserver: {}\n",
@@ -51,7 +51,7 @@ ESCAPE = re.compile(r"\x1b\[[0-9;]*m")
 
 @cache
 def findings() -> tuple[Finding, ...]:
-    """Everything that is said about all the rejected cases."""
+    """Return the findings of all rejected cases."""
     found: list[Finding] = []
     for folder in CASES:
         try:
@@ -87,7 +87,7 @@ def test_each_format_names_all_findings(form: str) -> None:
     assert [finding.code for finding in findings() if finding.code not in text] == []
 
 
-def test_there_is_enough_to_report() -> None:
+def test_cases_provide_many_findings() -> None:
     assert len(findings()) > 100
     assert {one.severity for one in findings()} == {"error", "warning", "note"}
 
@@ -125,7 +125,7 @@ def test_sarif_follows_the_standard() -> None:
     assert len({json.dumps(one["partialFingerprints"]) for one in run["results"]}) > len(findings()) * 0.9
 
 
-def test_sarif_places_are_what_code_scanning_takes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_sarif_locations_suit_code_scanning(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     for name, uri in (
         ("values.yaml", "values.yaml"),
@@ -140,7 +140,7 @@ def test_sarif_places_are_what_code_scanning_takes(tmp_path: Path, monkeypatch: 
         assert place["logicalLocations"][0]["fullyQualifiedName"] == "server.replica"
 
 
-def test_a_flag_is_no_file() -> None:
+def test_flag_is_a_logical_location() -> None:
     flag = Finding("unknown-key", "no", path=("a",), spans=(Span("--set a=1", 1, 1),))
     (result,) = json.loads(report.sarif.format_findings(with_lines([flag], ["values.yaml"])))["runs"][0]["results"]
     (place,) = result["locations"]
@@ -150,7 +150,7 @@ def test_a_flag_is_no_file() -> None:
     assert report.github.format_findings([flag]) == "::error title=unknown-key::no\n"
 
 
-def test_github_annotations() -> None:
+def test_github_has_one_annotation_per_finding() -> None:
     lines = report.github.format_findings(findings()).splitlines()
     assert len(lines) == len(findings())
     form = re.compile(
@@ -160,15 +160,15 @@ def test_github_annotations() -> None:
     assert [line for line in lines if not form.fullmatch(line)] == []
 
 
-def test_github_escapes_what_would_end_a_command() -> None:
+def test_github_escapes_command_delimiters() -> None:
     odd = Finding("x", "50%\nof\r::a, b", spans=(Span("a,b:c%.yaml", 1, 1, 4),))
     assert report.github.format_findings([odd]) == (
         "::error file=a%2Cb%3Ac%25.yaml,line=1,col=1,endColumn=3,title=x::50%25%0Aof%0D::a, b\n"
     )
 
 
-def test_gitlab_entries_are_what_code_quality_takes() -> None:
-    """The keys that GitLab's documentation of Code Quality requires; fingerprints are unique."""
+def test_gitlab_entries_suit_code_quality() -> None:
+    """Entries have the keys that GitLab requires, and unique fingerprints."""
     flag = Finding("bad-set-syntax", "no", path=("server",), spans=(Span("--set server", 1, 1),))
     everything = [*findings(), flag, Finding("unknown-key", "no place")]
     data = json.loads(report.gitlab.format_findings(everything))
@@ -187,7 +187,7 @@ def test_fingerprints_stay_when_lines_move() -> None:
 
 
 def test_fingerprints_do_not_depend_on_the_wording() -> None:
-    """Two findings about the same value of a file still have ids of their own."""
+    """Two findings about the same value in a file still have distinct IDs."""
     old = told("server:\n  replica: 3\n")
     new = [finding._replace(message="other words", hint="another hint") for finding in old]
     assert fingerprints(new) == fingerprints(old)
@@ -195,7 +195,7 @@ def test_fingerprints_do_not_depend_on_the_wording() -> None:
 
 
 def test_sarif_has_the_fingerprints_of_older_versions() -> None:
-    """As chartgen 0.1 and the first builds of 0.2 wrote them for this finding."""
+    """These are what chartgen 0.1 and early builds of 0.2 wrote for this finding."""
     finding = Finding("unknown-key", "there is no value server.replica", path=("server", "replica"))
     finding = finding._replace(spans=(Span("values.yaml", 2, 3),))
     (result,) = json.loads(report.sarif.format_findings([finding]))["runs"][0]["results"]
@@ -222,7 +222,7 @@ def test_rdjson_counts_columns_in_bytes() -> None:
     assert other["location"] == {"path": "values", "range": {"start": {"line": 1, "column": 1}}}
 
 
-def test_concise_is_a_line_for_each() -> None:
+def test_concise_has_one_line_per_finding() -> None:
     lines = report.concise.format_findings(findings()).splitlines()
     assert len(lines) == len(findings())
     form = re.compile(r"([^:]+(:\d+:\d+)?: (error|warning)\[[a-z0-9-]+\]|note\[rules-wait\]) [^\r\n]+")
@@ -241,7 +241,7 @@ def test_concise_is_a_line_for_each() -> None:
     ],
     ids=str,
 )
-def test_colour_where_output_is_piped(
+def test_color_in_a_pipe_follows_the_options(
     environment: dict[str, str], wish: str, coloured: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for name in ("NO_COLOR", "FORCE_COLOR"):
@@ -252,12 +252,12 @@ def test_colour_where_output_is_piped(
 
 
 @pytest.mark.parametrize(("said", "width"), [("72", 72), ("", 120), ("wide", 120), ("0", 120)])
-def test_width_where_output_is_piped(said: str, width: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_width_in_a_pipe_follows_columns(said: str, width: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", said)
     assert terminal.columns(io.StringIO()) == width
 
 
-def test_junit_is_counted_right() -> None:
+def test_junit_counts_are_correct() -> None:
     root = ElementTree.fromstring(report.junit.format_findings(findings()))
     (suite,) = root
     cases = list(suite)
@@ -274,7 +274,7 @@ def test_junit_of_valid_values_has_a_passed_case() -> None:
     assert (suite.get("tests"), suite.get("failures"), len(suite)) == ("1", "0", 1)
 
 
-def test_junit_takes_any_text() -> None:
+def test_junit_escapes_any_text() -> None:
     odd = "a\x00b\x1b<&\"'\ufffe\ud800"
     root = ElementTree.fromstring(
         report.junit.format_findings([Finding("x", odd, found=odd, spans=(Span(odd, 1, 1),))])
@@ -298,7 +298,7 @@ def test_junit_takes_any_text() -> None:
     ids=["plain", "wide", "combining", "emoji", "tab", "crlf", "long key", "long value", "flow"],
 )
 @pytest.mark.parametrize("columns", [120, 80, 40])
-def test_the_underline_is_below_what_it_marks(line: str, marked: str | None, columns: int) -> None:
+def test_underline_is_aligned_with_its_text(line: str, marked: str | None, columns: int) -> None:
     text = f"server:\n{line}\n" if marked else f"server:\n  extraLabels: {{}}\nclient:{line}\n"
     (first, *_) = told(text)
     shown = report.text.format_findings([first], width=columns).splitlines()
@@ -318,7 +318,7 @@ def test_the_underline_is_below_what_it_marks(line: str, marked: str | None, col
 
 
 @pytest.mark.parametrize("odd", ["\x1b[31m", "\x9b31m", "\u202e", "\u2028", "\x07"])
-def test_nothing_in_the_values_reaches_the_terminal_as_a_command(odd: str) -> None:
+def test_control_characters_in_values_are_escaped(odd: str) -> None:
     one = Finding(
         "x", f"a{odd}b", path=(f"c{odd}",), found=odd, expected=odd, hint=odd,
         spans=(Span(f"v{odd}.yaml", 1, 1, 3, f"a{odd}b: 1"),),
@@ -328,7 +328,7 @@ def test_nothing_in_the_values_reaches_the_terminal_as_a_command(odd: str) -> No
 
 
 def in_a_terminal(columns: int, *arguments: str, **environment: str) -> str:
-    """What the program writes to a terminal of so many columns."""
+    """Return the program's output in a terminal of the given width."""
     ours, theirs = pty.openpty()
     ioctl(theirs, termios.TIOCSWINSZ, struct.pack("HHHH", 24, columns, 0, 0))
     known = {
@@ -354,7 +354,7 @@ def in_a_terminal(columns: int, *arguments: str, **environment: str) -> str:
 
 
 @pytest.mark.parametrize("columns", [80, 40])
-def test_in_a_terminal(columns: int, tmp_path: Path) -> None:
+def test_terminal_output_is_colored(columns: int, tmp_path: Path) -> None:
     file = tmp_path / "v.yaml"
     file.write_text(f"server:\n  replicas: {'x' * 200}\n")
     shown = in_a_terminal(columns, "check", str(file))
@@ -367,7 +367,7 @@ def test_in_a_terminal(columns: int, tmp_path: Path) -> None:
 
 
 def codes_in_use() -> set[str]:
-    """Each text in the code that is written like one and stands where a finding is made, or becomes its `code`."""
+    """Return the string literals in the source that are used as finding codes."""
     found = set()
     for path in (ROOT / "chartgen").rglob("*.py"):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
@@ -382,7 +382,7 @@ def codes_in_use() -> set[str]:
     return {text for text in found if re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)+", text)}
 
 
-def test_each_code_has_a_meaning() -> None:
+def test_each_used_code_is_defined() -> None:
     assert {"unknown-key", "yaml-syntax", "alias-bomb"} <= codes_in_use()
     known = rules.kinds().keys()
     assert codes_in_use() - known == set()

@@ -1,4 +1,4 @@
-"""Reports as other programs read them: each format held against its schema, for runs with findings of every kind."""
+"""Each report format conforms to its schema, for findings of every kind."""
 
 import json
 import os
@@ -26,7 +26,7 @@ FILES = {
     "patches.yaml": "patches: [{kind: StatefulSet, name: server, merge: {spec: {replicas: no}}}]\n",
     "broken.yaml": "server: [\n",
 }
-# name: (command line, a part of the finding that it is here for)
+# name: (command line, part of the expected finding)
 RUNS = {
     "note about others": ("check bad.yaml", "rules-wait"),
     "flag": ("check good.yaml --set server.replicas=2", "server-replicas-even"),
@@ -50,7 +50,7 @@ def reported(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> Callable[[str], str]:
-    """What a run reports in a format."""
+    """Return the report of a run in the given format."""
     line, part = RUNS[request.param]
     monkeypatch.chdir(tmp_path)
     for file, text in FILES.items():
@@ -65,8 +65,8 @@ def reported(
     return report
 
 
-def test_sarif(reported: Callable[[str], str]) -> None:
-    """The standard's schema, and what GitHub asks for beyond it: a line in a file for each result, relative to the folder."""
+def test_sarif_conforms_to_its_schema(reported: Callable[[str], str]) -> None:
+    """GitHub also requires a relative file path and a line for each result."""
     log = json.loads(reported("sarif"))
     jsonschema.validate(log, json.loads((DATA / "sarif-2.1.0.schema.json").read_text(encoding="utf-8")))
     (run,) = log["runs"]
@@ -80,8 +80,8 @@ def test_sarif(reported: Callable[[str], str]) -> None:
         assert 0 < len(rule["fullDescription"]["text"]) <= 1024
 
 
-def test_gitlab(reported: Callable[[str], str]) -> None:
-    """The fields that GitLab's documentation of Code Quality reports requires."""
+def test_gitlab_has_the_required_fields(reported: Callable[[str], str]) -> None:
+    """See GitLab's documentation of Code Quality reports."""
     wanted = {
         "type": "array",
         "items": {
@@ -110,8 +110,8 @@ def test_gitlab(reported: Callable[[str], str]) -> None:
     assert len({entry["fingerprint"] for entry in entries}) == len(entries)
 
 
-def test_rdjson(reported: Callable[[str], str]) -> None:
-    """The names and types of reviewdog's DiagnosticResult; a name that it does not have is refused by its older releases."""
+def test_rdjson_has_only_known_fields(reported: Callable[[str], str]) -> None:
+    """Older reviewdog versions reject fields that DiagnosticResult does not define."""
 
     def message(**fields: Any) -> dict[str, Any]:
         return {"type": "object", "properties": fields, "additionalProperties": False}
@@ -130,23 +130,23 @@ def test_rdjson(reported: Callable[[str], str]) -> None:
     assert {one["location"]["path"] for one in result["diagnostics"]} <= {*FILES, "none.yaml", "values"}
 
 
-def test_junit(reported: Callable[[str], str]) -> None:
-    """The schema of Jenkins' xUnit plugin, which most others follow."""
+def test_junit_conforms_to_its_schema(reported: Callable[[str], str]) -> None:
+    """Most tools follow the schema of the Jenkins xUnit plugin."""
     xmlschema.validate(reported("junit"), str(DATA / "junit-10.xsd"))
 
 
-def test_github(reported: Callable[[str], str]) -> None:
-    """Each line is a workflow command: properties without a bare comma or colon, text without a bare percent sign."""
+def test_github_lines_are_workflow_commands(reported: Callable[[str], str]) -> None:
+    """Commas and colons in properties, and percent signs in messages, are escaped."""
     escaped = r"(?:[^%,:]|%(?:25|0D|0A|3A|2C))+"
     form = re.compile(rf"::(?:error|warning|notice) (?:\w+={escaped},)*\w+={escaped}::(?:[^%]|%(?:25|0D|0A))+")
     lines = reported("github").splitlines()
     assert [line for line in lines if not form.fullmatch(line) or not line.isprintable()] == []
 
 
-def test_a_fingerprint_depends_on_its_file_alone(
+def test_fingerprint_depends_only_on_its_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    """With a.yaml fixed, the findings of b.yaml are the same to GitLab and GitHub as before."""
+    """Fixing a.yaml does not change how GitLab and GitHub identify the findings in b.yaml."""
     monkeypatch.chdir(tmp_path)
     (tmp_path / "b.yaml").write_text(FILES["bad.yaml"], encoding="utf-8")
     marks = []
@@ -159,10 +159,9 @@ def test_a_fingerprint_depends_on_its_file_alone(
 
 
 @pytest.mark.parametrize("form", FORMATS)
-def test_a_name_in_latin_1(
+def test_latin_1_file_name_gives_a_utf_8_report(
     form: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsysbinary: pytest.CaptureFixture[bytes]
 ) -> None:
-    """A file's name is bytes, as from an old archive, but each report is UTF-8."""
     monkeypatch.chdir(tmp_path)
     name = os.fsdecode(b"Z\xfcrich.yaml")
     Path(name).write_text(FILES["bad.yaml"], encoding="utf-8")

@@ -1,4 +1,4 @@
-"""Mends keep what they do not touch; migration moves what can be moved and lists the rest."""
+"""Fixes preserve unrelated text. Migration moves what it can and lists the rest."""
 
 import json
 import re
@@ -35,14 +35,14 @@ def mended(text: str) -> str:
     return fix.apply(text, [one.mend for one in findings if one.mend is not None])
 
 
-def test_certain_mends_keep_comments_and_order() -> None:
+def test_safe_fixes_keep_comments_and_order() -> None:
     once = mended(TEXT)
     assert "# our servers" in once
     assert "# three of them" in once
     assert "# on every node" in once
     assert "enabled: true" in once
     assert list(source.read_text(once, "v").data) == ["server", "client"]
-    # the key first, then its value, which could not be judged under the wrong name
+    # the key is fixed first; its value can only be validated afterward
     assert source.read_text(mended(once), "v").data["server"]["replicas"] == 3
 
 
@@ -76,7 +76,7 @@ SLIPS = {
 
 
 @pytest.mark.parametrize("secure", [True, False], ids=["TLS and ACLs", "neither"])
-def test_misspelt_keys_install_what_the_right_ones_do(secure: bool) -> None:
+def test_fixed_typos_render_like_the_correct_keys(secure: bool) -> None:
     right = RIGHT if secure else re.sub("  (tls|acls): .*\n", "", RIGHT)
     wrong = re.sub(r"\w+(?=:)", lambda key: SLIPS.get(key[0], key[0]), right)
     after, done, _ = fix.fixed(wrong, "values.yaml")
@@ -93,17 +93,17 @@ def test_valid_text_is_left_alone() -> None:
 @pytest.mark.parametrize(
     "text", ["server:\n  zzzzzz: 1\n", "global:\n  logLevel: chatty\n", "global:\n  logLevel: infos\n"]
 )
-def test_uncertain_is_not_touched(text: str) -> None:
+def test_uncertain_fix_is_not_applied(text: str) -> None:
     assert mended(text) == text
 
 
-def test_a_word_of_other_charts_is_this_charts() -> None:
+def test_spelling_from_other_charts_is_converted() -> None:
     text = "global:\n  logLevel: warning  # loud\nserver:\n  logLevel: 'Verbose'\n"
     assert mended(text) == "global:\n  logLevel: warn  # loud\nserver:\n  logLevel: debug\n"
 
 
-def test_thousands_of_slips_are_fixed_together(monkeypatch: pytest.MonkeyPatch) -> None:
-    """More than a check reports at once, and the text is not read again for each of them."""
+def test_hundreds_of_typos_are_fixed_in_one_run(monkeypatch: pytest.MonkeyPatch) -> None:
+    """There are more than `check` reports at once, and the text is not reparsed for each."""
     gateway = "    - name: gateway-{}\n      replica: '2' # two\n      service: {{typ: ClusterIP}}\n"
     text = "ingressGateways:\n  enabled: true\n  gateways:\n" + "".join(map(gateway.format, range(300)))
     read, times = source.read_text, []
@@ -119,14 +119,14 @@ def test_thousands_of_slips_are_fixed_together(monkeypatch: pytest.MonkeyPatch) 
     assert len(times) < 20
 
 
-def test_a_fix_that_cannot_be_made_does_not_keep_others_back() -> None:
+def test_inapplicable_fix_does_not_block_others() -> None:
     text = "a: '1'\nb: &b '2'\nc: *b\nd: '4'\ne: {f: 1}\n"
     mends = [Fix("replace", (key,), 0) for key in "abcd"]
     mends += [Fix("rename", ("a",), "d"), Fix("move", ("e", "f"), ("g", "f"))]
     assert fix.apply(text, mends) == "a: 0\nb: &b '2'\nc: *b\nd: 0\ng:\n  f: 1\n"
 
 
-def test_diff_only_shows(tmp_path: Path) -> None:
+def test_diff_option_writes_nothing(tmp_path: Path) -> None:
     file = tmp_path / "values.yaml"
     file.write_text(TEXT)
     done = run_chartgen("fix", "--diff", str(file))
@@ -137,7 +137,7 @@ def test_diff_only_shows(tmp_path: Path) -> None:
     assert "replicas:" in file.read_text()
 
 
-def test_migrate_keeps_line_ends_and_permissions(tmp_path: Path) -> None:
+def test_migrate_keeps_line_endings_and_permissions(tmp_path: Path) -> None:
     file = tmp_path / "values.yaml"
     file.write_bytes(
         b"# old\r\nglobal:\r\n  bootstrapACLs: true\r\nmeshGateway:\r\n  enabled: true\r\n  globalMode: local\r\n"
@@ -146,7 +146,7 @@ def test_migrate_keeps_line_ends_and_permissions(tmp_path: Path) -> None:
     done = run_chartgen("migrate", "--from", "0.21.0", str(file))
     assert done.returncode == 1  # globalMode is left
     assert "+    manageSystemACLs: true" in done.stdout
-    # besides globalMode the defaults that such an old file relies on, and that are others today
+    # besides globalMode, the changed defaults that this old file relies on
     holes = done.stderr.count("warning[known-hole]")
     assert f"1 fixed, {12 + holes} remaining" in done.stderr and "ProxyDefaults" in done.stdout + done.stderr
     assert done.stderr.count("warning[default-changed]") == 9
@@ -156,8 +156,8 @@ def test_migrate_keeps_line_ends_and_permissions(tmp_path: Path) -> None:
     assert file.stat().st_mode & 0o777 == 0o600
 
 
-def test_old_values_are_read_together_with_the_charts_other_files(tmp_path: Path) -> None:
-    """Whatever the order, and with the file itself among them."""
+def test_migration_considers_the_other_files_of_the_chart(tmp_path: Path) -> None:
+    """This holds in any order, even if the file itself is listed."""
     base, production = tmp_path / "base.yaml", tmp_path / "production.yaml"
     base.write_text("meshGateway:\n  wanAddress:\n    host: a.example\n")
     production.write_text("meshGateway:\n  enabled: true\n")
@@ -248,7 +248,7 @@ extra: *inject
 @pytest.mark.parametrize("title", ["", "USER-SUPPLIED VALUES:\n"], ids=["no title", "helm's title"])
 @pytest.mark.parametrize("mark", ["", "\ufeff"], ids=["plain", "with a mark"])
 @pytest.mark.parametrize("newline", ["\n", "\r\n"], ids=["lf", "crlf"])
-def test_only_lines_that_a_mend_is_about_change(newline: str, mark: str, title: str) -> None:
+def test_only_affected_lines_change(newline: str, mark: str, title: str) -> None:
     after = fix.apply(mark + (title + ODD).replace("\n", newline), MOVES)
     assert after.removeprefix(mark).replace(newline, "\n") == title + MOVED
     assert after.startswith(mark) and "\n" not in after.replace(newline, "")
@@ -267,12 +267,12 @@ def test_only_lines_that_a_mend_is_about_change(newline: str, mark: str, title: 
     ],
     ids=["anchor", "alias", "first of an item", "taken", "gone", "block", "name taken"],
 )
-def test_what_cannot_be_done_with_certainty_is_left(text: str, mend: Fix) -> None:
+def test_unsafe_edit_is_skipped(text: str, mend: Fix) -> None:
     assert fix.apply(text, [mend]) == text
 
 
-def test_a_section_left_empty_goes() -> None:
-    """A section of nothing is null, and null removes the defaults."""
+def test_emptied_section_is_removed() -> None:
+    """An empty section is null, which would remove the defaults."""
     assert fix.apply("a:\n  b:\n    c: 1\nd: 1\n", [Fix("remove", ("a", "b", "c"))]) == "d: 1\n"
 
 
@@ -282,7 +282,7 @@ TREE = st.recursive(VALUE, lambda below: st.dictionaries(st.sampled_from("abcd")
 
 @given(tree=st.dictionaries(st.sampled_from("abcd"), TREE, min_size=1), data=st.data())
 @settings(max_examples=sample_size(25), deadline=None)
-def test_a_move_is_done_as_a_whole_or_not_at_all(tree: dict[str, Any], data: st.DataObject) -> None:
+def test_move_is_atomic(tree: dict[str, Any], data: st.DataObject) -> None:
     text = yaml.dump(tree, indent=data.draw(st.integers(2, 4)), default_flow_style=data.draw(st.booleans()))
     path, target = (tuple(data.draw(st.lists(st.sampled_from("abcd"), min_size=1, max_size=3))) for _ in "ab")
     before = source.read_text(text, "v").data
@@ -292,7 +292,7 @@ def test_a_move_is_done_as_a_whole_or_not_at_all(tree: dict[str, Any], data: st.
             GONE,
             under(after, target),
         )
-        # a section of nothing may be filled, and a target that holds the same already stays
+        # an empty section can be filled, and a target that already has the same value is kept
         taken = (path, *(target[:length] for length in range(1, len(target))))
         same = under(before, path) == under(before, target)
         rest = {
@@ -320,7 +320,7 @@ def leaves(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, .
         yield path, repr(node)
 
 
-def test_a_json_file_stays_one() -> None:
+def test_json_file_stays_json() -> None:
     text = """{
   "server": {"replica": "3"},
   "apiGateway": {

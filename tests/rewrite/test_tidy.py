@@ -1,4 +1,4 @@
-"""`chartgen tidy`: what goes changes nothing, what stays is the same to the byte."""
+"""`chartgen tidy` removes only redundant values and preserves the rest byte for byte."""
 
 from pathlib import Path
 from typing import Any
@@ -28,7 +28,7 @@ def meaning(text: str) -> dict[str, Any]:
 
 @pytest.mark.parametrize("ordered", [False, True], ids=["dropped", "sorted"])
 @pytest.mark.parametrize("file", FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
-def test_the_values_stay(file: Path, ordered: bool) -> None:
+def test_effective_values_are_unchanged(file: Path, ordered: bool) -> None:
     text = file.read_text(encoding="utf-8")
     after, _, _ = tidy.tidied(text, file.name, ordered=ordered)
     assert tree.same(meaning(after), meaning(text))
@@ -39,18 +39,18 @@ def test_the_values_stay(file: Path, ordered: bool) -> None:
 
 
 def is_part_of(after: str, before: str) -> bool:
-    """True if `after` is `before` without some of its lines, or with less in a line of several values."""
+    """Return whether `after` is `before` with some lines, or some values within a line, removed."""
     lines = iter(before.splitlines())
     return all(any(line == other or ("{" in other and "{" in line) for other in lines) for line in after.splitlines())
 
 
-def test_a_full_copy_of_the_defaults_is_nothing() -> None:
+def test_full_copy_of_the_defaults_becomes_empty() -> None:
     after, done, left = tidy.tidied(bundle.read("schema/values.yaml").decode(), "values.yaml", since="2.1.1")
     assert source.read_text(after, "v.yaml").data == {}
     assert len(done) > 10 and left == ()
 
 
-def test_a_full_copy_with_one_change_keeps_that() -> None:
+def test_full_copy_keeps_its_one_change() -> None:
     text = bundle.read("schema/values.yaml").decode()
     changed = text.replace("\n  replicas: 1\n", "\n  replicas: 3\n", 1)
     assert changed != text
@@ -76,7 +76,7 @@ server:
 """
 
 
-def test_comments_stay_but_for_those_about_what_goes() -> None:
+def test_only_comments_on_removed_values_are_removed() -> None:
     after, _, _ = tidy.tidied(COMMENTS, "values.yaml", since="2.1.1")
     gone = [line.strip() for line in COMMENTS.splitlines() if line not in after.splitlines()]
     assert gone == ["# about what goes", "replicas: 1 # beside what goes"]
@@ -90,7 +90,7 @@ def test_sections_move_with_the_comments_above_them() -> None:
     )
 
 
-def test_over_other_files_their_values_count() -> None:
+def test_lower_layers_replace_the_defaults() -> None:
     below = [source.read_text("server:\n  replicas: 3\n", "base.yaml")]
     after, _, _ = tidy.tidied("server:\n  replicas: 3\n  storage: 10Gi\n", "v.yaml", below)
     assert after.strip() == ""
@@ -113,13 +113,13 @@ def test_over_other_files_their_values_count() -> None:
         "",
     ],
 )
-def test_odd_ways_to_write(text: str) -> None:
+def test_unusual_yaml_keeps_its_values(text: str) -> None:
     after, _, _ = tidy.tidied(text, "values.yaml", ordered=True)
     assert tree.same(meaning(after), meaning(text))
 
 
 @pytest.mark.parametrize("example", compiled.EXAMPLES[:4], ids=lambda path: path.stem)
-def test_the_chart_is_the_same_to_the_byte(example: Path, tmp_path: Path) -> None:
+def test_tidied_values_build_an_identical_chart(example: Path, tmp_path: Path) -> None:
     after, _, _ = tidy.tidied(example.read_text(encoding="utf-8"), example.name, ordered=True)
     (tmp_path / example.name).write_text(after, encoding="utf-8")
     assert chartgen.compile(tmp_path / example.name).archive() == compiled.chart(example).archive()

@@ -1,4 +1,4 @@
-"""The options of a Consul agent, as extraConfig takes them."""
+"""Validation of Consul agent options in `extraConfig`."""
 
 import json
 import random
@@ -17,7 +17,7 @@ from tools import agent_options, schema_build
 WHOLE: dict[str, Any] = schema_build.sources(bundled_paths.SCHEMA)["_agent"]
 OPTIONS = agent_options.of_release(WHOLE, "2.0")
 
-# as a datacenter in production might have it
+# a realistic production configuration
 PRODUCTION = {
     "acl": {"enabled": True, "default_policy": "deny", "down_policy": "extend-cache", "token_ttl": "30s",
             "tokens": {"agent": "{{ .Release.Name }}-token"}},
@@ -51,7 +51,7 @@ def walk(options: dict[str, Any], path: str = "") -> Iterator[tuple[str, str]]:
         yield from walk(kind, here) if isinstance(kind, dict) else [(here, kind)]
 
 
-def test_each_new_name_exists() -> None:
+def test_replacement_of_each_renamed_option_exists() -> None:
     known = dict(walk(OPTIONS))
     sections = {name.rpartition(".")[0] for name in known}
     gone = {name: kind.partition(" gone to ")[2] for name, kind in known.items() if " gone to " in kind}
@@ -59,26 +59,26 @@ def test_each_new_name_exists() -> None:
     assert [name for name, new in gone.items() if new not in known.keys() | sections] == []
 
 
-def test_each_section_is_closed() -> None:
+def test_each_section_rejects_unknown_options() -> None:
     found = agent_options.definitions(OPTIONS)
     assert found["agent.acl.tokens"]["additionalProperties"] is False
     assert found["agent"]["properties"]["acl"] == {"$ref": "#/$defs/agent.acl"}
     assert found["agent"]["properties"]["acl_token"]["deprecationMessage"] == "use acl.tokens.default"
 
 
-def test_options_of_a_newer_release() -> None:
+def test_newer_consul_version_adds_options() -> None:
     older, newer = (agent_options.of_release(WHOLE, release) for release in ("2.0", "2.1"))
     assert newer.keys() - older.keys() == {"feature_gates", "global_registry"}
     assert newer["tls"]["grpc"].keys() - older["tls"]["grpc"].keys() == {"tls_ecdh_curves"}
 
 
-def test_an_unknown_kind_is_an_error() -> None:
+def test_unknown_kind_is_an_error() -> None:
     with pytest.raises(KeyError, match="txt"):
         agent_options.definitions({"log_level": "txt"})
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_typo_in_any_option_is_told_and_mended(kind: str) -> None:
+def test_typo_in_any_option_is_reported_and_fixable(kind: str) -> None:
     pick = random.Random(kind)
     config: dict[str, Any] = {}
     meant: dict[str, str] = {}
@@ -106,7 +106,7 @@ def test_a_typo_in_any_option_is_told_and_mended(kind: str) -> None:
 
 
 @pytest.mark.parametrize("form", [dict, json.dumps], ids=["map", "text"])
-def test_a_production_configuration_is_right(form: Any) -> None:
+def test_production_configuration_is_accepted(form: Any) -> None:
     values = {"server": {"extraConfig": form(PRODUCTION)}}
     assert [one for one in checked([source.from_mapping(values)]).findings if one.severity == "error"] == []
 
@@ -130,7 +130,9 @@ def test_a_production_configuration_is_right(form: Any) -> None:
     ],
     ids=lambda one: next(iter(one)) if isinstance(one, dict) else None,
 )  # fmt: skip
-def test_what_an_agent_refuses(form: Any, config: dict[str, Any], code: str, hint: str) -> None:
+def test_configuration_that_an_agent_rejects_is_an_error(
+    form: Any, config: dict[str, Any], code: str, hint: str
+) -> None:
     for component in ("server", "client"):
         values = {"client": {"enabled": True}} | {component: {"enabled": True, "extraConfig": form(config)}}
         findings = checked([source.from_mapping(values)]).findings

@@ -1,4 +1,4 @@
-"""Images: what is said of their versions, which rests on one table, about this chart; where objects name them; bills."""
+"""Image versions and their known vulnerabilities."""
 
 import json
 import re
@@ -22,12 +22,12 @@ OWN = {
 }
 
 
-def test_the_chart_has_images() -> None:
+def test_chart_has_images() -> None:
     assert {"global.image", "global.imageK8S", "global.imageConsulDataplane"} <= OWN.keys()
 
 
 @pytest.mark.parametrize("kind", FACTS["images"])
-def test_the_charts_own_images_fit(kind: str) -> None:
+def test_default_images_are_compatible(kind: str) -> None:
     known = FACTS["images"][kind]
     tags = [
         tag
@@ -44,22 +44,22 @@ def test_every_fact_has_its_source() -> None:
 
 
 @pytest.mark.parametrize(("cve", "hole"), HOLES.items())
-def test_a_hole_has_releases_that_close_it(cve: str, hole: dict[str, Any]) -> None:
-    """The last one closes it for all, so it cannot be one for Enterprise only."""
+def test_every_vulnerability_has_fixed_versions(cve: str, hole: dict[str, Any]) -> None:
+    """The last version fixes it for all editions, so it cannot be Enterprise-only."""
     numbers = [tuple(map(int, release.removesuffix("-ent").split("."))) for release in (hole["from"], *hole["fixed"])]
     assert numbers[1:] == sorted(numbers[1:]) and numbers[0] < numbers[-1]
     assert not hole["fixed"][-1].endswith("-ent")
     assert all(tree.has(schema.defaults(), setting.split(".")) for setting in hole.get("when", ()))
 
 
-def test_what_a_chart_gets_by_itself_has_no_known_hole() -> None:
+def test_default_images_have_no_known_vulnerabilities() -> None:
     assert {image: image_versions.holes(image) for image in OWN.values() if image_versions.holes(image)} == {}
 
 
 @pytest.mark.parametrize(
     ("image", "cves"),
     [
-        # closed for Enterprise only
+        # fixed only in Enterprise
         ("hashicorp/consul:1.21.20", True),
         ("hashicorp/consul-enterprise:1.21.20-ent", False),
         ("registry.example.com:5000/consul:1.21.19-ent-ubi", True),
@@ -68,7 +68,7 @@ def test_what_a_chart_gets_by_itself_has_no_known_hole() -> None:
         ("consul-k8s-control-plane:1.9.11", True),
         ("consul-k8s-control-plane:0.41.0", False),
         ("hashicorp/consul:2.1.0", True),
-        # the newest of its line
+        # the latest patch of its minor version
         ("hashicorp/consul:2.0", True),
         ("hashicorp/consul:2.1", False),
         ("hashicorp/consul:latest", False),
@@ -77,7 +77,7 @@ def test_what_a_chart_gets_by_itself_has_no_known_hole() -> None:
         ("example/program:2.0.3", False),
     ],
 )
-def test_known_holes(image: str, cves: bool) -> None:
+def test_known_vulnerabilities_are_found(image: str, cves: bool) -> None:
     assert bool(image_versions.holes(image)) == cves
 
 
@@ -98,19 +98,19 @@ def test_known_holes(image: str, cves: bool) -> None:
         ("example.com/hashicorp/consul-k8s:0.26.0", "example.com/hashicorp/consul-k8s-control-plane:2.1.1"),
         ("consul-k8s:0.25.0", "hashicorp/consul-k8s-control-plane:2.1.1"),
         ("hashicorp/consul-k8s", "hashicorp/consul-k8s-control-plane:2.1.1"),
-        # whoever makes these has versions of their own
+        # third-party images have their own version numbers
         ("bitnami/consul:1.20.1-debian-12-r0", "an image with Consul 2.1.1"),
         ("registry.example.com/consul:stable", "an image with Consul 2.1.1"),
     ],
 )
-def test_advised_images(image: str, advised: str) -> None:
+def test_recommended_image_is_correct(image: str, advised: str) -> None:
     assert image_versions.advised(image, "2.1") == advised
     assert not image_versions.holes(advised)
 
 
 @pytest.mark.parametrize("release", consul_versions.all_releases())
-def test_a_hole_is_no_reason_to_refuse_values(release: str) -> None:
-    """Each image has one finding; in 2.0, one of them says that the release is at its end of life."""
+def test_vulnerability_is_only_a_warning(release: str) -> None:
+    """Each image has one finding. For 2.0, one of them reports the end of life."""
     values = {"global": {"acls": {"manageSystemACLs": True}, "tls": {"enabled": True}}}
     found = [one for one in chartgen.compile(values, consul=release).diagnostics if one.code == "known-hole"]
     assert [one.severity for one in found] == ["warning"] * {"1.21": 2, "2.0": 3}.get(release, 0)

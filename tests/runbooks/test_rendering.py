@@ -1,4 +1,4 @@
-"""Run-books without a cluster; `tests/consul/test_runbooks.py` runs their commands."""
+"""Rendering runbooks. tests/consul/test_runbooks.py runs their commands."""
 
 import re
 import subprocess
@@ -17,7 +17,7 @@ SECURE = (
 
 
 @pytest.mark.parametrize("name", runbooks.all_names())
-def test_the_commands_are_a_script(name):
+def test_runbook_commands_pass_shellcheck(name):
     values = ("--set", "client.enabled=true") if name.startswith("enable-") else SECURE
     done = run_chartgen("runbook", name, *values, "--set", "server.replicas=3", "--format", "markdown")
     assert done.returncode == 0, done.stderr
@@ -33,7 +33,7 @@ def test_the_commands_are_a_script(name):
     assert checked.returncode == 0, checked.stdout
 
 
-def test_values_with_mistakes_run_too():
+def test_runbook_renders_with_invalid_values():
     done = run_chartgen("runbook", "rotate-ca", *SECURE, "--set", "server.replicas=3,server.nope=1", "--consul", "2.0")
     assert done.returncode == 0, done.stderr
     assert "warning[known-hole]" in done.stderr and "warning[unknown-key]" in done.stderr
@@ -41,12 +41,12 @@ def test_values_with_mistakes_run_too():
     assert run_chartgen("runbook", "rotate-ca", "--set", "consul.server.replicas=3").returncode == 1
 
 
-def test_all_are_documented():
+def test_every_runbook_is_documented():
     text = (ROOT / "docs" / "guides" / "runbooks.md").read_text(encoding="utf-8")
     assert [name for name in runbooks.all_names() if f"| `{name}` |" not in text] == []
 
 
-def test_values_of_a_build_file(tmp_path):
+def test_runbook_uses_the_values_of_a_build_file(tmp_path):
     (tmp_path / "chartgen.yaml").write_text(
         "charts:\n- name: east\n  values: [base.yaml]\n  set: {global.datacenter: east}\n  mirror: mirror.example.com\n"
     )

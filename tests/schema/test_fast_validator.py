@@ -1,4 +1,4 @@
-"""The fast answer to "do these values fit the schema" is that of the general validators, whatever the values and the shape."""
+"""The fast validator agrees with jsonschema for any values and any schema."""
 
 import json
 from typing import Any
@@ -20,7 +20,7 @@ DEFINITIONS = schema.shape()["$defs"]
 LEAVES = [path for path, default in schema.leaves().items() if not isinstance(default, dict)]
 SECTIONS = [path for path, default in schema.leaves().items() if isinstance(default, dict)]
 
-# what people write, right and wrong, for settings of every kind
+# valid and invalid values of every type
 WRITTEN = [
     None, True, False, 0, 1, -1, 3, 3.0, 1.5, 65535, 65536, 1e20, 2**70, "", "-", "true", "yes", "3", "a", "a\n", "A b",
     "100m", "1Gi", "10 pounds", "30s", "1h30m", "10.0.0.0/8", "fe80::1", "example.com", "hashicorp/consul:1.22.0",
@@ -46,30 +46,30 @@ REFERENCE = jsonschema_rs.Draft7Validator(schema.document())
 
 
 def agree(given_values: dict[str, Any]) -> bool:
-    """Decides both ways; says what was decided."""
+    """Validate with both validators and return the shared result."""
     general = bool(REFERENCE.is_valid(given_values))
     assert fast_validator.fits(given_values, schema.shape(), DEFINITIONS) == general
     return general
 
 
-def test_defaults_fit() -> None:
-    """Each default fits at its own place, which is why a value that is its default need not be looked at."""
+def test_defaults_are_valid() -> None:
+    """This is why values that equal their default need no validation."""
     assert fast_validator.fits(schema.defaults(), schema.shape(), DEFINITIONS)
 
 
 @pytest.mark.parametrize("path", LEAVES, ids=".".join)
-def test_every_setting_is_decided_as_jsonschema_does(path: tuple[str, ...]) -> None:
+def test_every_value_validates_as_in_jsonschema(path: tuple[str, ...]) -> None:
     default = schema.leaves()[path]
     decided = {agree(nested(path, value)) for value in (*WRITTEN, default) if value is not None}
-    # a rule refuses what chartgen does not build yet
+    # a rule rejects values that chartgen does not build
     assert False in decided or ".".join(path).startswith(tuple(schema.not_built()))
 
 
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 @given(path=st.sampled_from(LEAVES + SECTIONS), value=JSON)
-def test_any_value_is_decided_as_jsonschema_does(path: tuple[str, ...], value: Any) -> None:
+def test_random_value_validates_as_in_jsonschema(path: tuple[str, ...], value: Any) -> None:
     if value is not None:
-        # over the defaults, too, where what is a default is not looked at
+        # also merged over the defaults, where default values are skipped
         assert agree(nested(path, value)) == validator.fits(
             merging.apply_defaults(nested(path, value), schema.defaults())
         )
@@ -77,8 +77,8 @@ def test_any_value_is_decided_as_jsonschema_does(path: tuple[str, ...], value: A
 
 
 @pytest.mark.parametrize("value", ["dc1", "dc 1", "dc1\n", "", 3])
-def test_what_does_not_fit_is_explained(value: Any) -> None:
-    """No value falls between the two: what the fast answer refuses, the slow one has words for."""
+def test_every_invalid_value_gets_a_finding(value: Any) -> None:
+    """Whatever the fast validator rejects, the full validator explains."""
     effective = merging.apply_defaults({"global": {"datacenter": value}}, schema.defaults())
     assert validator.fits(effective) == (validator.check(effective, []) == [])
 
@@ -115,12 +115,12 @@ SMALL = st.recursive(
 
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 @given(shape=SHAPES, some=SHAPES.filter(lambda one: "$ref" not in json.dumps(one)), value=SMALL)
-def test_any_shape_decides_as_jsonschema_does(shape: Any, some: Any, value: Any) -> None:
+def test_random_schema_validates_as_in_jsonschema(shape: Any, some: Any, value: Any) -> None:
     assert schema_build.unread_keywords(shape) == set()
     whole = {"allOf": [shape], "$defs": {"some": some}}
     assert fast_validator.fits(value, shape, {"some": some}) == jsonschema.Draft7Validator(whole).is_valid(value)
 
 
-def test_what_is_not_read_is_named() -> None:
+def test_unsupported_keywords_are_listed() -> None:
     shape = {"properties": {"a": {"items": {"format": "uri"}}, "b": {"anyOf": [{"contains": True}]}}}
     assert schema_build.unread_keywords(shape) == {"format", "contains"}

@@ -1,4 +1,4 @@
-"""Every value that a release had and the current one has not gets an answer."""
+"""Every value that the official chart has removed gets specific advice."""
 
 from typing import Any
 
@@ -19,11 +19,11 @@ ROWS = [line.split("\t") for line in (TESTS / "data/values-history.tsv").read_te
 GONE = [(tuple(path.split(".")), last) for path, _, last in ROWS if last != "2.0.3"]
 
 
-def test_every_removed_value_has_an_answer() -> None:
+def test_every_removed_value_has_an_entry() -> None:
     assert [path for path, _ in GONE if removed.removed(path) is None] == []
 
 
-def test_entries_name_the_last_release() -> None:
+def test_entries_name_the_last_chart_version() -> None:
     last = dict(GONE)
     assert {one.entry: one.last for one in removed.entries().values()} == {key: last[key] for key in removed.entries()}
 
@@ -45,7 +45,7 @@ def test_current_values_are_not_removed() -> None:
 
 
 def said(values: dict[str, Any]) -> dict[str, Fix | None]:
-    """The mend for each removed value of these values, by its path."""
+    """Return the fix for each removed value, by path."""
     top = [key for key in values if removed.removed((key,))]
     paths_ = [(key,) for key in top] or [
         (key, name) for key, section in values.items() for name in section if removed.removed((key, name))
@@ -54,18 +54,18 @@ def said(values: dict[str, Any]) -> dict[str, Fix | None]:
     return {dotted(one.path): one.mend for path in paths_ for one in single([removed.finding(path, effective)])}
 
 
-def test_a_value_that_only_moved_moves() -> None:
+def test_renamed_value_is_moved() -> None:
     assert said({"global": {"bootstrapACLs": True}}) == {
         "global.bootstrapACLs": Fix("move", ("global", "bootstrapACLs"), ("global", "acls", "manageSystemACLs"))
     }
 
 
-def test_a_section_that_asks_for_nothing_goes_as_a_whole() -> None:
+def test_section_without_effect_is_removed_entirely() -> None:
     values = {"client": {"snapshotAgent": {"enabled": False, "replicas": 2, "configSecret": {"secretName": None}}}}
     assert said(values) == {"client.snapshotAgent": Fix("remove", ("client", "snapshotAgent"))}
 
 
-def test_parts_with_answers_of_their_own_are_told_apart() -> None:
+def test_keys_with_their_own_entries_are_reported_separately() -> None:
     values = {"connectInject": {"centralConfig": {"enabled": True, "defaultProtocol": "http"}}}
     assert said(values) == {
         "connectInject.centralConfig.enabled": Fix("remove", ("connectInject", "centralConfig", "enabled")),
@@ -73,7 +73,7 @@ def test_parts_with_answers_of_their_own_are_told_apart() -> None:
     }
 
 
-def test_the_value_decides_what_becomes_of_it() -> None:
+def test_fix_depends_on_the_value() -> None:
     place = ("meshGateway", "wanAddress", "useNodeIP")
     source_ = ("meshGateway", "wanAddress", "source")
     for value, mend in (
@@ -84,8 +84,8 @@ def test_the_value_decides_what_becomes_of_it() -> None:
         assert removed.finding(place, values).mend == mend
 
 
-# What each value that is carried over meant, in today's words: by the notes of the release that removed it. HashiCorp
-# publishes them as the changelogs of consul-helm (until 0.32) and consul-k8s.
+# The current equivalent of each migrated value, according to the changelog of the chart version that removed it
+# (consul-helm until 0.32, then consul-k8s).
 GATEWAY_CLASS = "connectInject.apiGateway.managedGatewayClass"
 SECRET = {"secretName": "a", "secretKey": "b"}
 PEM = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"
@@ -131,7 +131,7 @@ def nested(values: dict[str, Any]) -> dict[str, Any]:
 
 
 def fixed(values: dict[str, Any]) -> dict[str, Any]:
-    """The values after all fixes for removed ones, without what was on around them."""
+    """Return the values after fixing all removed values, without the surrounding enabled features."""
     read = source.from_mapping(values)
     effective = merging.effective(read.data, schema.defaults())
     gone = [entry.entry for entry in removed.entries().values() if merging.tree.has(values, entry.entry)]
@@ -140,7 +140,7 @@ def fixed(values: dict[str, Any]) -> dict[str, Any]:
     return dict(source.read_text(fix.apply(yaml.safe_dump(values), mends), "v").data)
 
 
-# what has to be set beside an old value for it to count, in the words of that time and in today's
+# the other values that an old value needs to take effect, in old and current form
 BESIDE: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
     "": ({}, {}),
     "apiGateway": ({"apiGateway.enabled": True}, {}),
@@ -168,8 +168,8 @@ def objects(values: dict[str, Any]) -> list[Any]:
 
 
 @pytest.mark.parametrize(("name", "value", "meant"), MEANT, ids=[name for name, *_ in MEANT])
-def test_a_fix_installs_what_the_old_value_meant(name: str, value: Any, meant: dict[str, Any]) -> None:
-    """The same objects, without TLS and ACLs and with them; and the value makes a difference to them."""
+def test_fix_preserves_the_meaning_of_the_old_value(name: str, value: Any, meant: dict[str, Any]) -> None:
+    """The objects are the same with and without TLS and ACLs, and the value affects them."""
     then, today = BESIDE[max(("", *(key for key in BESIDE if f"{name}.".startswith(f"{key}."))), key=len)]
     counts = False
     for mode in MODES:
@@ -182,12 +182,12 @@ def test_a_fix_installs_what_the_old_value_meant(name: str, value: Any, meant: d
     assert counts
 
 
-def test_each_value_that_is_carried_over_is_compared_with_what_it_meant() -> None:
+def test_every_migrated_value_has_a_meaning_test() -> None:
     carried = {dotted(one.entry) for one in removed.entries().values() if one.to or one.becomes}
     assert [name for name in carried if not any(f"{old}.".startswith(f"{name}.") for old, *_ in MEANT)] == []
 
 
-# all that removed values belong to, with TLS and ACLs
+# every feature that removed values belong to, with TLS and ACLs
 AROUND = {
     "global.tls.enabled": True, "global.acls.manageSystemACLs": True, "global.adminPartitions.enabled": True,
     "meshGateway.enabled": True, "externalServers.enabled": True,
@@ -195,8 +195,8 @@ AROUND = {
 
 
 @pytest.mark.parametrize("name", [dotted(one.entry) for one in removed.entries().values() if not one.to])
-def test_what_nothing_takes_over_only_goes(name: str) -> None:
-    """Today's chart reads none of it, so that no object changes."""
+def test_value_without_a_replacement_is_only_removed(name: str) -> None:
+    """The current chart ignores it, so no object changes."""
     around = nested(AROUND)
     for value in ("x", True, False):
         values = nested({**AROUND, name: value})
@@ -206,27 +206,27 @@ def test_what_nothing_takes_over_only_goes(name: str) -> None:
 @pytest.mark.parametrize(
     "values",
     [
-        # the switch was off by default, and may be on in another file
+        # the feature was disabled by default, and another file may enable it
         {"client.snapshotAgent.interval": "2h"},
         {"apiGateway.managedGatewayClass.serviceType": "NodePort"},
         # no server pods to run in
         {"client.snapshotAgent.enabled": True, "server.enabled": False},
         {"client.snapshotAgent.enabled": True, "global.enabled": False},
-        # two answers to one question
+        # the old and new values conflict
         {"meshGateway.enabled": True, "meshGateway.wanAddress.useNodeIP": True, "meshGateway.wanAddress.host": "a"},
         # the default was false, and is true today
         {"global.enableConsulNamespaces": True, "apiGateway.consulNamespaces.mirroringK8S": False},
-        # gateways without a Service, which there are none of today
+        # gateways without a Service are no longer supported
         {"meshGateway.enabled": True, "meshGateway.service.enabled": False},
-        # a mirror, from which today's image has to come, too
+        # a mirror, which must also provide the new image
         {"global.imageEnvoy": "registry.example.com/envoy:v1.20.0"},
     ],
 )  # fmt: skip
-def test_what_is_not_certain_is_left_to_people(values: dict[str, Any]) -> None:
+def test_ambiguous_value_is_not_fixed(values: dict[str, Any]) -> None:
     assert fixed(nested(values)) == nested(values)
 
 
-# what is on only if a file says so, and an old setting of it that does something then
+# a feature that is disabled by default, and an old value that has an effect when it is enabled
 OFF_BY_DEFAULT = {
     entry.needs: entry.entry
     for entry in removed.entries().values()
@@ -235,7 +235,7 @@ OFF_BY_DEFAULT = {
 
 
 @pytest.mark.parametrize(("switch", "old"), OFF_BY_DEFAULT.items(), ids=map(dotted, OFF_BY_DEFAULT))
-def test_old_settings_go_only_where_the_files_switch_off_what_they_belong_to(switch: Path, old: Path) -> None:
+def test_old_values_are_removed_only_if_their_feature_is_disabled(switch: Path, old: Path) -> None:
     wanted = {dotted(old): {"unknown": "x"}}
     alone, off = nested(wanted), nested({dotted(switch): False})
     after, done, left = fix.fixed(yaml.safe_dump(alone), "v")
@@ -246,21 +246,21 @@ def test_old_settings_go_only_where_the_files_switch_off_what_they_belong_to(swi
     assert source.read_text(fix.fixed(both, "v")[0], "v").data == off
 
 
-def test_what_another_setting_makes_matter_is_left_to_people() -> None:
-    """Without the injector nothing runs the controllers that were asked for."""
+def test_value_that_matters_with_another_is_not_fixed() -> None:
+    """Without the injector, nothing runs the requested controllers."""
     assert said({"controller": {"enabled": True}}) == {"controller": Fix("remove", ("controller",))}
     values = {"controller": {"enabled": True}, "connectInject": {"enabled": False}}
     assert said(values) == {"controller.enabled": None}
 
 
-def test_each_answer_says_what_to_do() -> None:
-    """In words, or by the path that takes over."""
+def test_every_entry_has_advice() -> None:
+    """The advice is an explanation or the path of the replacement."""
     assert [dotted(one.entry) for one in removed.entries().values() if not one.why] == []
     assert [dotted(one.entry) for one in removed.entries().values() if bool(one.advice) == bool(one.to)] == []
 
 
-def test_a_file_with_every_removed_value_is_migrated_or_answered() -> None:
-    """Each of them is carried over, taken out or told; a second run finds nothing more to do."""
+def test_file_with_every_removed_value_is_migrated_or_reported() -> None:
+    """Each value is moved, removed or reported, and a second run changes nothing."""
     leaves = [path for path, _ in GONE if not any(other[: len(path)] == path != other for other, _ in GONE)]
     values: dict[str, Any] = {}
     for path in leaves:
@@ -278,11 +278,11 @@ def test_a_file_with_every_removed_value_is_migrated_or_answered() -> None:
 
 
 @pytest.mark.parametrize("release", old_values.RELEASES)
-def test_a_full_copy_of_an_old_release_is_told_in_three_findings_at_most(release: str) -> None:
-    """With its images; and nothing that asked for nothing is an error, unless the official chart refuses it too."""
+def test_full_copy_of_an_old_chart_has_at_most_three_findings(release: str) -> None:
+    """Values without effect are errors only if the official chart also rejects them."""
     text = yaml.safe_dump(old_values.full_copy(release), sort_keys=False)
     found = told_of(text)
-    # each image with holes has a finding of its own
+    # each vulnerable image has its own finding
     assert 0 < len([one for one in found if one.code != "known-hole"]) <= 3
     errors = [one for one in found if one.severity == "error"]
     refused = {
@@ -292,14 +292,14 @@ def test_a_full_copy_of_an_old_release_is_told_in_three_findings_at_most(release
         "incompatible-image",
     }
     assert {one.code for one in errors} <= refused
-    # and a fix leaves what is about images alone
+    # fixes do not change images
     after, _, left = fix.fixed(text, "values.yaml", since="2.0.0")
     assert [one.code for one in left if one.code.startswith("removed-")] == []
     assert told_of(after) == left
 
 
 @pytest.mark.parametrize("release", old_values.RELEASES)
-def test_an_old_file_that_used_it_all_is_told_in_three_findings_at_most(release: str) -> None:
+def test_old_file_with_all_features_has_at_most_three_findings(release: str) -> None:
     values = old_values.in_use(release)
     text = yaml.safe_dump(values, sort_keys=False)
     about = [one for one in told_of(text) if one.code.startswith("removed-") or "image" in one.code]
@@ -318,20 +318,20 @@ def told_of(text: str) -> tuple[Finding, ...]:
     return tuple(one for one in found if one.code != "rules-wait")
 
 
-def test_a_single_dead_line_is_a_warning_that_a_fix_removes() -> None:
+def test_removed_value_without_effect_is_a_fixable_warning() -> None:
     text = "connectInject:\n  healthChecks:\n    enabled: true\nserver:\n  replicas: 3\n"
     assert [(one.code, one.severity) for one in told_of(text)] == [("removed-value", "warning")]
     assert fix.fixed(text, "values.yaml")[0] == "server:\n  replicas: 3\n"
 
 
-def test_a_value_that_its_replacement_has_can_go() -> None:
+def test_value_that_equals_its_replacement_can_be_removed() -> None:
     [one] = checked(
         [source.from_mapping({"global": {"bootstrapACLs": False, "acls": {"manageSystemACLs": False}}})]
     ).findings
     assert one.hint == "remove it: global.acls.manageSystemACLs has the same value"
 
 
-def test_a_removed_value_that_asked_for_something_is_an_error() -> None:
+def test_removed_value_with_an_effect_is_an_error() -> None:
     for text in (
         "global:\n  imageEnvoy: registry.example.com/envoy:v1.20.0\n",
         "global:\n  cloud:\n    enabled: true\n",
@@ -340,8 +340,8 @@ def test_a_removed_value_that_asked_for_something_is_an_error() -> None:
         assert [(one.code, one.severity) for one in told_of(text)] == [("removed-value", "error")]
 
 
-def test_changed_defaults_are_nothing_to_other_files() -> None:
-    """Neither an Argo CD Application nor the values of another chart rely on them."""
+def test_changed_defaults_are_not_reported_for_other_files() -> None:
+    """An Argo CD Application or another chart's values do not rely on them."""
     for text in ("apiVersion: argoproj.io/v1alpha1\nkind: Application\n", "master: {}\nreplica: {}\nsentinel: {}\n"):
         (finding,) = fix.migrate(text)[2]
         assert finding.code in ("object-as-values", "values-of-another-chart")

@@ -1,4 +1,4 @@
-"""A chart that has an answer to certain values, like an official chart, for the tests of `tools.official`."""
+"""A stand-in for an official chart with canned output, for the tests of `tools.official`."""
 
 import json
 from collections.abc import Iterable, Mapping
@@ -11,7 +11,7 @@ Answer = tuple[Mapping[str, Any], Iterable[Mapping[str, Any]] | None]
 
 
 def write(folder: Path, about: Mapping[str, Any], defaults: Mapping[str, Any], answers: Iterable[Answer]) -> Path:
-    """Writes the chart. Each answer has values and their objects; the chart refuses all others, and values with None."""
+    """Write a chart that renders the given objects for the given values, and rejects all other values."""
     (folder / "templates").mkdir(parents=True)
     (folder / "answers").mkdir()
     (folder / "Chart.yaml").write_text(json.dumps({"apiVersion": "v2", "name": "consul", **about}))

@@ -12,7 +12,7 @@ CASES: dict[str, dict[str, Any]] = {
     for file in sorted(FOLDER.glob("*.yaml"))
     for name, case in yaml12.parse_yaml(file.read_text(encoding="utf-8")).items()
 }
-# the rest of what is on in all of them
+# the base values of all cases
 BASE = {
     "global": {"tls": {"enabled": True}, "acls": {"manageSystemACLs": True}},
     "connectInject": {"disruptionBudget": {"enabled": True}},

@@ -1,4 +1,4 @@
-"""A check of sources, as the tests ask for it."""
+"""Check values sources with default options."""
 
 from collections.abc import Sequence
 
@@ -10,5 +10,4 @@ from chartgen.values.source import Source
 
 
 def checked(sources: Sequence[Source], *, strict: bool = True) -> Checked:
-    """What a check makes of the sources."""
     return pipeline.check(Read(tuple(sources)), Options(strict=strict))

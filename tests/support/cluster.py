@@ -17,7 +17,7 @@ PAIRS = {
 
 @dataclass(frozen=True)
 class Cluster:
-    """A running control plane, and who speaks to it."""
+    """A running control plane and its clients."""
 
     version: str
     api: Api

@@ -7,12 +7,12 @@ from pathlib import Path
 
 from tests.support.commands import run_chartgen
 
-# in text and in JSON; each new rule may be among them, so test_explain.py asks for them
+# in text and JSON; new rules change these lists, so test_explain.py checks them instead
 _RULES = re.compile(r'^(  rules +).*(?:\n {13}.*)*|^( +"rules": )\[\n(?s:.*?)\n +\]', re.MULTILINE)
 
 
 def told(folder: Path, there: Path) -> str:
-    """All that the command of a case says and writes when it runs in the folder `there`."""
+    """Run a case's command in the directory `there`, and return its output, written files and exit code."""
     shutil.copytree(folder, there, ignore=shutil.ignore_patterns("command", "stdin", "output.txt"))
     for file in there.glob("dot-*"):
         file.rename(there / f".{file.name.removeprefix('dot-')}")
@@ -35,5 +35,5 @@ def told(folder: Path, there: Path) -> str:
     said = "".join([*parts, f"exit {done.returncode}\n"])
     if line.startswith("explain"):
         said = _RULES.sub(lambda found: f"{found[1] or found[2]}<the rules that read it>", said)
-    # a chart's digest is another one whenever a template is
+    # any template change alters a chart's digest
     return re.sub(r"(sha256[ :])[0-9a-f]{64}\b", r"\1<digest>", said)

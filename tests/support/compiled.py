@@ -1,4 +1,4 @@
-"""Values that the tests compile as a whole: every example, and the sets in tests/cases/compiled."""
+"""Cached charts for the examples and the sets in tests/cases/compiled."""
 
 from collections.abc import Iterator
 from functools import cache
@@ -14,17 +14,17 @@ SETS = sorted((TESTS / "cases" / "compiled").glob("*.yaml"))
 
 @cache
 def chart(path: Path) -> chartgen.Chart:
-    """The chart that a set compiles to, made once."""
+    """Compile a values file once."""
     return chartgen.compile(path)
 
 
 def objects(path: Path) -> list[tuple[str, Any]]:
-    """(output file, object) of a set, installed as release `mesh` in namespace `consul`."""
+    """Return each output file and object for the release `mesh` in the namespace `consul`."""
     return list(chart(path).objects("mesh", "consul", upgrade=True))
 
 
 def containers(node: Any) -> Iterator[dict[str, Any]]:
-    """Every container of an object, wherever it stands."""
+    """Yield every container in an object, at any depth."""
     if isinstance(node, dict):
         for key, item in node.items():
             if key in ("containers", "initContainers") and isinstance(item, list):

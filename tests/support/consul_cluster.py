@@ -8,7 +8,7 @@ from tests.cluster.helm import Helm
 
 @dataclass(frozen=True)
 class Cluster:
-    """A control plane whose pods run, and who speaks to it."""
+    """A control plane whose pods run, and its clients."""
 
     api: Api
     helm: Helm

@@ -15,7 +15,7 @@ SOURCES = crd_expansion.sources()
 
 
 class Shipped(NamedTuple):
-    """A definition, the first release of Consul that has it, and the name of its field lists."""
+    """A CRD, the first Consul version that has it, and the name of its source."""
 
     release: str
     source: str
@@ -35,7 +35,7 @@ ALL = list(shipped())
 
 
 def manifests(file: str, shipped: Shipped) -> list[str]:
-    """The manifests for a definition; `# since 2.1` above one keeps it from definitions of older releases."""
+    """Return the sample manifests for a CRD. `# since 2.1` excludes a manifest from older Consul versions."""
     texts = (RESOURCES / shipped.source / file).read_text("utf-8").split("---\n")
     since = [re.match(r"# since (\S+)\n", text) for text in texts]
     return [

@@ -1,4 +1,4 @@
-"""The real Helm engine, as tests use it: a chart folder in, objects out."""
+"""Render and lint charts with Helm's engine."""
 
 import json
 import re
@@ -21,7 +21,7 @@ def render(
     upgrade: bool = False,
     values: dict[str, Any] | None = None,
 ) -> dict[str, str]:
-    """The text of each file that the engine renders, by its path in the chart; raises HelmError."""
+    """Return the rendered text of each template by path. Raise HelmError."""
     chart = Chart.load(str(folder))
     options = {"name": release, "namespace": namespace, "is_upgrade": upgrade, "is_install": not upgrade}
     out = json.loads(_native.call_string("helm_render", chart._raw(), json.dumps(values or {}), json.dumps(options)))
@@ -29,7 +29,7 @@ def render(
 
 
 def objects(folder: Path, **options: Any) -> list[dict[str, Any]]:
-    """Every object that the engine renders, parsed by Helm's own YAML parser."""
+    """Return every rendered object, parsed by Helm's YAML parser."""
     found = []
     for path, text in sorted(render(folder, **options).items()):
         if path.endswith("NOTES.txt") or "/_" in path:
@@ -42,14 +42,14 @@ def objects(folder: Path, **options: Any) -> list[dict[str, Any]]:
 
 
 def lint(folder: Path) -> list[str]:
-    """The engine's errors and warnings about a chart folder."""
+    """Return Helm's errors and warnings for a chart directory."""
     result = helm_python.lint(str(folder))
     messages = result.get("messages", []) if isinstance(result, dict) else result
     return [str(one) for one in messages if _severity(one) >= 2]
 
 
 def _severity(message: Any) -> int:
-    """Helm's levels: 1 information, 2 warning, 3 error."""
+    """Return Helm's level: 1 for info, 2 for warning, 3 for error."""
     level = message.get("severity", 0) if isinstance(message, dict) else getattr(message, "severity", 0)
     if isinstance(level, str):
         return {"INFO": 1, "WARNING": 2, "ERROR": 3}.get(level.upper(), 0)

@@ -1,4 +1,4 @@
-"""Fleets as people have them: a base, a layer for each region, a file of 5 to 30 lines for each cluster; drawn, always alike."""
+"""Generate realistic, reproducible fleets: a base, a layer per region, and 5 to 30 lines per cluster."""
 
 import random
 from collections.abc import Callable
@@ -19,7 +19,7 @@ charts:
 """
 
 Draw = random.Random
-# what a cluster's file may set beside its datacenter; each a section and what it gets
+# optional sections of a cluster's file, with their values
 _CHOICES: tuple[Callable[[Draw, str], dict[str, Any]], ...] = (
     lambda draw, name: {"global": {"logLevel": draw.choice(["debug", "warn", "error"])}},
     lambda draw, name: {"global": {"metrics": {"enabled": True, "enableAgentMetrics": draw.random() < 0.5}}},
@@ -38,7 +38,7 @@ _CHOICES: tuple[Callable[[Draw, str], dict[str, Any]], ...] = (
     lambda draw, name: {"client": {"enabled": True, "nodeMeta": {"cluster": name}}},
     lambda draw, name: {"server": {"affinity": None}} if draw.random() < 0.1 else {"terminatingGateways": {"enabled": True}},
 )  # fmt: skip
-# a file in a hundred or so is a mistake
+# about one file in a hundred is invalid
 _MISTAKES: tuple[dict[str, Any], ...] = (
     {"server": {"replcias": 5}},
     {"server": {"replicas": "three"}},
@@ -48,7 +48,6 @@ _MISTAKES: tuple[dict[str, Any], ...] = (
 
 
 def region(number: int) -> dict[str, Any]:
-    """The layer of a region."""
     return {
         "global": {"logJSON": bool(number % 2)},
         "server": {
@@ -59,7 +58,6 @@ def region(number: int) -> dict[str, Any]:
 
 
 def cluster(number: int, draw: Draw, mistakes: float = 0.0) -> dict[str, Any]:
-    """The layer of a cluster."""
     name = f"cluster-{number:04d}"
     made: dict[str, Any] = {"global": {"datacenter": name}}
     for choice in draw.sample(_CHOICES, draw.randint(1, 6)):
@@ -78,7 +76,7 @@ def _add(made: dict[str, Any], more: dict[str, Any]) -> None:
 
 
 def written(folder: Path, clusters: int, *, seed: int = 1, mistakes: float = 0.0) -> list[tuple[str, ...]]:
-    """Writes the files of a fleet below a folder, and the build file; returns the layers of each cluster."""
+    """Write a fleet's values files and build file. Return the layers of each cluster."""
     draw = Draw(seed)
     (folder / "regions").mkdir(parents=True)
     (folder / "clusters").mkdir()

@@ -9,13 +9,13 @@ from tests.cluster.kept import as_stored, dropped
 from tests.support.cluster import Cluster
 
 RELEASE = "mesh"
-# set-ups that differ most; with WHOLE, each example on every pair of versions, and the compiled sets dealt out
+# the most diverse examples; with WHOLE, all examples and compiled sets run
 USUAL = ("client-in-cluster-join", "federation-primary", "gateways", "monitoring", "network-policies", "secure", "sync-catalog",
          "vault")  # fmt: skip
 
 
 def make_priorities(api: Api, chart: chartgen.Chart, namespace: str) -> None:
-    """The priority classes that the pods name: the cluster's, as a user of them has them, or no pod is made."""
+    """Create the PriorityClasses that the chart's pods need."""
     for _, data in chart.objects(RELEASE, namespace, upgrade=True):
         pod = data.get("spec", {}).get("template", {}).get("spec", {}) if data["kind"] in WORKLOADS else {}
         name = pod.get("priorityClassName") or ""
@@ -25,7 +25,7 @@ def make_priorities(api: Api, chart: chartgen.Chart, namespace: str) -> None:
 
 
 def make_namespaces(api: Api, chart: chartgen.Chart, namespace: str) -> None:
-    """The other namespaces in which the chart has objects, such as that of the servers that its agents join."""
+    """Create the other namespaces in which the chart has objects."""
     for name in {
         str(data["metadata"].get("namespace") or namespace) for _, data in chart.objects(RELEASE, namespace)
     } - {namespace}:
@@ -33,7 +33,7 @@ def make_namespaces(api: Api, chart: chartgen.Chart, namespace: str) -> None:
 
 
 def kept(cluster: Cluster, chart: chartgen.Chart, namespace: str, moment: str, release: str = RELEASE) -> None:
-    """Each object of the chart is on the server as it was written, and each hook of the moment ended well."""
+    """Assert that each object is on the server as written, and that each hook for the event succeeded."""
     hooks = {f"pre-{moment}", f"post-{moment}"}
     expected_hooks = set()
     for file, data in chart.objects(release, namespace, upgrade=moment == "upgrade"):

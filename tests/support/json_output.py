@@ -9,7 +9,7 @@ from chartgen.schema import bundled_paths
 
 
 def strict(shape: Any) -> Any:
-    """The shape, with no key but those that it describes."""
+    """Return a schema that rejects unknown keys."""
     if isinstance(shape, dict):
         closed = {key: strict(value) for key, value in shape.items()}
         if isinstance(shape.get("properties"), dict) and shape.get("type") == "object":
@@ -19,7 +19,7 @@ def strict(shape: Any) -> Any:
 
 
 def shaped(name: str, text: str) -> dict[str, Any]:
-    """What a command answered, which has its published shape."""
+    """Parse a command's output and validate it against its published schema."""
     data: dict[str, Any] = json.loads(text)
     shape = json.loads((bundled_paths.SCHEMA / "answers" / f"{name}.schema.json").read_text(encoding="utf-8"))
     jsonschema.Draft7Validator.check_schema(shape)

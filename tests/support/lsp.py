@@ -10,13 +10,13 @@ from chartgen.values.inputs import Read
 
 
 def checked(text: str, name: str = "values.yaml") -> list[tuple[str, int, str]]:
-    """(code, line, message) of what `check` finds in a text."""
+    """Return the code, line and message of each finding of `check`."""
     found = pipeline.check(Read((source.read_text(text, name),)), Options()).findings
     return sorted((one.code, one.spans[0].line if one.spans else 1, diagnostics.message(one)) for one in found)
 
 
 def told(diagnostics: list[lsp.Diagnostic]) -> list[tuple[str, int, str]]:
-    """The same of what the server told, without the hints, which are no findings."""
+    """Return the code, line and message of each diagnostic, except hints."""
     return sorted(
         (str(one.code), one.range.start.line + 1, one.message)
         for one in diagnostics

@@ -21,7 +21,7 @@ Observed = dict[str, tuple[dict[str, Any], list[dict[str, Any]]]]
 
 
 def of_cases(names: Sequence[str], folder: Path = OBSERVED) -> Observed:
-    """The values and the objects of each case."""
+    """Return the values and objects of each case."""
     cases = {case["id"]: case for case in lines(folder / "cases.jsonl.gz") if case["id"] in names}
     expected = {case["id"]: case["objects"] for case in lines(folder / "expected.jsonl.gz") if case["id"] in names}
     wanted = {key for objects in expected.values() for key, _ in objects}
@@ -30,11 +30,11 @@ def of_cases(names: Sequence[str], folder: Path = OBSERVED) -> Observed:
 
 
 def as_chart(objects: list[dict[str, Any]], folder: Path) -> Path:
-    """A chart that installs these very objects."""
+    """Write a chart that installs exactly these objects."""
     (folder / "templates").mkdir(parents=True)
     (folder / "Chart.yaml").write_text("apiVersion: v2\nname: consul\nversion: 2.0.3\n")
     for number, one in enumerate(objects):
-        # what looks like a template's action in an object is text
+        # escape text that looks like a template action
         text = json.dumps(one, ensure_ascii=False).replace("{{", '{{ "{{" }}')
         (folder / "templates" / f"{number:03}.yaml").write_text(text)
     return folder

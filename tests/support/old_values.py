@@ -1,4 +1,4 @@
-"""Values files as they were in earlier years: the paths of a release, with what stood there or might have."""
+"""Reconstruct the values files of old official chart versions, with real or plausible values."""
 
 from typing import Any
 
@@ -6,10 +6,10 @@ from chartgen import schema
 from tests.support.paths import TESTS
 
 ROWS = [line.split("\t") for line in (TESTS / "data/values-history.tsv").read_text().splitlines()[1:]]
-# releases that brought or took many values, and the last ones of a line
+# chart versions that added or removed many values, and the last of each series
 RELEASES = ("0.8.0", "0.16.0", "0.19.0", "0.21.0", "0.24.1", "0.25.0", "0.29.0", "0.31.1", "0.36.0", "0.42.0",
             "0.45.0", "0.49.8", "1.0.11", "1.1.8", "1.2.1", "1.4.10", "1.7.0", "1.9.11")  # fmt: skip
-# what full copies of old files hold where the value is gone: switches off, sizes as they were
+# the old defaults of removed values
 WAS: dict[str, Any] = {
     "apiGateway.enabled": False,
     "apiGateway.imageEnvoy": "envoyproxy/envoy:v1.25.1",
@@ -59,7 +59,7 @@ WAS: dict[str, Any] = {
     "meshGateway.wanAddress.useNodeName": False,
     "server.enterpriseLicense.enableLicenseAutoload": True,
 }  # fmt: skip
-# the images of each time: the first release that took them, Consul, the control plane
+# default images: the first chart version that used them, Consul, and the control plane
 IMAGES = (
     ("0.1.0", "consul:1.4.0", "hashicorp/consul-k8s:0.2.1"),
     ("0.16.0", "consul:1.6.2", "hashicorp/consul-k8s:0.10.1"),
@@ -73,7 +73,7 @@ IMAGES = (
     ("1.4.10", "hashicorp/consul:1.18.2", "hashicorp/consul-k8s-control-plane:1.4.10"),
     ("1.9.11", "hashicorp/consul:1.22.4", "hashicorp/consul-k8s-control-plane:1.9.11"),
 )
-# what a file that used all that is gone today had on
+# the values that enable every removed feature
 ON = {
     "apiGateway.enabled": True,
     "client.snapshotAgent.enabled": True,
@@ -98,7 +98,7 @@ def number(release: str) -> tuple[int, ...]:
 
 
 def full_copy(release: str) -> dict[str, Any]:
-    """Everything that the release's own values held, as people copy it whole and keep it."""
+    """Return all default values of a chart version, as users often copy them."""
     at = [path for path, first, last in ROWS if number(first) <= number(release) <= number(last)]
     copy: dict[str, Any] = {}
     for path in at:
@@ -119,7 +119,7 @@ def full_copy(release: str) -> dict[str, Any]:
 
 
 def in_use(release: str) -> dict[str, Any]:
-    """A full copy in which everything is on that is gone today."""
+    """Return a full copy that enables every feature that has since been removed."""
     copy = full_copy(release)
     for path, value in ON.items():
         *above, key = path.split(".")
@@ -132,7 +132,7 @@ def in_use(release: str) -> dict[str, Any]:
 
 
 def held(values: dict[str, Any], path: str) -> bool:
-    """Whether the values hold the path, with a value of its own."""
+    """Return whether the values set this path."""
     node: Any = values
     for key in path.split("."):
         if not isinstance(node, dict) or key not in node:

@@ -28,13 +28,13 @@ def built(text: str, values: Any = None, images: Renaming | None = None, **optio
 
 
 def installed(chart: Chart, folder: Path) -> dict[tuple[str, str], Any]:
-    """The objects of a release called `mesh`, as Helm makes them."""
+    """Return the objects that Helm renders for the release `mesh`."""
     made = engine.objects(chart.publish(folder).folder, release="mesh", namespace="consul")
     return {(data["kind"], data["metadata"]["name"]): data for data in made}
 
 
 def codes(text: str, values: Any = None) -> list[tuple[str, int]]:
-    """(code, line) of each finding about patches."""
+    """Return the code and line of each finding about patches."""
     with pytest.raises(Rejected) as caught:
         built(text, values)
     return [(finding.code, finding.spans[0].line) for finding in caught.value.diagnostics]
@@ -46,7 +46,7 @@ REFUSED: dict[str, dict[str, Any]] = yaml.safe_load(
 
 
 def file_of(name: str, way: str) -> str:
-    """The file of patches of a case."""
+    """Return the patch file of a case."""
     kind, of = REFUSED[name]["of"]
     body = REFUSED[name][way]
     patch = {"kind": kind, "name": of, "json" if isinstance(body, list) else "merge": body}

@@ -8,7 +8,7 @@ from tests.support.official_objects import WORKLOADS
 
 
 class State(NamedTuple):
-    """What a release is: the identity and generation of each of its objects, what definitions define, its pods."""
+    """The identity and generation of a release's objects, its pods, and its CRD schemas."""
 
     objects: dict[tuple[str, str], tuple[str, int]]
     pods: dict[str, str]
@@ -16,7 +16,7 @@ class State(NamedTuple):
 
 
 def state(api: Api, objects: list[dict[str, Any]], namespace: str) -> tuple[State, bool]:
-    """What a release is now, but for what definitions define, and whether controllers have seen all of it."""
+    """Return a release's state without CRD schemas, and whether the controllers have observed all of it."""
     wanted = {api.paths(data, namespace)[1] for data in objects}
     kinds = {(data["kind"], api.paths(data, namespace)[0]) for data in objects}
     found, seen = {}, True
@@ -38,7 +38,7 @@ def state(api: Api, objects: list[dict[str, Any]], namespace: str) -> tuple[Stat
 
 
 def at_rest(api: Api, objects: list[dict[str, Any]], namespace: str) -> State:
-    """The state once nothing moves: the same in a row of looks, after controllers have seen it."""
+    """Return the state once the controllers have observed it and it is stable across several polls."""
     last, looks = None, 0
     for _ in range(240):
         now, seen = state(api, objects, namespace)

@@ -1,4 +1,4 @@
-"""Objects that mean the same and are written otherwise, as another chart, or another version of this one, writes them."""
+"""Reformat objects without changing their meaning, as another chart might write them."""
 
 import json
 from collections.abc import Mapping
@@ -8,7 +8,6 @@ BEFORE = "# as it was written before"
 
 
 def respelled(data: Mapping[str, Any]) -> dict[str, Any]:
-    """An object in another spelling."""
     made: dict[str, Any] = _node(data, "", "")
     if made["kind"] == "CustomResourceDefinition":
         for version in made["spec"]["versions"]:
@@ -18,7 +17,7 @@ def respelled(data: Mapping[str, Any]) -> dict[str, Any]:
 
 def _node(node: Any, key: str, parent: str) -> Any:
     if isinstance(node, Mapping):
-        # the order of keys says nothing
+        # key order is insignificant
         return {name: _node(node[name], name, key) for name in sorted(node, reverse=True)}
     if isinstance(node, list):
         if key == "verbs":

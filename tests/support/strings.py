@@ -1,8 +1,7 @@
-"""Which settings hold text, and whether a text that was put into one came out where it belongs.
+"""Find the values that hold strings, and verify where a string ends up.
 
-A harmless marker is put into a setting first; the objects that the real Helm engine renders show where it goes. Any
-other text must come out in the same places: as exactly that string, as exactly that argument of a shell command, as
-exactly that string of embedded JSON or YAML.
+Each value is first set to a harmless marker, and Helm's output shows where the marker goes. Any other string must
+appear unchanged in the same locations: as a string, as a shell argument, or inside embedded JSON or YAML.
 """
 
 import json
@@ -17,16 +16,16 @@ from chartgen import schema
 from tests.support import compiled
 
 Place = tuple[str | int, ...]
-# a step of a place that stands for the name of an entry of a free-form map
+# a path segment that stands for the key of a free-form map entry
 KEY = "<key>"
 MARKER = re.compile(r"zq[0-9]+z|ZQ[0-9]+Z")
 _DEEPEST = 14
 
 
 def places(*, structures: bool = False) -> list[Place]:
-    """Every setting that takes any text, items of lists and entries of free-form maps included.
+    """Return every value that accepts any string, including list items and entries of free-form maps.
 
-    With `structures`, those that take a map or list, and text that holds one.
+    With `structures`, return the values that accept a map or list, or a string that contains one.
     """
     document = schema.document()
     return list(dict.fromkeys(_places(document, document["$defs"], (), (), structures)))
@@ -49,7 +48,7 @@ def _places(node: Any, shared: Any, place: Place, seen: tuple[str, ...], structu
     for key, item in node.get("properties", {}).items():
         yield from _places(item, shared, (*place, key), seen, structures)
     free = (node.get("additionalProperties"), *node.get("patternProperties", {}).values())
-    # what stands beside the sections is the users' own and reaches no object
+    # custom top-level keys reach no object
     for item in free if place else ():
         if item and not structures:
             yield (*place, KEY)
@@ -62,12 +61,12 @@ def _places(node: Any, shared: Any, place: Place, seen: tuple[str, ...], structu
 
 
 def _entry(place: Place) -> str:
-    """The name of an entry of a free-form map: different where maps are merged."""
+    """Return a key for a free-form map that is unique among merged maps."""
     return f"note-{place[0]}-{len(place)}"
 
 
 def put(values: dict[str, Any], place: Place, text: str | float) -> dict[str, Any]:
-    """`values` with the text, or what stands in its stead, at a place; lists and maps on the way are made where they are not there."""
+    """Return `values` with the text at a path, creating missing lists and maps."""
     done: dict[str, Any] = _put(values, place, text)
     return done
 
@@ -90,7 +89,7 @@ Wrong = tuple[str, str, Any]
 
 @dataclass(frozen=True)
 class Text:
-    """The text that stands where markers stood, but for those whose numbers are `kept`."""
+    """The string that replaces all markers except those numbered in `kept`."""
 
     text: str
     kept: frozenset[int] = frozenset()
@@ -104,24 +103,24 @@ class Text:
         return self.text.upper() if match[0][0] == "Z" else self.text
 
     def quoted(self) -> "Text":
-        """The same as it stands between the quotes of a JSON, HCL or Go string."""
+        """The string as escaped inside a JSON, HCL or Go string literal."""
         return replace(self, text=json.dumps(self.text, ensure_ascii=False)[1:-1])
 
 
 def markers(objects: Any) -> set[int]:
-    """The numbers of all markers in objects."""
+    """Return the numbers of all markers in the objects."""
     return {int(one[2:-1]) for one in MARKER.findall(json.dumps(objects))}
 
 
 def scripts(node: Any) -> Iterator[str]:
-    """The shell scripts of all containers of an object."""
+    """Return the shell scripts of an object's containers."""
     for container in compiled.containers({"containers": [node]}):
         if _is_shell(container.get("command")):
             yield container["command"][-1]
 
 
 def misplaced(marked: Any, actual: Any, text: Text) -> list[Wrong]:
-    """(place, what stood there with markers, what stands there) wherever the text did not come out as it went in."""
+    """Return the location, marked value and actual value wherever the string was not preserved."""
     return list(_compare(marked, actual, text, "", False))
 
 
@@ -162,7 +161,7 @@ def _is_shell(command: Any) -> bool:
 
 def _compare_scripts(marked: str, actual: str, text: Text, where: str) -> Iterator[Wrong]:
     expected, found = words(marked), words(actual)
-    # the order of flags is that of names, which the text may be
+    # flags are sorted by name, and the string may be a name
     left = list(found)
     for one in expected:
         word = (text.quoted() if one.startswith("-hcl=") else text).fill(one)
@@ -199,7 +198,7 @@ def _entry_of(marker: str, text: Text) -> str:
 
 
 def _language(text: str) -> Callable[[str], Any] | None:
-    """What reads text that holds a JSON document, or YAML of several lines; None for other text."""
+    """Return a parser for embedded JSON or multiline YAML, or None for other strings."""
     stripped = text.strip()
     for read, looks in ((json.loads, stripped[:1] in ("{", "[")), (yaml12.parse_yaml, "\n" in text)):
         if looks:
@@ -212,12 +211,12 @@ def _language(text: str) -> Callable[[str], Any] | None:
 
 
 def active(character: str) -> str:
-    """What stands in `words` for a character that the shell acts on."""
+    """Return the placeholder for a character that the shell interprets."""
     return chr(0xE000 + ord(character))
 
 
 def words(script: str) -> list[str]:
-    """A POSIX shell script as the words and operators that a shell reads; what would expand is `active`."""
+    """Split a POSIX shell script into words and operators, marking characters that the shell would expand."""
     found: list[str] = []
     word: list[str] | None = None
     pending: list[str] = []

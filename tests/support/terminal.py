@@ -1,16 +1,16 @@
-"""A terminal that a test types into and reads the screen of."""
+"""Type into a terminal and read its screen."""
 
 import os
 import subprocess
 import time
 from pathlib import Path
 
-# a screen that does not come to show what is waited for fails the test instead of hanging it
+# timeout in seconds
 PATIENCE = 60
 
 
 class Terminal:
-    """A program in a terminal of its own, which tmux draws; as a context manager it is closed."""
+    """A program in its own tmux session. Use it as a context manager."""
 
     def __init__(self, command: str, folder: Path, environment: dict[str, str]) -> None:
         self._socket = folder / "tmux"
@@ -32,14 +32,14 @@ class Terminal:
         ).stdout
 
     def press(self, *keys: str) -> None:
-        """Keys by the names that tmux has for them."""
+        """Press keys, using tmux's key names."""
         self._tmux("send-keys", *keys)
 
     def write(self, text: str) -> None:
         self._tmux("send-keys", "-l", text)
 
     def wait_for(self, *wanted: str) -> str:
-        """The screen once it shows all of `wanted`."""
+        """Wait until the screen shows all of `wanted`, and return it."""
         end = time.monotonic() + PATIENCE
         while not all(text in (screen := self._tmux("capture-pane", "-p")) for text in wanted):
             assert time.monotonic() < end, screen

@@ -7,7 +7,7 @@ KINDS = ("deletion", "insertion", "substitution", "transposition")
 
 
 def misspelt(word: str, kind: str, pick: random.Random) -> str:
-    """The word with one letter wrong."""
+    """Return the word with one typo."""
     place = pick.randrange(len(word))
     if kind == "deletion":
         return word[:place] + word[place + 1 :]

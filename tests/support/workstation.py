@@ -16,7 +16,7 @@ HELMS = tuple(programs.HELM.values())[: programs.USED]
 
 
 class Desk:
-    """Where somebody works: a folder with charts, and a home of their own for Helm's and Docker's files."""
+    """A directory with charts, and a separate home for Helm's and Docker's files."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -35,13 +35,13 @@ class Desk:
         return self._run([str(program), *arguments], "", {})
 
     def build(self, version: str = "0.1.0", values: str = VALUES, options: tuple[str, ...] = ()) -> Path:
-        """The archive that values make."""
+        """Build the values and return the archive."""
         done = self.chartgen("build", "-f", "-", "--version", version, "-q", *options, stdin=values)
         assert done.returncode == 0, done.stderr
         return self.folder / "charts" / f"consul-{version}.tgz"
 
     def push(self, archive: Path, registry: Registry, *options: str, **variables: str) -> dict[str, Any]:
-        """What the command answers; `exit` is its code."""
+        """Push and return the JSON output. `exit` is the expected exit code."""
         plain = () if registry.certificate else ("--plain-http",)
         command = ("push", str(archive), f"oci://{registry.host}/charts", *plain, *options, "--format", "json")
         done = self.chartgen(*command, **variables)
@@ -49,13 +49,13 @@ class Desk:
         return {**shaped("push", done.stdout), "exit": done.returncode}
 
     def codes(self, archive: Path, registry: Registry, *options: str, **variables: str) -> list[str]:
-        """The codes of what is in the way."""
+        """Return the finding codes of a failed push."""
         told = self.push(archive, registry, *options, **variables)
         assert "pushed" not in told and told["exit"] in (1, 2)
         return [finding["code"] for finding in told["diagnostics"]]
 
     def pulled(self, registry: Registry, version: str = "0.1.0", helm: str = HELMS[0]) -> bytes:
-        """The archive as the real Helm pulls it."""
+        """Pull the archive with Helm."""
         where = self.folder / "pulled"
         shutil.rmtree(where, ignore_errors=True)
         where.mkdir()

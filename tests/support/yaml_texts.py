@@ -1,4 +1,4 @@
-"""YAML as people write it, and as they should not: texts for comparing our reader with Helm's."""
+"""Generate valid and invalid YAML for comparing chartgen's parser with Helm's."""
 
 from random import Random
 
@@ -22,7 +22,7 @@ NOISE = ["\t", ":", "#", "-", "\n", " ", "'", '"', "{", "]", ",", "&p ", "*p", "
 
 
 class _Writer:
-    """Writes one document; knows the anchors that are complete, so that most aliases have one."""
+    """Writes one document, tracking completed anchors so that most aliases resolve."""
 
     def __init__(self, random: Random) -> None:
         self.random = random
@@ -54,7 +54,7 @@ class _Writer:
         return "{" + ", ".join(items) + "}"
 
     def value(self, margin: int, depth: int) -> str:
-        """What follows a key's colon or a dash, up to the end of its last line."""
+        """Return the text after a key's colon or a dash, through the end of its last line."""
         choose = self.random.choice
         name = f"{choose('pq')}{len(self.anchors)}" if self.chance(0.12) else ""
         anchor = f"&{name} " if name else ""
@@ -107,12 +107,12 @@ class _Writer:
 
 
 def document(random: Random) -> str:
-    """One YAML text: mostly a valid map, with anchors, merges, tags and every style of scalar."""
+    """Return a YAML document: usually a valid map with anchors, merges, tags and all scalar styles."""
     return _Writer(random).document()
 
 
 def damaged(text: str, random: Random) -> str:
-    """`text` with something put in, or in the place of a character, once or twice."""
+    """Insert or replace characters in one or two places."""
     for _ in range(random.randint(1, 2)):
         place = random.randrange(len(text))
         text = text[:place] + random.choice(NOISE) + text[place + random.randint(0, 1) :]

@@ -18,7 +18,7 @@ def objects(values, **options):
 
 
 @pytest.mark.parametrize("consul", ["2.0", "2.1"])
-def test_a_deployment_with_an_autoscaler_has_no_replicas(consul):
+def test_deployment_with_an_autoscaler_has_no_replicas(consul):
     made = objects({"meshGateway": {**ON, "replicas": 2, "autoscaling": ON}}, consul=consul)
     assert "replicas" not in made["Deployment", "mesh-gateway"]
     scaler = made["HorizontalPodAutoscaler", "mesh-gateway"]
@@ -27,7 +27,7 @@ def test_a_deployment_with_an_autoscaler_has_no_replicas(consul):
 
 
 @pytest.mark.parametrize("section", ["ingressGateways", "terminatingGateways"])
-def test_a_gateway_has_its_own_settings_or_the_defaults(section):
+def test_gateway_uses_its_own_values_or_the_defaults(section):
     gateways = [
         {"name": "one"},
         {"name": "two", "replicas": 2, "autoscaling": {"enabled": False}},
@@ -52,6 +52,6 @@ def test_a_gateway_has_its_own_settings_or_the_defaults(section):
         ),
     ],
 )
-def test_wrong_autoscalers_of_users(spec, found):
+def test_invalid_extra_autoscaler_is_reported(spec, found):
     scaler = f"{{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {{name: a}}, spec: {spec}}}"
     assert {code for code, _ in codes(f"objects: [{scaler}]")} == {found}

@@ -1,8 +1,8 @@
-"""What values come to, as files: each holds values, and what must be in the objects or must not be there.
+"""The cases in tests/cases/behaviour: values, and what the objects must or must not contain.
 
-`is` gives fields by their path (an item of a list by its name), `says` and `silent` text of the object, `absent`
-objects that are not made; `refused` has the code of the error at each path. The release is `mesh` in the namespace
-`consul`.
+`is` gives fields by path, with list items by name. `says` and `silent` give text that an object has or lacks. `absent`
+lists objects that are not created, and `refused` gives the error code at each path. The release is `mesh` in the
+namespace `consul`.
 """
 
 import json
@@ -19,7 +19,7 @@ CASES = sorted((TESTS / "cases" / "behaviour").glob("*.yaml"))
 
 
 def field(node: Any, path: str) -> Any:
-    """What is at the dotted path; None where something on the way is absent."""
+    """Return the value at a dotted path, or None if it is missing."""
     for key in path.split("."):
         if isinstance(node, list):
             node = next((item for item in node if item.get("name") == key), None)
@@ -29,7 +29,7 @@ def field(node: Any, path: str) -> Any:
 
 
 @pytest.mark.parametrize("path", CASES, ids=lambda path: path.stem)
-def test_objects(path: Path) -> None:
+def test_objects_match_the_case(path: Path) -> None:
     case: Any = yaml12.parse_yaml(path.read_text(encoding="utf-8"))
     if "refused" in case:
         with pytest.raises(chartgen.Rejected) as rejected:

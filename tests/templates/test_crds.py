@@ -1,4 +1,4 @@
-"""CRDs: the notation, the structural rules of Kubernetes, custom resources, what a set of values installs."""
+"""CRDs: the compact notation, structural schemas, sample resources, and which CRDs a chart installs."""
 
 import base64
 import binascii
@@ -45,7 +45,7 @@ SCALARS = {"string", "integer", "number", "boolean"}
 
 
 def flaws(schema: dict[str, Any], path: str = "") -> Iterator[str]:
-    """What keeps `schema` from being structural, each with its place."""
+    """Yield each reason, with its location, why `schema` is not structural."""
     kind = schema.get("type")
     either = schema.get("x-kubernetes-int-or-string")
     open_ = schema.get("x-kubernetes-preserve-unknown-fields")
@@ -118,7 +118,7 @@ def _list_flaws(schema: dict[str, Any], path: str) -> Iterator[str]:
 
 
 def _branch_flaws(branch: dict[str, Any], outside: dict[str, Any], path: str) -> Iterator[str]:
-    """Inside a junctor nothing may be declared, only narrowed, but for the types of int-or-string."""
+    """Junctors may only narrow a schema, except for the types of int-or-string."""
     types_only = outside.get("x-kubernetes-int-or-string") and branch in (
         {"type": "integer"},
         {"type": "string"},
@@ -134,7 +134,7 @@ def _branch_flaws(branch: dict[str, Any], outside: dict[str, Any], path: str) ->
 
 
 @EACH
-def test_is_structural(definition: Definition) -> None:
+def test_schema_is_structural(definition: Definition) -> None:
     for version, schema in schemas(definition):
         assert not list(flaws(schema, version))
         assert schema["type"] == "object"
@@ -165,12 +165,12 @@ def test_is_structural(definition: Definition) -> None:
          ": a set of what is not atomic"),
     ],
 )  # fmt: skip
-def test_checker_sees_flaws(schema: dict[str, Any], flaw: str) -> None:
+def test_structural_errors_are_detected(schema: dict[str, Any], flaw: str) -> None:
     assert list(flaws(schema)) == [flaw]
 
 
 @EACH
-def test_document_suits_kubernetes(definition: Definition) -> None:
+def test_crd_is_valid_for_kubernetes(definition: Definition) -> None:
     text = definition.text(crds.LABELS_LINE).replace("@LABELS@", '{"component": "crd"}')
     document = yaml12.parse_yaml(text)
     kubernetes_validate.validate(document, "1.33", strict=True)
@@ -191,7 +191,7 @@ def test_every_field_is_described(definition: Definition) -> None:
                 yield from silent(schema[keyword], f"{path}[]")
 
     for version, schema in schemas(definition):
-        # of an object's metadata a definition may say nothing: Kubernetes describes that itself
+        # a CRD must not describe metadata, which Kubernetes defines itself
         assert list(silent(schema, version)) == [f"{version}.metadata"]
 
 
@@ -199,7 +199,7 @@ def test_every_field_is_described(definition: Definition) -> None:
 
 
 def pruned(schema: dict[str, Any], value: Any) -> Any:
-    """`value` as the API server stores it: without fields that the schema does not know."""
+    """Remove unknown fields, as the API server does."""
     if isinstance(value, list):
         return [pruned(schema.get("items", {}), one) for one in value]
     if not isinstance(value, dict):
@@ -214,7 +214,7 @@ def pruned(schema: dict[str, Any], value: Any) -> Any:
 
 
 def defaulted(schema: dict[str, Any], value: Any) -> Any:
-    """`value` with the schema's defaults where a field is missing."""
+    """Fill in the schema's defaults for missing fields."""
     if isinstance(value, list):
         return [defaulted(schema.get("items", {}), one) for one in value]
     if not isinstance(value, dict):
@@ -227,7 +227,7 @@ def defaulted(schema: dict[str, Any], value: Any) -> Any:
 
 
 def _pattern(validator: Any, pattern: str, value: Any, schema: Any) -> Iterator[jsonschema.ValidationError]:
-    """Go allows `(?i)` behind `^`, Python at the very start only."""
+    """Go allows `(?i)` after `^`, but Python allows it only at the start."""
     if isinstance(value, str) and not re.search(re.sub(r"^\^\(\?i\)", "(?i)^", pattern), value):
         yield jsonschema.ValidationError(f"{value!r} does not match {pattern!r}")
 
@@ -267,7 +267,7 @@ def validator(schema: dict[str, Any]) -> Any:
 
 
 def resources(file: str) -> list[Any]:
-    """(manifest with its comment, schema) for each manifest and each version that it could be written in."""
+    """Return each sample manifest with the schema of each version that it can use."""
     return [
         pytest.param(text, schema, id=f"{one.release}-{one.definition.file}-{version}-{number}")
         for one in ALL
@@ -282,14 +282,14 @@ def wrong_places(schema: dict[str, Any], text: str) -> set[str]:
 
 
 @pytest.mark.parametrize(("text", "schema"), resources("valid.yaml"))
-def test_valid_resource(text: str, schema: dict[str, Any]) -> None:
+def test_valid_resource_is_accepted(text: str, schema: dict[str, Any]) -> None:
     assert not wrong_places(schema, text)
     manifest = yaml12.parse_yaml(text)
     assert pruned(schema, manifest)["spec"] == manifest["spec"], "a field is not known"
 
 
 @pytest.mark.parametrize(("text", "schema"), resources("invalid.yaml"))
-def test_invalid_resource(text: str, schema: dict[str, Any]) -> None:
+def test_invalid_resource_is_rejected_at_the_field(text: str, schema: dict[str, Any]) -> None:
     place = re.search(r"^# wrong at (\S+):", text, re.MULTILINE)
     assert place
     assert wrong_places(schema, text) == {place[1].replace("(top)", "")}
@@ -317,7 +317,7 @@ def test_every_kind_has_resources(source: str) -> None:
 
 
 @pytest.mark.parametrize("release", RELEASES)
-def test_expansion(release: str) -> None:
+def test_generated_crds_match_their_sources(release: str) -> None:
     found = crds.expanded(release)
     assert [(one.file, one.name, one.kind) for one in found] == [
         (one.file, one.name, one.kind) for one in crd_expansion.definitions(release)
@@ -330,7 +330,7 @@ def test_expansion(release: str) -> None:
         assert one.labels["component"] == "crd"
 
 
-def test_same_text_is_there_once() -> None:
+def test_identical_crds_are_stored_once() -> None:
     texts = [path.read_text("utf-8") for path in crds.EXPANDED.rglob("crd-*.yaml")]
     assert len(set(texts)) == len(texts)
 
@@ -346,7 +346,7 @@ INSTALLED = yaml12.parse_yaml((RESOURCES / "installed.yaml").read_text("utf-8"))
 
 
 @pytest.mark.parametrize("case", INSTALLED, ids=lambda case: case["title"])
-def test_installed(case: dict[str, Any]) -> None:
+def test_chart_installs_the_expected_crds(case: dict[str, Any]) -> None:
     chart = chartgen.compile(case["values"], strict=False)
     found = [one for one in chart.documents if one.kind == "CustomResourceDefinition"]
     assert [one.template for one in found] == [
@@ -393,20 +393,20 @@ def properties(folder: Path, fields: str, more: str = "", release: str = "2.0") 
 
 @pytest.mark.parametrize("case", yaml12.parse_yaml((RESOURCES / "notation.yaml").read_text("utf-8")),
                          ids=lambda case: case["line"].splitlines()[0])  # fmt: skip
-def test_notation(tmp_path: Path, case: dict[str, Any]) -> None:
+def test_notation_expands_to_the_expected_schema(tmp_path: Path, case: dict[str, Any]) -> None:
     (schema,) = properties(tmp_path, case["line"]).values()
     assert schema == case["schema"]
 
 
 @pytest.mark.parametrize("case", yaml12.parse_yaml((RESOURCES / "unreadable.yaml").read_text("utf-8")),
                          ids=lambda case: case["says"])  # fmt: skip
-def test_unreadable_notation(tmp_path: Path, case: dict[str, Any]) -> None:
+def test_invalid_notation_is_rejected(tmp_path: Path, case: dict[str, Any]) -> None:
     with pytest.raises(NotationError) as caught:
         compact(tmp_path, case["fields"], case.get("more", ""))
     assert str(caught.value) == case["says"]
 
 
-def test_required_and_extended_types(tmp_path: Path) -> None:
+def test_types_can_be_extended_and_have_required_fields(tmp_path: Path) -> None:
     types = "types: |\n  Base object  # Base.\n    a! string\n    b integer\n"
     (extended,) = properties(tmp_path, "x [Base] # Both.\n  b! string\n  c boolean", types).values()
     assert extended["description"] == "Both."
@@ -418,14 +418,14 @@ def test_required_and_extended_types(tmp_path: Path) -> None:
     ]
 
 
-def test_named_defaults(tmp_path: Path) -> None:
+def test_named_defaults_are_resolved(tmp_path: Path) -> None:
     more = "defaults:\n  start: {size: 1}\n"
     fields = properties(tmp_path, "a object = $start\n  size integer\nb string = $group", more)
     assert fields["a"]["default"] == {"size": 1}
     assert fields["b"]["default"] == "example.com"
 
 
-def test_versions_columns_and_names(tmp_path: Path) -> None:
+def test_versions_columns_and_names_are_expanded(tmp_path: Path) -> None:
     head = HEAD.replace("{v1: stored}", "{v1: stored, v1beta1: served deprecated, v1alpha1: unserved}")
     head = head.replace("crds:", "scope: Cluster\ncolumns: [age, Size integer .spec.size priority 1]\ncrds:")
     definition = compact(tmp_path, "spec object\nstatus object", "", head + "    short: [th]\n    singular: one\n")
@@ -445,7 +445,7 @@ def test_versions_columns_and_names(tmp_path: Path) -> None:
     }  # fmt: skip
 
 
-def test_fields_and_types_of_a_release(tmp_path: Path) -> None:
+def test_fields_and_types_can_depend_on_the_consul_version(tmp_path: Path) -> None:
     types = "types: |\n  Size until:2.0 integer\n  Size since:2.1 string\n"
     fields = "a! since:2.1 string\nb until:2.0 boolean\nc Size\nd object\n  e since:2.1 string\n  f string"
     old, new = (properties(tmp_path, fields, types, release) for release in ("2.0", "2.1"))
@@ -461,7 +461,7 @@ def test_fields_and_types_of_a_release(tmp_path: Path) -> None:
     )
 
 
-def test_fields_of_a_version(tmp_path: Path) -> None:
+def test_fields_can_depend_on_the_api_version(tmp_path: Path) -> None:
     head = HEAD.replace("{v1: stored}", "{v1: stored, v1beta1: served}")
     definition = compact(tmp_path, "spec in:v1 string 1..\nspec in:v1beta1 string", head=head)
     assert [schema["properties"]["spec"] for _, schema in schemas(definition)] == [
@@ -470,7 +470,7 @@ def test_fields_of_a_version(tmp_path: Path) -> None:
     ]
 
 
-def test_definitions_of_a_release(tmp_path: Path) -> None:
+def test_crds_can_depend_on_the_consul_version(tmp_path: Path) -> None:
     entry = HEAD.partition("crds:\n")[2]
     old, new = (
         entry.replace("things", "old") + '    until: "2.0"\n',
@@ -487,13 +487,13 @@ GATEWAY_API = ["gatewayclasses", "gateways", "httproutes", "referencegrants"]
 
 
 def definitions(values):
-    """The names of the definitions in a chart, and whether the injector watches TCPRoute."""
+    """Return the names of a chart's CRDs, and whether the injector watches TCPRoute."""
     chart = chartgen.compile({"global": {"crds": {"existing": ""}}, **values})
     found = [data for _, data in chart.objects() if data["kind"] == "CustomResourceDefinition"]
     return {data["metadata"]["name"] for data in found}, "-enabe-tcp-route" in chart.manifests()
 
 
-def test_the_chart_brings_only_definitions_that_the_cluster_lacks():
+def test_chart_omits_existing_crds():
     there = [f"{name}.gateway.networking.k8s.io" for name in GATEWAY_API]
     listed = "".join(
         f"customresourcedefinition.apiextensions.k8s.io/{name}\n" for name in [*there, "meshes.consul.hashicorp.com"]

@@ -1,4 +1,4 @@
-"""Every compiled set: Helm lints it clean and renders the objects that chartgen lists; the order of keys changes nothing."""
+"""Every compiled set passes `helm lint`, renders the objects that chartgen lists, and ignores key order."""
 
 import json
 import random
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("path", compiled.SETS, ids=lambda path: path.stem)
-def test_helm_takes_the_chart(path: Path, tmp_path: Path) -> None:
+def test_helm_lints_and_renders_the_chart(path: Path, tmp_path: Path) -> None:
     chart = compiled.chart(path)
     folder = chart.write(tmp_path / "consul")
     assert engine.lint(folder) == []
@@ -34,14 +34,14 @@ def identity(data: dict[str, Any]) -> tuple[str, str]:
 
 
 @pytest.mark.parametrize("path", [*compiled.EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
-def test_the_order_of_keys_changes_nothing(path: Path, tmp_path: Path) -> None:
+def test_key_order_does_not_affect_the_chart(path: Path, tmp_path: Path) -> None:
     shuffled = tmp_path / path.name
     shuffled.write_text(json.dumps(mixed(source.read_file(str(path)).data, random.Random(path.stem))))
     assert chartgen.compile(shuffled).files == compiled.chart(path).files
 
 
 def mixed(node: Any, order: random.Random) -> Any:
-    """The same data with the keys of every map in another order."""
+    """Return the data with the keys of every map shuffled."""
     if isinstance(node, dict):
         keys = list(node)
         order.shuffle(keys)
@@ -51,7 +51,7 @@ def mixed(node: Any, order: random.Random) -> Any:
     return node
 
 
-# what has pods ask for ports of their node
+# values that make pods use host ports
 HOST_PORTS: dict[str, dict[str, Any]] = {
     "agents": {"client": {"enabled": True, "exposeGossipPorts": True}},
     "agents on the host's network": {
@@ -67,7 +67,7 @@ HOST_PORTS: dict[str, dict[str, Any]] = {
 
 
 @pytest.mark.parametrize("name", HOST_PORTS)
-def test_a_policy_allows_the_host_ports_of_its_pods(name: str) -> None:
+def test_policy_allows_the_host_ports_of_its_pods(name: str) -> None:
     values = HOST_PORTS[name]
     policies = {**values, "global": {**values.get("global", {}), "enablePodSecurityPolicies": True}}
     made = [one for _, one in chartgen.compile(policies).objects("mesh", "consul")]

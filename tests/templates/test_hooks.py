@@ -1,4 +1,4 @@
-"""Objects that Helm installs only at one moment: which there are, and when."""
+"""Which Helm hooks the chart has, and when they run."""
 
 from pathlib import Path
 from typing import Any
@@ -9,7 +9,7 @@ from tests.support.paths import ROOT
 
 
 def jobs(values: dict[str, Any] | Path, folder: Path, **options: Any) -> dict[str, dict[str, Any]]:
-    """Every Job that the real engine renders, by its name without the release's."""
+    """Return every Job that Helm renders, by name without the release prefix."""
     chart = chartgen.compile(values)
     found = engine.objects(chart.write(folder), release="r", **options)
     return {
@@ -21,7 +21,7 @@ def moments(job: dict[str, Any]) -> set[str]:
     return {one.strip() for one in job["metadata"]["annotations"]["helm.sh/hook"].split(",")}
 
 
-def test_node_of_catalog_sync_goes_when_sync_does(tmp_path: Path) -> None:
+def test_catalog_sync_node_is_removed_with_catalog_sync(tmp_path: Path) -> None:
     values = {"syncCatalog": {"cleanupNodeOnRemoval": True, "enabled": False}}
     installed, upgraded = (jobs(values, tmp_path / str(on), upgrade=on) for on in (False, True))
     assert moments(installed["sync-catalog-cleanup-on-uninstall"]) == {"pre-delete"}
@@ -29,12 +29,12 @@ def test_node_of_catalog_sync_goes_when_sync_does(tmp_path: Path) -> None:
     assert moments(upgraded["sync-catalog-cleanup-on-upgrade"]) == {"pre-upgrade"}
 
 
-def test_node_of_catalog_sync_stays_over_an_upgrade(tmp_path: Path) -> None:
+def test_catalog_sync_node_survives_an_upgrade(tmp_path: Path) -> None:
     values = {"syncCatalog": {"cleanupNodeOnRemoval": True, "enabled": True}}
     assert "sync-catalog-cleanup-on-upgrade" not in jobs(values, tmp_path / "chart", upgrade=True)
 
 
-def test_partition_is_made_before_anything_uses_it(tmp_path: Path) -> None:
+def test_partition_is_created_before_installation(tmp_path: Path) -> None:
     found = jobs(ROOT / "examples" / "admin-partition.yaml", tmp_path / "chart")
     assert moments(found["partition-init"]) == {"pre-install"}
     container = found["partition-init"]["spec"]["template"]["spec"]["containers"][0]
@@ -56,7 +56,7 @@ def test_default_partition_needs_no_job(tmp_path: Path) -> None:
     assert found["ConfigMap", "r-consul-partition"]["data"] == {"partitionName": "default"}
 
 
-def test_licence_is_applied_only_where_servers_do_not_load_it(tmp_path: Path) -> None:
+def test_license_job_runs_only_without_autoload(tmp_path: Path) -> None:
     license = {"secretName": "license", "secretKey": "key"}
     loaded = jobs({"global": {"enterpriseLicense": license}}, tmp_path / "loaded")
     applied = jobs({"global": {"enterpriseLicense": {**license, "enableLicenseAutoload": False}}}, tmp_path / "applied")
@@ -75,8 +75,8 @@ def test_manifests_are_saved_before_an_upgrade_and_applied_after(tmp_path: Path)
     assert claims == {"r-consul-gatewayapi-pvc"}
 
 
-def test_workloads_with_several_ports_are_converted_in_charts_for_2_0_too() -> None:
-    """Its injector has known how since 2.0.4. An older one would not start with the flag, so it is there on demand only."""
+def test_multiport_conversion_is_opt_in_for_consul_2_0() -> None:
+    """The injector supports it since 2.0.4. Older versions would fail to start with the flag."""
     multiport = {"multiportServiceRegistration": {"conversionStrategy": "TRANSLATE"}}
     asked, not_asked = (
         "\n".join(chartgen.compile({"connectInject": {"enabled": True, **more}}, consul="2.0").files.values())

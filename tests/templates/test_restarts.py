@@ -1,4 +1,4 @@
-"""What an upgrade restarts: pods whose configuration changed, and no others."""
+"""An upgrade restarts exactly the pods whose configuration changed."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ WORKLOADS = ("StatefulSet", "DaemonSet", "Deployment")
 
 
 def pods(given: dict[str, Any]) -> dict[str, Any]:
-    """The pod template of each workload, by its name."""
+    """Return the pod template of each workload by name."""
     found = (data for _, data in chartgen.compile(given).objects("r"))
     return {one["metadata"]["name"]: one["spec"]["template"] for one in found if one["kind"] in WORKLOADS}
 
@@ -43,5 +43,5 @@ def restarted(change: dict[str, Any]) -> set[str]:
     ],
     ids=lambda one: str(sorted(one)) if isinstance(one, set) else str(one),
 )
-def test_only_what_changed(change: dict[str, Any], expected: set[str]) -> None:
+def test_only_affected_workloads_restart(change: dict[str, Any], expected: set[str]) -> None:
     assert restarted(change) == expected

@@ -1,5 +1,4 @@
-"""Every script in the containers of every example and compiled set is one that a POSIX shell takes, that shellcheck has
-nothing against, and that knows each variable it uses."""
+"""Every container script is valid POSIX shell, passes ShellCheck, and uses only defined variables."""
 
 import json
 import re
@@ -14,7 +13,7 @@ from tests.support.shellcheck import SHELLCHECK
 
 # what the kubelet and the shell itself set
 GIVEN = {"HOSTNAME", "HOME", "PATH", "PWD", "IFS", "KUBERNETES_SERVICE_HOST", "KUBERNETES_SERVICE_PORT"}
-# Words of running releases that stay as they are, so that an upgrade restarts nothing.
+# These stay unquoted, as in running releases, so that an upgrade restarts nothing.
 UNQUOTED = {"HOST_IP", "HOSTNAME", "POD_IP", "POD_NAME", "POD_NAMESPACE", "NAMESPACE", "NODE_NAME", "CONSUL_FULLNAME",
             "API_HOST", "KUBERNETES_SERVICE_PORT", "SERVICE_ACCOUNT"}  # fmt: skip
 EXCUSED = {
@@ -53,7 +52,7 @@ ALL = [*compiled.EXAMPLES, *compiled.SETS]
 
 
 @pytest.mark.parametrize("path", ALL, ids=lambda path: path.stem)
-def test_scripts(path: Path, tmp_path: Path) -> None:
+def test_scripts_are_valid(path: Path, tmp_path: Path) -> None:
     numbered = dict(enumerate(dict.fromkeys(scripts(path))))
     assert numbered or path.stem == "nothing"
     for number, script in numbered.items():
@@ -73,7 +72,7 @@ def test_scripts(path: Path, tmp_path: Path) -> None:
 
 
 def complaints(folder: Path, numbered: dict[int, Script]) -> list[tuple[str, str, str]]:
-    """What shellcheck says about the scripts in a folder: where, the line, the message."""
+    """Return the location, line and message of each ShellCheck finding in a directory."""
     files = [str(folder / f"{number}.sh") for number in numbered]
     if not files:
         return []
@@ -89,7 +88,7 @@ def complaints(folder: Path, numbered: dict[int, Script]) -> list[tuple[str, str
     return found
 
 
-def test_shellcheck_is_heard(tmp_path: Path) -> None:
+def test_shellcheck_findings_are_detected(tmp_path: Path) -> None:
     script = Script("here", "", "-ec", frozenset())
     (tmp_path / "0.sh").write_text("#!/bin/sh -ec\ncp $FROM /tmp\n")
     assert [message for _, _, message in complaints(tmp_path, {0: script})] == [

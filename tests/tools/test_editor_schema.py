@@ -1,4 +1,4 @@
-"""The form of the schema that editors get: the same values are valid, and each value says what an editor shows of it."""
+"""The editor schema accepts the same values as the plain schema, and adds what editors display."""
 
 import json
 from typing import Any
@@ -19,7 +19,7 @@ EDITORS = schema_build.editor_form(WHOLE, READ["_removed"], READ["_words"]["name
 LEAVES = {leaf.path: leaf for leaf in schema_build.leaves(WHOLE)}
 PLAIN, BENT = jsonschema_rs.Draft7Validator(WHOLE), jsonschema_rs.Draft7Validator(EDITORS)
 
-# what people write into values files, right and wrong
+# valid and invalid values
 VALUES = st.recursive(
     st.sampled_from(
         [None, True, False, 0, 1, -1, 3.5, 70000, "", "-", "true", "3", "info", "INFO", "10Gi", "1h", "a b", "x",
@@ -44,7 +44,7 @@ def at(path: tuple[str, ...]) -> dict[str, Any]:
 
 @settings(max_examples=sample_size(250), deadline=None, derandomize=True)
 @given(path=st.sampled_from(sorted(LEAVES)), value=VALUES)
-def test_the_same_values_are_valid(path: tuple[str, ...], value: Any) -> None:
+def test_both_schemas_accept_the_same_values(path: tuple[str, ...], value: Any) -> None:
     values = value
     for key in reversed(path):
         values = {key: values}
@@ -65,15 +65,15 @@ def test_the_same_values_are_valid(path: tuple[str, ...], value: Any) -> None:
     ),
     value=VALUES,
 )
-def test_the_same_keys_are_known(path: tuple[str, ...], key: str, value: Any) -> None:
-    """Words of other charts and what is gone are told in words of their own, and are as wrong as ever."""
+def test_both_schemas_accept_the_same_keys(path: tuple[str, ...], key: str, value: Any) -> None:
+    """Removed keys and keys of other charts get custom messages, but remain invalid."""
     values = {key: value}
     for section in reversed(path):
         values = {section: values}
     assert BENT.is_valid(values) == PLAIN.is_valid(values), values
 
 
-def test_everybody_else_gets_the_schema_without_what_is_for_editors() -> None:
+def test_editor_keywords_appear_only_in_the_editor_schema() -> None:
     assert schema.FOR_EDITORS in json.dumps(EDITORS)
     document = schema.document()
     assert schema.FOR_EDITORS not in json.dumps(document)
@@ -82,7 +82,7 @@ def test_everybody_else_gets_the_schema_without_what_is_for_editors() -> None:
     assert document["$id"] == schema_build.ADDRESS
 
 
-def test_each_value_has_its_path_text_and_default() -> None:
+def test_each_value_has_a_title_description_and_default() -> None:
     for path, leaf in LEAVES.items():
         node = at(path)
         assert node["title"] == ".".join(path)
@@ -95,13 +95,13 @@ def test_each_value_has_its_path_text_and_default() -> None:
 @pytest.mark.parametrize(
     ("given", "expected"),
     [
-        # completing the name writes the default: nothing else is proposed beside it
+        # completing the key inserts the default, and nothing else is offered
         ({"type": "integer", "default": 1, "examples": [3]},
          {"default": 1, "allOf": [{"examples": [3], "type": "integer"}]}),
         # text that must be quoted shows its type
         ({"enum": [True, "-"], "default": "-"},
          {"type": ["string", "boolean"], "default": "-"}),
-        # null comes first where it is the default, so that it is what is written
+        # null comes first if it is the default, so that completion inserts it
         ({"type": ["string", "null"], "default": None}, {"type": ["null", "string"], "default": None}),
         # lists and maps become snippets
         ({"type": "array", "items": {}, "default": ["*"]},
@@ -112,7 +112,7 @@ def test_each_value_has_its_path_text_and_default() -> None:
     ],
     ids=["default", "quoted", "null", "snippet", "pattern", "enum"],
 )  # fmt: skip
-def test_what_is_bent(given: dict[str, Any], expected: dict[str, Any]) -> None:
+def test_nodes_are_adapted_for_editors(given: dict[str, Any], expected: dict[str, Any]) -> None:
     whole = {"properties": {"one": given}, "$defs": {}}
     node = schema_build.editor_form(whole)["properties"]["one"]
     assert {key: node.get(key) for key in expected} == expected
@@ -123,7 +123,7 @@ def test_what_is_bent(given: dict[str, Any], expected: dict[str, Any]) -> None:
     [("provider=aws", False), ("provider=", False), ("provider", True), ("", True), ("a provider=", True),
      ("prov=", True), ("x", True)],
 )  # fmt: skip
-def test_not_is_written_as_a_pattern_with_words(text: str, valid: bool) -> None:
+def test_not_becomes_a_pattern_with_a_message(text: str, valid: bool) -> None:
     given = {"type": "string", "not": {"pattern": "^provider="}, "errorMessage": "Expected an address"}
     node = schema_build.editor_form({"properties": {"one": given}, "$defs": {}})["properties"]["one"]
     assert "not" not in node and node["allOf"][-1]["patternErrorMessage"] == "Expected an address"
@@ -131,7 +131,7 @@ def test_not_is_written_as_a_pattern_with_words(text: str, valid: bool) -> None:
     assert jsonschema_rs.Draft7Validator(given).is_valid(text) is valid
 
 
-def test_snippets_write_what_they_were_made_from() -> None:
+def test_snippets_reproduce_their_examples() -> None:
     for value in ([{"a": "x", "b": 3}], {"a": "*", "b": ["${HOSTNAME}", "10"]}, {"a": 'say "}"'}):
         whole = {"properties": {"one": {"items": {}, "examples": [value]}}, "$defs": {}}
         assert nodes.snippets(schema_build.editor_form(whole)["properties"]["one"]) == [value]

@@ -83,7 +83,7 @@ def test_mistakes_in_values_are_named_with_their_file(value: dict[str, str], exp
     )
 
 
-def test_sections_need_descriptions_and_references_definitions() -> None:
+def test_missing_descriptions_and_definitions_are_reported() -> None:
     house = {"type": "object", "properties": {"door": {"$ref": "#/$defs/dor", "default": ""}}}
     read = {"house": house, "_defs": {"door": {}}, "_agent": {}}
     (section,) = (each for each in lint_sources.of_values({"properties": read}, read) if "section" in each)
@@ -93,7 +93,7 @@ def test_sections_need_descriptions_and_references_definitions() -> None:
     ]
 
 
-def test_components_say_what_they_are_and_when_they_are_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_components_need_a_description_and_a_condition(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(bundled_paths, "TEMPLATES", tmp_path)
     for name, text in (("good", "# Greets.\nwhen: values.a\n"), ("bad", "when: values.a\n"), ("worse", "# Greets.\n")):
         (tmp_path / name).mkdir()
@@ -123,7 +123,7 @@ def test_missing_rows_are_added_below_the_others() -> None:
 
 
 def test_git_ignores_what_users_build(tmp_path: Path) -> None:
-    """`make chart` and the first builds of a user leave nothing to commit."""
+    """`make chart` and a user's first builds leave nothing to commit."""
     shutil.copy(bundled_paths.ROOT / ".gitignore", tmp_path)
     shutil.copytree(
         bundled_paths.ROOT / "charts" / generator.EXAMPLE / "0.1.0", tmp_path / "charts/consul-quickstart/0.1.0"

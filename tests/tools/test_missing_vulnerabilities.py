@@ -1,4 +1,4 @@
-"""`python -m tools.missing_vulnerabilities` finds in public CVE records what the table of holes lacks."""
+"""`python -m tools.missing_vulnerabilities` finds CVE records that the vulnerability table lacks."""
 
 import json
 from pathlib import Path
@@ -11,7 +11,7 @@ from tools import missing_vulnerabilities
 
 
 def record(cve: str, affected: list[dict[str, Any]], **more: Any) -> dict[str, Any]:
-    """A record in the format of cvelistV5, with what the program reads."""
+    """Return a minimal record in the cvelistV5 format."""
     told = {
         "affected": affected,
         "descriptions": [{"lang": "en", "value": "A server stops: it is asked too much."}],
@@ -66,7 +66,7 @@ ENVOY = [
         (ENVOY, ("dataplane", "0.1.0", ("1.35.11", "1.36.7"))),
     ],
 )
-def test_a_record_becomes_a_row(affected: list[dict[str, Any]], row: tuple[str, str, tuple[str, ...]]) -> None:
+def test_record_becomes_a_row(affected: list[dict[str, Any]], row: tuple[str, str, tuple[str, ...]]) -> None:
     (found,) = missing_vulnerabilities.rows(record("CVE-2027-1", affected))
     assert (found.image, found.first, found.fixed) == row
     # the printed text is a row of the table
@@ -78,7 +78,7 @@ def test_a_record_becomes_a_row(affected: list[dict[str, Any]], row: tuple[str, 
     }  # fmt: skip
 
 
-def test_records_of_others_have_no_row() -> None:
+def test_records_of_other_products_are_skipped() -> None:
     others = [
         product("Tooling", "terraform-provider-consul", "1.0.0", "2.0.0"),
         {"vendor": "Red Hat", "product": "envoy", "versions": []},
@@ -111,13 +111,13 @@ def test_only_missing_rows_are_printed(tmp_path: Path, capsys: pytest.CaptureFix
     assert list(yaml.safe_load(capsys.readouterr().out)) == ["CVE-2027-1000", "CVE-2027-999"]
 
 
-def test_half_a_record(tmp_path: Path) -> None:
+def test_incomplete_record_is_reported(tmp_path: Path) -> None:
     (tmp_path / "CVE-2027-1.json").write_text('{"product": "Consul",')
     with pytest.raises(SystemExit, match=r"CVE-2027-1.json is not valid JSON"):
         missing_vulnerabilities.main([str(tmp_path)])
 
 
-def test_a_folder_without_records(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_directory_without_records_is_a_usage_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for arguments in ([], [str(tmp_path)], [str(tmp_path / "none")]):
         assert missing_vulnerabilities.main(arguments) == 2
         assert "DIRECTORY" in capsys.readouterr().err

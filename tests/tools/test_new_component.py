@@ -1,4 +1,4 @@
-"""A component is a folder in `templates/` and a key in `schema/`: what is done with both follows, without Python."""
+"""A new component needs only a directory in `templates/` and a key in `schema/`."""
 
 import os
 import shutil
@@ -30,7 +30,7 @@ data:
 """
 
 
-def test_a_component_needs_no_python(tmp_path: Path) -> None:
+def test_component_needs_no_python(tmp_path: Path) -> None:
     for part in ("chartgen", "schema", "templates", "docs", "examples", "tests/cases/rejected"):
         shutil.copytree(ROOT / part, tmp_path / part, ignore=shutil.ignore_patterns("__pycache__"))
     shutil.copy(ROOT / "LICENSE", tmp_path)

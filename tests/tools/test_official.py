@@ -1,4 +1,4 @@
-"""The report about an official chart names each difference, and nothing else."""
+"""The comparison with an official chart reports every difference and nothing else."""
 
 import copy
 from pathlib import Path
@@ -22,14 +22,17 @@ IMAGES = {
 }
 NUMBER = consul_versions.current().version
 VERSIONS = [
-    *(f"- `global.{key}` is `{image}`, here `{NUMBER}` (`schema/_consul_versions.yaml`)" for key, image in IMAGES.items()),
+    *(
+        f"- `global.{key}` is `{image}`, here `{NUMBER}` (`schema/_consul_versions.yaml`)"
+        for key, image in IMAGES.items()
+    ),
     "- it asks for Kubernetes `>=1.32.0-0`; here 1.32 to 1.37 are supported",
 ]
 SETTINGS = ("ui.service.type", "server.priorityClassName", "dns.type", "ui.ingress.hosts")
 
 
 def defaults() -> dict[str, Any]:
-    """What an official chart of today's release would have as its values.yaml."""
+    """Return the values.yaml of an official chart for the current Consul version."""
     found = copy.deepcopy(dict(schema.defaults()))
     for path in schema.leaves():
         if is_own(path):
@@ -46,7 +49,7 @@ def tried() -> list[Trial]:
 
 
 def written(folder: Path, values: dict[str, Any], change: Any = None) -> Official:
-    """An official chart with these defaults. `change` alters the objects of a trial, or returns None to refuse its values."""
+    """Write an official chart with these defaults. `change` alters a trial's objects, or returns None to reject it."""
     answers = []
     for trial in tried():
         given, chart = compiled(trial, IMAGES, consul_versions.current().name)
@@ -70,12 +73,12 @@ def named(objects: list[dict[str, Any]], title: str) -> dict[str, Any]:
     return found
 
 
-def test_the_same_chart_has_no_differences(tmp_path: Path) -> None:
+def test_same_chart_has_no_differences(tmp_path: Path) -> None:
     text = reported(tmp_path / "chart", written(tmp_path / "chart", defaults()))
     assert [line for line in text.splitlines() if line.startswith("- ")] == VERSIONS
 
 
-def test_each_difference_is_named(tmp_path: Path) -> None:
+def test_each_difference_is_reported(tmp_path: Path) -> None:
     values = tree.removed(defaults(), ("ui", "dashboardURLTemplates"))
     values = tree.replaced(values, ("server", "newSwitch"), True)
     values = tree.replaced(values, ("connectInject", "replicas"), 3)
@@ -111,8 +114,8 @@ def test_each_difference_is_named(tmp_path: Path) -> None:
     ]
 
 
-def test_what_a_setting_needs_is_found() -> None:
-    """Most settings are of something that is off by default, or need a second one."""
+def test_prerequisites_of_a_value_are_found() -> None:
+    """Most values belong to a feature that is disabled by default, or need a second value."""
     trials = [trial for trial in all_trials() if trial.name in ("ui.ingress.hosts", "syncCatalog.k8sTag")]
     for trial in trials:
         given, chart = compiled(trial, {}, consul_versions.current().name)
@@ -120,7 +123,7 @@ def test_what_a_setting_needs_is_found() -> None:
 
 
 @pytest.mark.parametrize(("version", "release"), [("2.2.0", "2.1"), ("2.0.4", "2.0"), ("1.18.3", "1.21")])
-def test_with_which_release_a_chart_is_compared(version: str, release: str) -> None:
+def test_nearest_consul_version_is_used(version: str, release: str) -> None:
     from tools.official.trials import nearest
 
     assert nearest(version) == release

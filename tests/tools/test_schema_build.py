@@ -1,4 +1,4 @@
-"""The sources of the schema, and what is made from them."""
+"""The schema sources and the files generated from them."""
 
 import json
 import re
@@ -30,7 +30,7 @@ EXAMPLES = sorted((bundled_paths.ROOT / "examples").glob("*.yaml"))
 
 @pytest.fixture(scope="module")
 def chart(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A chart of nothing but the schema and the values file."""
+    """Create a chart with only the schema and the values file."""
     folder = tmp_path_factory.mktemp("chart")
     (folder / "Chart.yaml").write_text("apiVersion: v2\nname: consul\nversion: 1.0.0\n")
     (folder / "values.schema.json").write_text(json.dumps(EDITORS))
@@ -43,7 +43,7 @@ def chart(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def nodes(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], dict[str, Any]]]:
-    """Every schema below `node`, with the place it has in the document."""
+    """Yield every schema below `node` with its location."""
     yield path, node
     for keyword in ("properties", "patternProperties", "$defs"):
         for key, child in node.get(keyword, {}).items():
@@ -57,7 +57,7 @@ def nodes(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ..
             yield from nodes(child, (*path, keyword, str(place)))
 
 
-def test_each_value_of_the_official_chart_is_there_with_its_default() -> None:
+def test_every_official_value_exists_with_its_default() -> None:
     defaults = {".".join(leaf.path): leaf.default for leaf in schema_build.leaves(schema_build.schema(READ, "2.0"))}
     assert {path: defaults.get(path) for path, _ in KNOWN} == {
         # images get newer patches
@@ -66,7 +66,7 @@ def test_each_value_of_the_official_chart_is_there_with_its_default() -> None:
     }
 
 
-def test_each_section_is_closed() -> None:
+def test_each_section_declares_additional_properties() -> None:
     sections = [
         (path, node)
         for path, node in nodes(WHOLE)
@@ -75,7 +75,7 @@ def test_each_section_is_closed() -> None:
     assert sections and [path for path, node in sections if "additionalProperties" not in node] == []
 
 
-def test_nothing_stands_beside_a_reference() -> None:
+def test_references_have_no_sibling_keywords() -> None:
     assert [path for path, node in nodes(EDITORS) if "$ref" in node and len(node) > 1] == []
 
 
@@ -84,7 +84,7 @@ def test_each_reference_has_a_target() -> None:
     assert named <= WHOLE["$defs"].keys()
 
 
-def test_the_schema_keeps_to_what_all_readers_know() -> None:
+def test_schema_uses_only_widely_supported_keywords() -> None:
     jsonschema.Draft7Validator.check_schema(EDITORS)
     assert EDITORS["$schema"] == "http://json-schema.org/draft-07/schema#"
     keywords = {keyword for _, node in nodes(EDITORS) for keyword in node}
@@ -95,7 +95,7 @@ def test_the_schema_keeps_to_what_all_readers_know() -> None:
     assert patterns and not [one for one in patterns if "(?" in one]
 
 
-def test_the_schema_stays_of_a_size_that_editors_load_in_no_time() -> None:
+def test_schema_is_small_enough_for_editors() -> None:
     assert len(schema_build.outputs()["schema/values.schema.json"]) < 1_000_000
 
 
@@ -114,17 +114,17 @@ def test_defaults_and_examples_are_valid() -> None:
 @pytest.mark.parametrize(
     "read", [YAML(typ="safe").load, yaml.safe_load, yaml12.parse_yaml], ids=["ruamel", "pyyaml", "yaml12"]
 )
-def test_the_values_file_reads_back_as_the_defaults(read: Any) -> None:
+def test_values_file_reads_back_as_the_defaults(read: Any) -> None:
     assert read(schema_build.values_file(WHOLE)) == schema_build.defaults(WHOLE)
 
 
-def test_shapes_are_without_texts() -> None:
+def test_runtime_shapes_have_no_descriptions() -> None:
     shapes = schema_build.shapes(WHOLE)
     left = [path for path, node in nodes(shapes) if node.keys() & {"description", "default", "examples"}]
     assert left == []
 
 
-def test_the_reference_names_each_value() -> None:
+def test_reference_names_each_value() -> None:
     text = schema_build.reference(WHOLE)
     assert [path for path in LEAVES if f"| `{path}` |" not in text] == []
 
@@ -156,7 +156,7 @@ def test_helm_accepts_every_example(chart: Path, file: Path) -> None:
     ],
     ids=lambda one: None if isinstance(one, dict) else one.replace("/", "."),
 )
-def test_helm_rejects_what_is_wrong(chart: Path, values: dict[str, Any], told: str) -> None:
+def test_helm_rejects_invalid_values(chart: Path, values: dict[str, Any], told: str) -> None:
     with pytest.raises(HelmError, match=re.escape(told)):
         engine.objects(chart, values=values)
     assert not jsonschema_rs.Draft7Validator(WHOLE).is_valid(values)
@@ -171,12 +171,12 @@ def test_helm_rejects_what_is_wrong(chart: Path, values: dict[str, Any], told: s
     ],
     ids=["alone", "with siblings"],
 )
-def test_a_reference_suits_draft_07(beside: dict[str, Any], expected: dict[str, Any]) -> None:
+def test_reference_is_rewritten_for_draft_07(beside: dict[str, Any], expected: dict[str, Any]) -> None:
     built = schema_build._built({"$ref": "#/$defs/amount", **beside}, {"amount": {"type": "integer"}})
     assert built.items() >= expected.items()
 
 
-def test_a_definition_takes_the_defaults_of_its_place() -> None:
+def test_definition_takes_the_defaults_of_its_use() -> None:
     definition = {"properties": {"a": {"type": "string"}, "b": {"type": "string"}}}
     built = schema_build._built({"$ref": "#/$defs/pair", "default": {"a": "x"}}, {"pair": definition})
     assert built["properties"]["a"]["default"] == "x"
@@ -184,7 +184,7 @@ def test_a_definition_takes_the_defaults_of_its_place() -> None:
     assert built["additionalProperties"] is False
 
 
-def test_a_default_without_a_property_is_an_error() -> None:
+def test_default_without_a_property_is_an_error() -> None:
     with pytest.raises(KeyError, match="lost"):
         schema_build._built({"properties": {"a": {}}, "default": {"lost": 1}}, {})
 
@@ -251,7 +251,7 @@ def test_a_default_without_a_property_is_an_error() -> None:
     ],
     ids=lambda one: one if isinstance(one, str) else None,
 )
-def test_shared_shapes(shape: str, good: list[Any], bad: list[Any]) -> None:
+def test_shared_definitions_validate_their_values(shape: str, good: list[Any], bad: list[Any]) -> None:
     validator = jsonschema_rs.Draft7Validator({"$ref": f"#/$defs/{shape}", "$defs": WHOLE["$defs"]})
     assert [one for one in good if not validator.is_valid(one)] == []
     assert [one for one in bad if validator.is_valid(one)] == []

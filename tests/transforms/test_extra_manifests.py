@@ -1,4 +1,4 @@
-"""Objects that users add to the chart: `objects` in a file of patches."""
+"""Extra manifests, which users add under `objects` in a patch file."""
 
 import pytest
 import yaml
@@ -16,7 +16,7 @@ CRON_JOB = "apiVersion: batch/v1\n    kind: CronJob\n    metadata: {name: a}\n  
 BANNER = "objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: banner}, data: {text: hello}}]"
 
 
-def test_the_rest_of_the_chart_stays_the_same(tmp_path):
+def test_rest_of_the_chart_stays_the_same(tmp_path):
     before = installed(chartgen.compile({}), tmp_path / "a")
     after = installed(built(SNAPSHOTS.read_text()), tmp_path / "b")
     added = {key: after.pop(key) for key in after.keys() - before.keys()}
@@ -27,17 +27,17 @@ def test_the_rest_of_the_chart_stays_the_same(tmp_path):
     assert pod["containers"][0]["env"][0]["value"] == "http://mesh-consul-server:8500"
 
 
-def test_braces_are_data(tmp_path):
+def test_template_braces_are_escaped(tmp_path):
     text = "objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: '{{ .Values.x }} {{ .Release.Name }}'}}]"
     assert installed(built(text), tmp_path)["ConfigMap", "a"]["data"] == {"a": "{{ .Values.x }} mesh"}
 
 
-def test_objects_are_in_the_order_of_helm():
+def test_objects_are_in_helm_install_order():
     kinds = [data["kind"] for data in yaml.safe_load_all(built(SNAPSHOTS.read_text()).manifests()) if data]
     assert kinds.index("PersistentVolumeClaim") < kinds.index("StatefulSet") < kinds.index("CronJob")
 
 
-def test_the_chart_contains_the_file_and_can_be_verified(tmp_path):
+def test_chart_contains_the_file_and_can_be_verified(tmp_path):
     chart = built(SNAPSHOTS.read_text(), images=Renaming("registry.example.com"))
     made = chart.publish(tmp_path)
     assert (made.folder / "patches" / "1.yaml").read_text() == SNAPSHOTS.read_text()
@@ -46,7 +46,7 @@ def test_the_chart_contains_the_file_and_can_be_verified(tmp_path):
     assert rebuild.verified(str(made.archive)).findings == ()
 
 
-def test_objects_are_there_with_install_time_values(tmp_path):
+def test_extra_manifests_work_with_install_time_values(tmp_path):
     chart = built(SNAPSHOTS.read_text(), late=("server.replicas", "global.name"))
     assert ("CronJob", "mesh-consul-snapshot") in installed(chart, tmp_path)
 
@@ -56,8 +56,8 @@ def test_patches_change_added_objects():
     assert {"text": "bye"} in [data.get("data") for _, data in built(text).objects()]
 
 
-def test_names_of_a_chart_with_a_fixed_name():
-    """The values give the names, and the user's file has the Helm expression for them."""
+def test_references_resolve_with_a_fixed_chart_name():
+    """The values fix the names, while the patch file uses the Helm expression."""
     assert built(SNAPSHOTS.read_text(), {"global": {"name": "consul"}})
     config = """objects:
   - apiVersion: v1
@@ -74,7 +74,7 @@ def test_names_of_a_chart_with_a_fixed_name():
 
 
 def pods(account):
-    """The spec of a workload whose pods have this ServiceAccount."""
+    """Return the spec of a workload whose pods use this service account."""
     pod = f"spec: {{serviceAccountName: {account}, containers: [{{name: a, image: 'a:1'}}]}}"
     return f"spec: {{selector: {{matchLabels: {{a: b}}}}, template: {{metadata: {{labels: {{a: b}}}}, {pod}}}}}"
 
@@ -105,14 +105,14 @@ def pods(account):
          ("object-before-definition", 4)),
     ],
 )  # fmt: skip
-def test_wrong_objects_are_reported_with_their_line(entry, found):
+def test_invalid_objects_are_reported_with_their_line(entry, found):
     assert found in codes(f"# a comment\nobjects:\n  - {entry}\n")
 
 
 @pytest.mark.parametrize(
     ("kind", "spec"), [("Job", "%s"), ("CronJob", "{schedule: '@daily', jobTemplate: {spec: %s}}")]
 )
-def test_the_pods_of_each_kind_need_what_they_refer_to(kind, spec):
+def test_dangling_pod_reference_is_reported_for_each_kind(kind, spec):
     container = "{name: a, image: 'a:1', envFrom: [{configMapRef: {name: '{{ .Release.Name }}-consul-a'}}]}"
     job = f"{{template: {{spec: {{restartPolicy: Never, containers: [{container}]}}}}}}"
     text = f"objects:\n  - apiVersion: batch/v1\n    kind: {kind}\n    metadata: {{name: a}}\n    spec: {spec % job}\n"
@@ -134,7 +134,7 @@ def test_the_pods_of_each_kind_need_what_they_refer_to(kind, spec):
         ("rbac.authorisation.k8s.io/v1", "Role", "rbac.authorization.k8s.io/v1"),
     ],
 )
-def test_a_kind_that_kubernetes_does_not_have(api_version, kind, expected):
+def test_unknown_kind_is_rejected(api_version, kind, expected):
     with pytest.raises(chartgen.Rejected) as caught:
         built(f"objects: [{{apiVersion: {api_version}, kind: {kind}, metadata: {{name: a}}}}]")
     assert [(each.code, each.expected) for each in caught.value.diagnostics] == [("bad-object", expected)]
@@ -152,11 +152,11 @@ def test_a_kind_that_kubernetes_does_not_have(api_version, kind, expected):
         f"{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: a}}, {pods('default')}}}",
     ],
 )
-def test_other_objects_of_a_cluster_are_accepted(entry):
+def test_other_cluster_objects_are_accepted(entry):
     assert built(f"objects: [{entry}]").diagnostics == chartgen.compile({}).diagnostics
 
 
-def test_every_command_lists_them(tmp_path):
+def test_every_command_includes_extra_manifests(tmp_path):
     (tmp_path / "objects.yaml").write_text(SNAPSHOTS.read_text())
     (tmp_path / "values.yaml").write_text("{}\n")
     assert run_chartgen("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
@@ -174,7 +174,7 @@ def test_every_command_lists_them(tmp_path):
     assert "objects.yaml:18" in explained
 
 
-def test_a_hook_with_a_wrong_weight():
+def test_hook_with_an_invalid_weight_is_rejected():
     hook = "annotations: {helm.sh/hook: post-install, helm.sh/hook-weight: first}"
     text = f"objects: [{{apiVersion: v1, kind: ConfigMap, metadata: {{name: banner, {hook}}}}}]"
     assert "name: banner" in built(text).manifests()

@@ -1,4 +1,4 @@
-"""Images of a mirror, images with digests: in all places at once, by the real Helm engine."""
+"""Mirroring and pinning images everywhere in a chart, verified with Helm's engine."""
 
 import re
 from pathlib import Path
@@ -36,14 +36,14 @@ def names(objects: Any) -> set[str]:
 
 
 def digests_of(file: Path, known: set[str]) -> Path:
-    """A file with a digest for each image, of which no two are the same."""
+    """Return a digest file with a distinct digest for each image."""
     lines = [f'"{image}": sha256:{number:064x}\n' for number, image in enumerate(sorted(known), 1)]
     file.write_text("".join(lines), encoding="utf-8")
     return file
 
 
 @pytest.mark.parametrize("example", compiled.EXAMPLES, ids=lambda path: path.stem)
-def test_every_image_is_another_and_nothing_else(example: Path, tmp_path: Path) -> None:
+def test_every_image_is_rewritten_and_nothing_else_changes(example: Path, tmp_path: Path) -> None:
     before = list(compiled.chart(example).objects("mesh", "consul"))
     known = names(data for _, data in before)
     chart = built(example, REGISTRY, digests_of(tmp_path / "digests.yaml", known))
@@ -52,7 +52,7 @@ def test_every_image_is_another_and_nothing_else(example: Path, tmp_path: Path) 
         f"{REGISTRY}/{re.sub('^(quay.io|registry.example.com)/', '', image)}@sha256:{number:064x}"
         for number, image in enumerate(sorted(known), 1)
     }
-    # with the old names it is the chart that it was, but for what is made of the text
+    # with the old image names, the chart equals the original except for checksums
     old = {new: image for image, new in chart.done.renamed.items()} if chart.done else {}
     back = [images.replaced(data, lambda use: old[use.image]) for _, data in chart.objects("mesh", "consul")]
     different = [
@@ -69,7 +69,7 @@ def _without_checksums(node: Any) -> Any:
     return [_without_checksums(item) for item in node] if isinstance(node, list) else node
 
 
-def test_a_chart_carries_its_images_and_is_made_again(tmp_path: Path) -> None:
+def test_chart_stores_its_images_and_verifies(tmp_path: Path) -> None:
     digests = digests_of(tmp_path / "digests.yaml", {"quay.io/prometheus/prometheus:v2.24.0", "example/a:1.0.0"})
     values = {
         "prometheus": {"enabled": True},
@@ -87,28 +87,28 @@ def test_a_chart_carries_its_images_and_is_made_again(tmp_path: Path) -> None:
     assert [finding.code for finding in rebuild.verified(str(made.folder)).findings] == ["chart-differs"]
 
 
-def test_what_has_its_name_already_keeps_it(tmp_path: Path) -> None:
+def test_already_mirrored_image_is_unchanged(tmp_path: Path) -> None:
     own = f"{REGISTRY}/consul:2.0.3"
     chart = built({"global": {"image": own}}, REGISTRY)
     assert own in names(data for _, data in chart.objects())
     assert own not in (chart.done.renamed if chart.done else {})
 
 
-def test_a_digest_may_be_filed_under_the_mirrors_name(tmp_path: Path) -> None:
+def test_digest_can_be_listed_under_the_mirrored_name(tmp_path: Path) -> None:
     image = str(schema.defaults()["global"]["image"])
     chart = built({}, REGISTRY, digests_of(tmp_path / "digests.yaml", {f"{REGISTRY}/{image}"}))
     assert f"{REGISTRY}/{image}@sha256:{1:064x}" in names(data for _, data in chart.objects())
     assert {finding.code for finding in chart.diagnostics} == {"digest-missing"}
 
 
-def test_a_digest_holds_a_tag_that_moves(tmp_path: Path) -> None:
+def test_digest_pins_a_floating_tag(tmp_path: Path) -> None:
     values = {"global": {"image": "hashicorp/consul:latest"}}
     known = names(data for _, data in built(values).objects())
     assert [finding.code for finding in built(values).diagnostics] == ["image-without-version"]
     assert built(values, "", digests_of(tmp_path / "digests.yaml", known)).diagnostics == ()
 
 
-def test_images_in_users_text(tmp_path: Path) -> None:
+def test_images_in_user_strings_are_rewritten(tmp_path: Path) -> None:
     text = "vault.hashicorp.com/agent-image: hashicorp/vault:1.15.2\nnote: '{{ .Release.Name }}'\n"
     chart = built({"server": {"annotations": text}}, REGISTRY)
     after = engine.objects(chart.publish(tmp_path).folder)
@@ -129,12 +129,12 @@ def test_version_label_is_the_tag(mirror: str, tmp_path: Path) -> None:
     "text",
     ["https://registry.example.com", "registry", "", "Registry/Mirror", "registry.example.com/a:b", "a b.example.com"],
 )
-def test_no_registry(text: str) -> None:
+def test_invalid_registry_is_rejected(text: str) -> None:
     with pytest.raises(ValueError, match="registry"):
         renaming.mirror(text)
 
 
-def test_two_that_would_be_one_are_refused() -> None:
+def test_colliding_mirror_names_are_rejected() -> None:
     image = schema.defaults()["global"]["image"]
     values = {"server": {"extraContainers": [{"name": "a", "image": f"quay.io/{image}"}]}}
     with pytest.raises(Rejected) as caught:
@@ -142,7 +142,7 @@ def test_two_that_would_be_one_are_refused() -> None:
     assert [finding.code for finding in caught.value.diagnostics] == ["mirror-clash"]
 
 
-def test_the_list_is_of_the_new_names(tmp_path: Path) -> None:
+def test_image_list_has_the_new_names(tmp_path: Path) -> None:
     chart = built({}, REGISTRY)
     found = listing.images(data for _, data in chart.objects())
     assert {image.reference.registry for image in found if image.reference} == {"registry.example.com:5000"}

@@ -1,4 +1,4 @@
-"""Patches of objects: what they make, by the real Helm engine, and what is told of those that do not fit."""
+"""Applying patches, verified with Helm's engine, and reporting patches that fail."""
 
 import json
 import time
@@ -25,7 +25,7 @@ from tests.support.paths import ROOT
 EXAMPLE = ROOT / "examples" / "patches" / "patches.yaml"
 
 
-def test_nothing_but_what_is_patched_changes(tmp_path: Path) -> None:
+def test_only_patched_objects_change(tmp_path: Path) -> None:
     before = installed(pipeline.compile_sources(pipeline.read({}), Options()), tmp_path / "a")
     after = installed(built(EXAMPLE.read_text()), tmp_path / "b")
     servers, injector = ("StatefulSet", "mesh-consul-server"), ("Deployment", "mesh-consul-connect-injector")
@@ -38,7 +38,7 @@ def test_nothing_but_what_is_patched_changes(tmp_path: Path) -> None:
     assert after[injector] == before[injector]
 
 
-def test_what_an_installation_knows_stays(tmp_path: Path) -> None:
+def test_install_time_expressions_are_preserved(tmp_path: Path) -> None:
     text = """
 patches:
   - kind: StatefulSet
@@ -64,7 +64,7 @@ patches:
     assert servers["spec"]["serviceName"] == "mesh-consul-server"
 
 
-def test_a_chart_carries_its_patches_and_is_made_again(tmp_path: Path) -> None:
+def test_chart_stores_its_patches_and_verifies(tmp_path: Path) -> None:
     chart = built(EXAMPLE.read_text(), images=Renaming("registry.example.com"))
     made = chart.publish(tmp_path)
     assert (made.folder / "patches" / "1.yaml").read_text() == EXAMPLE.read_text()
@@ -74,7 +74,7 @@ def test_a_chart_carries_its_patches_and_is_made_again(tmp_path: Path) -> None:
     assert f"{made.folder}/templates/server-statefulset.yaml" in files
 
 
-def test_several_files_come_one_after_the_other() -> None:
+def test_patch_files_apply_in_order() -> None:
     first, second = (
         read(f"patches: [{{kind: StatefulSet, name: server, merge: {{spec: {{minReadySeconds: {number}}}}}}}]")
         for number in (1, 2)
@@ -88,7 +88,7 @@ def test_several_files_come_one_after_the_other() -> None:
     ]
 
 
-def test_images_of_patches_get_their_names_too() -> None:
+def test_images_added_by_patches_are_mirrored() -> None:
     text = (
         "patches: [{kind: StatefulSet, name: server, merge: {spec: {template: {spec: {containers: "
         "[{name: a, image: 'example/a:1.0.0'}]}}}}}]"
@@ -98,7 +98,7 @@ def test_images_of_patches_get_their_names_too() -> None:
     assert servers["spec"]["template"]["spec"]["containers"][-1]["image"] == "registry.example.com/example/a:1.0.0"
 
 
-def test_pods_are_replaced_for_their_patched_configuration(tmp_path: Path) -> None:
+def test_patched_configuration_restarts_pods(tmp_path: Path) -> None:
     text = "patches: [{kind: ConfigMap, name: server-config, merge: {data: {extra.json: '%s'}}}]"
 
     def checksums(chart: Chart) -> dict[str, str]:
@@ -120,7 +120,7 @@ def test_pods_are_replaced_for_their_patched_configuration(tmp_path: Path) -> No
     assert {name for name in plain if plain[name] != first[name]} == {servers}
 
 
-def test_objects_that_are_taken_away(tmp_path: Path) -> None:
+def test_patch_can_delete_an_object(tmp_path: Path) -> None:
     text = "patches: [{kind: PodDisruptionBudget, name: server, merge: {$patch: delete}}]"
     assert ("PodDisruptionBudget", "mesh-consul-server") not in installed(built(text), tmp_path)
     needed = "patches:\n  - kind: ConfigMap\n    name: server-config\n    merge: {$patch: delete}\n"
@@ -160,7 +160,7 @@ def test_objects_that_are_taken_away(tmp_path: Path) -> None:
         ("kind: StatefulSet\n    name: server\n    merge: {a: b}\n    path: x", "bad-patch"),
     ],
 )  # fmt: skip
-def test_what_does_not_fit_is_told_with_its_line(patch: str, found: str) -> None:
+def test_failing_patch_is_reported_with_its_line(patch: str, found: str) -> None:
     for code, line in codes(f"# a comment\npatches:\n  - {patch}\n"):
         assert code == found
         assert 3 <= line <= 6
@@ -171,7 +171,7 @@ def with_patch(name: str, way: str) -> Chart:
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_objects_that_a_patch_makes_no_objects(name: str) -> None:
+def test_invalid_patched_object_is_rejected(name: str) -> None:
     with pytest.raises(Rejected) as caught:
         with_patch(name, "refused")
     errors = [finding for finding in caught.value.diagnostics if finding.severity == "error"]
@@ -182,18 +182,18 @@ def test_objects_that_a_patch_makes_no_objects(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", REFUSED)
-def test_the_like_of_it_is_admitted(name: str) -> None:
+def test_valid_patched_object_is_accepted(name: str) -> None:
     with_patch(name, "admitted")
 
 
 @pytest.mark.parametrize("text", ["{}", "patches: {}", "patches: []", "patches: [1]", "patch: [{kind: a, name: b}]"])
-def test_no_patches(text: str) -> None:
+def test_malformed_patch_file_is_rejected(text: str) -> None:
     with pytest.raises(Rejected) as caught:
         read(text)
     assert {finding.code for finding in caught.value.diagnostics} == {"bad-patch"}
 
 
-def test_all_findings_at_once() -> None:
+def test_all_findings_are_reported_in_one_run() -> None:
     text = """\
 patches:
   - {kind: StatefulSet, name: nobody, merge: {spec: {replicas: 2}}}
@@ -203,7 +203,7 @@ patches:
     assert codes(text) == [("patch-without-object", 2), ("patch-changes-nothing", 3), ("patch-fails", 4)]
 
 
-def test_names() -> None:
+def test_names_match_with_or_without_prefix_and_by_glob() -> None:
     for name in ("server", "consul-server", "RELEASE-consul-server", "ser*"):
         assert built(f"patches: [{{kind: StatefulSet, name: {name}, merge: {{spec: {{minReadySeconds: 5}}}}}}]")
     everywhere = built("patches: [{kind: Deployment, name: '*', merge: {metadata: {labels: {team: a}}}}]")
@@ -216,7 +216,7 @@ def test_names() -> None:
     )
 
 
-def test_objects_of_one_patch_share_nothing() -> None:
+def test_objects_patched_together_share_no_data() -> None:
     text = """
 patches:
   - kind: Deployment
@@ -232,7 +232,7 @@ patches:
 
 @pytest.mark.parametrize("path", ["/metadata/labels/a{}", "/spec/args/-"])
 @pytest.mark.parametrize("together", [True, False], ids=["one patch", "many patches"])
-def test_the_time_for_json_patches_grows_linearly(path: str, together: bool) -> None:
+def test_time_for_json_patches_grows_linearly(path: str, together: bool) -> None:
     data = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "labels": {}}, "spec": {"args": []}}
 
     def seconds(count: int) -> float:
@@ -250,7 +250,7 @@ def test_the_time_for_json_patches_grows_linearly(path: str, together: bool) -> 
     assert min(seconds(4000) for _ in range(2)) < 9 * min(seconds(1000) for _ in range(3))
 
 
-def test_difference_and_explanation_name_the_line(tmp_path: Path) -> None:
+def test_diff_and_explain_name_the_patch_line(tmp_path: Path) -> None:
     (tmp_path / "patches.yaml").write_text(EXAMPLE.read_text())
     (tmp_path / "values.yaml").write_text("{}\n")
     assert run_chartgen("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
@@ -297,30 +297,30 @@ POD = {"spec": {"containers": [{"name": "a", "image": "a:1", "args": ["x"]}], "t
          "{spec: {containers: [{name: a, ports: [{containerPort: 1}, {containerPort: 2}]}]}}"),
     ],
 )  # fmt: skip
-def test_strategic_merge(data: str, patch: str, result: str) -> None:
+def test_strategic_merge_gives_the_expected_result(data: str, patch: str, result: str) -> None:
     before = yaml.safe_load(data)
     assert merged(before, yaml.safe_load(patch), "Pod", [], lists=True) == yaml.safe_load(result)
     assert before == yaml.safe_load(data)
 
 
-def test_custom_resources_merge_no_lists() -> None:
+def test_lists_of_custom_resources_are_replaced() -> None:
     data, patch = {"spec": {"containers": [{"name": "a"}]}}, {"spec": {"containers": [{"name": "b"}]}}
     assert merged(data, patch, "Mesh", [], lists=False) == patch
 
 
-def test_a_whole_object_is_deleted() -> None:
+def test_whole_object_is_deleted() -> None:
     assert merged(POD, {"$patch": "delete"}, "Pod", [], lists=True) is GONE
 
 
-def test_deleting_what_is_not_there() -> None:
+def test_deleting_a_missing_item_fails() -> None:
     with pytest.raises(PatchFails) as caught:
         merged(POD, {"spec": {"containers": [{"name": "b", "$patch": "delete"}]}}, "Pod", [], lists=True)
     assert caught.value.path == ("spec", "containers", 0)
     assert caught.value.expected == "a"
 
 
-def test_operations_change_only_what_is_on_their_way() -> None:
-    """Many patches of one object share what none of them changes."""
+def test_operations_copy_only_their_path() -> None:
+    """Successive patches of one object share the data that none of them changes."""
     old = {"a": {"b": [{"c": 1}, {"d": 2}]}, "e": {"f": 3}}
     new = json_patch._copied_along(old, "/a/b/0/c")
     assert new == old
@@ -335,7 +335,7 @@ def test_operations_change_only_what_is_on_their_way() -> None:
         ("{op: copy, path: /metadata/labels/team, from: /metadata/labels/component}", "server"),
     ],
 )
-def test_only_a_move_or_copy_reads_from(operation: str, team: str) -> None:
+def test_only_move_and_copy_use_from(operation: str, team: str) -> None:
     chart = built(f"patches: [{{kind: StatefulSet, name: server, json: [{operation}]}}]")
     (servers,) = (data for _, data in chart.objects() if data["kind"] == "StatefulSet")
     assert servers["metadata"]["labels"]["team"] == team
@@ -348,17 +348,17 @@ def test_only_a_move_or_copy_reads_from(operation: str, team: str) -> None:
         "{op: test, path: /spec/template/spec/containers/-, value: a}",
     ],
 )
-def test_operations_on_what_does_not_exist(operation: str) -> None:
+def test_operation_on_a_missing_path_fails(operation: str) -> None:
     assert codes(f"patches: [{{kind: StatefulSet, name: server, json: [{operation}]}}]") == [("patch-fails", 1)]
 
 
-def test_a_patch_fails_whose_object_does_not_fit_the_others() -> None:
+def test_patch_that_makes_an_object_inconsistent_fails() -> None:
     body = "[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/port/number, value: [80]}]"
     values = {"ui": {"ingress": {"enabled": True, "hosts": [{"host": "consul.example.com"}]}}}
     assert codes(f"patches:\n  - {{kind: Ingress, name: ui, json: {body}}}\n", values) == [("refused-by-kubernetes", 2)]
 
 
-def test_misspelt_fields_are_reported() -> None:
+def test_misspelled_fields_are_reported() -> None:
     text = """\
 patches:
   - kind: StatefulSet
@@ -382,6 +382,6 @@ objects:
 
 
 @pytest.mark.parametrize("path", (*compiled.EXAMPLES, *compiled.SETS[::3]), ids=lambda path: path.stem)
-def test_nothing_is_wrong_with_what_nobody_patched(path: Path) -> None:
+def test_unpatched_objects_have_no_field_errors(path: Path) -> None:
     for file, data in compiled.objects(path):
         assert (file, [*fields.findings(data)]) == (file, [])

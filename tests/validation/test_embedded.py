@@ -1,4 +1,4 @@
-"""YAML and JSON in the text of a value: checked as what it stands for, and shown where it stands."""
+"""YAML and JSON embedded in strings are validated as data, and findings point inside the string."""
 
 import json
 from typing import Any
@@ -21,7 +21,6 @@ def findings(text: str, *, strict: bool = True) -> tuple[Finding, ...]:
 
 
 def pointed(span: Span) -> str:
-    """What the span underlines."""
     return span.text[span.column - 1 : span.end_column - 1]
 
 
@@ -40,18 +39,18 @@ def pointed(span: Span) -> str:
         (">\n    - {key: a,\n    efect: NoSchedule}\n", ">"),
     ],
 )
-def test_a_key_is_shown_inside_the_text(written: str, shown: str) -> None:
+def test_finding_points_to_the_key_inside_the_string(written: str, shown: str) -> None:
     (one,) = (told for told in findings(f"server:\n  tolerations: {written}\n") if told.code == "unknown-key")
     assert one.hint == "did you mean server.tolerations[0].effect?"
     assert pointed(one.spans[0]) == shown
 
 
-def test_a_block_with_windows_line_ends() -> None:
+def test_location_is_correct_with_crlf() -> None:
     (one,) = findings("server:\r\n  tolerations: |\r\n    - key: a\r\n      efect: NoSchedule\r\n")
     assert (one.spans[0].line, pointed(one.spans[0])) == (4, "efect")
 
 
-def test_what_is_missing_at_the_end_is_shown_there() -> None:
+def test_truncated_text_is_reported_at_its_end() -> None:
     (one,) = findings('server:\n  tolerations: "x: [a"\n')
     assert (one.spans[0].line, one.spans[0].column) == (2, 22)
 
@@ -62,8 +61,8 @@ PRINTED = st.text(st.characters(max_codepoint=0xD7FF, categories=["L", "N", "P",
 
 @settings(max_examples=sample_size(20), deadline=None)
 @given(st.dictionaries(PRINTED, st.integers(), max_size=4))
-def test_any_json_in_any_quotes_is_read_and_placed(meta: dict[str, int]) -> None:
-    """Whatever stands before it, the misspelt option is what is underlined."""
+def test_location_is_correct_for_any_json_and_quoting(meta: dict[str, int]) -> None:
+    """The misspelled option is underlined regardless of what precedes it."""
     config = json.dumps({"connect": {"ca_config": meta}, "log_levl": "info"}, ensure_ascii=False)
     if "{{" in config:
         return
@@ -74,7 +73,7 @@ def test_any_json_in_any_quotes_is_read_and_placed(meta: dict[str, int]) -> None
         assert "log_levl" in pointed(one.spans[0]).replace("\\", "")
 
 
-def test_a_flag_is_the_place_of_what_it_sets() -> None:
+def test_finding_in_a_flag_points_to_the_flag() -> None:
     from chartgen.values import set_flag
 
     flag = set_flag.parse("set-json", 'server.tolerations="[{efect: NoSchedule}]"', {})
@@ -98,36 +97,35 @@ def test_a_flag_is_the_place_of_what_it_sets() -> None:
         "client: {enabled: true, updateStrategy: \"type: RollingUpdate\"}",
     ],
 )  # fmt: skip
-def test_what_may_be_right_is_let_through(text: str) -> None:
+def test_possibly_valid_text_is_accepted(text: str) -> None:
     assert [one for one in findings(text) if one.severity == "error"] == []
 
 
-def test_json_that_yaml_cannot_read() -> None:
+def test_json_that_is_not_yaml_is_parsed() -> None:
     text = 'server:\n  extraConfig: |\n    {"node_meta": {"a": "\\ud83d\\ude00"}, "log_levl": "info"}\n'
     (one,) = findings(text)
     assert one.hint == "did you mean server.extraConfig.log_level?"
 
 
-def test_an_action_is_shown_as_one() -> None:
+def test_template_action_is_shown_as_a_placeholder() -> None:
     (one,) = findings('server: {tolerations: "{ {{ .Release.Name }}: }"}')
     assert (one.code, one.found) == ("wrong-type", '{"{{ }}": null} (a map)')
     assert one.hint.isprintable() and "\ue000" not in one.hint
 
 
-def test_lenient_warns() -> None:
+def test_lenient_mode_only_warns() -> None:
     text = 'server: {extraConfig: \'{"log_levl": "info"}\', tolerations: "- efect: NoSchedule"}'
     assert {one.severity for one in findings(text, strict=False)} == {"warning"}
     assert {one.severity for one in findings(text)} == {"error"}
 
 
 @pytest.mark.parametrize(("on", "severity"), [("true", "error"), ("false", "warning")])
-def test_what_helm_cannot_read_is_refused_where_it_is_read(on: str, severity: str) -> None:
+def test_invalid_yaml_is_an_error_only_where_helm_parses_it(on: str, severity: str) -> None:
     (one,) = findings(f'client: {{enabled: {on}, annotations: "a: ["}}', strict=False)
     assert (one.code, one.severity) == ("yaml-syntax", severity)
 
 
-def test_defaults_hold_what_they_should() -> None:
-    """The texts that the chart itself has as defaults pass its own check."""
+def test_default_strings_are_valid() -> None:
     whole: Any = schema.defaults()
     texts = {"server": {"affinity": whole["server"]["affinity"], "extraConfig": whole["server"]["extraConfig"]},
              "connectInject": {"namespaceSelector": whole["connectInject"]["namespaceSelector"]}}  # fmt: skip
@@ -135,8 +133,8 @@ def test_defaults_hold_what_they_should() -> None:
 
 
 @pytest.mark.parametrize("section", ["server", "client", "meshGateway"])
-def test_text_replaces_a_default(section: str) -> None:
-    """The default has limits. They do not apply to a text without any, but they do to a map, which is merged with them."""
+def test_string_replaces_the_default(section: str) -> None:
+    """The default's limits do not apply to a string, but they are merged into a map."""
     on = {"client": {"enabled": True}, "meshGateway": {"enabled": True}, "global": {"tls": {"enabled": True}}}
     requests = {"requests": {"memory": "1Gi"}}
 
@@ -153,6 +151,6 @@ def test_text_replaces_a_default(section: str) -> None:
 
 @pytest.mark.parametrize("text", ["x", "[a]", "5"])
 @pytest.mark.parametrize("setting", ["server:\n  annotations", "ui:\n  service:\n    annotations"])
-def test_text_that_is_no_map_is_one_error_at_its_line_in_lenient_mode(setting: str, text: str) -> None:
+def test_non_map_string_is_one_error_in_lenient_mode(setting: str, text: str) -> None:
     (one,) = findings(f'{setting}: "{text}"\n', strict=False)
     assert (one.code, one.severity, one.spans[0].source) == ("wrong-type", "error", "values.yaml")

@@ -1,4 +1,4 @@
-"""Keys that the schema does not have: always told, and with the key that was meant."""
+"""Unknown keys are always reported, with a suggestion for the intended key."""
 
 import random
 from collections.abc import Iterator
@@ -14,12 +14,12 @@ from chartgen.values import source
 from tests.support.checked import checked
 from tests.support.typos import KINDS, misspelt
 
-# any key may stand in these maps, so nothing can be known about one
+# these maps accept any key
 FREE = {("client", "nodeMeta")}
 
 
 def leaves() -> Iterator[tuple[Path, Any]]:
-    """(path, default) of each value, sections of defaults walked through."""
+    """Yield the path and default of each value, descending into default sections."""
 
     def walk(node: dict[str, Any], path: Path) -> Iterator[tuple[Path, Any]]:
         for key, child in node.get("properties", {}).items():
@@ -32,11 +32,11 @@ def leaves() -> Iterator[tuple[Path, Any]]:
 
 
 def injected(kind: str, seed: int) -> tuple[dict[str, Any], dict[Path, Path]]:
-    """Values with a typo in each segment of the path of each value; the path that was meant by the path of the typo."""
+    """Return values with a typo in each segment of each path, and the intended path for each typo."""
     pick = random.Random(f"{kind} {seed}")
     values: dict[str, Any] = {}
     meant: dict[Path, Path] = {}
-    # one value stands for each section, another one for each seed
+    # one value per section, chosen by the seed
     chosen: dict[Path, tuple[Path, Any]] = {}
     for path, default in pick.sample(list(leaves()), k=len(list(leaves()))):
         for length in range(1, len(path) + 1):
@@ -72,10 +72,10 @@ def told(values: dict[str, Any]) -> list[Finding]:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_a_typo_anywhere_is_told_once_and_the_right_path_is_suggested(kind: str) -> None:
+def test_every_typo_is_reported_once_with_the_right_suggestion(kind: str) -> None:
     values, meant = injected(kind, seed=1)
     assert len(meant) > 550
-    # a section at a time: a report ends after some hundred findings
+    # one section at a time, because reports are capped at 500 findings
     findings = [one for key, section in values.items() for one in told({key: section})]
     assert sorted(map(dotted, (one.path for one in findings))) == sorted(map(dotted, meant))
     right = [one for one in findings if one.hint == f"did you mean {dotted(meant[one.path])}?"]
@@ -121,7 +121,7 @@ def test_a_typo_anywhere_is_told_once_and_the_right_path_is_suggested(kind: str)
         ({"server": {"resources": {"requets": {"cpu": 1}}}}, "did you mean server.resources.requests.cpu?"),
     ],
 )  # fmt: skip
-def test_the_place_counts_as_well_as_the_letters(values: dict[str, Any], hint: str) -> None:
+def test_suggestion_considers_location_and_spelling(values: dict[str, Any], hint: str) -> None:
     (one,) = told(values)
     assert (one.code, one.hint) == ("unknown-key", hint)
 
@@ -149,7 +149,7 @@ def test_the_place_counts_as_well_as_the_letters(values: dict[str, Any], hint: s
         ({"global": {"protocol": "http"}}, False),
     ],
 )
-def test_only_what_is_certain_can_be_mended(values: dict[str, Any], certain: bool) -> None:
+def test_only_certain_suggestions_have_a_fix(values: dict[str, Any], certain: bool) -> None:
     (one,) = told(values)
     assert (one.mend is not None) == certain
 
@@ -163,18 +163,18 @@ def test_only_what_is_certain_can_be_mended(values: dict[str, Any], certain: boo
         {"server": {"resources": {"limits": {"example.com/gpu": 1}}}},
     ],
 )
-def test_nothing_is_known_of_free_keys(values: dict[str, Any]) -> None:
+def test_free_form_maps_accept_any_key(values: dict[str, Any]) -> None:
     assert told(values) == []
 
 
-def test_case_alone_is_one_letter() -> None:
+def test_case_difference_counts_as_one_edit() -> None:
     assert suggest.closest("LOGJSON", ["logJSON", "logLevel"]) == "logJSON"
     assert suggest.closest("infp", ["info", "debug"]) == "info"
     assert suggest.closest("zzz", ["info", "debug"]) == ""
 
 
-def test_words_lead_to_what_there_is() -> None:
-    """Each word that people write leads to a setting, and is none itself."""
+def test_synonyms_point_to_existing_values() -> None:
+    """No synonym is itself a value."""
     known = {dotted(path) for path in schema.leaves()} | schema.defaults().keys()
     lists = {"ingressGateways.gateways"}
     assert set(bundle.table("words")["paths"].values()) - known - lists == set()
@@ -236,7 +236,7 @@ WORDS = [
 
 
 @pytest.mark.parametrize(("values", "hint"), WORDS)
-def test_words_of_other_charts_have_their_hint(values: dict[str, Any], hint: str) -> None:
+def test_keys_of_other_charts_get_a_hint(values: dict[str, Any], hint: str) -> None:
     (one,) = told(values)
     assert one.hint == hint
 
@@ -265,14 +265,14 @@ SILENT = [
 
 
 @pytest.mark.parametrize("values", SILENT)
-def test_no_hint_is_better_than_one_that_misleads(values: dict[str, Any]) -> None:
+def test_misleading_hint_is_withheld(values: dict[str, Any]) -> None:
     (one,) = told(values)
     assert one.mend is None
     assert not one.hint.startswith("did you mean")
 
 
 def places() -> Iterator[tuple[Path, Path, Any]]:
-    """(where a value belongs, where it was put, the value) for each value in each other section."""
+    """Return the correct path, wrong path and value for each value in each other section."""
     sections = [(key,) for key, node in schema.document()["properties"].items() if node.get("properties")]
     for right, default in leaves():
         for section in sections:
@@ -281,8 +281,8 @@ def places() -> Iterator[tuple[Path, Path, Any]]:
                 yield right, wrong, default
 
 
-def test_what_is_put_into_another_section_is_never_led_astray() -> None:
-    """A hint names a setting of the section, of all components, or the only one of its name."""
+def test_misplaced_key_gets_no_misleading_hint() -> None:
+    """A hint names a value in the same section, a global value, or the only value with that name."""
     astray = []
     for _, wrong, value in places():
         one = unknown_keys.finding(wrong, _node(wrong[:-1])["properties"], value)
@@ -294,8 +294,8 @@ def test_what_is_put_into_another_section_is_never_led_astray() -> None:
     assert astray == []
 
 
-def test_a_mend_leaves_nothing_wrong_at_its_place() -> None:
-    """Whatever is fixed is right where it goes, but for quotes around a number or a switch."""
+def test_fixed_value_is_valid_at_its_new_path() -> None:
+    """The only exception is a quoted number or boolean."""
     mended = 0
     # sections left out, besides sections that are wrong
     outside = [

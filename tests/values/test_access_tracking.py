@@ -1,4 +1,4 @@
-"""Values know who reads them; what follows: rules that wait, documents that are kept, the way back from an object."""
+"""Tracking which values are read, for skipped rules, cached documents and tracing objects to values."""
 
 from typing import Any
 
@@ -26,29 +26,29 @@ def values(given: dict[str, Any]) -> Rendered:
     return render.render(found.view, found.facts)
 
 
-def test_a_value_is_noted_and_the_section_on_the_way_is_not() -> None:
+def test_only_the_leaf_is_recorded() -> None:
     seen = view({"a": {"b": {"c": 1, "d": [2]}}}, SECTIONS)
     assert seen.reads.of(lambda: seen["a"]["b"]["c"]) == (1, {("a", "b", "c")})
     assert seen.reads.of(lambda: seen["a"]["b"]["d"][0]) == (2, {("a", "b", "d")})
-    # that there is none is an answer, too
+    # the absence of a key is also a read
     assert seen.reads.of(lambda: seen["a"].get("x")) == (None, {("a", "x")})
     assert seen.reads.of(lambda: list(seen["a"]["b"]))[1] == {("a", "b")}
 
 
-def test_a_fact_counts_for_whoever_asks() -> None:
+def test_reads_of_a_fact_count_for_each_caller() -> None:
     known = Facts(schema.view(schema.complete(schema.defaults())))
     first = known.values.reads.of(lambda: known.tls_init)[1]
     assert ("global", "tls", "enabled") in first
     assert known.values.reads.of(lambda: known.tls_init)[1] == first
 
 
-def test_what_is_wrong_stands_aside() -> None:
+def test_invalid_value_is_hidden_but_its_siblings_are_readable() -> None:
     seen = view({"a": {"b": {"c": 1, "d": 2}, "e": 3}}, SECTIONS, {("a", "b", "c", 0), ("a", "x")})
     assert seen["a"]["b"]["d"] == 2
     for read in (lambda: seen["a"]["b"]["c"], lambda: seen["a"]["x"]):
         with pytest.raises(SetAside):
             read()
-    # who goes through all there is gets what can be trusted
+    # iteration yields only valid values
     assert dict(seen["a"]["b"]) == {"d": 2}
 
 
@@ -58,7 +58,7 @@ def test_what_is_wrong_stands_aside() -> None:
         # a typo hides no contradiction
         ("server: {replicas: 2, replica: 3}\nui: {enbled: true}\nglobal: {peering: {enabled: true}}\n",
          {"unknown-key", "peering-without-mesh-gateway", "peering-without-tls"}, set()),
-        # what was meant to be set is not judged by its default
+        # the intended key is not validated with its default
         ("server: {bootstrapExpect: 3, replcias: 3}\n", {"unknown-key"}, {"bootstrap-expect-above-replicas"}),
         ("server: {bootstrapExpect: 3}\n", {"bootstrap-expect-above-replicas"}, set()),
         ("server: 3\nglobal: {peering: {enabled: true}}\n",
@@ -74,7 +74,7 @@ def test_one_mistake_hides_no_other(text: str, found: set[str], waiting: set[str
     assert "rules-wait" in told or not waiting
 
 
-def test_what_waits_is_told_in_one_line() -> None:
+def test_skipped_rules_are_reported_in_one_note() -> None:
     (note,) = [
         one for one in checked([source.from_mapping({"server": {"replicas": "x"}})]).findings if one.severity == "note"
     ]
@@ -101,7 +101,7 @@ CHANGES = st.sampled_from(
 
 @settings(max_examples=sample_size(25), deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.lists(st.lists(CHANGES, max_size=4), min_size=2, max_size=4))
-def test_cached_results_are_those_of_a_new_rendering(runs: list[list[tuple[str, str, Any]]]) -> None:
+def test_cached_results_equal_a_fresh_render(runs: list[list[tuple[str, str, Any]]]) -> None:
     for run in runs:
         given: dict[str, Any] = {}
         for section, key, value in run:
@@ -127,7 +127,7 @@ def test_documents_whose_values_have_not_changed_are_reused() -> None:
     )
 
 
-def test_resources_are_looked_for_where_the_schema_lets_them_stand() -> None:
+def test_resources_keys_match_the_schema() -> None:
     whole = schema.shape()
     part = {"name": "a", "resources": {"limits": {"cpu": 1}}}
     held: set[str] = set()
@@ -156,7 +156,7 @@ def test_resources_are_looked_for_where_the_schema_lets_them_stand() -> None:
         ("Service/RELEASE-consul-ui", "spec.ports[0].port", ["ui.service.port.http"]),
     ],
 )  # fmt: skip
-def test_the_way_back(what: str, field: str, lines: list[str]) -> None:
+def test_object_is_traced_back_to_its_values(what: str, field: str, lines: list[str]) -> None:
     result = checked([source.read_text("server: {replicas: 3}\n", "values.yaml")], strict=False)
     told = explain.answer(what, result, field)
     assert [line for line in lines if line not in told] == []
@@ -171,14 +171,13 @@ def test_the_way_back(what: str, field: str, lines: list[str]) -> None:
         ("server.replicas", "spec", "unknown-object"),
     ],
 )
-def test_what_is_not_there(what: str, field: str, code: str) -> None:
+def test_unknown_object_or_field_is_rejected(what: str, field: str, code: str) -> None:
     with pytest.raises(Rejected) as rejected:
         explain.answer(what, checked([]), field)
     assert [one.code for one in rejected.value.diagnostics] == [code]
 
 
-def test_options_are_one_thing() -> None:
-    """What was read once is compiled under any options."""
+def test_loaded_values_compile_with_any_options() -> None:
     read = pipeline.read({"server": {"replicas": 3}, "nothing": 1})
     assert pipeline.compile_sources(read, Options(strict=False, version="2.0.0")).version == "2.0.0"
     with pytest.raises(Rejected):

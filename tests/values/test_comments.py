@@ -1,4 +1,4 @@
-"""Comments to chartgen in values files: which there are, what they are about, and what only looks like one."""
+"""Parsing ignore comments in values files."""
 
 import pytest
 
@@ -25,7 +25,7 @@ server: # chartgen: ignore[server-replicas-even]
 """
 
 
-def test_each_comment_and_the_line_that_it_is_about() -> None:
+def test_each_comment_applies_to_the_right_line() -> None:
     found, unread = comments.ignores(source.read_text(TEXT.encode(), "v.yaml"))
     assert [(ignore.codes, ignore.line) for ignore in found] == [
         (("unknown-key",), 0),
@@ -43,12 +43,12 @@ def test_each_comment_and_the_line_that_it_is_about() -> None:
 
 
 @pytest.mark.parametrize("words", ["ignore", "ignore[]", "ingore[a]", "ignore[a", "ignore a", "ignore[A b]", ""])
-def test_a_comment_that_cannot_be_read_is_told(words: str) -> None:
+def test_malformed_comment_is_reported(words: str) -> None:
     found, (told,) = comments.ignores(source.read_text(f"a: 1 # chartgen: {words}\n".encode(), "v.yaml"))
     assert found == []
     assert (told.code, told.spans[0].line, told.spans[0].column, told.found) == ("bad-ignore", 1, 6, words)
 
 
-def test_no_comment_costs_no_reading(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_file_without_ignore_comments_is_not_scanned(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(comments, "_comments", None)
     assert comments.ignores(source.read_text(b"a: 1 # ignore[x]\n", "v.yaml")) == ([], [])

@@ -1,4 +1,4 @@
-"""How pipes are read."""
+"""Reading values from pipes."""
 
 import re
 import subprocess
@@ -19,7 +19,7 @@ from tests.support.commands import run_process
         ("check -f FILE above.yaml base.yaml", "<(cat base.yaml)"),
     ],
 )
-def test_a_pipe_is_read_as_the_file_that_it_carries(line: str, pipe: str, tmp_path: Path) -> None:
+def test_pipe_is_read_like_a_file(line: str, pipe: str, tmp_path: Path) -> None:
     (tmp_path / "base.yaml").write_text("global: {tls: {enabled: true}}\n")
     (tmp_path / "above.yaml").write_text("global: {logLevel: debug}\n")
     before = "cat base.yaml |" if pipe == "/dev/stdin" else ""
@@ -35,8 +35,8 @@ def test_a_pipe_is_read_as_the_file_that_it_carries(line: str, pipe: str, tmp_pa
 
 
 @pytest.mark.parametrize(("piped", "warns"), [("# nothing\n---\nnull\n", True), ("{}", False)])
-def test_a_pipe_without_values_is_reported(piped: str, warns: bool) -> None:
-    """As from a yq that finds nothing: the defaults are taken, with a warning."""
+def test_empty_pipe_gets_a_warning(piped: str, warns: bool) -> None:
+    """This happens when yq finds nothing. The defaults are used."""
     done = run_process("check", "-", stdin=piped)
     assert (done.returncode, "warning[no-values]" in done.stdout) == (0, warns)
 
@@ -49,7 +49,7 @@ def test_a_pipe_without_values_is_reported(piped: str, warns: bool) -> None:
         ("deploy/chartgen.yaml", "found chartgen.yaml in deploy"),
     ],
 )
-def test_no_values_are_reported_with_what_was_meant(there: str, hint: str, tmp_path: Path) -> None:
+def test_missing_values_warning_has_a_suggestion(there: str, hint: str, tmp_path: Path) -> None:
     (tmp_path / there).parent.mkdir(exist_ok=True)
     (tmp_path / there).write_text("")
     done = run_process("images", "-q", cwd=tmp_path)

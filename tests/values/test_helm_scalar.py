@@ -1,4 +1,4 @@
-"""What becomes text is what Helm's own templates print."""
+"""Values are formatted as Helm templates print them."""
 
 from pathlib import Path
 from typing import Any
@@ -29,7 +29,7 @@ values = st.recursive(
 
 
 def printed(all_values: list[Any], folder: Path) -> list[str]:
-    """Each value as a template of the real engine prints it."""
+    """Return each value as a Helm template prints it."""
     (folder / "templates").mkdir(parents=True, exist_ok=True)
     (folder / "Chart.yaml").write_text("apiVersion: v2\nname: c\nversion: 1.0.0\n", encoding="utf-8")
     (folder / "templates" / "a.txt").write_text(
@@ -39,7 +39,7 @@ def printed(all_values: list[Any], folder: Path) -> list[str]:
     return [line[1:-1] for line in text.splitlines()]
 
 
-def test_text_is_what_go_prints(tmp_path: Path) -> None:
+def test_formatting_matches_go(tmp_path: Path) -> None:
     assert list(map(helm_scalar.go_text, VALUES)) == printed(VALUES, tmp_path)
 
 
@@ -50,5 +50,5 @@ def test_text_is_what_go_prints(tmp_path: Path) -> None:
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(drawn=st.lists(values, min_size=20, max_size=60))
-def test_any_value_is_text_as_go_prints_it(drawn: list[Any], tmp_path: Path) -> None:
+def test_random_value_formatting_matches_go(drawn: list[Any], tmp_path: Path) -> None:
     assert list(map(helm_scalar.go_text, drawn)) == printed(drawn, tmp_path)

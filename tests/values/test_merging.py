@@ -1,4 +1,4 @@
-"""Merging as Helm merges, against the engine; who set what."""
+"""Merging values as Helm does, and tracing each value to its source."""
 
 import copy
 import json
@@ -41,8 +41,8 @@ def test_merging_does_not_touch_its_inputs(base: dict, user: dict, over: dict) -
     assert merging.apply_defaults(values.layer(files), base) == merged
 
 
-def test_what_one_file_says_of_a_part_is_its_own() -> None:
-    """So that what is made of that part is not made again for other files."""
+def test_section_from_one_file_is_not_copied() -> None:
+    """This lets results for that section be reused with other files."""
     base, own = (source.from_mapping(data) for data in ({"a": {"b": {"c": 1}, "d": 2}}, {"a": {"d": 3, "e": {}}}))
     layered = values.layer([base, own])
     assert layered == {"a": {"b": {"c": 1}, "d": 3, "e": {}}}
@@ -68,15 +68,15 @@ FULL = st.recursive(
 
 @settings(max_examples=sample_size(100), deadline=None, derandomize=True)
 @given(st.dictionaries(st.sampled_from("abc"), FULL, max_size=3), MAPS)
-def test_merging_as_helm(base: dict, user: dict) -> None:
-    """Maps merge, lists and scalars replace, null removes: what the engine makes of a chart's values and a user's."""
+def test_merging_matches_helm(base: dict, user: dict) -> None:
+    """Maps are merged, lists and scalars are replaced, and null removes a value."""
     assert merging.apply_defaults(values.layer([source.from_mapping(user)]), base) == engine([base], user)
 
 
 @settings(max_examples=sample_size(80), deadline=None, derandomize=True)
 @given(st.lists(MAPS, min_size=2, max_size=4))
 def test_files_are_merged_as_helm(files: list[dict]) -> None:
-    """The engine merges the documents of a chart's own values as it merges files, and drops nulls at the end."""
+    """Helm merges the documents of a chart's values like files, and drops nulls at the end."""
     merged = values.layer([source.from_mapping(one) for one in files])
     assert without_nulls(merged) == without_nulls(engine(files, {}))
 
@@ -94,8 +94,8 @@ def without_nulls(value: Any) -> Any:
     return value
 
 
-def test_the_kinds_of_flags_have_helms_order(tmp_path: Path) -> None:
-    """JSON, plain, string, file, literal: the last that is there wins, wherever it stands on the command line."""
+def test_set_flags_have_helm_precedence(tmp_path: Path) -> None:
+    """The order is JSON, plain, string, file, literal, regardless of their position on the command line."""
     (tmp_path / "file").write_text("from a file")
     flags = [("--set-literal", "dns.a=literal"), ("--set-file", f"dns.a={tmp_path / 'file'}"), ("--set-string", "dns.a=1"),
              ("--set", "dns.a=1"), ("--set-json", 'dns.a={"b":2}')]  # fmt: skip
@@ -106,7 +106,7 @@ def test_the_kinds_of_flags_have_helms_order(tmp_path: Path) -> None:
         assert source.read_text(done.stdout, "v").data["dns"]["a"] == winner, done.stderr
 
 
-# what each source sets is its own number, so that a value says who set it
+# each source sets its own number, so that a value reveals its source
 def numbered(number: int) -> st.SearchStrategy[dict[str, Any]]:
     leaf = st.just(number) | st.just(number) | st.none()
     tree = st.recursive(
@@ -127,7 +127,7 @@ FLAG_TEXTS = st.lists(
 
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True)
 @given(numbered(0), numbered(1), numbered(2), FLAG_TEXTS, numbered(4), FLAG_TEXTS)
-def test_each_value_knows_who_set_it(
+def test_each_value_is_traced_to_its_source(
     base: dict, one: dict, two: dict, plain: list[str], whole: dict, indexed: list[str]
 ) -> None:
     sources = [Source("1", one), Source("2", two)]
@@ -149,7 +149,7 @@ def test_each_value_knows_who_set_it(
             assert (sources.index(found.source) + 1 if found and found.exact else 0) == value, path
     for path, value in leaves(values.layer(sources)):
         if value is None and all(isinstance(key, str) for key in path):
-            # somebody wrote this null
+            # an explicit null
             assert values.origin(path, sources), path
 
 
@@ -161,7 +161,7 @@ def leaves(node: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, .
         yield path, node
 
 
-def test_provenance(tmp_path: Path) -> None:
+def test_provenance_names_the_file_and_line(tmp_path: Path) -> None:
     (tmp_path / "base.yaml").write_text(
         "server:\n  replicas: 3\n  storage: 5Gi\n  resources: &small\n    limits: {cpu: 1}\n"
         "client:\n  enabled: true\n  resources:\n    <<: *small\n  join: [a, b]\n"
@@ -183,7 +183,7 @@ def test_provenance(tmp_path: Path) -> None:
     }
 
 
-def test_a_place_for_anchors_is_no_setting(tmp_path: Path) -> None:
+def test_anchor_section_is_not_a_value(tmp_path: Path) -> None:
     text = "x-small: &small\n  requests: {cpu: 100m}\nserver:\n  resources: *small\n"
     (tmp_path / "values.yaml").write_text(text)
     assert run_chartgen("check", "values.yaml", cwd=tmp_path).returncode == 0

@@ -1,4 +1,4 @@
-"""The --set family against the real Helm engine."""
+"""Compare the parsing of `--set` and related flags with Helm's engine."""
 
 import json
 from pathlib import Path
@@ -97,7 +97,7 @@ def _ours(kind: Any, text: str) -> Any:
 
 @settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(st.sampled_from(["set", "set-string", "set-literal", "set-json"]), _TEXT)
-def test_any_text_is_read_as_helm_reads_it_or_refused(kind: str, text: str) -> None:
+def test_random_text_parses_as_in_helm_or_is_rejected(kind: str, text: str) -> None:
     ours = _ours(kind, text)
     if ours != "refused" and not (kind == "set-json" and text.lstrip().startswith("{")):
         engine = _engine(kind, text)
@@ -107,7 +107,7 @@ def test_any_text_is_read_as_helm_reads_it_or_refused(kind: str, text: str) -> N
 
 @settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(st.sampled_from(["set", "set-string"]), _SETTINGS)
-def test_settings_are_read_as_helm_reads_them(kind: str, text: str) -> None:
+def test_assignments_parse_as_in_helm(kind: str, text: str) -> None:
     # Helm loses an empty value of a map in a list when nothing follows it: a[0].b=
     text += ",end=1"
     assert _ours(kind, text) == _engine(kind, text)
@@ -115,18 +115,18 @@ def test_settings_are_read_as_helm_reads_them(kind: str, text: str) -> None:
 
 @settings(max_examples=sample_size(250), deadline=None, derandomize=True)
 @given(_JSON_SETTINGS)
-def test_json_settings_are_read_as_helm_reads_them(text: str) -> None:
+def test_json_assignments_parse_as_in_helm(text: str) -> None:
     assert _ours("set-json", text) == _engine("set-json", text)
 
 
 @pytest.mark.parametrize("text", ["=1", ".a=1", "[0]=1", "a[0", "a[0]", "a[0].=1", "a={1}.b=2", "a={1,2}b=3"])
-def test_what_helm_drops_in_silence_is_refused(text: str) -> None:
+def test_input_that_helm_silently_drops_is_rejected(text: str) -> None:
     assert _engine("set", text) != "refused"
     assert _ours("set", text) == "refused"
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
-def test_a_byte_order_mark_is_no_part_of_a_value(encoding: str, tmp_path: Path) -> None:
+def test_byte_order_mark_is_stripped(encoding: str, tmp_path: Path) -> None:
     file = tmp_path / "ca.pem"
     file.write_bytes("-----BEGIN CERTIFICATE-----\n".encode(encoding))
     read = set_flag.parse("set-file", f"a[0]={file}", {})
@@ -135,7 +135,7 @@ def test_a_byte_order_mark_is_no_part_of_a_value(encoding: str, tmp_path: Path) 
     assert read.data == {"a": {"b": 1}}
 
 
-def test_flags_change_what_files_set() -> None:
+def test_flags_override_files() -> None:
     file = Source("values.yaml", {"a": {"list": [1, 2]}, "b": {"x": 1}})
     sources = [file]
     sources.append(set_flag.parse("set-json", 'a.list[3]=4,b={"y":2}', values.layer(sources)))
@@ -144,19 +144,19 @@ def test_flags_change_what_files_set() -> None:
     assert file.data == {"a": {"list": [1, 2]}, "b": {"x": 1}}
 
 
-def test_the_place_of_an_error_is_in_the_flag() -> None:
+def test_error_points_into_the_flag() -> None:
     with pytest.raises(Rejected) as caught:
         set_flag.parse("set", "a=1,b.c[x]=2", {})
     (span,) = caught.value.diagnostics[0].spans
     assert (span.source, span.text[span.column - 1 : span.end_column - 1]) == ("--set a=1,b.c[x]=2", "x")
 
 
-def test_a_scalar_of_a_file_is_not_entered() -> None:
+def test_flag_cannot_descend_into_a_scalar() -> None:
     with pytest.raises(Rejected, match=r"server is not a map"):
         set_flag.parse("set", "server.replicas=3", {"server": 1})
 
 
-def test_a_file_is_taken_as_it_is(tmp_path: Any) -> None:
+def test_set_file_keeps_the_content_verbatim(tmp_path: Any) -> None:
     file = tmp_path / "ca.pem"
     file.write_bytes(b"one, {two}\r\n")
     assert set_flag.parse("set-file", f"a.b={file}", {}).data == {"a": {"b": "one, {two}\r\n"}}
@@ -167,7 +167,7 @@ def test_a_file_is_taken_as_it_is(tmp_path: Any) -> None:
 
 
 @pytest.mark.parametrize("text", ["a=9007199254740993", '{"a": 9007199254740993}'])
-def test_json_numbers_that_lose_digits_are_told(text: str) -> None:
+def test_json_number_that_loses_precision_is_reported(text: str) -> None:
     read = set_flag.parse("set-json", text, {})
     assert values.layer([read]) == {"a": 9007199254740992} == helm_python.parse_set_json("a=9007199254740993")
     ((warning,), (span,)) = read.warnings, read.warnings[0].spans

@@ -1,4 +1,4 @@
-"""YAML as Helm reads it, against Helm's own parser; places; what is refused."""
+"""Compare YAML parsing with Helm's parser, and test source locations and rejected input."""
 
 import json
 from random import Random
@@ -21,7 +21,7 @@ SCALARS = [
 
 
 @pytest.mark.parametrize("text", SCALARS)
-def test_scalar_as_helm(text: str) -> None:
+def test_scalar_parses_as_in_helm(text: str) -> None:
     document = f"k: {text}\n"
     assert source.read_text(document, "v").data == helm_python.values_from_yaml(document)
 
@@ -33,17 +33,17 @@ PLAIN = st.text("abcxyz0123456789_.:+-eExXoO~", min_size=1, max_size=8)
 
 @settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(PLAIN, st.sampled_from(["", "!!int ", "!!float ", "!!bool ", "!!str ", "!!null ", "!!binary "]))
-def test_any_plain_scalar_as_helm(text: str, tag: str) -> None:
+def test_random_plain_scalar_parses_as_in_helm(text: str, tag: str) -> None:
     as_helm(f"k: {tag}{text}\n", OURS_ALONE)
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_any_document_as_helm(seed: int) -> None:
+def test_random_document_parses_as_in_helm(seed: int) -> None:
     random = Random(seed)
     for _ in range(sample_size(400)):
         as_helm(yaml_texts.document(random), OURS_ALONE)
     for _ in range(sample_size(100)):
-        # nearly YAML: libyaml refuses a little more than Go's port of it
+        # almost YAML; libyaml rejects slightly more than its Go port
         as_helm(yaml_texts.damaged(yaml_texts.document(random), random), {*OURS_ALONE, "yaml-syntax"})
 
 
@@ -70,7 +70,7 @@ DOCUMENTS = [
     [*(f"k: {value}\n" for value in ON_ONE_LINE), *(f"{key}: x\n" for key in KEYS), *DOCUMENTS],
     ids=repr,
 )
-def test_layout_as_helm(text: str) -> None:
+def test_layout_parses_as_in_helm(text: str) -> None:
     as_helm(text, {*OURS_ALONE, "first-key-indented"})
 
 
@@ -81,7 +81,7 @@ def test_placeholders_are_read_by_the_given_function() -> None:
 
 
 def as_helm(text: str, reasons: set[str]) -> None:
-    """Both refuse `text`, or both read the same, or chartgen alone refuses, for one of `reasons`."""
+    """Assert that both parsers agree on `text`, or that only chartgen rejects it for one of `reasons`."""
     try:
         expected = helm_python.values_from_yaml(text) or {}
     except helm_python.HelmError:
@@ -102,7 +102,7 @@ def as_helm(text: str, reasons: set[str]) -> None:
     ["a: &x {b: 1}\nc: *x\n", "a: &x {b: 1}\nc:\n  <<: *x\n  b: 2\n", "a: &x {b: 1}\nc:\n  b: 2\n  <<: *x\n",
      "a: &x {b: 1}\nd: &y {b: 3, e: 4}\nc:\n  <<: [*x, *y]\n", "y: 1\n", "1: a\n", "true: b\n"],
 )  # fmt: skip
-def test_structure_as_helm(text: str) -> None:
+def test_structure_parses_as_in_helm(text: str) -> None:
     assert source.read_text(text, "v").data == helm_python.values_from_yaml(text)
 
 
@@ -128,7 +128,7 @@ def test_structure_as_helm(text: str) -> None:
         ("- a\n", "not-a-mapping", (1, 1)),
     ],
 )
-def test_what_would_be_read_otherwise_than_it_looks_is_refused(text: str, code: str, place: tuple[int, int]) -> None:
+def test_misleading_yaml_is_rejected(text: str, code: str, place: tuple[int, int]) -> None:
     with pytest.raises(Rejected) as caught:
         source.read_text(text, "v.yaml")
     (found,) = caught.value.diagnostics
@@ -147,14 +147,14 @@ def test_what_would_be_read_otherwise_than_it_looks_is_refused(text: str, code: 
         ("a:\n  – x\n  – y\n", "look-alike", {"a": "– x – y"}),
     ],
 )
-def test_what_helm_changes_is_taken_with_a_warning(text: str, code: str, data: dict) -> None:
+def test_value_that_helm_changes_gets_a_warning(text: str, code: str, data: dict) -> None:
     read = source.read_text(text, "v.yaml")
     assert read.data == data == helm_python.values_from_yaml(text)
     assert [(one.code, one.severity) for one in read.warnings] == [(code, "warning")]
 
 
 @pytest.mark.parametrize("text", ["a: “x” and “y”, – z\n", "a: '“x”'\n", "a: x\u00a0y\n", "a: |\n  b:\u00a01\n"])
-def test_typography_in_text_is_taken_as_it_is(text: str) -> None:
+def test_typographic_characters_in_strings_are_accepted(text: str) -> None:
     assert source.read_text(text, "v.yaml").warnings == ()
 
 
@@ -163,13 +163,13 @@ def test_typography_in_text_is_taken_as_it_is(text: str) -> None:
     ("values", "data"), [("null\n", {}), ("{}\n", {}), ("a:\n  b: 1\n", {"a": {"b": 1}}), ("", {})]
 )
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
-def test_the_title_of_helm_get_values_is_left_out(title: str, values: str, data: dict, encoding: str) -> None:
+def test_header_of_helm_get_values_is_skipped(title: str, values: str, data: dict, encoding: str) -> None:
     read = source.read_text(f"{title}\n{values}".encode(encoding), "v.yaml")
     assert read.data == data
     assert [span.line for span in read.spans.values()] == [2, 3][: len(read.spans)]
 
 
-def test_a_value_called_like_the_title_is_kept() -> None:
+def test_key_named_like_the_header_is_kept() -> None:
     assert source.read_text("a: 1\nCOMPUTED VALUES:\n", "v.yaml").data == {"a": 1, "COMPUTED VALUES": None}
 
 
@@ -184,18 +184,18 @@ def test_a_value_called_like_the_title_is_kept() -> None:
     ],
     ids=["cp1252", "utf-16 without a mark", "gzip", "zip", "git-crypt"],
 )
-def test_what_is_no_text_is_refused(data: bytes, message: str) -> None:
+def test_non_utf_8_input_is_rejected(data: bytes, message: str) -> None:
     with pytest.raises(Rejected) as caught:
         source.read_text(data, "v.yaml")
     assert [(one.code, one.message) for one in caught.value.diagnostics] == [("not-utf-8", message)]
 
 
-def test_a_document_may_end_twice() -> None:
+def test_trailing_empty_document_is_accepted() -> None:
     assert source.read_text("a: 1\n---\n# nothing\n...\n", "v").data == {"a": 1}
 
 
-def test_without_libyaml(monkeypatch: pytest.MonkeyPatch) -> None:
-    """PyYAML without its C part refuses more (tabs, for one), and reads the rest the same."""
+def test_parser_works_without_libyaml(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Pure-Python PyYAML rejects more input, such as tabs, and parses the rest identically."""
     import yaml
 
     monkeypatch.setattr(yaml, "__with_libyaml__", False)
@@ -208,7 +208,7 @@ def test_without_libyaml(monkeypatch: pytest.MonkeyPatch) -> None:
         source.read_text('a: "\\ud83d"', "v")
 
 
-def test_python_data_as_helm() -> None:
+def test_python_data_is_converted_as_in_helm() -> None:
     given = {"a": 2**53 + 1, "b": 3.0, True: 1e20, 5: (1, "x")}
     read = source.from_mapping(given)
     assert read.data == {"a": 2**53, "b": 3, "true": 10**20, "5": [1, "x"]}
@@ -241,7 +241,7 @@ def test_size_is_bounded(text: str, code: str) -> None:
     assert [one.code for one in caught.value.diagnostics] == [code]
 
 
-def test_places_through_aliases_and_merges() -> None:
+def test_locations_follow_aliases_and_merges() -> None:
     text = "x: &x\n  b: 1\n  c: [2]\nv:\n  <<: *x\n  d: 3\nz: *x\nw:\n  <<: [*x, {e: 4}]\n"
     spans = source.read_text(text, "v.yaml").spans
     lines = {path: span.line for path, span in spans.items()}
@@ -250,13 +250,13 @@ def test_places_through_aliases_and_merges() -> None:
     assert (lines["w", "b"], lines["w", "e"]) == (2, 9)
 
 
-def test_places() -> None:
+def test_value_has_a_line_and_column() -> None:
     read = source.read_text("a:\n  - b: 1\n    c: x\n", "v.yaml")
     span = read.spans[("a", 0, "c")]
     assert (span.source, span.line, span.column, span.text) == ("v.yaml", 3, 5, "    c: x")
 
 
-def test_duplicate_key_shows_both() -> None:
+def test_duplicate_key_shows_both_locations() -> None:
     with pytest.raises(Rejected) as caught:
         source.read_text("a: 1\nb: 2\na: 3\n", "v.yaml")
     (found,) = caught.value.diagnostics
