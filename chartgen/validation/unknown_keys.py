@@ -89,7 +89,7 @@ def finding(
     else:
         is_sibling = candidate.certain and candidate.path[:-1] == parent
         hint = (
-            Hint(f"did you mean {dotted(candidate.path)}? It is already set")
+            Hint(f"this looks like a typo for {dotted(candidate.path)}, which is already set")
             if is_sibling
             else _build_fallback_hint(key)
         )

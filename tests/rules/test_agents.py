@@ -120,7 +120,7 @@ def test_production_configuration_is_accepted(form: Any) -> None:
         ({"node_ttl": "10s"}, "unknown-key", '{"dns_config": {"node_ttl": …}}'),
         ({"connect": [{"ca_confg": {"leaf_cert_ttl": "1h"}}]}, "unknown-key", "connect[0].ca_config"),
         ({"tls": {"http": {"verify_incoming": True}}}, "unknown-key", "tls.https.verify_incoming"),
-        ({"retry_join": "10.0.0.1"}, "not-a-list", 'write ["10.0.0.1"]'),
+        ({"retry_join": "10.0.0.1"}, "not-a-list", 'use ["10.0.0.1"]'),
         ({"bootstrap_expect": "3"}, "wrong-type", "remove the quotes: 3"),
         ({"leave_on_terminate": "yes"}, "wrong-type", "use true"),
         ({"check_update_interval": "5"}, "bad-format", ""),

@@ -1,6 +1,7 @@
 """Unknown keys are always reported, with a suggestion for the intended key."""
 
 import random
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -66,6 +67,11 @@ def _put(values: dict[str, Any], path: Path, value: Any) -> None:
     values[str(path[-1])] = value
 
 
+def strip_caveat(hint: str) -> str:
+    """Remove the warning about running clusters, which tests/findings/test_caveats.py covers."""
+    return re.sub(r"\.? Changing \S+ can disrupt a running cluster; run `chartgen diff` first$", "", hint)
+
+
 def told(values: dict[str, Any]) -> list[Finding]:
     found = checked([source.from_mapping(values)]).findings
     return [one for one in found if one.severity != "note"]
@@ -78,7 +84,7 @@ def test_every_typo_is_reported_once_with_the_right_suggestion(kind: str) -> Non
     # one section at a time, because reports are capped at 500 findings
     findings = [one for key, section in values.items() for one in told({key: section})]
     assert sorted(map(dotted, (one.path for one in findings))) == sorted(map(dotted, meant))
-    right = [one for one in findings if one.hint == f"did you mean {dotted(meant[one.path])}?"]
+    right = [one for one in findings if strip_caveat(one.hint) == f"did you mean {dotted(meant[one.path])}?"]
     assert len(right) >= 0.99 * len(meant)
 
 
@@ -123,7 +129,7 @@ def test_every_typo_is_reported_once_with_the_right_suggestion(kind: str) -> Non
 )  # fmt: skip
 def test_suggestion_considers_location_and_spelling(values: dict[str, Any], hint: str) -> None:
     (one,) = told(values)
-    assert (one.code, one.hint) == ("unknown-key", hint)
+    assert (one.code, strip_caveat(one.hint)) == ("unknown-key", hint)
 
 
 @pytest.mark.parametrize(
@@ -186,7 +192,7 @@ def test_synonyms_point_to_existing_values() -> None:
 
 
 WORDS = [
-    ({"global": {"logLevel": "warning"}}, "write warn"),
+    ({"global": {"logLevel": "warning"}}, "use warn"),
     ({"server": {"storage": "10GB"}}, "use 10Gi or 10G"),
     ({"server": {"storage": "10 Gi"}}, "use 10Gi"),
     ({"server": {"connect": "flase"}}, "use false"),
@@ -238,7 +244,7 @@ WORDS = [
 @pytest.mark.parametrize(("values", "hint"), WORDS)
 def test_keys_of_other_charts_get_a_hint(values: dict[str, Any], hint: str) -> None:
     (one,) = told(values)
-    assert one.hint == hint
+    assert strip_caveat(one.hint) == hint
 
 
 SILENT = [
