@@ -83,18 +83,18 @@ def render(
         lambda: context.variables(values, facts, kube_version, templates, list_crds)
     )
 
-    def cached(template: Hashable, make: Callable[[], T], read: frozenset[Path] = common_reads) -> T:
-        """Return the result of `make`, cached by the values that it reads and the paths in `read`, read earlier."""
+    def get_cached(template: Hashable, compute: Callable[[], T], read_paths: frozenset[Path] = common_reads) -> T:
+        """Return the result of `compute`, cached by the values that it reads and the values at `read_paths`."""
 
-        def make_with_reads() -> T:
-            values.reads.paths |= read
-            return make()
+        def compute_with_reads() -> T:
+            values.reads.paths |= read_paths
+            return compute()
 
         if templates is not None:
-            return make()
-        return _CACHE.get((template, consul_versions.current(), kube_version, read), values, make_with_reads)
+            return compute()
+        return _CACHE.get((template, consul_versions.current(), kube_version, read_paths), values, compute_with_reads)
 
-    conditions = cached(
+    conditions = get_cached(
         components.EXPRESSIONS,
         partial(_evaluate_conditions, templates or environment.shared(), variables, values.reads),
     )
@@ -103,18 +103,21 @@ def render(
         for template in component.templates if conditions.on[component.name] else ():
             if only not in template.output:
                 continue
-            read = common_reads | conditions.reads[component.name]
+            earlier_reads = common_reads | conditions.reads[component.name]
             try:
-                documents += cached(template, partial(_render_documents, template, variables, values.reads, read), read)
+                render_template = partial(_render_documents, template, variables, values.reads, earlier_reads)
+                documents += get_cached(template, render_template, earlier_reads)
             except Exception as error:
                 # report it at the template line instead of as a traceback
                 findings.append(failures.finding(template, error, values))
     if conditions.on["crds"]:
         selected_crds = tuple(crd for crd in _select_crds(conditions, facts) if only in crd.file)
-        read = common_reads | conditions.reads["crds"]
-        reads = [read | conditions.reads[components.condition("crds", crd.when)] for crd in selected_crds]
+        earlier_reads = common_reads | conditions.reads["crds"]
+        reads = [earlier_reads | conditions.reads[components.condition("crds", crd.when)] for crd in selected_crds]
         files = tuple(crd.file for crd in selected_crds)
-        documents += cached(files, partial(_render_crds, selected_crds, variables, reads), read.union(*reads))
+        documents += get_cached(
+            files, partial(_render_crds, selected_crds, variables, reads), earlier_reads.union(*reads)
+        )
     texts, object_files = {}, {document.template for document in documents}
     for template in components.texts() if not only and not findings and not partly else ():
         try:
@@ -135,7 +138,7 @@ def _evaluate_conditions(templates: ValuesEnvironment, variables: Mapping[str, A
         return bool(value)
 
     template = templates.get_template(components.EXPRESSIONS)
-    module: Any = template.make_module({**variables, "noted": record_reads})
+    module: Any = template.make_module({**variables, "record_reads": record_reads})
     reads.paths.update(*paths_by_name.values())
     return Conditions(module.when, paths_by_name, module.secrets, module.conditions)
 
@@ -167,12 +170,11 @@ def _render_documents(
 
 
 def _render_crds(
-    definitions: Sequence[crds.CrdFile], variables: Mapping[str, Any], reads: Sequence[frozenset[Path]]
+    crd_files: Sequence[crds.CrdFile], variables: Mapping[str, Any], reads: Sequence[frozenset[Path]]
 ) -> tuple[Document, ...]:
     labels = variables["labels"]("crd")
     return tuple(
-        replace(crds.document(crd, labels), reads=read_paths)
-        for crd, read_paths in zip(definitions, reads, strict=True)
+        replace(crds.document(crd, labels), reads=read_paths) for crd, read_paths in zip(crd_files, reads, strict=True)
     )
 
 
@@ -191,11 +193,11 @@ def _text(
 def _check_metadata_types(data: Mapping[str, Any]) -> None:
     """Raise `WrongForm` if annotations or labels are not maps, because all later code relies on that."""
     spec = data.get("spec")
-    for holder in (data, spec.get("template") if isinstance(spec, Mapping) else None):
-        metadata = holder.get("metadata") if isinstance(holder, Mapping) else None
+    for owner in (data, spec.get("template") if isinstance(spec, Mapping) else None):
+        metadata = owner.get("metadata") if isinstance(owner, Mapping) else None
         if not isinstance(metadata, Mapping):
             continue
         for key in ("annotations", "labels"):
             entries = metadata.get(key) or {}
             if not isinstance(entries, Mapping) and not PLACEHOLDER.fullmatch(str(entries)):
-                raise WrongForm(f"the {key} of an object must be a map, not {scalar.json_text(metadata[key])[:80]}")
+                raise WrongForm(f"`metadata.{key}` must be a map, not {scalar.json_text(metadata[key])[:80]}")

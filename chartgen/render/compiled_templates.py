@@ -42,15 +42,15 @@ def _shift_debug_info(debug_info: str, offset: int) -> str:
 
 
 class Loader(jinja2.BaseLoader):
-    """A Jinja loader for the precompiled module. In a checkout, `make` returns its source when it is out of date."""
+    """A Jinja loader for the precompiled module. In a checkout, `generate` recreates its source when it is stale."""
 
-    def __init__(self, make: Callable[[], str]) -> None:
-        self.make = make
+    def __init__(self, generate: Callable[[], str]) -> None:
+        self.generate = generate
 
     def load(
         self, environment: jinja2.Environment, name: str, globals: MutableMapping[str, Any] | None = None
     ) -> jinja2.Template:
-        function = _load_functions(self.make).get(name)
+        function = _load_functions(self.generate).get(name)
         if function is None:
             raise jinja2.TemplateNotFound(name)
         # Jinja finds the template for a line of code in the code's globals, so each template needs its own
@@ -60,7 +60,7 @@ class Loader(jinja2.BaseLoader):
 
 
 @cache
-def _load_functions(make: Callable[[], str]) -> Mapping[str, FunctionType]:
+def _load_functions(generate: Callable[[], str]) -> Mapping[str, FunctionType]:
     """Load the module, regenerating it if it is out of date; return its functions by template name."""
     spec: Any = importlib.util.spec_from_file_location("compiled_templates", FILE)
     loaded_module: Any = importlib.util.module_from_spec(spec)
@@ -68,7 +68,7 @@ def _load_functions(make: Callable[[], str]) -> Mapping[str, FunctionType]:
     if mtime is None or (FILE.is_file() and FILE.stat().st_mtime_ns == mtime):
         spec.loader.exec_module(loaded_module)
     else:
-        source = make()
+        source = generate()
         exec(source, loaded_module.__dict__)
         # a checkout may be read-only
         with contextlib.suppress(OSError):

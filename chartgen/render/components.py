@@ -95,10 +95,10 @@ def app_version(values: Mapping[str, Any]) -> str:
 def expressions() -> str:
     """Return the source of the `EXPRESSIONS` template, which evaluates the expressions of all components."""
     tables = {
-        # each expression is wrapped in `noted`, which records the values that it reads
-        "when": {component.name: _wrap_in_noted(component.name, component.when) for component in shipped()},
+        # each expression is wrapped in `record_reads`, which records the values that it reads
+        "when": {component.name: _wrap_in_record_reads(component.name, component.when) for component in shipped()},
         "conditions": {
-            name: _wrap_in_noted(condition(component.name, name), text)
+            name: _wrap_in_record_reads(condition(component.name, name), text)
             for component in shipped()
             for name, text in component.conditions.items()
         },
@@ -117,5 +117,5 @@ def condition(component: str, name: str) -> str:
     return f"{component}: {name}"
 
 
-def _wrap_in_noted(name: str, expression: str) -> str:
-    return f"noted({scalar.json_text(name)}, ({expression.strip()}))"
+def _wrap_in_record_reads(name: str, expression: str) -> str:
+    return f"record_reads({scalar.json_text(name)}, ({expression.strip()}))"

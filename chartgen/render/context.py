@@ -55,12 +55,12 @@ def variables(
         values.reads.paths |= read_paths
         return text
 
-    def objects(source: str) -> Any:
+    def render_objects(source: str) -> Any:
         return data_of(render_once(source))
 
-    def checksum(*sources: str) -> str:
+    def compute_checksum(*sources: str) -> str:
         """Return the digest of these templates' objects, for pods that must restart when the objects change."""
-        text = scalar.json_text([objects(source) for source in sources])
+        text = scalar.json_text([render_objects(source) for source in sources])
         return hashlib.sha256(as_template(text).encode()).hexdigest()
 
     context: dict[str, Any] = {
@@ -71,19 +71,19 @@ def variables(
         "fullname": fullname,
         "app": chart_name,
         "name": lambda suffix: f"{fullname}-{suffix}",
-        "labels": lambda component, **more: {
+        "labels": lambda component, **extra_labels: {
             "app": chart_name,
             "chart": "consul-helm",
             "heritage": release["service"],
             "release": release["name"],
             "component": component,
-            **more,
+            **extra_labels,
         },
-        "selector": lambda component, **more: {
+        "selector": lambda component, **extra_labels: {
             "app": chart_name,
             "release": release["name"],
             "component": component,
-            **more,
+            **extra_labels,
         },
         "as_map": lambda value: templated_text.structure(value, values),
         "as_list": lambda value: templated_text.structure(value, values, is_list=True),
@@ -96,9 +96,9 @@ def variables(
         # users remove a default with null
         "json_string": lambda value, indent=2: scalar.json_lines(without_nulls(value), indent),
         "yaml_string": block_yaml,
-        "of_api_gateways": lambda key, own: pods.for_api_gateways(key, own, values.get(pods.KEY)),
-        "checksum": checksum,
-        "objects": objects,
+        "api_gateway_pod_value": lambda key, value: pods.for_api_gateways(key, value, values.get(pods.KEY)),
+        "checksum": compute_checksum,
+        "objects": render_objects,
         # renders a shell script for a container's command
         "script": render_once,
         "chart": components.chart(),
@@ -108,7 +108,7 @@ def variables(
         "merge": _merge_maps,
         "numbers": range,
         "image_tag": _parse_image_tag,
-        "refuse": _reject_value,
+        "reject_value": _reject_value,
     }
     # for install-time values, the environment replaces some functions
     context.update(jinja.functions(context))
@@ -120,7 +120,7 @@ def _merge_maps(*maps: Any) -> dict[Any, Any]:
     merged: dict[Any, Any] = {}
     for entries in filter(None, maps):
         if not isinstance(entries, dict):
-            raise WrongForm(f"the text must contain a map, not {entries!r}")
+            raise WrongForm(f"the YAML string must contain a map, not {entries!r}")
         merged |= entries
     return merged
 

@@ -39,20 +39,20 @@ class CrdFile(NamedTuple):
 
 
 @cache
-def expanded(release: str) -> tuple[CrdFile, ...]:
+def expanded(consul_version: str) -> tuple[CrdFile, ...]:
     """Return all CRDs of a Consul version. They are read once per process, without parsing any YAML."""
-    index = json.loads((EXPANDED / release / "index.json").read_text("utf-8"))
+    index = json.loads((EXPANDED / consul_version / "index.json").read_text("utf-8"))
     return tuple(
         CrdFile(text=(EXPANDED / entry.pop("folder") / entry["file"]).read_text("utf-8"), **entry) for entry in index
     )
 
 
-def document(definition: CrdFile, labels: Mapping[str, Any]) -> Document:
+def document(crd: CrdFile, labels: Mapping[str, Any]) -> Document:
     """Return a CRD as a document, with the chart's `labels`."""
     head = {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
-        "metadata": {"name": definition.name},
+        "metadata": {"name": crd.name},
     }
-    text = definition.text.replace("@LABELS@", scalar.json_text({**labels, **definition.labels}))
-    return Document(head, definition.file, text=text)
+    text = crd.text.replace("@LABELS@", scalar.json_text({**labels, **crd.labels}))
+    return Document(head, crd.file, text=text)

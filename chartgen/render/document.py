@@ -42,11 +42,6 @@ class Document:
     changed. `template_data` is the object as the chart contains it, if it has install-time values. `written` has the
     source location of each field of an extra manifest from a patches file.
 
-    `head` is the whole object. Definitions of custom resources also have a ready `text`; their `head` has only the kind
-    and the metadata. `reads` are the values that the template read, `marks` the fields that patches and flags changed.
-    `template_data` is the object as the chart contains it, if Helm fills in install-time values. `written` has the
-    places of the fields of an object that the user wrote in a file of patches.
-
     Documents are never modified, so functions can cache results for them.
     """
 
@@ -175,40 +170,40 @@ def _format_baseline_branch(baseline: BaselineObject, default_text: str) -> str:
     )
 
 
-def installed_text(document: Document, answer: Answer) -> str:
+def installed_text(document: Document, evaluate: Answer) -> str:
     """Format a document as plain YAML, with its placeholders evaluated."""
     if document.text:
-        return str(resolved(document.text, answer))
-    return block_yaml(resolved(document.data, answer))
+        return str(resolved(document.text, evaluate))
+    return block_yaml(resolved(document.data, evaluate))
 
 
-def resolved(data: Any, answer: Answer) -> Any:
+def resolved(data: Any, evaluate: Answer) -> Any:
     """Evaluate the placeholders in `data`: to a string within a longer string, and to data otherwise."""
     if isinstance(data, str):
         if OPEN not in data:
             return data
         if PLACEHOLDER.fullmatch(data):
-            return answer(placeholders.expression(data))
-        return placeholders.replaced(data, lambda expression: str(answer(expression)))
+            return evaluate(placeholders.expression(data))
+        return placeholders.replaced(data, lambda expression: str(evaluate(expression)))
     if isinstance(data, dict):
         entries: dict[Any, Any] = {}
         for key, item in data.items():
             if is_entries(key):
-                entries.update(answer(placeholders.expression(key)) or {})
+                entries.update(evaluate(placeholders.expression(key)) or {})
             else:
                 name = (
-                    placeholders.replaced(key, lambda expression: str(answer(expression)))
+                    placeholders.replaced(key, lambda expression: str(evaluate(expression)))
                     if isinstance(key, str)
                     else key
                 )
-                entries[name] = resolved(item, answer)
+                entries[name] = resolved(item, evaluate)
         return entries
     if isinstance(data, list):
         items: list[Any] = []
         for item in data:
             if is_entries(item):
-                items += answer(placeholders.expression(item)) or []
+                items += evaluate(placeholders.expression(item)) or []
             else:
-                items.append(resolved(item, answer))
+                items.append(resolved(item, evaluate))
         return items
     return data

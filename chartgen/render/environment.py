@@ -84,9 +84,9 @@ class ValuesEnvironment(jinja2.Environment):
     chosen = staticmethod(lambda test, yes, no: yes() if test else no())
     finalized = staticmethod(scalar.finalize)
 
-    def functions(self, usual: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Return the template variables and functions. Subclasses override this to replace some of `usual`."""
-        return usual
+    def functions(self, defaults: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the template variables and functions. Subclasses override this to replace some of `defaults`."""
+        return defaults
 
     def getattr(self, obj: Any, attribute: str) -> Any:
         if not isinstance(obj, (dict, Section)):
@@ -104,8 +104,8 @@ def compiled() -> str:
     code = {components.EXPRESSIONS: shared().compile(components.expressions(), components.EXPRESSIONS, raw=True)}
     for file in sorted(bundled_paths.TEMPLATES.rglob("*.j2")):
         name = file.relative_to(bundled_paths.TEMPLATES).as_posix()
-        templates = shared() if "/" in name else plain()
-        code[name] = templates.compile(file.read_text(encoding="utf-8"), name, raw=True)
+        env = shared() if "/" in name else plain()
+        code[name] = env.compile(file.read_text(encoding="utf-8"), name, raw=True)
     return compiled_templates.module(code)
 
 
@@ -115,12 +115,12 @@ def shared() -> ValuesEnvironment:
     return of_kind(ValuesEnvironment)
 
 
-def of_kind(kind: type[ValuesEnvironment]) -> ValuesEnvironment:
+def of_kind(environment_class: type[ValuesEnvironment]) -> ValuesEnvironment:
     """Create an environment of the given class, with all templates and filters."""
-    env = kind(
+    env = environment_class(
         loader=compiled_templates.Loader(compiled),
         undefined=jinja2.StrictUndefined,
-        finalize=kind.finalized,
+        finalize=environment_class.finalized,
         # finalize and macros return Markup, so nothing is escaped for HTML
         autoescape=True,
         trim_blocks=True,

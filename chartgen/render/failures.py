@@ -20,7 +20,7 @@ def invalid_names(view: Mapping[str, Any]) -> Iterator[Finding]:
         name = (view["global"] if len(path) > 1 else view).get(path[-1])
         if isinstance(name, str) and re.fullmatch(r"[A-Za-z0-9._-]*", name) is None:
             message, expected = (
-                "the names of Kubernetes objects cannot contain this text",
+                "invalid characters in a Kubernetes object name",
                 'letters, digits, "-" and "."',
             )
             yield Finding("unwritable-value", message, path=path, found=scalar.json_text(name), expected=expected)
@@ -30,11 +30,11 @@ def finding(template: Template, error: Exception, view: Mapping[str, Any]) -> Fi
     """Convert a template error to a finding at the failing line. `view` has the values that the template received."""
     message, spans = str(error).split("\n")[0] or type(error).__name__, (_locate_error(error, template),)
     if isinstance(error, scalar.Unwritable):
-        hint = "remove the character, or put the value into a file that the pod mounts"
+        hint = "remove the character, or mount the value into the pod as a file"
         path, found = _find_value_path(error.text, view), scalar.json_text(error.text)
         return Finding("unwritable-value", message, path=path, spans=spans, found=found, hint=hint)
     if isinstance(error, WrongForm):
-        hint = "write YAML in the text, or write the map or list itself instead of text"
+        hint = "use a map or a list, either directly or as a YAML string"
         return Finding("wrong-type", message, spans=spans, hint=hint)
     hint = "this is a bug in chartgen; please report it with your values"
     return Finding("template-error", message, spans=spans, hint=hint)

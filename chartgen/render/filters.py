@@ -44,7 +44,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "compact_json": lambda value: json.dumps(value, ensure_ascii=False, separators=(",", ":")),
     "each": each,
     "indented": indented,
-    "join": lambda values, between: between.join(map(helm_scalar.go_text, values)),
+    "join": lambda values, separator: separator.join(map(helm_scalar.go_text, values)),
     "json": lambda value, indent=0: Markup(scalar.json_lines(value, indent) if indent else scalar.json_text(value)),
     "lower": _make_string_filter(str.lower),
     "safe": lambda value: Markup(helm_scalar.go_text(value)),

@@ -39,7 +39,8 @@ _POD_FIELDS: Mapping[str, Path] = {
     **{
         name: ("spec", name)
         for name in (
-            "nodeSelector", "tolerations", "affinity", "topologySpreadConstraints", "priorityClassName", "securityContext", "volumes",
+            "nodeSelector", "tolerations", "affinity", "topologySpreadConstraints", "priorityClassName",
+            "securityContext", "volumes",
         )
     },
 }  # fmt: skip
@@ -67,8 +68,8 @@ class _Setting(NamedTuple):
     def name(self) -> str:
         return "containerSecurityContext" if self.path == (KEY, RESTRICTED) else str(self.path[-1])
 
-    def refused(self, message: str, hint: str, *below: str | int) -> Rejected:
-        return Rejected([Finding("bad-pods", message, path=(*self.path, *below), hint=hint)])
+    def refused(self, message: str, hint: str, *subpath: str | int) -> Rejected:
+        return Rejected([Finding("bad-pods", message, path=(*self.path, *subpath), hint=hint)])
 
 
 def workload(document: Document) -> str:
@@ -158,8 +159,8 @@ def _merge_setting(setting: _Setting, current: Any) -> Any:
     if current is None:
         return value
     if isinstance(value, (dict, list)) and not isinstance(current, (dict, list)):
-        message = f"{dotted(setting.path)} cannot be merged with a value that is set at the installation"
-        raise setting.refused(message, "remove one of the two")
+        message = f"{dotted(setting.path)} cannot be merged with an install-time value"
+        raise setting.refused(message, "remove this key, or set the other value at build time")
     if setting.name in _LIST_MERGE_KEYS:
         return _merge_items(setting, current)
     if setting.name == "containerSecurityContext" and current.get("privileged") and not setting.wins:
@@ -173,18 +174,18 @@ def _merge_items(setting: _Setting, current: list[Any]) -> list[Any]:
     """Merge the items of a `pods` value into a list, keeping one item per identity."""
     key = _LIST_MERGE_KEYS[setting.name]
 
-    def identity(item: Any) -> str:
+    def get_identity(item: Any) -> str:
         return str(item.get(key)) if key and isinstance(item, dict) else json.dumps(item, sort_keys=True)
 
-    existing = {identity(item) for item in current}
-    new_items = {identity(item): item for item in setting.value}
+    existing_ids = {get_identity(item) for item in current}
+    new_items = {get_identity(item): item for item in setting.value}
     if setting.name == "volumes":
         for index, name in enumerate(new_items):
-            if name in existing and new_items[name] not in current:
-                message = f"the pods have a volume {name} already"
-                raise setting.refused(message, "choose a different name", index, "name")
-    kept = [new_items.get(identity(item), item) if setting.wins else item for item in current]
-    return [*kept, *(item for item in setting.value if identity(item) not in existing)]
+            if name in existing_ids and new_items[name] not in current:
+                message = f"the pods already have a volume named {name}"
+                raise setting.refused(message, "use a different volume name", index, "name")
+    existing_items = [new_items.get(get_identity(item), item) if setting.wins else item for item in current]
+    return [*existing_items, *(item for item in setting.value if get_identity(item) not in existing_ids)]
 
 
 def _check_type(setting: _Setting) -> None:
@@ -200,5 +201,5 @@ def _check_labels(setting: _Setting, document: Document) -> None:
     selector = tree.at(document.head, ("spec", "selector", "matchLabels")) or {}
     for name in setting.value:
         if name in _SELECTOR_LABELS or name in selector:
-            message = f"the label {name} cannot be changed: the {document.kind} or a Service finds its pods by it"
-            raise setting.refused(message, "choose a different name for the label", name)
+            message = f"label {name} cannot be overridden: the {document.kind} or a Service uses it to select the pods"
+            raise setting.refused(message, "use a different label name", name)

@@ -25,8 +25,8 @@ class TemplateCache(threading.local):
         self._values: Section | None = None
         self._content_at: Callable[[Path], bytes]
 
-    def get(self, template: Hashable, values: Section, make: Callable[[], T]) -> T:
-        """Return the cached result for these values, or call `make` and cache its result."""
+    def get(self, template: Hashable, values: Section, compute: Callable[[], T]) -> T:
+        """Return the cached result for these values, or call `compute` and cache its result."""
         if values is not self._values:
             # serialize to bytes, so that 1, 1.0 and true differ
             self._values, self._content_at = values, cache(lambda path: marshal.dumps(values.content(path), 2))
@@ -40,7 +40,7 @@ class TemplateCache(threading.local):
                 results[key] = results.pop(key)
                 cached: T = results[key]
                 return cached
-        result, read_paths = values.reads.of(make)
+        result, read_paths = values.reads.of(compute)
         paths = tuple(sorted(read_paths))
         results = by_paths.setdefault(paths, {})
         results[tuple(map(content_at, paths))] = result

@@ -21,48 +21,48 @@ def block_yaml(value: Any, write: Write = str) -> str:
     return _format_node(value, "", "", write) + "\n"
 
 
-def _format_node(value: Any, indent: str, lead: str, write: Write) -> str:
-    """Format a node. The first line starts with `lead` (its key or dash), and all others with `indent`."""
+def _format_node(value: Any, indent: str, prefix: str, write: Write) -> str:
+    """Format a node. The first line starts with `prefix` (its key or dash), and all others with `indent`."""
     if value and isinstance(value, dict):
-        return _entries(value, indent, lead, write)
+        return _entries(value, indent, prefix, write)
     if value and isinstance(value, list):
-        return _items(value, indent, lead, write)
-    return lead + (_text(value, indent, write) if isinstance(value, str) else json_text(value))
+        return _items(value, indent, prefix, write)
+    return prefix + (_text(value, indent, write) if isinstance(value, str) else json_text(value))
 
 
-def _entries(value: dict[Any, Any], indent: str, lead: str, write: Write) -> str:
+def _entries(value: dict[Any, Any], indent: str, prefix: str, write: Write) -> str:
     lines = []
     child_indent = indent + "  "
     for key, item in value.items():
         name = key if helm_scalar.is_plain(key) else write(json_text(str(key)))
         if is_entries(key):
-            lines.append(_format_entries_action(lead, indent, key, write))
+            lines.append(_format_entries_action(prefix, indent, key, write))
         elif len(name) > _MAX_KEY_LENGTH:
-            lines.append(f"{lead}? {name}\n{_format_node(item, child_indent, indent + ': ', write)}")
+            lines.append(f"{prefix}? {name}\n{_format_node(item, child_indent, indent + ': ', write)}")
         elif item and isinstance(item, dict):
-            lines.append(f"{lead}{name}:\n{_entries(item, child_indent, child_indent, write)}")
+            lines.append(f"{prefix}{name}:\n{_entries(item, child_indent, child_indent, write)}")
         elif item and isinstance(item, list):
-            lines.append(f"{lead}{name}:\n{_items(item, indent, indent, write)}")
+            lines.append(f"{prefix}{name}:\n{_items(item, indent, indent, write)}")
         else:
-            lines.append(_format_node(item, child_indent, f"{lead}{name}: ", write))
-        lead = indent
+            lines.append(_format_node(item, child_indent, f"{prefix}{name}: ", write))
+        prefix = indent
     return "\n".join(lines)
 
 
-def _items(value: list[Any], indent: str, lead: str, write: Write) -> str:
+def _items(value: list[Any], indent: str, prefix: str, write: Write) -> str:
     lines = []
     for entry in value:
         if is_entries(entry):
-            lines.append(_format_entries_action(lead, indent, entry, write))
+            lines.append(_format_entries_action(prefix, indent, entry, write))
         else:
-            lines.append(_format_node(entry, indent + "  ", lead + "- ", write))
-        lead = indent
+            lines.append(_format_node(entry, indent + "  ", prefix + "- ", write))
+        prefix = indent
     return "\n".join(lines)
 
 
-def _format_entries_action(lead: str, indent: str, entry: str, write: Write) -> str:
+def _format_entries_action(prefix: str, indent: str, entry: str, write: Write) -> str:
     """Format a Helm action that outputs entries on their own lines."""
-    return f"{lead if lead.strip() else indent}{{{{- {write(entry)} | nindent {len(indent)} }}}}"
+    return f"{prefix if prefix.strip() else indent}{{{{- {write(entry)} | nindent {len(indent)} }}}}"
 
 
 def _text(value: str, indent: str, write: Write) -> str:

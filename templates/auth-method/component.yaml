@@ -1,2 +1,2 @@
-# What Consul's auth method checks logins with: an account that may review tokens, and its own token.
+# The ServiceAccount and token that Consul's Kubernetes auth method uses to review login tokens.
 when: facts.acls

@@ -1,4 +1,4 @@
-# What the controller of API gateways reads. Where connectInject.enabled is "-" it is there without the injector, too.
+# The API gateway controller's configuration. If connectInject.enabled is "-", it exists even without the injector.
 when: values.connectInject.enabled
 files:
   configmap: connect-inject-configmap.yaml

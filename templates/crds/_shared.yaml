@@ -1,4 +1,4 @@
-# What several kinds share. The notation is described in docs/contributing/crds.md.
+# Definitions shared by several CRDs. The notation is described in docs/contributing/crds.md.
 columns:
   age: Age date .metadata.creationTimestamp
   synced: Synced string .status.conditions[?(@.type=="Synced")].status
@@ -18,7 +18,7 @@ annotations:
     gateway.networking.k8s.io/channel: standard
   gateway-api-copy:
     api-approved.kubernetes.io: https://github.com/kubernetes-sigs/gateway-api/pull/1538
-# what the API server says to whoever uses a deprecated version
+# the warning that the API server returns for a deprecated version
 deprecation:
   The {version} version of {kind} has been deprecated and will be removed in a future release of the API.
   Please upgrade to {stored}.
@@ -35,7 +35,7 @@ types: |
   Port int32 1..65535       # A network port.
   Quantity int-or-string /^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$/  # An amount such as 500m or 1Gi.
 
-  # ---- how an object fares
+  # ---- status and conditions
   SyncStatus object                # How the object fares in Consul; written by the controller.
     conditions [SyncCondition]     # Findings about the object, one of each type.
     lastSyncedTime date-time       # When the object was last written to Consul.
@@ -53,7 +53,7 @@ types: |
     status! True|False|Unknown     # Whether the finding holds.
     type! string ..316 /^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$/  # What the finding is about.
 
-  # ---- routes of the Gateway API
+  # ---- Gateway API routes
   ParentRef object                            # What a route wants to be attached to, usually a gateway.
     group GroupName = $group                  # API group of the parent.
     kind KindName = Gateway                   # Kind of the parent.
@@ -89,7 +89,7 @@ types: |
     kind! KindName                            # Kind of the filter, such as RouteRetryFilter.
     name! ObjectName                          # Name of the filter, in the route's namespace.
 
-  # ---- routes of the Gateway API from 1.6 on
+  # ---- Gateway API routes, version 1.6 and later
   ParentRefs [ParentRef] ..32 atomic          # Gateways that the route is to be attached to.
     rule: self.all(p1, self.all(p2, p1.group == p2.group && p1.kind == p2.kind && p1.name == p2.name && (((!has(p1.__namespace__) || p1.__namespace__ == '') && (!has(p2.__namespace__) || p2.__namespace__ == '')) || (has(p1.__namespace__) && has(p2.__namespace__) && p1.__namespace__ == p2.__namespace__ )) ? ((!has(p1.sectionName) || p1.sectionName == '') == (!has(p2.sectionName) || p2.sectionName == '')) : true))  # With several references to one parent, each needs a sectionName.
     rule: self.all(p1, self.exists_one(p2, p1.group == p2.group && p1.kind == p2.kind && p1.name == p2.name && (((!has(p1.__namespace__) || p1.__namespace__ == '') && (!has(p2.__namespace__) || p2.__namespace__ == '')) || (has(p1.__namespace__) && has(p2.__namespace__) && p1.__namespace__ == p2.__namespace__ )) && (((!has(p1.sectionName) || p1.sectionName == '') && (!has(p2.sectionName) || p2.sectionName == '')) || (has(p1.sectionName) && has(p2.sectionName) && p1.sectionName == p2.sectionName))))  # Two references are the same.
@@ -121,7 +121,7 @@ types: |
     matchExpressions [Requirement]  # Conditions on labels.
     matchLabels {string}            # Labels that must be there with this value.
 
-  # ---- configuration entries of Consul
+  # ---- Consul config entries
   SDS object                       # Certificate from a secret discovery service.
     certResource string            # Resource to ask the service for.
     clusterName string             # Proxy cluster through which the service is reached.

@@ -1,3 +1,4 @@
-# After install and upgrade of a primary datacenter: makes the Secret with which secondary ones join it.
+# A post-install and post-upgrade hook that creates the federation Secret, which secondary datacenters use to join the
+# primary.
 when: global.federation.createFederationSecret
 secrets: '["federation"] if global.federation.createFederationSecret else []'

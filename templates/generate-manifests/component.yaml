@@ -1,2 +1,2 @@
-# Around an upgrade: saves the cluster's gateways and routes to a volume before it, and applies them again after it.
+# Hooks that save the cluster's gateways and routes to a volume before an upgrade, and reapply them afterward.
 when: global.generateManifests and values.connectInject.enabled

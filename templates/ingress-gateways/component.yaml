@@ -1,2 +1,2 @@
-# Ingress gateways: ways into the mesh from outside it, each with its own name and ports.
+# Ingress gateways, which route external traffic into the mesh. Each has its own name and ports.
 when: facts.ingress_gateways

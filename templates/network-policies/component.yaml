@@ -1,2 +1,2 @@
-# Which connections to the pods of the release a cluster with NetworkPolicies lets through.
+# NetworkPolicies that restrict incoming connections to the release's pods.
 when: global.networkPolicies.enabled

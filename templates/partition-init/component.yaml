@@ -1,4 +1,4 @@
-# Before install, in a cluster without servers: makes the cluster's admin partition at the servers elsewhere.
+# A pre-install hook that creates this cluster's admin partition on the external servers.
 when: facts.partitions and not facts.server
 files:
   configmap: partition-name-configmap.yaml

@@ -1,2 +1,2 @@
-# What the Prometheus Operator reads: where each component has metrics, and how to get them.
+# PodMonitors that tell the Prometheus Operator how to scrape each component.
 when: global.metrics.podMonitors.enabled

@@ -1,2 +1,3 @@
-# After install and upgrade: waits for server-acl-init and deletes the finished job, so that an upgrade can run it again.
+# A post-install and post-upgrade hook that waits for the server-acl-init Job and deletes it, so that an upgrade can run
+# it again.
 when: facts.acl_init

@@ -1,2 +1,2 @@
-# How the snapshot agent, a container beside each server, logs in. A release without servers has it as well.
+# The login configuration of the snapshot agent sidecar. It also exists in a release without servers.
 when: values.server.snapshotAgent.enabled

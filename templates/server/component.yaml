@@ -1,2 +1,2 @@
-# The servers: a StatefulSet, the Service they find one another through, their configuration and permissions.
+# The servers: a StatefulSet, its headless Service, and their configuration and RBAC.
 when: facts.server

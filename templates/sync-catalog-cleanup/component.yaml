@@ -1,6 +1,6 @@
-# Takes catalog sync's node out of Consul, before the release is deleted and before an upgrade that turns sync off.
+# Hooks that deregister the catalog sync node from Consul before an uninstall, or an upgrade that disables sync.
 when: values.syncCatalog.cleanupNodeOnRemoval
-# The official chart leaves this dangling, and running releases have it: docs/reference/deviations.md says why it does no harm.
+# Harmless dangling references that match the official chart; see docs/reference/deviations.md.
 dangling:
   on-uninstall-job: variable for CONSUL_LOGIN_META
   on-upgrade-job: variable for CONSUL_LOGIN_META

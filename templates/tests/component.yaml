@@ -1,4 +1,4 @@
-# What `helm test` runs: a pod that asks the agent on its node, and one that asks the servers.
+# The pods for `helm test`: one queries the agent on its node, and one queries the servers.
 when: values.tests.enabled
 files:
   test-runner: tests/test-runner.yaml

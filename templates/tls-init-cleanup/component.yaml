@@ -1,2 +1,2 @@
-# Before the release is deleted: removes the certificates that tls-init made.
+# A pre-delete hook that deletes the certificates that tls-init created.
 when: facts.tls_init

@@ -1,2 +1,3 @@
-# Before the release is deleted: saves its custom resources and frees them, so that their definitions can go.
+# A pre-delete hook that saves the release's custom resources and removes their finalizers, so that the CRDs can be
+# deleted.
 when: values.connectInject.enabled

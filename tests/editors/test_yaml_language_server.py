@@ -150,7 +150,7 @@ def test_all_keys_except_deprecated_keys_are_completed(editor: Editor) -> None:
     [
         ("server:\n  repl¦icas: 3\n",
          ["#### server.replicas", "Number of servers.", "Type: integer, default: `1`", "```yaml\n3\n```"]),
-        ("serv¦er:\n  replicas: 3\n", ["#### server", "a StatefulSet with a volume for each"]),
+        ("serv¦er:\n  replicas: 3\n", ["#### server", "a StatefulSet with one persistent volume per server"]),
         ("global:\n  log¦Level: warn\n", ["#### global.logLevel", "Default: `\"info\"`", "* `debug`"]),
         ("server:\n  sto¦rage: 20Gi\n", ["Type: quantity, default: `\"10Gi\"`"]),
         ("server:\n  resources:\n    limits:\n      mem¦ory: 1Gi\n", ["#### server.resources.limits.memory"]),
