@@ -106,12 +106,12 @@ def variables(
         "consul_at_least": consul_versions.at_least,
         "kube_at_least": lambda minor: kube_version is None or kube_version >= (1, minor),
         "merge": _merge_maps,
-        "numbers": range,
+        "range": range,
         "image_tag": _parse_image_tag,
         "reject_value": _reject_value,
     }
     # for install-time values, the environment replaces some functions
-    context.update(jinja.functions(context))
+    context.update(jinja.extend_context(context))
     return context
 
 

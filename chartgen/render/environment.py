@@ -36,7 +36,7 @@ class _Generator(CodeGenerator):
         raise jinja2.nodes.Impossible
 
     def visit_Or(self, node: jinja2.nodes.BinExpr, frame: Frame) -> None:
-        self.write("environment.either(")
+        self.write("environment.evaluate_or(")
         self.visit(node.left, frame)
         self.write(", lambda: ")
         self.visit(node.right, frame)
@@ -46,7 +46,7 @@ class _Generator(CodeGenerator):
         if node.expr2 is None:
             super().visit_CondExpr(node, frame)
             return
-        self.write("environment.chosen(")
+        self.write("environment.evaluate_conditional(")
         self.visit(node.test, frame)
         for option in (node.expr1, node.expr2):
             self.write(", lambda: ")
@@ -54,7 +54,7 @@ class _Generator(CodeGenerator):
         self.write(")")
 
     def visit_Concat(self, node: jinja2.nodes.Concat, frame: Frame) -> None:
-        self.write("environment.joined((")
+        self.write("environment.concatenate((")
         for part in node.nodes:
             self.visit(part, frame)
             self.write(", ")
@@ -79,12 +79,12 @@ class ValuesEnvironment(jinja2.Environment):
     """A Jinja environment in which `a.b` is the entry `b` of a map, even if maps have a method with this name."""
 
     code_generator_class = _Generator
-    joined = staticmethod(joined)
-    either = staticmethod(lambda left, right: left or right())
-    chosen = staticmethod(lambda test, yes, no: yes() if test else no())
-    finalized = staticmethod(scalar.finalize)
+    concatenate = staticmethod(joined)
+    evaluate_or = staticmethod(lambda left, right: left or right())
+    evaluate_conditional = staticmethod(lambda test, yes, no: yes() if test else no())
+    format_output = staticmethod(scalar.finalize)
 
-    def functions(self, defaults: Mapping[str, Any]) -> Mapping[str, Any]:
+    def extend_context(self, defaults: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the template variables and functions. Subclasses override this to replace some of `defaults`."""
         return defaults
 
@@ -120,7 +120,7 @@ def of_kind(environment_class: type[ValuesEnvironment]) -> ValuesEnvironment:
     env = environment_class(
         loader=compiled_templates.Loader(compiled),
         undefined=jinja2.StrictUndefined,
-        finalize=environment_class.finalized,
+        finalize=environment_class.format_output,
         # finalize and macros return Markup, so nothing is escaped for HTML
         autoescape=True,
         trim_blocks=True,

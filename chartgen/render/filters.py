@@ -42,7 +42,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "bool_text": lambda value: value if isinstance(value, str) else "true" if value else "false",
     # the format of Helm's toJson, for programs that compare strings
     "compact_json": lambda value: json.dumps(value, ensure_ascii=False, separators=(",", ":")),
-    "each": each,
+    "sh_lines": each,
     "indented": indented,
     "join": lambda values, separator: separator.join(map(helm_scalar.go_text, values)),
     "json": lambda value, indent=0: Markup(scalar.json_lines(value, indent) if indent else scalar.json_text(value)),

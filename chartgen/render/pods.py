@@ -93,10 +93,10 @@ def applied(documents: Sequence[Document], pods: Mapping[str, Any] | None) -> tu
 
 def for_api_gateways(name: str, class_value: Any, pods: Mapping[str, Any] | None) -> Any:
     """Return a value for API gateway pods, merging `pods` into the gateway class's value (data or a YAML string)."""
-    for setting in _settings(pods or {}, API_GATEWAY):
-        if setting.name == name:
+    for option in _settings(pods or {}, API_GATEWAY):
+        if option.name == name:
             class_value = _merge_setting(
-                setting,
+                option,
                 yaml12.parse_yaml(class_value) if isinstance(class_value, str) and class_value else class_value or None,
             )
     return class_value
@@ -126,20 +126,20 @@ def _apply_settings(document: Document, pods: Mapping[str, Any]) -> Document:
     reads = document.reads
     if (KEY,) in reads:
         # the template read all of `pods` for the gateway class
-        gateway_paths = (setting.path for setting in _settings(pods, API_GATEWAY) if setting.name in _API_GATEWAY_KEYS)
+        gateway_paths = (option.path for option in _settings(pods, API_GATEWAY) if option.name in _API_GATEWAY_KEYS)
         reads = (reads - {(KEY,)}).union(gateway_paths)
     if pod_path is None:
         return document if reads is document.reads else replace(document, reads=reads)
     data = document.head
-    settings = [*_settings(pods, workload(document))]
-    for setting in settings:
-        _check_type(setting)
-        if setting.name == "labels":
-            _check_labels(setting, document)
-        for path in _fields(setting.name, tree.at(data, pod_path)):
+    options = [*_settings(pods, workload(document))]
+    for option in options:
+        _check_type(option)
+        if option.name == "labels":
+            _check_labels(option, document)
+        for path in _fields(option.name, tree.at(data, pod_path)):
             current = tree.at(data, (*pod_path, *path))
-            data = tree.replaced(data, (*pod_path, *path), _merge_setting(setting, current))
-    return replace(document, head=without_nulls(data), reads=reads.union(setting.path for setting in settings))
+            data = tree.replaced(data, (*pod_path, *path), _merge_setting(option, current))
+    return replace(document, head=without_nulls(data), reads=reads.union(option.path for option in options))
 
 
 def _fields(name: str, template: Mapping[str, Any]) -> Iterator[Path]:
@@ -153,53 +153,53 @@ def _fields(name: str, template: Mapping[str, Any]) -> Iterator[Path]:
             yield ("spec", containers, index, _CONTAINER_FIELDS[name])
 
 
-def _merge_setting(setting: _Setting, current: Any) -> Any:
+def _merge_setting(option: _Setting, current: Any) -> Any:
     """Merge a `pods` value into a field's `current` value."""
-    value = setting.value
+    value = option.value
     if current is None:
         return value
     if isinstance(value, (dict, list)) and not isinstance(current, (dict, list)):
-        message = f"{dotted(setting.path)} cannot be merged with an install-time value"
-        raise setting.refused(message, "remove this key, or set the other value at build time")
-    if setting.name in _LIST_MERGE_KEYS:
-        return _merge_items(setting, current)
-    if setting.name == "containerSecurityContext" and current.get("privileged") and not setting.wins:
+        message = f"{dotted(option.path)} cannot be merged with an install-time value"
+        raise option.refused(message, "remove this key, or set the other value at build time")
+    if option.name in _LIST_MERGE_KEYS:
+        return _merge_items(option, current)
+    if option.name == "containerSecurityContext" and current.get("privileged") and not option.wins:
         # most restrictions conflict with a privileged container
         return current
     # the pod's own keys stay first
-    return merging.merge_layers(current, value if setting.wins else merging.merge_layers(value, current))
+    return merging.merge_layers(current, value if option.wins else merging.merge_layers(value, current))
 
 
-def _merge_items(setting: _Setting, current: list[Any]) -> list[Any]:
+def _merge_items(option: _Setting, current: list[Any]) -> list[Any]:
     """Merge the items of a `pods` value into a list, keeping one item per identity."""
-    key = _LIST_MERGE_KEYS[setting.name]
+    key = _LIST_MERGE_KEYS[option.name]
 
     def get_identity(item: Any) -> str:
         return str(item.get(key)) if key and isinstance(item, dict) else json.dumps(item, sort_keys=True)
 
     existing_ids = {get_identity(item) for item in current}
-    new_items = {get_identity(item): item for item in setting.value}
-    if setting.name == "volumes":
+    new_items = {get_identity(item): item for item in option.value}
+    if option.name == "volumes":
         for index, name in enumerate(new_items):
             if name in existing_ids and new_items[name] not in current:
                 message = f"the pods already have a volume named {name}"
-                raise setting.refused(message, "use a different volume name", index, "name")
-    existing_items = [new_items.get(get_identity(item), item) if setting.wins else item for item in current]
-    return [*existing_items, *(item for item in setting.value if get_identity(item) not in existing_ids)]
+                raise option.refused(message, "use a different volume name", index, "name")
+    existing_items = [new_items.get(get_identity(item), item) if option.wins else item for item in current]
+    return [*existing_items, *(item for item in option.value if get_identity(item) not in existing_ids)]
 
 
-def _check_type(setting: _Setting) -> None:
+def _check_type(option: _Setting) -> None:
     """Raise Rejected if a value that is merged item by item has the wrong type, which lenient mode lets through."""
-    if setting.name == "labels" and not isinstance(setting.value, Mapping):
-        raise setting.refused(f"{dotted(setting.path)} is not a map", "write one `name: value` entry per label")
-    if setting.name in _LIST_MERGE_KEYS and not isinstance(setting.value, list):
-        raise setting.refused(f"{dotted(setting.path)} is not a list", "start each entry with `- `")
+    if option.name == "labels" and not isinstance(option.value, Mapping):
+        raise option.refused(f"{dotted(option.path)} is not a map", "write one `name: value` entry per label")
+    if option.name in _LIST_MERGE_KEYS and not isinstance(option.value, list):
+        raise option.refused(f"{dotted(option.path)} is not a list", "start each entry with `- `")
 
 
-def _check_labels(setting: _Setting, document: Document) -> None:
+def _check_labels(option: _Setting, document: Document) -> None:
     """Raise `Rejected` if the value sets a label that a selector uses to find the pods."""
     selector = tree.at(document.head, ("spec", "selector", "matchLabels")) or {}
-    for name in setting.value:
+    for name in option.value:
         if name in _SELECTOR_LABELS or name in selector:
             message = f"label {name} cannot be overridden: the {document.kind} or a Service uses it to select the pods"
-            raise setting.refused(message, "use a different label name", name)
+            raise option.refused(message, "use a different label name", name)

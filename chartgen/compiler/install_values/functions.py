@@ -69,7 +69,7 @@ def _trim(value: InstallValue, characters: str) -> InstallValue:
 def _format_each(value: InstallValue, before: Any, after: Any = "", globs: bool = True) -> InstallValue:
     quote = go_quote("consul.sh" if globs else "consul.shNoglob")
     go = include("each", value.go, expression(before), expression(after), quote)
-    return value.result(go, FILTERS["each"](value.at_build or [], "", ""), before, after, yields="lines")
+    return value.result(go, FILTERS["sh_lines"](value.at_build or [], "", ""), before, after, yields="lines")
 
 
 def _join(value: InstallValue, between: str) -> InstallValue:
@@ -88,7 +88,7 @@ OWN: dict[str, Callable[..., Any]] = {
     "bool_text": lambda value: value.result(
         include("boolText", f"(list {value.go})"), FILTERS["bool_text"](value.at_build), yields="text"
     ),
-    "each": _format_each,
+    "sh_lines": _format_each,
     "int": _convert_to_int,
     "join": _join,
     "lower": _text("lower", str.lower),
@@ -198,6 +198,6 @@ def functions(usual: Mapping[str, Any]) -> dict[str, Any]:
         # expressions cannot create objects, so these use the build-time values
         "searched_namespaces": lambda *args: usual["searched_namespaces"](*map(at_build, args)),
         "has_wan_pod_discovery": lambda config: usual["has_wan_pod_discovery"](at_build(config)),
-        "numbers": _extend_function(lambda count: [*range(count or 0)], lambda count: f"(until (int {count.go}))"),
+        "range": _extend_function(lambda count: [*range(count or 0)], lambda count: f"(until (int {count.go}))"),
         "yaml_string": needed(usual["yaml_string"]),
     }

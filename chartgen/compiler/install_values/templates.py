@@ -36,12 +36,12 @@ def evaluate_conditional(test: Any, yes: Callable[[], Any], no: Callable[[], Any
 class Environment(environment.ValuesEnvironment):
     """The Jinja environment that supports install-time values."""
 
-    joined = staticmethod(functions.concatenate)
-    either = staticmethod(evaluate_or)
-    chosen = staticmethod(evaluate_conditional)
-    finalized = staticmethod(finalize)
+    concatenate = staticmethod(functions.concatenate)
+    evaluate_or = staticmethod(evaluate_or)
+    evaluate_conditional = staticmethod(evaluate_conditional)
+    format_output = staticmethod(finalize)
 
-    def functions(self, usual: Mapping[str, Any]) -> Mapping[str, Any]:
+    def extend_context(self, usual: Mapping[str, Any]) -> Mapping[str, Any]:
         return functions.functions(usual)
 
     def getattr(self, obj: Any, attribute: str) -> Any:
