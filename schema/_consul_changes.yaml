@@ -79,12 +79,12 @@ advice:
     - *save
     - &keep-token
       text: >-
-        Copy the current bootstrap token to a Secret that you manage, and set global.acls.bootstrapToken to that Secret in the new
-        values. The restore brings back the old ACL tokens and deletes all tokens that the new servers issued.
+        Copy the current bootstrap token to your own Secret in the namespace of the new servers, and set global.acls.bootstrapToken
+        to that Secret in the new values. The restore will bring back the old ACL tokens and delete all tokens that the new servers issued.
       only: acls
     - Upgrade, and wait until the new servers have a leader.
     - &restore
-      text: "Copy backup.snap to one of the new servers, and restore it there:"
+      text: "Copy backup.snap to one of the new servers, and restore it there. With ACLs, set CONSUL_HTTP_TOKEN to the bootstrap token:"
       run: [consul snapshot restore backup.snap]
     - &log-in-again
       text: >-

@@ -77,7 +77,8 @@ def _format_highlights(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]
         yield f"  {paint('!', _COLORS[impact.consequence])} {impact.change.title}: {impact.effects[0].reason}"
         yield from _format_workaround(impact.effects[0], "    ", paint)
     if len(harmful) > _MAX_HARMS:
-        yield f"  {paint('!', '31;1')} {len(harmful) - _MAX_HARMS} more, marked below"
+        count = len(harmful) - _MAX_HARMS
+        yield f"  {paint('!', '31;1')} {count} more, marked below; each needs its own workaround, which -v shows"
     # the sentence about a restart includes these effects
     warnings = [
         f"{impact.change.title}: {effect.reason}"

@@ -80,7 +80,7 @@ def test_comment_has_only_the_changes_of_the_pull_request(
     # the event's base commit can be behind the one that GitHub merges into
     assert comment(start if checkout == "merge" else main, f"--head={head}").returncode == 0
     (written,) = api.comments
-    assert "| consul-a | **refused" in written["body"]
+    assert "| consul-a | **rejected" in written["body"]
     assert "consul-b" not in written["body"] and "merge base" not in written["body"]
 
 
@@ -166,4 +166,4 @@ def test_gitlab_job_writes_the_diff_even_if_the_check_fails(pipeline: str, monke
     assert run_chartgen("ci", "gitlab", "--fail-on=error", "--", "lab.yaml").returncode == 1
     assert json.loads(Path("gl-code-quality-report.json").read_text())[0]["location"]["path"] == "lab.yaml"
     diff = Path("chartgen-diff.md").read_text()
-    assert "| consul-a | **refused" in diff and "consul-b" not in diff and "merge base" not in diff
+    assert "| consul-a | **rejected" in diff and "consul-b" not in diff and "merge base" not in diff
