@@ -1,0 +1,59 @@
+"""A deployment: one Helm release of HashiCorp's Consul chart, as a repository declares it."""
+
+from dataclasses import dataclass
+from typing import Literal, NamedTuple
+
+from chartgen.findings import Finding, Path, Span
+from chartgen.values.source import Source
+
+Tool = Literal["terraform", "flux", "argocd", "helmfile", "kustomize", "umbrella", "vendored"]
+
+
+class Unknown(NamedTuple):
+    """A value that the repository does not determine, and why. The path `()` is a whole source, which may set any key."""
+
+    path: Path
+    span: Span
+    reason: str
+
+
+class Layer(NamedTuple):
+    """One source of a deployment's values. Its spans point to the lines that the user edits.
+
+    `source` omits the unknown values. Its name is that of the file in which the layer is written.
+    """
+
+    source: Source
+    unknown: tuple[Unknown, ...] = ()
+
+
+@dataclass(frozen=True)
+class Deployment:
+    """A release of HashiCorp's chart. A field is None if the repository does not determine it."""
+
+    tool: Tool
+    # how the tool names the release, such as `helm_release.consul["eu"]` or `HelmRelease/consul`
+    name: str
+    # where the release is declared
+    span: Span
+    # from lowest to highest precedence
+    layers: tuple[Layer, ...] = ()
+    # an exact version or a range, without a leading `v`
+    chart_version: str | None = None
+    chart_version_span: Span | None = None
+    release: str | None = None
+    namespace: str | None = None
+    # every file that the deployment was read from
+    files: frozenset[str] = frozenset()
+    # problems in reading it, such as a values file that is missing or is not valid YAML
+    findings: tuple[Finding, ...] = ()
+
+
+class Discovery(NamedTuple):
+    """What a reader found in a repository."""
+
+    deployments: tuple[Deployment, ...] = ()
+    # values files of other charts' releases, which are never Consul's
+    foreign_files: frozenset[str] = frozenset()
+    # files that may declare a deployment but could not be read
+    findings: tuple[Finding, ...] = ()
