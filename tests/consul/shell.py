@@ -7,7 +7,6 @@ import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
-from chartgen.schema import consul_versions
 from tests.support.paths import ROOT
 
 PLACE = "--release main --namespace mesh"
@@ -64,8 +63,9 @@ class Shell:
 
     def steps(self, name: str, after: Callable[[str], None] = lambda step: None) -> list[str]:
         """Run each step's commands, then call `after` with its text."""
-        consul = consul_versions.newest().name
-        text = self.run(f"chartgen runbook {name} -f values.yaml {PLACE} --consul {consul} --format markdown")
+        # a runbook requires the newest chart version to have the values that earlier runbooks changed
+        self.run("chartgen build --quiet -f values.yaml")
+        text = self.run(f"chartgen runbook {name} -f values.yaml {PLACE} --format markdown")
         steps = re.split(r"^## \d+\. ", text, flags=re.M)[1:]
         printed = []
         for step in steps:
