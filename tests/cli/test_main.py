@@ -96,7 +96,7 @@ def test_explain_describes_a_value() -> None:
         (["check"], "Specify a values file"),
         (["check", "--format", "xml", "x.yaml"], "'sarif'"),
         (["fix"], "Missing argument 'FILE...'"),
-        (["fix", "-", "tests"], "- is standard input"),
+        (["fix", "-", "tests"], "- (standard input) cannot be combined"),
     ],
     ids=" ".join,
 )

@@ -36,7 +36,7 @@ def changed(folder: Path, *arguments: str) -> set[str]:
 @pytest.mark.parametrize(
     ("command", "expected"),
     [
-        ("fix", CONSULS),
+        ("fix --unsafe-fixes", CONSULS),
         ("tidy", {"apps/consul/values.yaml"}),
         ("migrate --from 0.36.0", {"apps/consul/values.yaml"}),
     ],
