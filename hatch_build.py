@@ -1,4 +1,4 @@
-"""Compiles the templates when the wheel is built, so that no `chartgen build` has to."""
+"""Precompile the Jinja templates into the wheel, so that `chartgen build` does not compile them at run time."""
 
 import sys
 from pathlib import Path
@@ -7,7 +7,7 @@ from typing import Any
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 
-class CompiledTemplates(BuildHookInterface):  # type: ignore[type-arg]
+class PrecompileTemplatesHook(BuildHookInterface):  # type: ignore[type-arg]
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         if version == "editable":
             return

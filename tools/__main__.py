@@ -49,13 +49,13 @@ def main(arguments: list[str]) -> int:
 
     If the source files have errors, print those instead and return 1.
     """
-    if errors := lint_sources.found():
+    if errors := lint_sources.find_errors():
         print(*errors, sep="\n", file=sys.stderr)
         return 1
     check = "--check" in arguments
     stale = []
     generated: set[str] = set()
-    generators: tuple[Generator, ...] = (*GENERATORS, _quickstart)
+    generators: tuple[Generator, ...] = (*GENERATORS, _build_quickstart)
     for generate in generators:
         files = generate()
         generated |= files.keys()
@@ -94,7 +94,7 @@ def _remove_obsolete_files(generated: set[str], check: bool) -> list[str]:
     return [path.relative_to(bundled_paths.ROOT).as_posix() for path in obsolete]
 
 
-def _quickstart() -> Mapping[str, bytes]:
+def _build_quickstart() -> Mapping[str, bytes]:
     """Build the quickstart chart and return its files, both unpacked and as an archive.
 
     The build runs in a new process, because the generated files have changed. The index is not committed, because users

@@ -24,15 +24,15 @@ _KINDS: Mapping[str, Node] = {
 class Option(NamedTuple):
     """A row of the table.
 
-    `gone` is the replacement for a deprecated option, "" if it has none, and None if the option is not deprecated.
+    `replacement` is the successor of a deprecated option, "" if it has none, and None if it is not deprecated.
     """
 
     kind: str
     since: str = ""
-    gone: str | None = None
+    replacement: str | None = None
 
     @classmethod
-    def read(cls, line: str) -> "Option":
+    def parse(cls, line: str) -> "Option":
         """Parse a row. Raise `ValueError` for an annotation other than `since` and `gone`."""
         kind, *annotations = line.split(", ")
         option = cls(kind)
@@ -41,21 +41,21 @@ class Option(NamedTuple):
             if keyword == "since":
                 option = option._replace(since=argument)
             elif keyword == "gone":
-                option = option._replace(gone=argument.removeprefix("to "))
+                option = option._replace(replacement=argument.removeprefix("to "))
             else:
-                raise ValueError(f"{line}: {annotation} is neither `since` nor `gone`")
+                raise ValueError(f"{line}: unknown annotation {annotation}; expected `since` or `gone`")
         return option
 
 
-def of_release(options: Mapping[str, Any], release: str) -> dict[str, Any]:
+def of_release(options: Mapping[str, Any], consul_version: str) -> dict[str, Any]:
     """Return the agent options that exist in a Consul version such as `2.0`."""
     available: dict[str, Any] = {}
     for key, kind in options.items():
         if isinstance(kind, dict):
-            nested = of_release(kind, release)
+            nested = of_release(kind, consul_version)
             if nested:
                 available[key] = nested
-        elif _number(Option.read(kind).since) <= _number(release):
+        elif _number(Option.parse(kind).since) <= _number(consul_version):
             available[key] = kind
     return available
 
@@ -91,10 +91,10 @@ def definitions(options: Mapping[str, Any]) -> dict[str, Node]:
     def build_option(name: str, line: Any) -> Node:
         if isinstance(line, dict):
             return define_section(name, line)
-        parsed = Option.read(line)
-        if parsed.gone is None:
+        parsed = Option.parse(line)
+        if parsed.replacement is None:
             return _build_node(parsed.kind)
-        advice = f"use {parsed.gone}" if parsed.gone else "remove it"
+        advice = f"use {parsed.replacement}" if parsed.replacement else "remove it"
         return {**_build_node(parsed.kind), "deprecated": True, "deprecationMessage": advice}
 
     define_section("agent", options)
@@ -113,7 +113,7 @@ def renamed(options: Mapping[str, Any]) -> dict[str, str]:
             if isinstance(line, dict):
                 walk(line, f"{path}{key}.")
             else:
-                replacement = Option.read(line).gone
+                replacement = Option.parse(line).replacement
                 if replacement is not None:
                     replacements[path + key] = replacement
 

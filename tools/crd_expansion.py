@@ -54,7 +54,7 @@ def _text(definition: Definition) -> str:
     """Render a CRD. Raise `NotationError` if its condition is unknown or Helm would read part of it as a template."""
     conditions = next(component.conditions for component in components.shipped() if component.name == crds.SOURCES.name)
     if definition.when not in conditions:
-        raise NotationError(f"{definition.file}: there is no condition “{definition.when}”")
+        raise NotationError(f"{definition.file}: unknown condition “{definition.when}”")
     text = definition.text(crds.LABELS_LINE)
     if "{{" in text:
         raise NotationError(f"{definition.file}: Helm would read {{{{ as a template")

@@ -1,4 +1,4 @@
-"""Parse the compact field lists in `templates/crds/*.yaml` into CustomResourceDefinitions (see `docs/contributing/crds.md`)."""
+"""Parse the compact field lists in `templates/crds/*.yaml` into CRDs (see `docs/contributing/crds.md`)."""
 
 import copy
 import json
@@ -54,14 +54,14 @@ _KEYS = """
     x-kubernetes-list-type x-kubernetes-list-map-keys x-kubernetes-map-type x-kubernetes-validations required
     properties additionalProperties items
 """
-_ORDER = {key: place for place, key in enumerate(_KEYS.split())}
+_ORDER = {key: position for position, key in enumerate(_KEYS.split())}
 
 
 @dataclass(frozen=True, slots=True)
 class _Line:
-    """One line of a field list, with the lines indented below it. `where` is its location."""
+    """One line of a field list, with the lines indented below it."""
 
-    where: str
+    location: str
     text: str
     children: tuple["_Line", ...]
 
@@ -73,75 +73,74 @@ class _Scope:
         self.lines = {line.text.split()[0]: line for line in types}
         if len(self.lines) < len(types):
             names = [line.text.split()[0] for line in types]
-            raise NotationError(f"there twice: type {max(names, key=names.count)}")
+            raise NotationError(f"duplicate type {max(names, key=names.count)}")
         self.defaults = defaults
-        self.open: list[str] = []
+        self.expanding: list[str] = []
 
-    def schema(self, name: str, location: str) -> Schema:
+    def expand(self, name: str, location: str) -> Schema:
         """Expand a named type. Raise `NotationError` if it is unknown or recursive."""
-        if name in self.open:
-            raise NotationError(f"{location}: type {name} contains itself")
+        if name in self.expanding:
+            raise NotationError(f"{location}: type {name} is recursive")
         if name not in self.lines:
-            raise NotationError(f"{location}: there is no type {name}")
-        self.open.append(name)
+            raise NotationError(f"{location}: unknown type {name}")
+        self.expanding.append(name)
         _, _, schema = _parse_field(self.lines[name], self)
-        self.open.pop()
+        self.expanding.pop()
         return schema
 
 
 class _TypeParser:
-    """A left-to-right parser for the part of a line after the field name. `place` is the current offset."""
+    """A left-to-right parser for the part of a line after the field name."""
 
-    def __init__(self, text: str, where: str, scope: _Scope) -> None:
-        self.text, self.where, self.scope = text, where, scope
-        self.place = 0
+    def __init__(self, text: str, location: str, scope: _Scope) -> None:
+        self.text, self.location, self.scope = text, location, scope
+        self.offset = 0
 
-    def fail(self, wrong: str) -> NotationError:
-        return NotationError(f"{self.where}: {wrong} in “{self.text.strip()}”")
+    def make_error(self, problem: str) -> NotationError:
+        return NotationError(f"{self.location}: {problem} in “{self.text.strip()}”")
 
-    def take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
+    def consume(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
         """Match a pattern at the current offset, and consume it if it matches."""
-        match = pattern.match(self.text, self.place)
+        match = pattern.match(self.text, self.offset)
         if match:
-            self.place = match.end()
+            self.offset = match.end()
         return match
 
-    def blank(self) -> None:
-        """Skip spaces."""
-        while self.text[self.place : self.place + 1] == " ":
-            self.place += 1
+    def skip_spaces(self) -> None:
+        while self.text[self.offset : self.offset + 1] == " ":
+            self.offset += 1
 
-    def ends(self, closing: str) -> bool:
+    def consume_end(self, closing: str) -> bool:
         """Return whether the type ends here: at `closing`, which is consumed, or else at a description or line end."""
-        self.blank()
-        if self.place >= len(self.text) and not closing:
+        self.skip_spaces()
+        if self.offset >= len(self.text) and not closing:
             return True
-        if closing and self.text.startswith(closing, self.place):
-            self.place += len(closing)
+        if closing and self.text.startswith(closing, self.offset):
+            self.offset += len(closing)
             return True
-        return self.text.startswith("# ", self.place) and not closing
+        return self.text.startswith("# ", self.offset) and not closing
 
-    def schema(self, closing: str = "") -> Schema:
+    def parse_type(self, closing: str = "") -> Schema:
         """Parse a type and its constraints, up to `closing`, the description or the end of the line."""
-        self.blank()
-        opening = self.text[self.place : self.place + 1]
+        self.skip_spaces()
+        opening = self.text[self.offset : self.offset + 1]
         if opening == "[":
-            self.place += 1
-            schema: Schema = {"type": "array", "items": self.schema("]")}
+            self.offset += 1
+            schema: Schema = {"type": "array", "items": self.parse_type("]")}
         elif opening == "{":
-            self.place += 1
-            schema = {"type": "object", "additionalProperties": self.schema("}")}
-        elif word := self.take(_WORD):
-            schema = self.named(word[0])
+            self.offset += 1
+            schema = {"type": "object", "additionalProperties": self.parse_type("}")}
+        elif word := self.consume(_WORD):
+            schema = self.resolve_word(word[0])
         else:
-            raise self.fail("no type")
-        while not self.ends(closing):
-            if self.place >= len(self.text):
-                raise self.fail(f"no closing {closing}")
-            self.narrow(schema)
+            raise self.make_error("missing type")
+        while not self.consume_end(closing):
+            if self.offset >= len(self.text):
+                raise self.make_error(f"missing {closing}")
+            self.parse_constraint(schema)
         return schema
 
-    def named(self, word: str) -> Schema:
+    def resolve_word(self, word: str) -> Schema:
         """Return the schema for an enum, a scalar type or a named type."""
         if "|" in word or word.startswith('"'):
             choices = [_parse_literal(choice) for choice in re.findall(r'"[^"]*"|[^|"]+', word)]
@@ -149,44 +148,44 @@ class _TypeParser:
             return {"type": "integer" if is_numeric else "string", "enum": choices}
         if word in _SCALARS:
             return copy.deepcopy(_SCALARS[word])
-        return self.scope.schema(word, self.where)
+        return self.scope.expand(word, self.location)
 
-    def narrow(self, schema: Schema) -> None:
+    def parse_constraint(self, schema: Schema) -> None:
         """Parse one range, pattern, default or flag, and add it to `schema`."""
         kind = schema.get("type", "")
-        if self.text.startswith("= ", self.place):
-            self.place += 2
-            schema["default"] = self.value()
-        elif limits := self.take(_RANGE):
+        if self.text.startswith("= ", self.offset):
+            self.offset += 2
+            schema["default"] = self.parse_default()
+        elif limits := self.consume(_RANGE):
             if kind not in _LIMITS:
-                raise self.fail(f"{limits[0]} limits nothing that has no type")
+                raise self.make_error(f"the range {limits[0]} requires a type with limits")
             for key, bound in zip(_LIMITS[kind], limits.groups(), strict=True):
                 if bound is not None:
                     schema[key] = int(bound)
-        elif pattern := self.take(_PATTERN):
+        elif pattern := self.consume(_PATTERN):
             schema["pattern"] = pattern[1]
-        elif flag := self.take(_FLAGS):
+        elif flag := self.consume(_FLAGS):
             schema |= _translate_flag(flag[0], kind)
         else:
-            raise self.fail(f"“{self.text[self.place :].split()[0]}” is not understood")
+            raise self.make_error(f"unexpected “{self.text[self.offset :].split()[0]}”")
 
-    def value(self) -> Any:
+    def parse_default(self) -> Any:
         """Parse a default: JSON, a bare word, or `$name`.
 
         `$group` is the API group. Other names refer to the file's `defaults`.
         """
-        rest = self.text[self.place :]
+        rest = self.text[self.offset :]
         if rest[:1] in '{["':
             value, length = json.JSONDecoder().raw_decode(rest)
-            self.place += length
+            self.offset += length
             return value
-        word = self.take(_BARE)
+        word = self.consume(_BARE)
         if not word:
-            raise self.fail("no default behind =")
+            raise self.make_error("missing default after =")
         if not word[0].startswith("$"):
             return _parse_literal(word[0])
         if word[0][1:] not in self.scope.defaults:
-            raise self.fail(f"there is no default {word[0]}")
+            raise self.make_error(f"unknown default {word[0]}")
         return copy.deepcopy(self.scope.defaults[word[0][1:]])
 
 
@@ -233,7 +232,7 @@ def _filter_lines(lines: Sequence[_Line], release: str, version: str) -> tuple[_
     for line in lines:
         name_match = _NAME.match(line.text)
         markers = dict(marker.split(":") for marker in name_match[3].split()) if name_match else {}
-        if markers.get("in", version) == version and _is_in_range(release, markers, line.where):
+        if markers.get("in", version) == version and _is_in_range(release, markers, line.location):
             kept.append(replace(line, children=_filter_lines(line.children, release, version)))
     return tuple(kept)
 
@@ -244,7 +243,9 @@ def _is_in_range(release: str, markers: Mapping[str, Any], location: str) -> boo
     since, until = markers.get("since", known[0]), markers.get("until", known[-1])
     for bound in (since, until):
         if bound not in known:
-            raise NotationError(f"{location}: {json.dumps(bound)} is no release; there are {json.dumps(known)}")
+            raise NotationError(
+                f"{location}: unknown Consul version {json.dumps(bound)}; expected one of {json.dumps(known)}"
+            )
     return known.index(since) <= known.index(release) <= known.index(until)
 
 
@@ -252,12 +253,12 @@ def _parse_field(line: _Line, scope: _Scope) -> tuple[str, bool, Schema]:
     """Parse a line and its children. Return the field's name, whether it is required, and its schema."""
     head = _NAME.match(line.text)
     if not head:
-        raise NotationError(f"{line.where}: no field name in “{line.text}”")
-    parser = _TypeParser(line.text, line.where, scope)
-    parser.place = head.end()
-    schema = parser.schema()
-    if parser.text.startswith("# ", parser.place):
-        schema["description"] = parser.text[parser.place + 2 :].strip()
+        raise NotationError(f"{line.location}: missing field name in “{line.text}”")
+    parser = _TypeParser(line.text, line.location, scope)
+    parser.offset = head.end()
+    schema = parser.parse_type()
+    if parser.text.startswith("# ", parser.offset):
+        schema["description"] = parser.text[parser.offset + 2 :].strip()
     fields = [child for child in line.children if not child.text.startswith(("rule: ", "oneOf: "))]
     rules = [_parse_rule(child) for child in line.children if child.text.startswith("rule: ")]
     if rules:
@@ -268,7 +269,7 @@ def _parse_field(line: _Line, scope: _Scope) -> tuple[str, bool, Schema]:
     if fields:
         inner = _find_innermost_schema(schema)
         if inner.get("type") != "object":
-            raise NotationError(f"{line.where}: {head[1]} is no object and has fields below it")
+            raise NotationError(f"{line.location}: {head[1]} has nested fields but is not an object")
         added = _parse_properties(fields, scope)
         inner["properties"] = inner.get("properties", {}) | added["properties"]
         if required := [*inner.get("required", []), *added.get("required", [])]:
@@ -289,7 +290,7 @@ def _parse_properties(lines: Sequence[_Line], scope: _Scope) -> Schema:
     for line in lines:
         name, is_required, schema = _parse_field(line, scope)
         if name in properties:
-            raise NotationError(f"{line.where}: {name} is there twice")
+            raise NotationError(f"{line.location}: duplicate field {name}")
         properties[name] = schema
         if is_required:
             required.append(name)
@@ -305,7 +306,7 @@ def _parse_one_of(line: _Line) -> Any:
     try:
         return json.loads(line.text.removeprefix("oneOf: "))
     except ValueError as error:
-        raise NotationError(f"{line.where}: oneOf is no JSON: {error}") from error
+        raise NotationError(f"{line.location}: oneOf is not valid JSON: {error}") from error
 
 
 def _sort_keywords(schema: Schema) -> Schema:
@@ -390,61 +391,61 @@ def _build_crd(
     """Build the CRD for one entry of `crds`. The entry's keys override the file's top-level keys."""
     if unknown := entry.keys() - _ENTRY_KEYS:
         raise NotationError(f"{entry.get('file')}: unknown key {min(unknown)}")
-    settings = {**file, **entry}
-    plural, _, group = settings["name"].partition(".")
-    kind = settings["kind"]
+    options = {**file, **entry}
+    plural, _, group = options["name"].partition(".")
+    kind = options["kind"]
     names = {
         "kind": kind,
         "listKind": f"{kind}List",
         "plural": plural,
-        "singular": settings.get("singular", kind.lower()),
-        "shortNames": settings.get("short"),
-        "categories": settings.get("categories"),
+        "singular": options.get("singular", kind.lower()),
+        "shortNames": options.get("short"),
+        "categories": options.get("categories"),
     }
     spec = {
         "group": group,
         "names": {key: value for key, value in names.items() if value},
-        "scope": settings.get("scope", "Namespaced"),
+        "scope": options.get("scope", "Namespaced"),
         "versions": [
-            _build_version(settings, file["kind"], version, shared, release) for version in settings["versions"]
+            _build_version(options, file["kind"], version, shared, release) for version in options["versions"]
         ],
     }
     body = {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
-        "metadata": {"name": settings["name"], "annotations": shared["annotations"][settings["annotations"]]},
+        "metadata": {"name": options["name"], "annotations": shared["annotations"][options["annotations"]]},
         "spec": spec,
     }
-    labels = {"component": "crd"} | settings.get("labels", {})
-    return Definition(settings["file"], settings["when"], labels, settings.get("chart-labels", True), body)
+    labels = {"component": "crd"} | options.get("labels", {})
+    return Definition(options["file"], options["when"], labels, options.get("chart-labels", True), body)
 
 
 def _build_version(
-    settings: Mapping[str, Any], kind: str, version: str, shared: Mapping[str, Any], release: str
+    options: Mapping[str, Any], kind: str, version: str, shared: Mapping[str, Any], release: str
 ) -> dict[str, Any]:
     """Build one entry of `spec.versions`."""
-    (storage_version,) = (name for name, state in settings["versions"].items() if "stored" in state.split())
-    state = settings["versions"][version]
+    (storage_version,) = (name for name, state in options["versions"].items() if "stored" in state.split())
+    state = options["versions"][version]
     entry: dict[str, Any] = {"name": version, "served": "unserved" not in state, "storage": version == storage_version}
     if "deprecated" in state:
         warning = shared["deprecation"].format(version=version, kind=kind, stored=storage_version)
         entry |= {"deprecated": True, "deprecationWarning": warning}
-    if columns := [_parse_column(shared["columns"].get(column, column)) for column in settings.get("columns", [])]:
+    if columns := [_parse_column(shared["columns"].get(column, column)) for column in options.get("columns", [])]:
         entry["additionalPrinterColumns"] = columns
-    group = settings["name"].partition(".")[2]
-    types = _filter_lines(shared["types"] + settings["types"], release, version)
-    fields = _filter_lines(_parse_lines(_STANDARD_FIELDS, "frame") + settings["fields"], release, version)
-    scope = _Scope(types, settings.get("defaults", {}) | {"group": group})
-    schema = _sort_keywords({"description": settings["about"], "type": "object"} | _parse_properties(fields, scope))
-    if "subresources" in settings or "status" in schema["properties"]:
-        entry["subresources"] = settings.get("subresources", {"status": {}})
+    group = options["name"].partition(".")[2]
+    types = _filter_lines(shared["types"] + options["types"], release, version)
+    fields = _filter_lines(_parse_lines(_STANDARD_FIELDS, "frame") + options["fields"], release, version)
+    scope = _Scope(types, options.get("defaults", {}) | {"group": group})
+    schema = _sort_keywords({"description": options["about"], "type": "object"} | _parse_properties(fields, scope))
+    if "subresources" in options or "status" in schema["properties"]:
+        entry["subresources"] = options.get("subresources", {"status": {}})
     return entry | {"schema": {"openAPIV3Schema": schema}}
 
 
 def _parse_column(text: str) -> dict[str, Any]:
     match = _COLUMN.fullmatch(text)
     if not match:
-        raise NotationError(f"a printer column is “Heading type .json.path [priority N]”, not “{text}”")
+        raise NotationError(f"invalid printer column “{text}”; expected “Heading type .json.path [priority N]”")
     column: dict[str, Any] = {"name": match[1], "type": match[2], "jsonPath": match[3]}
     return column | ({"priority": int(match[4])} if match[4] else {})
 
@@ -457,7 +458,7 @@ def _read_compact_file(path: Path) -> dict[str, Any]:
     except ValueError as error:
         raise NotationError(f"{path.name}: {error}") from error
     if not isinstance(loaded, dict):
-        raise NotationError(f"{path.name} is no map")
+        raise NotationError(f"{path.name}: expected a map")
     rows = text.splitlines()
     blocks = {
         key: _parse_lines(loaded[key], path.name, rows.index(f"{key}: |") + 2) if key in loaded else ()

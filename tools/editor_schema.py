@@ -31,21 +31,21 @@ _MAX_QUICK_FIXES = 8
 
 
 def for_editors(
-    whole: Node,
+    root: Node,
     kind: Callable[[Node], str],
-    gone: Mapping[str, str] = MappingProxyType({}),
+    removal_messages: Mapping[str, str] = MappingProxyType({}),
     words: Mapping[str, str] = MappingProxyType({}),
 ) -> Node:
-    """Return the root schema `whole`, adapted for editors.
+    """Return the root schema, adapted for editors.
 
-    `kind` describes the type that a node accepts. `gone` maps the dotted path of each removed value to a message.
+    `kind` describes the type that a node accepts. `removal_messages` maps the dotted path of each removed value to a message.
     `words` maps commonly mistaken keys to the correct keys.
     """
-    definitions: Mapping[str, Node] = whole["$defs"]
+    definitions: Mapping[str, Node] = root["$defs"]
 
-    def adapt(given: Node, name: str) -> Node:
+    def adapt(original: Node, name: str) -> Node:
         """Adapt one node. `name` is the value's dotted path, or "" in a shared definition."""
-        node = _inline_reference(_add_hover(given, name, kind(given)), definitions)
+        node = _inline_reference(_add_hover(original, name, kind(original)), definitions)
         for keyword in ("properties", "patternProperties"):
             if keyword in node:
                 prefix = f"{name}." if name and keyword == "properties" else ""
@@ -60,15 +60,15 @@ def for_editors(
             if keyword in node:
                 node[keyword] = [adapt(branch, "") for branch in node[keyword]]
         node = _tune_completion(_rewrite_error_messages(node))
-        return _explain_unknown_keys(node, name, gone, words) if name else node
+        return _explain_unknown_keys(node, name, removal_messages, words) if name else node
 
-    whole = _add_gateway_examples(whole)
+    root = _add_gateway_examples(root)
     adapted_root = {
-        **whole,
-        "properties": {key: adapt(child, key) for key, child in whole["properties"].items()},
+        **root,
+        "properties": {key: adapt(child, key) for key, child in root["properties"].items()},
         "$defs": {key: adapt(child, "") for key, child in definitions.items()},
     }
-    return _explain_unknown_keys(adapted_root, "", gone, {})
+    return _explain_unknown_keys(adapted_root, "", removal_messages, {})
 
 
 def _add_gateway_examples(root: Node) -> Node:

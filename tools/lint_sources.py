@@ -11,7 +11,6 @@ from chartgen.schema import bundled_paths
 from tools import agent_options, schema_build
 from tools.rule_pages import CASES
 
-# a description has at least this many characters
 _MIN_DESCRIPTION_LENGTH = 40
 # a value with one of these keywords has a type
 _TYPE_KEYWORDS = ("$ref", "allOf", "anyOf", "enum", "type")
@@ -19,14 +18,14 @@ _TYPE_KEYWORDS = ("$ref", "allOf", "anyOf", "enum", "type")
 _FILLER_WORDS = {"a", "all", "by", "default", "enables", "for", "is", "of", "on", "sets", "setting", "settings", "the"}
 
 
-def found() -> list[str]:
+def find_errors() -> list[str]:
     """Return a message for every error, with its file and how to fix it."""
     sources = schema_build.sources(bundled_paths.SCHEMA)
     # a schema with unknown definitions cannot be built
     schema_errors = [*unknown_definitions(sources)] or [
-        mistake
+        error
         for release in sources["_consul_versions"]
-        for mistake in of_values(schema_build.schema(sources, release), sources)
+        for error in of_values(schema_build.schema(sources, release), sources)
     ]
     return [*dict.fromkeys(schema_errors), *of_components(), *of_rules()]
 
@@ -44,26 +43,26 @@ def unknown_definitions(sources: Mapping[str, Any]) -> Iterator[str]:
     for file, node in sources.items():
         for name in iter_references(node):
             if name not in known:
-                yield f"schema/{file}.yaml: there is no definition {name} in schema/_defs.yaml"
+                yield f"schema/{file}.yaml: definition {name} not found in schema/_defs.yaml"
 
 
-def of_values(whole: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[str]:
+def of_values(root: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[str]:
     """Report values without a type or a distinct, meaningful description, and sections without a description."""
     name_by_description: dict[str, str] = {}
-    for leaf in schema_build.leaves(whole):
+    for leaf in schema_build.leaves(root):
         name = ".".join(leaf.path)
         location = f"schema/{leaf.path[0] if leaf.path[0] in sources else '_top'}.yaml: {name}"
         description = leaf.node.get("description", "")
         if not any(keyword in leaf.node for keyword in _TYPE_KEYWORDS):
             yield f"{location} has no type"
         if len(description) < _MIN_DESCRIPTION_LENGTH or not description.endswith("."):
-            yield f"{location} needs a description of at least {_MIN_DESCRIPTION_LENGTH} characters that ends with a full stop"
+            yield f"{location} needs a description of at least {_MIN_DESCRIPTION_LENGTH} characters, ending in a period"
         elif description in name_by_description:
-            yield f"{location} has the same description as {name_by_description[description]}; say how they differ"
+            yield f"{location} has the same description as {name_by_description[description]}; explain how they differ"
         elif not _words(description) - _words(name) - _FILLER_WORDS:
-            yield f"{location} has a description that only repeats its name; say what it does"
+            yield f"{location} has a description that only repeats its name; explain what it does"
         name_by_description.setdefault(description, name)
-    for path, node in _iter_sections(whole, ()):
+    for path, node in _iter_sections(root, ()):
         if not node.get("description"):
             file = path[0] if path[0] in sources else "_top"
             yield f"schema/{file}.yaml: the section {'.'.join(path)} needs a description"
@@ -92,16 +91,17 @@ def of_components() -> Iterator[str]:
         text = file.read_text(encoding="utf-8") if file.is_file() else ""
         location = f"templates/{directory.name}/component.yaml"
         if not text.startswith("# "):
-            yield f"{location} must begin with a comment that says what the component is"
+            yield f"{location} must begin with a comment that describes the component"
         declared: Any = yaml12.parse_yaml(text)
         if not declared or "when" not in declared:
-            yield f"{location} needs `when`: the condition that the component is on"
+            yield f"{location} needs `when`: the condition that enables the component"
 
 
 def of_rules() -> Iterator[str]:
     """Report rules without a docstring or a test case."""
     for code, (_, rule) in rules.by_slug().items():
         if not rule.__doc__:
-            yield f"{rule.__module__.replace('.', '/')}.py: {rule.__name__} needs a docstring, which explains the rule to users"
+            file = f"{rule.__module__.replace('.', '/')}.py"
+            yield f"{file}: {rule.__name__} needs a docstring that explains the rule to users"
         if not (CASES / code / "values.yaml").is_file():
-            yield f"tests/cases/rejected/{code}/values.yaml is missing: values that break the rule {code}"
+            yield f"tests/cases/rejected/{code}/values.yaml is missing; add values that violate the rule {code}"

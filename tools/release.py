@@ -26,7 +26,7 @@ def obstacles(root: Path, version: str) -> list[str]:
     if _run_git(root, "tag", "--list", f"v{version}"):
         problems.append(f"the tag v{version} already exists")
     if changed := _run_git(root, "status", "--porcelain"):
-        problems.append(f"{len(changed.splitlines())} files are not committed")
+        problems.append(f"{len(changed.splitlines())} uncommitted change(s)")
     return problems
 
 
@@ -37,8 +37,8 @@ def _run_git(root: Path, *arguments: str) -> str:
 def main() -> int:
     """Print what blocks the release. Return 1 if anything does."""
     problems = obstacles(bundled_paths.ROOT, __version__)
-    for obstacle in problems:
-        print(obstacle)
+    for problem in problems:
+        print(problem)
     if not problems:
         print(f"{__version__} can be released")
     return int(bool(problems))

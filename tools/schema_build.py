@@ -61,12 +61,12 @@ class Leaf:
     node: Node
 
 
-def sources(folder: Path) -> dict[str, Node]:
+def sources(directory: Path) -> dict[str, Node]:
     """Load the source files in a directory, keyed by file name without extension."""
     from ruamel.yaml import YAML
 
     reader = YAML(typ="safe")
-    files = sorted(path for path in folder.glob("*.yaml") if path.name != "values.yaml")
+    files = sorted(path for path in directory.glob("*.yaml") if path.name != "values.yaml")
     return {path.stem: reader.load(path) for path in files}
 
 
@@ -283,17 +283,17 @@ def _describe_removed_value(name: str, entry: Mapping[str, Any]) -> str:
 
 
 def editor_form(
-    whole: Node, gone: Mapping[str, Mapping[str, Any]] | None = None, words: Mapping[str, str] | None = None
+    root: Node, removed_values: Mapping[str, Mapping[str, Any]] | None = None, words: Mapping[str, str] | None = None
 ) -> Node:
-    """Return the schema for editors, with messages for removed values (`gone`) and commonly mistaken keys (`words`)."""
-    messages = {path: _describe_removed_value(path, item) for path, item in (gone or {}).items()}
-    ordered: Node = _sort_keywords(for_editors(whole, lambda node: kind(node, whole["$defs"]), messages, words or {}))
+    """Return the schema for editors, with messages for removed values and commonly mistaken keys (`words`)."""
+    messages = {path: _describe_removed_value(path, item) for path, item in (removed_values or {}).items()}
+    ordered: Node = _sort_keywords(for_editors(root, lambda node: kind(node, root["$defs"]), messages, words or {}))
     return ordered
 
 
-def shapes(whole: Node) -> Node:
+def shapes(root: Node) -> Node:
     """Strip a schema of annotations, leaving only what affects validation. The result is about a sixth of the size."""
-    kept = {keyword: value for keyword, value in whole.items() if keyword not in _ANNOTATION_KEYWORDS}
+    kept = {keyword: value for keyword, value in root.items() if keyword not in _ANNOTATION_KEYWORDS}
     for keyword in ("properties", "patternProperties", "$defs"):
         if keyword in kept:
             kept[keyword] = {key: shapes(child) for key, child in kept[keyword].items()}
@@ -330,7 +330,7 @@ def _format_shapes(root: Node) -> str:
     return json.dumps(stripped, separators=(",", ":")) + "\n"
 
 
-def leaves(whole: Node) -> Iterator[Leaf]:
+def leaves(root: Node) -> Iterator[Leaf]:
     """Yield every value that has a default, in schema order."""
 
     def walk(node: Node, path: tuple[str, ...]) -> Iterator[Leaf]:
@@ -341,13 +341,13 @@ def leaves(whole: Node) -> Iterator[Leaf]:
             else:
                 yield from walk(child, child_path)
 
-    yield from walk(whole, ())
+    yield from walk(root, ())
 
 
-def defaults(whole: Node) -> Node:
+def defaults(root: Node) -> Node:
     """Return the defaults of all values as nested maps."""
     nested: Node = {}
-    for leaf in leaves(whole):
+    for leaf in leaves(root):
         node = nested
         for key in leaf.path[:-1]:
             node = node.setdefault(key, {})
@@ -355,9 +355,9 @@ def defaults(whole: Node) -> Node:
     return nested
 
 
-def sections(whole: Node) -> Node:
+def sections(root: Node) -> Node:
     """Return the names of all sections as nested maps."""
-    properties: Mapping[str, Node] = whole.get("properties", {})
+    properties: Mapping[str, Node] = root.get("properties", {})
     return {
         key: sections(child)
         for key, child in properties.items()
@@ -366,26 +366,26 @@ def sections(whole: Node) -> Node:
     }
 
 
-def texts(whole: Node) -> dict[str, str]:
+def texts(root: Node) -> dict[str, str]:
     """Return the format (`yaml` or `json`) of each map or list that may also be written as a string, by dotted path.
 
     `[]` in a path stands for every item of a list.
     """
     return {
         path: node.get("x-holds", "yaml")
-        for path, node in _iter_resolved_nodes(whole)
+        for path, node in _iter_resolved_nodes(root)
         if {"string"} < set(node.get("type", ())) & {"string", "object", "array"}
     }
 
 
-def templated(whole: Node) -> list[str]:
+def templated(root: Node) -> list[str]:
     """Return the dotted paths of the values that may contain Helm templates."""
-    return [path for path, node in _iter_resolved_nodes(whole) if node.get("x-templated")]
+    return [path for path, node in _iter_resolved_nodes(root) if node.get("x-templated")]
 
 
-def not_built(whole: Node) -> list[str]:
+def not_built(root: Node) -> list[str]:
     """Return the dotted paths of the values that are only accepted at their default."""
-    return [path for path, node in _iter_resolved_nodes(whole) if node.get("not_built")]
+    return [path for path, node in _iter_resolved_nodes(root) if node.get("not_built")]
 
 
 def _iter_resolved_nodes(root: Node) -> Iterator[tuple[str, Node]]:
@@ -412,7 +412,7 @@ def _iter_resolved_nodes(root: Node) -> Iterator[tuple[str, Node]]:
         yield from walk(node, key)
 
 
-def values_file(whole: Node) -> str:
+def values_file(root: Node) -> str:
     """Return a values file with all defaults, and each value's description as a comment above it."""
     lines = [
         "# All Consul on Kubernetes values, with their defaults.",
@@ -440,7 +440,7 @@ def values_file(whole: Node) -> str:
                 lines.append(f"{indent}{_scalar(key)}:")
                 walk(child, depth + 1)
 
-    walk(whole, 0)
+    walk(root, 0)
     return "\n".join(lines) + "\n"
 
 
@@ -462,9 +462,9 @@ def _scalar(value: Any) -> str:
 _TABLE = ("", "| Value | Type | Default | Description |", "|---|---|---|---|")
 
 
-def reference(whole: Node) -> str:
+def reference(root: Node) -> str:
     """Return the reference of all values as Markdown, with a table for each section."""
-    definitions = whole["$defs"]
+    definitions = root["$defs"]
     lines = [
         "# Values",
         "",
@@ -473,7 +473,7 @@ def reference(whole: Node) -> str:
         "This page lists every value with its type, default and description. Set a value to `null` to remove its default.",
         "Every value that accepts a YAML string also accepts the equivalent map or list.",
         "",
-        *(f"- [`{key}`](#{key.lower()})" for key in whole["properties"]),
+        *(f"- [`{key}`](#{key.lower()})" for key in root["properties"]),
     ]
 
     def add_table(node: Node, path: str, level: int) -> None:
@@ -487,7 +487,7 @@ def reference(whole: Node) -> str:
                 lines.extend(["", child["description"]])
             add_table(child, f"{path}.{key}", level + 1)
 
-    for key, node in whole["properties"].items():
+    for key, node in root["properties"].items():
         lines.extend(["", f"## {key}", "", node.get("description", "")])
         if "default" in node:
             lines.extend([*_TABLE, _format_row(key, node, definitions)])

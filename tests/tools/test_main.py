@@ -24,8 +24,8 @@ def test_outdated_files_are_updated_and_surplus_files_deleted(
     monkeypatch.setattr(
         generator, "GENERATORS", (lambda: {"docs/reference/rules/one.md": "one\n", "docs/other.md": "two\n"},)
     )
-    monkeypatch.setattr(generator, "_quickstart", dict)
-    monkeypatch.setattr(lint_sources, "found", list)
+    monkeypatch.setattr(generator, "_build_quickstart", dict)
+    monkeypatch.setattr(lint_sources, "find_errors", list)
     gone = tmp_path / "docs/reference/rules/gone.md"
     gone.parent.mkdir(parents=True)
     gone.write_text("of a rule that is no more")
@@ -47,7 +47,7 @@ def test_outdated_files_are_updated_and_surplus_files_deleted(
 def test_nothing_is_generated_from_sources_with_mistakes(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(lint_sources, "found", lambda: ["schema/a.yaml: a.b has no type"])
+    monkeypatch.setattr(lint_sources, "find_errors", lambda: ["schema/a.yaml: a.b has no type"])
     monkeypatch.setattr(generator, "GENERATORS", (lambda: pytest.fail("generated"),))
     assert generator.main([]) == 1
     assert capsys.readouterr().err == "schema/a.yaml: a.b has no type\n"
@@ -60,9 +60,9 @@ GOOD = "The colour of the door that guests see first."
     ("value", "expected"),
     [
         ({"type": "string", "description": "The colour."}, ["needs a description of at least 40 characters"]),
-        ({"type": "string", "description": GOOD[:-1]}, ["that ends with a full stop"]),
+        ({"type": "string", "description": GOOD[:-1]}, ["ending in a period"]),
         ({"type": "string"}, ["needs a description"]),
-        ({"type": "string", "description": GOOD}, ["has the same description as house.door; say how they differ"]),
+        ({"type": "string", "description": GOOD}, ["has the same description as house.door; explain how they differ"]),
         (
             {"type": "string", "description": "Sets the window setting of the house by default."},
             ["only repeats its name"],
@@ -89,7 +89,7 @@ def test_missing_descriptions_and_definitions_are_reported() -> None:
     (section,) = (each for each in lint_sources.of_values({"properties": read}, read) if "section" in each)
     assert section == "schema/house.yaml: the section house needs a description"
     assert [*lint_sources.unknown_definitions(read)] == [
-        "schema/house.yaml: there is no definition dor in schema/_defs.yaml"
+        "schema/house.yaml: definition dor not found in schema/_defs.yaml"
     ]
 
 
@@ -100,10 +100,10 @@ def test_components_need_a_description_and_a_condition(tmp_path: Path, monkeypat
         (tmp_path / name / "component.yaml").write_text(text)
     (tmp_path / "empty").mkdir()
     assert [each.partition("/component.yaml ")[::2] for each in lint_sources.of_components()] == [
-        ("templates/bad", "must begin with a comment that says what the component is"),
-        ("templates/empty", "must begin with a comment that says what the component is"),
-        ("templates/empty", "needs `when`: the condition that the component is on"),
-        ("templates/worse", "needs `when`: the condition that the component is on"),
+        ("templates/bad", "must begin with a comment that describes the component"),
+        ("templates/empty", "must begin with a comment that describes the component"),
+        ("templates/empty", "needs `when`: the condition that enables the component"),
+        ("templates/worse", "needs `when`: the condition that enables the component"),
     ]
 
 
@@ -113,7 +113,9 @@ def test_rules_need_an_example(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
     (tmp_path / "server-replicas-even/values.yaml").write_text("server: {replicas: 2}\n")
     found = [*lint_sources.of_rules()]
     assert not any("server-replicas-even" in line for line in found)
-    assert "tests/cases/rejected/known-hole/values.yaml is missing: values that break the rule known-hole" in found
+    assert (
+        "tests/cases/rejected/known-hole/values.yaml is missing; add values that violate the rule known-hole" in found
+    )
 
 
 def test_missing_rows_are_added_below_the_others() -> None:

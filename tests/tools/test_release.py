@@ -22,7 +22,7 @@ def test_missing_steps_are_listed(checkout: Path) -> None:
     text = "\n".join(obstacles(checkout, "7.1.0"))
     assert "pyproject.toml has no [project.urls]" in text
     assert "the section 7.1.0 has no date" in text
-    assert "1 files are not committed" in text
+    assert "1 uncommitted change(s)" in text
     assert "no section 7.2.0" in "\n".join(obstacles(checkout, "7.2.0"))
     git(checkout, "tag", "v7.1.0")
     assert "the tag v7.1.0 already exists" in obstacles(checkout, "7.1.0")
