@@ -44,7 +44,7 @@ def kinds(name: str) -> set[tuple[str, str]]:
     return {(data["kind"], data["metadata"]["name"]) for _, data in chart.objects("r", "default")}
 
 
-def test_quickstart_has_three_servers_and_client_agents() -> None:
+def test_default_example_has_three_servers_and_client_agents() -> None:
     chart = chartgen.compile(ROOT / "examples" / "default.yaml")
     found = {data["kind"]: data for _, data in chart.objects("r", "default")}
     assert found["StatefulSet"]["spec"]["replicas"] == 3

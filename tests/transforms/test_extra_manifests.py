@@ -174,7 +174,7 @@ def test_every_command_includes_extra_manifests(tmp_path):
     assert "objects.yaml:18" in explained
 
 
-def test_hook_with_an_invalid_weight_is_rejected():
+def test_hook_with_an_invalid_weight_still_renders():
     hook = "annotations: {helm.sh/hook: post-install, helm.sh/hook-weight: first}"
     text = f"objects: [{{apiVersion: v1, kind: ConfigMap, metadata: {{name: banner, {hook}}}}}]"
     assert "name: banner" in built(text).manifests()
