@@ -25,6 +25,7 @@ from tests.support.sampling import sample_size
 BASE = {"global": {"name": "consul"}, "server": {"replicas": 3}, "client": {"enabled": True}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("example", ["secure", "vault"])
 def test_build_is_reproducible_across_environments(example: str, tmp_path: Path) -> None:
     """Vary the directory, locale, time zone, umask, hash seed and cache."""
@@ -94,6 +95,7 @@ NAMES = st.text("abcé.-", min_size=1, max_size=40).filter(lambda name: name.str
 PATHS = st.lists(NAMES, min_size=1, max_size=4).map("/".join)
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(80), deadline=None)
 @given(st.dictionaries(PATHS, st.text(st.characters(codec="utf-8"), max_size=1100), max_size=6))
 @example({"templates/" + "a" * 98: "long", "b": "", "c": "\0" * 512, "d": "é" * 512})

@@ -77,6 +77,7 @@ def test_empty_file_counts_as_no_index(tmp_path: Path) -> None:
     assert released(tmp_path).entry("consul", "0.1.0") is not None
 
 
+@pytest.mark.slow
 def test_index_with_thousands_of_versions_is_updated(tmp_path: Path) -> None:
     published(tmp_path, "0.1.0")
     known = index.read(tmp_path)
@@ -139,6 +140,7 @@ def test_inputs_digest_depends_only_on_content() -> None:
     assert len({base, digest({}), digest({"server": {"replicas": 3}}, strict=False)}) == 3
 
 
+@pytest.mark.slow
 def test_size_limits_for_values_do_not_apply(tmp_path: Path) -> None:
     """Markdown such as *this* in a description is not a YAML alias."""
     rows = "".join(

@@ -128,6 +128,7 @@ def refusal(folder: Path, values: dict[str, Any]) -> str:
     return str(refused.value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("change", [other, lambda value: None], ids=["changed", "removed"])
 def test_helm_lists_each_changed_value(change: Callable[[Any], Any], tmp_path: Path) -> None:
     chart = compiled.chart(ROOT / "examples/secure.yaml")
@@ -185,6 +186,7 @@ def test_schema_describes_the_values() -> None:
     assert validator.is_valid({"server": {"replicas": 5}}), "Helm would refuse it before the template can explain it"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", [*EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
 def test_chart_rebuilds_from_its_own_values(path: Path, tmp_path: Path) -> None:
     chart = compiled.chart(path)

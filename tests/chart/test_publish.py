@@ -103,6 +103,7 @@ def finished(process: subprocess.Popen[bytes]) -> int:
     return process.returncode
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ending", ["SIGINT", "SIGTERM", "SIGKILL"])
 def test_killed_builds_leave_a_consistent_index(ending: str, tmp_path: Path) -> None:
     """Kill builds at random times. Indexed charts exist, and the next build continues from them."""
@@ -128,6 +129,7 @@ def test_killed_builds_leave_a_consistent_index(ending: str, tmp_path: Path) -> 
     assert {f"consul-{newest}.tgz", "index.yaml"} <= names(out)
 
 
+@pytest.mark.slow
 def test_concurrent_builds_are_all_published(tmp_path: Path) -> None:
     """Each build picks a different version."""
     processes = []

@@ -1,4 +1,4 @@
-"""The program as a process: exit codes, output streams, and no tracebacks."""
+"""The program as a whole: exit codes, output streams, and no tracebacks."""
 
 import json
 import os
@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.commands import run_process
+from tests.support.commands import run_chartgen, run_process
 from tests.support.paths import ROOT
 
 
@@ -29,7 +29,7 @@ def test_rejected_values_write_nothing(tmp_path: Path) -> None:
 
 
 def test_all_findings_are_reported_in_one_run() -> None:
-    done = run_process(
+    done = run_chartgen(
         "check", "-f", "-", stdin="server:\n  replica: 3\nclient:\n  enabledd: true\nglobal:\n  tls: 3\n"
     )
     assert done.returncode == 1
@@ -37,26 +37,26 @@ def test_all_findings_are_reported_in_one_run() -> None:
 
 
 def test_json_report_counts_errors() -> None:
-    done = run_process("check", "--format", "json", "-f", "-", stdin="server:\n  replica: 3\n")
+    done = run_chartgen("check", "--format", "json", "-f", "-", stdin="server:\n  replica: 3\n")
     report = json.loads(done.stdout)
     assert (report["version"], report["errors"]) == (1, 1)
     assert report["diagnostics"][0]["spans"][0]["line"] == 2
 
 
 def test_lenient_mode_turns_errors_into_warnings() -> None:
-    done = run_process("check", "--lenient", "-f", "-", stdin="server:\n  replica: 3\n")
+    done = run_chartgen("check", "--lenient", "-f", "-", stdin="server:\n  replica: 3\n")
     assert done.returncode == 0
     assert "warning[" in done.stdout
 
 
 def test_set_flag_is_validated() -> None:
-    done = run_process("check", "--set", "server.replica=3")
+    done = run_chartgen("check", "--set", "server.replica=3")
     assert done.returncode == 1
     assert "--set" in done.stdout
 
 
 def test_provenance_names_the_source_of_each_value() -> None:
-    done = run_process(
+    done = run_chartgen(
         "values", "-f", "-", "--set", "server.replicas=5", "--provenance", stdin="client:\n  enabled: true\n"
     )
     rows = {line.split()[0]: line for line in done.stdout.splitlines()}
@@ -66,18 +66,18 @@ def test_provenance_names_the_source_of_each_value() -> None:
 
 
 def test_render_is_plain_yaml() -> None:
-    done = run_process("render", "--release", "mesh", "--namespace", "ns", "-f", "-", stdin="{}")
+    done = run_chartgen("render", "--release", "mesh", "--namespace", "ns", "-f", "-", stdin="{}")
     assert done.returncode == 0, done.stderr
     assert "mesh-consul-server" in done.stdout
     assert "{{" not in done.stdout.replace("{{ template", "")
 
 
 def test_explain_describes_a_value() -> None:
-    done = run_process("explain", "server.replicas")
+    done = run_chartgen("explain", "server.replicas")
     assert done.returncode == 0, done.stderr
     assert "templates/server-statefulset.yaml" in done.stdout
-    assert run_process("explain", "ingress-ports").returncode == 0
-    assert run_process("explain", "server.replica").returncode == 1
+    assert run_chartgen("explain", "ingress-ports").returncode == 0
+    assert run_chartgen("explain", "server.replica").returncode == 1
 
 
 @pytest.mark.parametrize(
@@ -101,7 +101,7 @@ def test_explain_describes_a_value() -> None:
     ids=" ".join,
 )
 def test_usage_error_suggests_a_fix(arguments: list[str], told: str) -> None:
-    done = run_process(*arguments)
+    done = run_chartgen(*arguments)
     assert (done.returncode, done.stdout) == (2, "")
     assert told in done.stderr and "--help" in done.stderr
 
@@ -113,7 +113,7 @@ COMMANDS = (
 
 
 def test_help_names_each_command_on_one_line() -> None:
-    done = run_process("--help")
+    done = run_chartgen("--help")
     assert done.returncode == 0
     sections = done.stdout.split("\n\n")[4:]
     rows = [row for section in sections for row in section.splitlines()[1:]]
@@ -127,7 +127,7 @@ def test_commands_are_documented() -> None:
 
 
 def test_provenance_is_aligned_in_columns() -> None:
-    done = run_process("values", "--provenance", "-f", "-", stdin="server:\n  replicas: 3\n")
+    done = run_chartgen("values", "--provenance", "-f", "-", stdin="server:\n  replicas: 3\n")
     head, *rows = done.stdout.splitlines()
     column = head.index("set by")
     assert sum(row[column:] in ("default", "<stdin>:2") for row in rows) > 0.9 * len(rows)
@@ -146,22 +146,22 @@ def test_closed_pipe_is_not_an_error(arguments: tuple[str, ...]) -> None:
 
 
 def test_help_shows_a_subcommand() -> None:
-    assert "index merge [OPTIONS] DIRECTORY..." in run_process("help", "index", "merge").stdout
-    assert "Did you mean 'merge'?" in run_process("help", "index", "mrge").stderr
-    assert "check has no subcommands" in run_process("help", "check", "it").stderr
+    assert "index merge [OPTIONS] DIRECTORY..." in run_chartgen("help", "index", "merge").stdout
+    assert "Did you mean 'merge'?" in run_chartgen("help", "index", "mrge").stderr
+    assert "check has no subcommands" in run_chartgen("help", "check", "it").stderr
 
 
 def test_compiled_charts_are_not_read_as_input(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
-    assert run_process("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
-    done = run_process("fix", "--diff", ".", cwd=tmp_path)
+    assert run_chartgen("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
+    done = run_chartgen("fix", "--diff", ".", cwd=tmp_path)
     assert done.stderr.splitlines()[0] == ".: 1 values file, skipped 1 other (-v lists them)", done
-    assert run_process("verify", "charts/consul/0.1.0", cwd=tmp_path).returncode == 0
+    assert run_chartgen("verify", "charts/consul/0.1.0", cwd=tmp_path).returncode == 0
 
 
 def test_empty_argument_is_not_the_current_directory(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
-    done = run_process("check", "", cwd=tmp_path)
+    done = run_chartgen("check", "", cwd=tmp_path)
     assert (done.returncode, "file-not-found" in done.stdout) == (2, True), done
 
 
@@ -170,6 +170,7 @@ def test_usage_error_exits_with_2() -> None:
     assert run_process("build", "--version", "one").returncode == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["ascii", "latin-1", "cp1252"])
 def test_output_is_utf_8_whatever_the_locale(encoding: str, tmp_path: Path) -> None:
     name = os.fsdecode(b"v\xff.yaml")
@@ -221,7 +222,7 @@ def test_full_disk_is_reported_and_leaves_no_partial_output(arguments: list[str]
 def test_output_file_does_not_keep_fixed_findings(tmp_path: Path) -> None:
     for text, lines in (("server: {replica: 3}", 1), ("server: {replicas: 3}", 0)):
         (tmp_path / "values.yaml").write_text(text)
-        run_process("check", "--format", "text", "--output-file", "findings.txt", "values.yaml", cwd=tmp_path)
+        run_chartgen("check", "--format", "text", "--output-file", "findings.txt", "values.yaml", cwd=tmp_path)
         assert (tmp_path / "findings.txt").read_text().count("unknown-key") == lines
 
 

@@ -13,6 +13,7 @@ from tests.support.commands import run_chartgen
 from tests.support.terminal import Terminal
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "wanted"),
     [
@@ -93,6 +94,7 @@ WORDS_COMPLETED = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(shutil.which("fish") is None, reason="needs fish")
 @pytest.mark.parametrize(("typed", "completed"), WORDS_COMPLETED)
 def test_fish_script_completes(typed: str, completed: str, on_path: dict[str, str], tmp_path: Path) -> None:
@@ -104,6 +106,7 @@ def test_fish_script_completes(typed: str, completed: str, on_path: dict[str, st
     assert [line.split("\t")[0] for line in done.stdout.splitlines()] == [completed], done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not (shutil.which("zsh") and shutil.which("tmux")), reason="needs zsh and tmux")
 def test_zsh_script_completes(on_path: dict[str, str], tmp_path: Path) -> None:
     (tmp_path / "values.yaml").touch()

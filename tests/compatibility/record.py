@@ -70,12 +70,12 @@ except chartgen.Rejected as rejected:
 def observe(call, run, directory):
     """Run a call, and return what a program can rely on: the exit code, the keys of JSON output, the new files.
 
-    `run(directory, *arguments)` returns an exit code, standard output and standard error.
+    `run(*arguments, cwd=directory)` returns an exit code, standard output and standard error.
     """
     for name, text in FILES.items():
         (directory / name).write_text(text)
     for command in call.split(" && "):
-        exit_code, stdout, stderr = run(directory, *shlex.split(command))
+        exit_code, stdout, stderr = run(*shlex.split(command), cwd=directory)
     is_json = stdout.startswith(("{", "[")) and "--format" in call
     files = {path.relative_to(directory).as_posix() for pattern in ("*", "*/*") for path in directory.glob(pattern)}
     return {
@@ -105,18 +105,18 @@ def record(checkout, destination):
         done = subprocess.run(command, cwd=directory, env=environment, capture_output=True, text=True)
         return done.returncode, done.stdout, done.stderr
 
-    def run(directory, *arguments):
-        return run_python(directory, "-m", "chartgen", *arguments)
+    def run(*arguments, cwd):
+        return run_python(cwd, "-m", "chartgen", *arguments)
 
     if not (destination / "charts").exists():
         shutil.copytree(FIRST_PROJECT / "clusters", destination / "clusters")
         shutil.copy(FIRST_PROJECT / "chartgen.yaml", destination)
         with tempfile.TemporaryDirectory() as scratch:
             running = Path(scratch, "running.yaml")
-            running.write_text(run(destination, "render", "-f", "clusters/east.yaml", "-n", "consul")[1])
+            running.write_text(run("render", "-f", "clusters/east.yaml", "-n", "consul", cwd=destination)[1])
             (destination / "clusters/east.adopted.yaml").unlink()
-            run(destination, "build", "-f", "clusters/east.yaml", "--baseline", str(running), "-o", scratch)
-        assert run(destination, "build")[0] == 0
+            run("build", "-f", "clusters/east.yaml", "--baseline", str(running), "-o", scratch, cwd=destination)
+        assert run("build", cwd=destination)[0] == 0
     (destination / "findings.pickle").write_text(run_python(destination, "-c", PICKLE_FINDINGS)[1])
     calls = {}
     for call in CALLS:

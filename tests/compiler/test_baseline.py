@@ -28,8 +28,6 @@ from tests.support.paths import ROOT
 from tests.support.respelled import respelled
 from tests.support.sampling import sample_size
 
-pytestmark = pytest.mark.slow
-
 RELEASE, NAMESPACE = "mesh", "consul"
 SECURE = ROOT / "examples" / "secure.yaml"
 SERVERS, SETTINGS = "consul-server", "consul-server-config"
@@ -65,6 +63,7 @@ def manifest(runs: list[dict[str, Any]], path: Path) -> Path:
     return path
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", [*compiled.EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
 def test_running_objects_are_unchanged(path: Path, tmp_path: Path) -> None:
     runs = running(path)
@@ -110,6 +109,7 @@ def test_pods_with_changed_configuration_do_not_use_the_baseline(tmp_path: Path)
     assert sums[0] != sums[1]
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(15), deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.sets(st.integers(0, 200)))
 def test_baseline_applies_per_object(left_out: set[int]) -> None:
@@ -296,6 +296,7 @@ def test_new_baseline_counts_as_a_chart_change(tmp_path: Path) -> None:
     assert [chart["name"] for chart in json.loads(done.stdout)["charts"]] == ["consul-south"]
 
 
+@pytest.mark.slow
 def test_oversized_release_is_reported() -> None:
     """The baseline's objects add to the size of Helm's release Secret."""
     noise = random.Random(3)

@@ -125,6 +125,7 @@ def test_build_lists_the_rules_that_helm_cannot_check():
     assert "server-replicas-even" in notes[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("late", "patch", "message"), [
     ("syncCatalog.k8sPrefix", "{spec: {revisionHistoryLimit: 7}}", "changes nothing at the installation: no object contains it"),
     ("server.replicas", "{spec: {replicas: 7}}", "changes less at the installation: a patch replaces it in an object"),
@@ -142,6 +143,7 @@ def test_install_time_value_without_effect_is_reported(tmp_path, late, patch, me
     assert warnings == ([f"warning[install-value-without-effect]: {late} {message}"] if message else [])
 
 
+@pytest.mark.slow
 def test_changing_install_time_keys_changes_the_version(tmp_path):
     steps = [
         ([], "0.1.0"),

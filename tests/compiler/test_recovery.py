@@ -60,6 +60,7 @@ def test_base_values_are_valid() -> None:
     assert checked([source.from_mapping(VAULT)]).findings == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", list(sections(VAULT)), ids=dotted)
 def test_invalid_section_causes_no_findings_elsewhere(path: Path) -> None:
     for wrong, values in mistakes(path):

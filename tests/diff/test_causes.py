@@ -24,8 +24,6 @@ from tests.support import compiled
 from tests.support.comparison import NOTHING, TARGET, between, read
 from tests.support.paths import ROOT, TESTS
 
-pytestmark = pytest.mark.slow
-
 
 def codes(old: object, new: object) -> list[str]:
     with pytest.raises(Rejected) as rejected:
@@ -41,6 +39,7 @@ def causes(found: tuple[Change, ...]) -> dict[str, list[str]]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", (*compiled.EXAMPLES, *compiled.SETS[::5]), ids=lambda path: path.stem)
 def test_chart_renders_as_with_helm(path: Path, tmp_path: Path) -> None:
     """A compiled chart's directory and archive render the same objects as its values, with or without Helm."""
@@ -222,6 +221,7 @@ IMAGE = f"{SERVERS} spec.template.spec.containers[consul].image"
 RUNTIME = f"{SERVERS} spec.template.spec.runtimeClassName"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "place", "expected"),
     [
@@ -314,6 +314,7 @@ def test_each_example_has_an_upgrade_case() -> None:
     assert [folder.name for folder in UPGRADED] == sorted(path.stem for path in compiled.EXAMPLES)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", UPGRADED, ids=lambda path: path.name)
 def test_upgrade_report_matches_the_case(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """`difference.txt` is the report for `change.yaml` on top of the example. CHARTGEN_UPDATE_CASES=1 rewrites it."""

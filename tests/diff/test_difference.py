@@ -65,6 +65,7 @@ def test_objects_do_not_differ_from_themselves(path: Path) -> None:
     assert effects.bump(()) is None and effects.consequence(()) == "nothing"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), [*pairwise(compiled.EXAMPLES)], ids=lambda path: path.stem)
 def test_every_change_between_examples_has_a_verdict(old: Path, new: Path) -> None:
     first, second = ([data for _, data in compiled.objects(path)] for path in (old, new))
@@ -76,6 +77,7 @@ def test_every_change_between_examples_has_a_verdict(old: Path, new: Path) -> No
         assert all(each.workaround and each.source for each in one.effects if each.consequence == "refused")
 
 
+@pytest.mark.slow
 def test_cases_cover_every_kind_in_the_chart() -> None:
     made = {data["kind"] for path in (*compiled.EXAMPLES, *compiled.SETS) for _, data in compiled.objects(path)}
     compared = {data["kind"] for folder in CASES for data in objects(folder / "old.yaml")}

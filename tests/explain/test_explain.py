@@ -209,6 +209,7 @@ def test_every_finding_code_is_described(code: str) -> None:
     assert "```" not in shown and len(shown) > len(code) + 20
 
 
+@pytest.mark.slow
 def test_every_value_is_described() -> None:
     for leaf in schema_build.leaves(WHOLE):
         found = setting_named(".".join(leaf.path))

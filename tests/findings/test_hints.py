@@ -16,6 +16,8 @@ from chartgen.values import source, tree
 from tests.support.checked import checked
 from tests.support.paths import TESTS
 
+pytestmark = pytest.mark.slow
+
 FILES = sorted((TESTS / "cases" / "rejected").glob("*/*.yaml"))
 # values that must not change in a running cluster: they identify the cluster or an immutable volume
 _LASTING = ("global.name", "global.datacenter", "global.domain", "server.storage", "server.storageClass")

@@ -20,8 +20,6 @@ from chartgen.gotemplate.functions import FUNCTION_NAMES
 from chartgen.gotemplate.parser import parse
 from tests.support.sampling import sample_size
 
-pytestmark = pytest.mark.slow
-
 VALUES: dict[str, Any] = {
     "num": 3, "big": 10000000, "fraction": 1.5, "text": "abc", "yes": True, "items": [1, "a", {"x": "q"}],
     "map": {"z": 1, "a": "x: y", "deep": {"e": "f"}}, "global": {"datacenter": "dc1"},
@@ -137,6 +135,7 @@ PIECES = st.sampled_from(
 JOINED = st.lists(PIECES | st.sampled_from([" ", "\n", " -", "- ", "\t", "\r\n"]), max_size=9).map("".join)
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(400), deadline=None)
 @given(st.one_of(JOINED, JOINED.map("{{{{ {} }}}}".format), JOINED.map("{{{{ {} }}}}{{{{ end }}}}".format)))
 @example("{{ if .Values.yes }}a{{ else with 1 }}b{{ end }}")
@@ -239,6 +238,7 @@ TEMPLATES = st.one_of(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(500), deadline=None)
 @given(TEMPLATES)
 def test_evaluation_matches_helm(text: str) -> None:
@@ -312,6 +312,7 @@ def test_referenced_values_are_listed() -> None:
     assert {("a", "b"), ("c",), ("d-e", "f"), ("g", "h")} <= set(parse(text).value_paths())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [

@@ -159,6 +159,7 @@ def test_renamed_deployment_names_its_replacement() -> None:
     assert effect["reason"] == "its pods will stop, and Deployment/mesh-webhook-cert-manager will replace them"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "assignments", "expected"),
     [

@@ -89,6 +89,7 @@ LEVELS: dict[str, list[dict[str, Any]]] = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("about", LEVELS)
 def test_only_single_steps_are_safe(about: str, tmp_path: Path) -> None:
     """In both directions, one step is printed for each level in between."""

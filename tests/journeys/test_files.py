@@ -6,6 +6,8 @@ import pytest
 
 from tests.journeys.pages import Reader, blocks
 
+pytestmark = pytest.mark.slow
+
 GIT = "git -c user.name=nobody -c user.email=nobody@example.com"
 
 

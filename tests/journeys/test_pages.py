@@ -14,6 +14,8 @@ from chartgen.cli.commands import COMMANDS
 from tests.journeys.pages import COMMITTED, Reader, can_run, without_cluster
 from tests.support.paths import ROOT
 
+pytestmark = pytest.mark.slow
+
 PAGES = [
     "README.md",
     "examples/README.md",

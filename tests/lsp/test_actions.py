@@ -190,6 +190,7 @@ def test_project_ignore_rules_apply(tmp_path: Path) -> None:
         assert client.open(text, "old/values.yaml") == []
 
 
+@pytest.mark.slow
 def test_all_files_are_checked_on_request(tmp_path: Path) -> None:
     with Client(tmp_path, {"files": "all"}) as client:
         assert [one.code for one in client.open("replicaCount: 1\n", "other.yaml")] == [

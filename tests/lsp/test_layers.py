@@ -7,6 +7,8 @@ from lsprotocol import types as lsp
 
 from tests.lsp.client import CURSOR, Client
 
+pytestmark = pytest.mark.slow
+
 BUILD_FILE = """\
 defaults:
   values: [base.yaml]

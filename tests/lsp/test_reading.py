@@ -74,6 +74,7 @@ def edited(text: str, draw: random.Random) -> str:
     return text
 
 
+@pytest.mark.slow
 def test_syntax_error_does_not_hide_findings_in_other_sections() -> None:
     before = analysed(BROKEN + WRONG)
     known = found(before)

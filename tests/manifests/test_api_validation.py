@@ -94,6 +94,7 @@ def certificates(count: int) -> list[str]:
     return [f"-----BEGIN CERTIFICATE-----\n{noise(5000 + one)}\n-----END CERTIFICATE-----\n" for one in range(count)]
 
 
+@pytest.mark.slow
 def test_oversized_object_is_rejected() -> None:
     config = {"ui_config": {"dashboard_url_templates": {"service": noise(800_000)}}}
     found = verdict({"server": {"extraConfig": config}}).findings
@@ -102,6 +103,7 @@ def test_oversized_object_is_rejected() -> None:
     assert path in {one.path for one in found if "the data is too large" in one.message}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("count", "severities"), [(8, []), (18, ["warning"]), (30, ["error"])])
 def test_severity_rises_with_the_release_size(count: int, severities: list[str]) -> None:
     found = verdict({"global": {"trustedCAs": certificates(count)}}).findings
@@ -110,6 +112,7 @@ def test_severity_rises_with_the_release_size(count: int, severities: list[str])
     assert all("% of the size limit" in one.message for one in told)
 
 
+@pytest.mark.slow
 def test_release_size_warning_can_be_ignored() -> None:
     given = pipeline.read([BASE, {"global": {"trustedCAs": certificates(18)}}])
     found = pipeline.check(given, Options(selection=Selection(ignore=("release-too-large",))))

@@ -20,6 +20,7 @@ VERSIONS = [(1, 29), (1, 33), max(strict_schemas.versions())]
 FOREIGN = {"SecurityContextConstraints", "NetworkAttachmentDefinition", "PodMonitor", "PodSecurityPolicy"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", [*compiled.EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
 def test_every_object_is_valid(path: Path) -> None:
     for version in VERSIONS:
@@ -101,6 +102,7 @@ def build(*options: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run([sys.executable, "-m", "chartgen", "build", *options], capture_output=True, text=True)
 
 
+@pytest.mark.slow
 def test_build_validates_on_demand(tmp_path: Path) -> None:
     values = tmp_path / "values.yaml"
     # a field from a later Kubernetes version

@@ -9,6 +9,8 @@ import yaml12
 
 from tests.support.commands import run_chartgen
 
+pytestmark = pytest.mark.slow
+
 STAGING = "global: {datacenter: staging}\nserver: {replicas: 3}\n"
 PRODUCTION = "global: {datacenter: production}\nserver: {replicas: 5}\n"
 

@@ -86,6 +86,7 @@ def test_doubtful_values_compile_with_a_warning(path: Path) -> None:
     assert "error" not in {one.severity for one in result.findings}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", MIGRATED, ids=lambda path: path.name)
 def test_migration_matches_the_case_and_is_idempotent(folder: Path) -> None:
     """Old values become `migrated.yaml`, and `report.txt` lists the changes and the remaining findings."""

@@ -19,6 +19,8 @@ from tests.support.command_cases import told
 from tests.support.diff_cases import objects
 from tests.support.paths import TESTS
 
+pytestmark = pytest.mark.slow
+
 CASES = TESTS / "cases"
 # programs that print values for chartgen to read
 PRINT_VALUES = ("age", "ansible-vault", "curl", "sops")
@@ -134,7 +136,6 @@ def used(tmp_path_factory: pytest.TempPathFactory) -> Reader:
     return reader
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", COMMANDS)
 def test_examples_in_help_run(name: str, used: Reader, tmp_path: Path) -> None:
     """Each runs separately: `init` in an empty directory, the others in a project with charts and a release."""

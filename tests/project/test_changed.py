@@ -14,8 +14,6 @@ from chartgen.project.git import GitError
 from chartgen.project.revision import Revision
 from tests.support.commands import run_chartgen
 
-pytestmark = pytest.mark.slow
-
 BUILD_FILE = """\
 defaults:
   values: [../base.yaml]

@@ -20,8 +20,6 @@ from tests.support.commands import run_process
 from tests.support.directories import written
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.slow
-
 # timeout in seconds
 PATIENCE = 120
 
@@ -126,6 +124,7 @@ def start_build(folder, address):
     raise AssertionError("no chart was ready, or all of them were at once")
 
 
+@pytest.mark.slow
 def test_workers_build_the_same_charts(dask, twice):
     here, there = twice
     assert build(there, "--scheduler", dask.address) == build(here)
@@ -141,6 +140,7 @@ def test_workers_build_the_same_charts(dask, twice):
     assert any(chart["step"] for chart in answer["charts"])
 
 
+@pytest.mark.slow
 def test_build_survives_the_death_of_a_worker(dask, twice):
     here, there = twice
     process = start_build(there, dask.address)
@@ -149,6 +149,7 @@ def test_build_survives_the_death_of_a_worker(dask, twice):
     assert written(there) == written(here)
 
 
+@pytest.mark.slow
 def test_interruption_leaves_complete_charts(dask, twice):
     _, there = twice
     process = start_build(there, dask.address)
@@ -173,6 +174,7 @@ def no_chartgen(folder):
     (folder / "chartgen" / "__init__.py").write_text("")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("install", "found"), [(different_version, "has chartgen 9.9.9 on"), (no_chartgen, "has no compatible chartgen")]
 )
@@ -198,6 +200,7 @@ def test_worker_that_joins_later_checks_the_versions_itself():
         fleet_dask.compile_sent("chartgen 9.9.9 on Python 3.11.0", b"", {})
 
 
+@pytest.mark.slow
 def test_unreachable_scheduler_is_reported(nobody, twice):
     here, _ = twice
     for address in (nobody, "nonsense://"):
@@ -207,6 +210,7 @@ def test_unreachable_scheduler_is_reported(nobody, twice):
         assert not (here / "charts").exists() or not list((here / "charts").iterdir())
 
 
+@pytest.mark.slow
 def test_scheduler_needs_a_build_file_and_builds(nobody, twice):
     here, _ = twice
     done = run_process("build", "-f", "base.yaml", "--scheduler", nobody, cwd=here.parent)

@@ -240,6 +240,7 @@ _DATA = st.recursive(
 )
 
 
+@pytest.mark.slow
 @given(st.dictionaries(_NAMES, _DATA, max_size=4))
 def test_validation_agrees_with_jsonschema(data: dict[str, object]) -> None:
     whole = json.loads((bundled_paths.SCHEMA / "chartgen.schema.json").read_bytes())
@@ -301,6 +302,7 @@ def test_ignore_comment_used_by_one_chart_is_not_unused() -> None:
     assert (told.code, told.charts) == ("ignore-unused", ("a", "b"))
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="there are no pseudo-terminals")
 def test_progress_bar_appears_only_in_a_terminal() -> None:
     import pty

@@ -97,6 +97,7 @@ def findings(made: list[Result]) -> list[list[tuple[str, str]]]:
     return [[(finding.code, finding.severity) for finding in each.findings] for each in made]
 
 
+@pytest.mark.slow
 def test_unresponsive_registry_times_out(silent: str, tmp_path: Path) -> None:
     """No chart was built before, so the version must come from the registry. The error's hint has a workaround."""
     started = time.monotonic()
@@ -112,6 +113,7 @@ def test_unresponsive_registry_times_out(silent: str, tmp_path: Path) -> None:
     assert again.summary is not None and again.summary.version == "0.1.0"
 
 
+@pytest.mark.slow
 def test_unresponsive_registry_does_not_affect_another(
     silent: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -57,6 +57,7 @@ def test_base_values_are_valid() -> None:
     assert built(given, Options())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strict", [True, False], ids=["strict", "lenient"])
 @pytest.mark.parametrize(("path", "value"), drawn("check", 60), ids=lambda one: str(one)[:40])
 def test_malformed_value_builds_exactly_if_check_passes(path: ValuePath, value: Any, strict: bool) -> None:
@@ -64,6 +65,7 @@ def test_malformed_value_builds_exactly_if_check_passes(path: ValuePath, value: 
     assert any_error(pipeline.check(given, options).findings) != built(given, options)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("path", "value"), drawn("explain", 15), ids=lambda one: str(one)[:40])
 def test_explain_handles_malformed_values(path: ValuePath, value: Any) -> None:
     checked = pipeline.check(read({}, path, value), Options(strict=False))
@@ -86,6 +88,7 @@ MET = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("values", "strict"), MET, ids=str)
 def test_check_and_build_agree(values: dict[str, Any], strict: bool) -> None:
     given, options = Read((source.from_mapping(values),)), Options(strict=strict)

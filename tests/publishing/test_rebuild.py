@@ -25,6 +25,7 @@ from tests.support.commands import run_chartgen
 from tests.support.sampling import sample_size
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("example", (*compiled.EXAMPLES, *compiled.SETS), ids=lambda path: path.stem)
 def test_every_example_verifies(example: Path, tmp_path: Path) -> None:
     made = compiled.chart(example).publish(tmp_path)
@@ -54,6 +55,7 @@ _DATA = st.recursive(
 _PLACES = st.sampled_from([*schema.leaves(), ("other",), ("server", "other")])
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(100), deadline=None, derandomize=True)
 @given(st.lists(st.tuples(_PLACES, _DATA), max_size=4))
 @example([(("global", "tls"), [None]), (("global", "tls", "enabled"), "")])

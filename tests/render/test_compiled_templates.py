@@ -33,6 +33,7 @@ def notes(checkout: Path) -> str:
     return (checkout / "charts/consul/0.1.0/templates/NOTES.txt").read_text()
 
 
+@pytest.mark.slow
 def test_changed_template_is_recompiled(checkout: Path) -> None:
     file = checkout / NOTES
     before = notes(checkout)
@@ -44,6 +45,7 @@ def test_changed_template_is_recompiled(checkout: Path) -> None:
     assert notes(checkout) == before + "One more line\n"
 
 
+@pytest.mark.slow
 def test_read_only_checkout_still_builds(checkout: Path) -> None:
     # a file where the folder would be
     (checkout / "build").write_text("")

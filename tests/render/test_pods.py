@@ -46,6 +46,7 @@ def pods_of(chart: chartgen.Chart) -> list[tuple[str, dict[str, Any]]]:
     return [(pods.workload(document), found) for document in objects for found in templates(document.data)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", SETS, ids=lambda path: path.stem)
 def test_all_pods_are_reached(path: Path) -> None:
     found = pods_of(chartgen.compile([path, FOR_ALL], strict=False))
@@ -69,6 +70,7 @@ def test_strings_are_preserved(text: str, tmp_path: Path) -> None:
             assert all(given["env"][0] in container["env"] for container in compiled.containers(pod))
 
 
+@pytest.mark.slow
 def test_schema_has_all_workloads() -> None:
     made = {workload for path in SETS for workload, _ in pods_of(compiled.chart(path))}
     assert made | {pods.DEFAULTS, pods.API_GATEWAY, pods.RESTRICTED} == {

@@ -281,6 +281,7 @@ def test_every_templated_value_reaches_an_object(context: str) -> None:
     assert [one for one in silent if "defaults" not in one] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("context", BASES)
 @pytest.mark.parametrize("name", SPELLINGS)
 def test_each_notation_equals_the_plain_form(name: str, context: str) -> None:

@@ -102,6 +102,7 @@ def test_spelling_from_other_charts_is_converted() -> None:
     assert mended(text) == "global:\n  logLevel: warn  # loud\nserver:\n  logLevel: debug\n"
 
 
+@pytest.mark.slow
 def test_hundreds_of_typos_are_fixed_in_one_run(monkeypatch: pytest.MonkeyPatch) -> None:
     """There are more than `check` reports at once, and the text is not reparsed for each."""
     gateway = "    - name: gateway-{}\n      replica: '2' # two\n      service: {{typ: ClusterIP}}\n"
@@ -280,6 +281,7 @@ VALUE = st.one_of(st.booleans(), st.integers(), st.none(), st.text("ab: #'\"|\n"
 TREE = st.recursive(VALUE, lambda below: st.dictionaries(st.sampled_from("abcd"), below, min_size=1, max_size=3))
 
 
+@pytest.mark.slow
 @given(tree=st.dictionaries(st.sampled_from("abcd"), TREE, min_size=1), data=st.data())
 @settings(max_examples=sample_size(25), deadline=None)
 def test_move_is_atomic(tree: dict[str, Any], data: st.DataObject) -> None:

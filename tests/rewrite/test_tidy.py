@@ -26,6 +26,7 @@ def meaning(text: str) -> dict[str, Any]:
     return schema.complete(merging.apply_defaults(values.layer([read]), schema.defaults()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ordered", [False, True], ids=["dropped", "sorted"])
 @pytest.mark.parametrize("file", FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_effective_values_are_unchanged(file: Path, ordered: bool) -> None:
@@ -118,6 +119,7 @@ def test_unusual_yaml_keeps_its_values(text: str) -> None:
     assert tree.same(meaning(after), meaning(text))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("example", compiled.EXAMPLES[:4], ids=lambda path: path.stem)
 def test_tidied_values_build_an_identical_chart(example: Path, tmp_path: Path) -> None:
     after, _, _ = tidy.tidied(example.read_text(encoding="utf-8"), example.name, ordered=True)

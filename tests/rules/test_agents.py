@@ -77,6 +77,7 @@ def test_unknown_kind_is_an_error() -> None:
         agent_options.definitions({"log_level": "txt"})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_typo_in_any_option_is_reported_and_fixable(kind: str) -> None:
     pick = random.Random(kind)

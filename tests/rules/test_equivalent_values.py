@@ -54,6 +54,7 @@ def omit_defaults(values: Any) -> Any:
     return values
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rewrite", [write_as_strings, inherit_from_defaults, omit_defaults])
 def test_rewritten_case_has_the_same_codes(rewrite: Callable[[Any], Any]) -> None:
     expected, actual = {}, {}
@@ -64,6 +65,7 @@ def test_rewritten_case_has_the_same_codes(rewrite: Callable[[Any], Any]) -> Non
     assert expected and actual == expected
 
 
+@pytest.mark.slow
 def test_second_entry_of_each_list_is_used_or_reported() -> None:
     base = source.read_file(str(CASES.parent.parent / "data" / "everything-on.yaml")).data
     external = {"global": {"enabled": False}, "externalServers": {"enabled": True}}

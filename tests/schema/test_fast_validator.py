@@ -57,6 +57,7 @@ def test_defaults_are_valid() -> None:
     assert fast_validator.fits(schema.defaults(), schema.shape(), DEFINITIONS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", LEAVES, ids=".".join)
 def test_every_value_validates_as_in_jsonschema(path: tuple[str, ...]) -> None:
     default = schema.leaves()[path]
@@ -65,6 +66,7 @@ def test_every_value_validates_as_in_jsonschema(path: tuple[str, ...]) -> None:
     assert False in decided or ".".join(path).startswith(tuple(schema.not_built()))
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 @given(path=st.sampled_from(LEAVES + SECTIONS), value=JSON)
 def test_random_value_validates_as_in_jsonschema(path: tuple[str, ...], value: Any) -> None:
@@ -113,6 +115,7 @@ SMALL = st.recursive(
 )  # fmt: skip
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 @given(shape=SHAPES, some=SHAPES.filter(lambda one: "$ref" not in json.dumps(one)), value=SMALL)
 def test_random_schema_validates_as_in_jsonschema(shape: Any, some: Any, value: Any) -> None:

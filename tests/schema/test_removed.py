@@ -167,6 +167,7 @@ def objects(values: dict[str, Any]) -> list[Any]:
     return list(compile(values).objects())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "value", "meant"), MEANT, ids=[name for name, *_ in MEANT])
 def test_fix_preserves_the_meaning_of_the_old_value(name: str, value: Any, meant: dict[str, Any]) -> None:
     """The objects are the same with and without TLS and ACLs, and the value affects them."""
@@ -194,6 +195,7 @@ AROUND = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [dotted(one.entry) for one in removed.entries().values() if not one.to])
 def test_value_without_a_replacement_is_only_removed(name: str) -> None:
     """The current chart ignores it, so no object changes."""
@@ -277,6 +279,7 @@ def test_file_with_every_removed_value_is_migrated_or_reported() -> None:
     assert fix.migrate(after)[:2] == (after, [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", old_values.RELEASES)
 def test_full_copy_of_an_old_chart_has_at_most_three_findings(release: str) -> None:
     """Values without effect are errors only if the official chart also rejects them."""
@@ -298,6 +301,7 @@ def test_full_copy_of_an_old_chart_has_at_most_three_findings(release: str) -> N
     assert told_of(after) == left
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", old_values.RELEASES)
 def test_old_file_with_all_features_has_at_most_three_findings(release: str) -> None:
     values = old_values.in_use(release)

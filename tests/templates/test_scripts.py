@@ -51,6 +51,7 @@ def scripts(path: Path) -> list[Script]:
 ALL = [*compiled.EXAMPLES, *compiled.SETS]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ALL, ids=lambda path: path.stem)
 def test_scripts_are_valid(path: Path, tmp_path: Path) -> None:
     numbered = dict(enumerate(dict.fromkeys(scripts(path))))

@@ -42,6 +42,7 @@ def at(path: tuple[str, ...]) -> dict[str, Any]:
     return node
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(250), deadline=None, derandomize=True)
 @given(path=st.sampled_from(sorted(LEAVES)), value=VALUES)
 def test_both_schemas_accept_the_same_values(path: tuple[str, ...], value: Any) -> None:
@@ -51,6 +52,7 @@ def test_both_schemas_accept_the_same_values(path: tuple[str, ...], value: Any) 
     assert BENT.is_valid(values) == PLAIN.is_valid(values), (path, value)
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(200), deadline=None, derandomize=True)
 @given(
     path=st.sampled_from(sorted({leaf[:-1] for leaf in LEAVES})),

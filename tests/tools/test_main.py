@@ -124,6 +124,7 @@ def test_missing_rows_are_added_below_the_others() -> None:
     assert doc_rows.with_rows(page, rows) == page.replace("it |\n", "it |\n| `a` | new |\n")
 
 
+@pytest.mark.slow
 def test_git_ignores_what_users_build(tmp_path: Path) -> None:
     """`make chart` and a user's first builds leave nothing to commit."""
     shutil.copy(bundled_paths.ROOT / ".gitignore", tmp_path)

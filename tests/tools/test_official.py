@@ -78,6 +78,7 @@ def test_same_chart_has_no_differences(tmp_path: Path) -> None:
     assert [line for line in text.splitlines() if line.startswith("- ")] == VERSIONS
 
 
+@pytest.mark.slow
 def test_each_difference_is_reported(tmp_path: Path) -> None:
     values = tree.removed(defaults(), ("ui", "dashboardURLTemplates"))
     values = tree.replaced(values, ("server", "newSwitch"), True)
@@ -114,6 +115,7 @@ def test_each_difference_is_reported(tmp_path: Path) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_prerequisites_of_a_value_are_found() -> None:
     """Most values belong to a feature that is disabled by default, or need a second value."""
     trials = [trial for trial in all_trials() if trial.name in ("ui.ingress.hosts", "syncCatalog.k8sTag")]

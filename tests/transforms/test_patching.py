@@ -230,6 +230,7 @@ patches:
             assert data["metadata"]["annotations"] == {"of": data["metadata"]["name"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["/metadata/labels/a{}", "/spec/args/-"])
 @pytest.mark.parametrize("together", [True, False], ids=["one patch", "many patches"])
 def test_time_for_json_patches_grows_linearly(path: str, together: bool) -> None:
@@ -381,6 +382,7 @@ objects:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", (*compiled.EXAMPLES, *compiled.SETS[::3]), ids=lambda path: path.stem)
 def test_unpatched_objects_have_no_field_errors(path: Path) -> None:
     for file, data in compiled.objects(path):

@@ -59,6 +59,7 @@ def test_truncated_text_is_reported_at_its_end() -> None:
 PRINTED = st.text(st.characters(max_codepoint=0xD7FF, categories=["L", "N", "P", "S", "Zs"]), min_size=1)
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(20), deadline=None)
 @given(st.dictionaries(PRINTED, st.integers(), max_size=4))
 def test_location_is_correct_for_any_json_and_quoting(meta: dict[str, int]) -> None:

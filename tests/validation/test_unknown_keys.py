@@ -77,6 +77,7 @@ def told(values: dict[str, Any]) -> list[Finding]:
     return [one for one in found if one.severity != "note"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_typo_is_reported_once_with_the_right_suggestion(kind: str) -> None:
     values, meant = injected(kind, seed=1)
@@ -287,6 +288,7 @@ def places() -> Iterator[tuple[Path, Path, Any]]:
                 yield right, wrong, default
 
 
+@pytest.mark.slow
 def test_misplaced_key_gets_no_misleading_hint() -> None:
     """A hint names a value in the same section, a global value, or the only value with that name."""
     astray = []
@@ -300,6 +302,7 @@ def test_misplaced_key_gets_no_misleading_hint() -> None:
     assert astray == []
 
 
+@pytest.mark.slow
 def test_fixed_value_is_valid_at_its_new_path() -> None:
     """The only exception is a quoted number or boolean."""
     mended = 0

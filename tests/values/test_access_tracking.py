@@ -99,6 +99,7 @@ CHANGES = st.sampled_from(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(25), deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.lists(st.lists(CHANGES, max_size=4), min_size=2, max_size=4))
 def test_cached_results_equal_a_fresh_render(runs: list[list[tuple[str, str, Any]]]) -> None:

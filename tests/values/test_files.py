@@ -10,6 +10,7 @@ import pytest
 from tests.support.commands import run_process
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "pipe"),
     [

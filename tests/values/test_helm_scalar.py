@@ -3,6 +3,7 @@
 from pathlib import Path
 from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -43,6 +44,7 @@ def test_formatting_matches_go(tmp_path: Path) -> None:
     assert list(map(helm_scalar.go_text, VALUES)) == printed(VALUES, tmp_path)
 
 
+@pytest.mark.slow
 @settings(
     max_examples=sample_size(6),
     deadline=None,

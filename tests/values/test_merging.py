@@ -8,6 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+import pytest
 from helm_python.chart import Chart
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -28,6 +29,7 @@ TREES = st.recursive(
 MAPS = st.dictionaries(st.sampled_from("abc"), TREES, max_size=3)
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True)
 @given(MAPS, MAPS, MAPS)
 def test_merging_does_not_touch_its_inputs(base: dict, user: dict, over: dict) -> None:
@@ -66,6 +68,7 @@ FULL = st.recursive(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(100), deadline=None, derandomize=True)
 @given(st.dictionaries(st.sampled_from("abc"), FULL, max_size=3), MAPS)
 def test_merging_matches_helm(base: dict, user: dict) -> None:
@@ -73,6 +76,7 @@ def test_merging_matches_helm(base: dict, user: dict) -> None:
     assert merging.apply_defaults(values.layer([source.from_mapping(user)]), base) == engine([base], user)
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(80), deadline=None, derandomize=True)
 @given(st.lists(MAPS, min_size=2, max_size=4))
 def test_files_are_merged_as_helm(files: list[dict]) -> None:
@@ -125,6 +129,7 @@ FLAG_TEXTS = st.lists(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True)
 @given(numbered(0), numbered(1), numbered(2), FLAG_TEXTS, numbered(4), FLAG_TEXTS)
 def test_each_value_is_traced_to_its_source(

@@ -95,6 +95,7 @@ def _ours(kind: Any, text: str) -> Any:
         return "refused"
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(st.sampled_from(["set", "set-string", "set-literal", "set-json"]), _TEXT)
 def test_random_text_parses_as_in_helm_or_is_rejected(kind: str, text: str) -> None:
@@ -105,6 +106,7 @@ def test_random_text_parses_as_in_helm_or_is_rejected(kind: str, text: str) -> N
         assert ("lost-by-helm" in warnings) == (engine != ours), (ours, engine)
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(st.sampled_from(["set", "set-string"]), _SETTINGS)
 def test_assignments_parse_as_in_helm(kind: str, text: str) -> None:
@@ -113,6 +115,7 @@ def test_assignments_parse_as_in_helm(kind: str, text: str) -> None:
     assert _ours(kind, text) == _engine(kind, text)
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(250), deadline=None, derandomize=True)
 @given(_JSON_SETTINGS)
 def test_json_assignments_parse_as_in_helm(text: str) -> None:

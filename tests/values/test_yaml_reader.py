@@ -31,12 +31,14 @@ OURS_ALONE = {"duplicate-key", "bad-tag", "bad-key", "several-documents", "byte-
 PLAIN = st.text("abcxyz0123456789_.:+-eExXoO~", min_size=1, max_size=8)
 
 
+@pytest.mark.slow
 @settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(PLAIN, st.sampled_from(["", "!!int ", "!!float ", "!!bool ", "!!str ", "!!null ", "!!binary "]))
 def test_random_plain_scalar_parses_as_in_helm(text: str, tag: str) -> None:
     as_helm(f"k: {tag}{text}\n", OURS_ALONE)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
 def test_random_document_parses_as_in_helm(seed: int) -> None:
     random = Random(seed)
@@ -224,6 +226,7 @@ BOMB = "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n" + "".join(
 DEEP = "".join(f"a{n}: &a{n} {'[' * 90}{f'*a{n - 1}' if n else 'x'}{']' * 90}\n" for n in range(30))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "code"),
     [
