@@ -82,7 +82,7 @@ def test_diagnostics_use_the_merged_layers(repository: Path) -> None:
         (repository / "chartgen.yaml").write_text("charts: []\n")
         client.change("server:\n  bootstrapExpect: 3\n", "clusters/eu/one.yaml")
         (told,) = client.told("clusters/eu/one.yaml")
-        assert "there are only 1" in told.message and not told.related_information
+        assert "replicas is 1" in told.message and not told.related_information
 
 
 def test_new_cluster_file_gets_its_layers(repository: Path) -> None:
