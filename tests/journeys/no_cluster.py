@@ -119,6 +119,9 @@ def helm(cluster: Cluster, command: str, words: Sequence[str], options: Namespac
     elif command == "rollback":
         revisions = cluster.release(words[0], options.namespace)
         revisions.append(revisions[int(words[1]) - 1])
+    elif command == "uninstall":
+        cluster.release(words[0], options.namespace)
+        del cluster.releases[f"{options.namespace}/{words[0]}"]
     elif command in ("history", "test"):
         cluster.release(words[0], options.namespace)
     else:
