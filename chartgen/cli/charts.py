@@ -3,6 +3,7 @@
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from typing import Any
 
 import click
@@ -48,7 +49,7 @@ def check_charts(charts: Charts, output: Output) -> tuple[list[Finding], list[Re
 def _require_charts(charts: Charts) -> list[Finding]:
     """Return the findings about chartgen.yaml. Having no charts, a warning for a build, is an error for a check."""
     return [
-        finding._replace(weight="refused") if finding.code == "nothing-checked" else finding
+        replace(finding, weight="refused") if finding.code == "nothing-checked" else finding
         for finding in charts.findings
     ]
 
@@ -120,7 +121,7 @@ def show_stale(comparisons: Iterable[Compared], other_findings: Sequence[Finding
     rejected = [chart.build.name for chart in charts if chart.rejected]
     hint = f"to update it, run `{typed(changed={'--check': None})}`"
     findings = [
-        finding._replace(hint=hint) if finding.code == "chart-stale" else finding
+        replace(finding, hint=hint) if finding.code == "chart-stale" else finding
         for finding in with_lines((*other_findings, *fleet.merged_findings(charts)), [FILE])
     ]
     if output.format == "json":

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection, Sequence
 from contextlib import chdir
+from dataclasses import replace
 from pathlib import Path
 
 from chartgen import project
@@ -81,4 +82,4 @@ def _relocate(finding: Finding, directory: Path) -> Finding:
         span._replace(source=normal(str(directory / span.source))) if is_file(span) else span
         for span in finding.spans or (line(finding),)
     ]
-    return finding._replace(spans=tuple(spans), parts=tuple(_relocate(part, directory) for part in finding.parts))
+    return replace(finding, spans=tuple(spans), parts=tuple(_relocate(part, directory) for part in finding.parts))

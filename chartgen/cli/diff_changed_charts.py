@@ -135,7 +135,7 @@ class _Comparer:
         return replace(state, flags=tuple(flag for flag in state.flags or () if flag != "--lenient"))
 
     def _record_old_errors(self, build: Build, errors: Sequence[Finding], hint: str = "") -> None:
-        findings = (gate.report_old_error(error, self._since)._replace(hint=hint) for error in errors)
+        findings = (replace(gate.report_old_error(error, self._since), hint=hint) for error in errors)
         self._failures.append(Result(build, tuple(findings)))
 
 

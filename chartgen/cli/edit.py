@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TypeAlias
@@ -319,7 +320,7 @@ def _edit_subcharts(text: str, name: str, keys: Sequence[str], edit: Edit, infor
         new_text, applied, remaining = edit(subchart_text, name)
         # their lines are those of the extracted text
         whole_file = (Span(name, 0, 0),)
-        unsafe.extend(finding._replace(spans=whole_file) for finding in remaining if finding.code == fixes.UNSAFE_FIX)
+        unsafe.extend(replace(finding, spans=whole_file) for finding in remaining if finding.code == fixes.UNSAFE_FIX)
         return new_text, applied
 
     for key in keys:

@@ -1,6 +1,7 @@
 """The `push`, `verify` and `index` commands, which operate on built charts."""
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -130,7 +131,7 @@ def _push_build(build: Build, key: Key | None, plain_http: bool) -> Pushed:
         command = f"chartgen build --chart {build.name}{' --plain-http' if plain_http else ''}"
         hints = {"version-published": f"build the next version with `{command}`, then push again"}
         findings = [
-            finding._replace(charts=(build.name,), hint=hints.get(finding.code, finding.hint))
+            replace(finding, charts=(build.name,), hint=hints.get(finding.code, finding.hint))
             for finding in error.diagnostics
         ]
         raise Rejected(findings) from None

@@ -1,6 +1,7 @@
 """Validate values before rendering: first against the schema, then against the rules."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from chartgen import rules, schema, values
@@ -210,7 +211,7 @@ def _escalate_yaml_syntax(finding: Finding, facts: Facts) -> Finding:
     if finding.code != "yaml-syntax" or not finding.path:
         return finding
     breaks_manifest = templated.setting(finding.path) in templated.paths() and templated.is_used(finding.path, facts)
-    return finding._replace(weight="refused") if breaks_manifest else finding
+    return replace(finding, weight="refused") if breaks_manifest else finding
 
 
 def _deduplicate(findings: Sequence[Finding], rule_findings: Sequence[Finding]) -> Iterable[Finding]:
@@ -224,7 +225,7 @@ def _deduplicate(findings: Sequence[Finding], rule_findings: Sequence[Finding]) 
         finding.path for finding in findings if finding.about in CHECKED_BY_SCHEMA and finding.path in expectations
     }
     findings = [
-        finding._replace(weight=expectations[finding.path].weight)
+        replace(finding, weight=expectations[finding.path].weight)
         if finding.about in CHECKED_BY_SCHEMA and finding.path in duplicate_paths
         else finding
         for finding in findings
@@ -238,7 +239,7 @@ def _deduplicate(findings: Sequence[Finding], rule_findings: Sequence[Finding]) 
             yield finding
         elif removed_path not in reported:
             reported.add(removed_path)
-            yield finding._replace(code=removed_keys[removed_path].code, weight=removed_keys[removed_path].weight)
+            yield replace(finding, code=removed_keys[removed_path].code, weight=removed_keys[removed_path].weight)
         else:
             yield finding
     yield from (finding for finding in rule_findings if finding.path not in reported)

@@ -1,6 +1,7 @@
 """Error recovery for values that do not compile: find further errors, and explain why rendering failed."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from chartgen import render, schema, values
@@ -56,7 +57,7 @@ def causes(failed: Rejected | SetAside, found: Checked, options: Options) -> tup
         raise failed
     # blame a values file for another chart only if no other error remains
     errors = [
-        finding._replace(weight="refused") for finding in mismatches if not raised or finding.about != "other file"
+        replace(finding, weight="refused") for finding in mismatches if not raised or finding.about != "other file"
     ]
     return (*(errors or found.findings), *(_locate_at_value(finding, found.merged.sources) for finding in raised))
 
@@ -73,7 +74,7 @@ def _find_enclosing_strings(findings: Sequence[Finding], effective: Mapping[str,
 def _locate_at_value(finding: Finding, sources: Sequence[Source]) -> Finding:
     """Move a rendering finding about a value to the location where the user wrote that value."""
     if finding.code == "bad-pods":
-        return finding._replace(spans=values.spans_of(finding.path, sources))
+        return replace(finding, spans=values.spans_of(finding.path, sources))
     if finding.code == "unwritable-value":
-        return finding._replace(spans=values.value_spans_of(finding.path, sources) or finding.spans)
+        return replace(finding, spans=values.value_spans_of(finding.path, sources) or finding.spans)
     return finding

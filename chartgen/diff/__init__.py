@@ -63,7 +63,7 @@ def summarize_mistakes(old: State, *, is_strict: bool) -> State:
     if not is_strict or old.kind != "values":
         return old
     errors = [finding for finding in old.findings if finding.weight == "harmful"]
-    if file_errors := [finding._replace(lenient=False) for finding in errors if finding.about == "other file"]:
+    if file_errors := [replace(finding, lenient=False) for finding in errors if finding.about == "other file"]:
         raise Rejected(file_errors)
     count = "1 error" if len(errors) == 1 else f"{len(errors)} errors"
     note = Finding("old-values-wrong", f"{old.name} has {count}; comparing it as the official chart would read it")

@@ -1,7 +1,7 @@
 """The data types for findings. `chartgen.report` formats them."""
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Any, Literal, NamedTuple, TypeVar, get_args
 
@@ -14,7 +14,6 @@ __all__ = [
     "Finding",
     "Fix",
     "Hint",
-    "Mend",
     "Path",
     "Rejected",
     "Severity",
@@ -27,20 +26,16 @@ __all__ = [
     "remembered",
     "shortened",
     "single",
-    "with_fields",
 ]
 
 T = TypeVar("T")
 
 MAX_FINDINGS = 500
 
-_WEIGHTS: dict[Severity, Weight] = {"error": "refused", "warning": "unwise", "note": "note"}
-
-# lets `dataclasses.replace` and `dataclasses.asdict` accept a named tuple
-with_fields = dataclass(init=False, repr=False, eq=False)
+# stands for an omitted argument of `Finding`, whose default depends on the code
+_FROM_KIND: Any = object()
 
 
-@with_fields
 class Span(NamedTuple):
     """A location in a source. `line` and `column` are 1-based; line 0 is the whole source. `text` is the full line."""
 
@@ -54,7 +49,6 @@ class Span(NamedTuple):
         return f"{self.source}:{self.line}:{self.column}" if self.line else self.source
 
 
-@with_fields
 class Fix(NamedTuple):
     """An edit that resolves a finding: rename the key at `path`, move it, replace its value or remove it.
 
@@ -66,52 +60,43 @@ class Fix(NamedTuple):
     to: Any = None
 
 
-# its name in chartgen 0.1
-Mend = Fix
+@dataclass(frozen=True)
+class Finding:
+    """One finding. `code` identifies its kind (see `chartgen explain CODE`), and `path` the value that it is about.
 
-
-@with_fields
-class _Fields(NamedTuple):
-    """The fields of a `Finding`. Programs unpack them, so their names, number and order stay as in chartgen 0.1."""
+    `weight`, `expected` and `hint` default to the code's entry in `KINDS`.
+    """
 
     code: str
     message: str
-    weight: Weight = "refused"
+    weight: Weight = _FROM_KIND
     path: Path = ()
     spans: tuple[Span, ...] = ()
     found: str = ""
-    expected: str = ""
-    hint: str = ""
-    mend: Fix | None = None
+    expected: str = _FROM_KIND
+    hint: str = _FROM_KIND
+    # an edit that resolves the finding
+    fix: Fix | None = None
+    # the key path that the user most likely intended
     meant: Path = ()
+    # whether `severity` is that of lenient mode
     lenient: bool = False
+    # findings that are reported together as this one; their fixes are its fixes
     parts: tuple["Finding", ...] = ()
+    # the names of the affected charts, when several charts are checked
     charts: tuple[str, ...] = ()
+    # where reports that require a file show the finding if none of its spans is in a file
+    shown_at: Span | None = field(default=None, compare=False)
 
+    def __post_init__(self) -> None:
+        for name in ("weight", "expected", "hint"):
+            if getattr(self, name) is _FROM_KIND:
+                object.__setattr__(self, name, getattr(self.kind, name))
 
-@with_fields
-class Finding(_Fields):
-    """One finding. `code` identifies its kind (see `chartgen explain CODE`), and `path` the value that it is about.
-
-    - `fix` is a change that resolves it. The tuple field keeps its name from chartgen 0.1, `mend`.
-    - `meant` is the key path that the user most likely intended.
-    - `parts` are findings that are reported together as this one. Their fixes are its fixes.
-    - `charts` are the names of the affected charts when several charts are checked.
-
-    `weight`, `expected` and `hint` default to the code's entry in `KINDS`. Callers may pass `severity` instead of
-    `weight`. The severity is that of strict mode until `in_mode` changes it.
-    """
-
-    __slots__ = ()
-
-    def __new__(cls, *fields: Any, severity: Severity | None = None, **keywords: Any) -> "Finding":
-        kind = _get_kind(str(fields[0] if fields else keywords.get("code")))
-        defaults = {"weight": kind.weight, "expected": kind.expected, "hint": kind.hint}
-        if severity is not None:
-            keywords["weight"] = _WEIGHTS[severity]
-        for name in defaults.keys() - {*cls._fields[: len(fields)], *keywords}:
-            keywords[name] = defaults[name]
-        return super().__new__(cls, *fields, **_rename_fix_to_mend(keywords))
+    @property
+    def kind(self) -> Kind:
+        """The code's entry in `KINDS`, or a default kind for the codes of rules and of other programs."""
+        return KINDS.get(self.code) or Kind(self.code)
 
     @property
     def severity(self) -> Severity:
@@ -120,36 +105,14 @@ class Finding(_Fields):
     @property
     def about(self) -> About:
         """The subject of the finding, according to its kind."""
-        return _get_kind(self.code).about
-
-    @property
-    def fix(self) -> Fix | None:
-        return self.mend
-
-    def _replace(self, **changes: Any) -> "Finding":
-        return super()._replace(**_rename_fix_to_mend(changes))
-
-    def _asdict(self) -> dict[str, Any]:
-        return {**super()._asdict(), "fix": self.fix}
-
-
-def _get_kind(code: str) -> Kind:
-    """Return the kind for a code. Codes of rules and of other programs are not in `KINDS` and get a default kind."""
-    return KINDS.get(code) or Kind(code)
-
-
-def _rename_fix_to_mend(fields: dict[str, Any]) -> dict[str, Any]:
-    """Rename the key `fix` to the tuple's field name, `mend`, in place, and return the dictionary."""
-    if "fix" in fields:
-        fields["mend"] = fields.pop("fix")
-    return fields
+        return self.kind.about
 
 
 def in_mode(findings: Iterable[Finding], *, strict: bool) -> tuple[Finding, ...]:
     """Return the findings with their severities for strict or lenient mode."""
     if strict:
         return tuple(findings)
-    return tuple(finding._replace(lenient=True, parts=in_mode(finding.parts, strict=False)) for finding in findings)
+    return tuple(replace(finding, lenient=True, parts=in_mode(finding.parts, strict=False)) for finding in findings)
 
 
 def single(findings: Iterable[Finding]) -> Iterator[Finding]:

@@ -1,6 +1,7 @@
 """Add caveats to hints that can disrupt a running cluster, or that only work with chartgen."""
 
 import re
+from dataclasses import replace
 
 from chartgen.findings import Finding, dotted
 from chartgen.findings.hints import Edit, Hint
@@ -41,7 +42,7 @@ def add_caveats(finding: Finding) -> Finding:
         hint = _append_sentence(hint, "The official chart ignores `pods`")
     if keys := [dotted(edit.path) for edits in hint.ways for edit in edits if _is_disruptive(edit)]:
         hint = warn_of_disruption(hint, keys[0])
-    return finding if hint == finding.hint else finding._replace(hint=hint)
+    return finding if hint == finding.hint else replace(finding, hint=hint)
 
 
 def warn_of_disruption(hint: Hint, key: str) -> Hint:

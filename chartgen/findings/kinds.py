@@ -26,14 +26,7 @@ About = Literal[
 ]
 
 
-_STRICT: dict[str, Severity] = {
-    "refused": "error",
-    "harmful": "error",
-    "unwise": "warning",
-    "note": "note",
-    # the name of "note" in chartgen 0.1
-    "told": "note",
-}
+_STRICT: dict[str, Severity] = {"refused": "error", "harmful": "error", "unwise": "warning", "note": "note"}
 _LENIENT: dict[str, Severity] = {**_STRICT, "harmful": "warning"}
 
 

@@ -3,7 +3,7 @@
 import re
 import sys
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Any
 
@@ -223,7 +223,7 @@ def _report_syntax_error(lines: Sequence[str], start: int, stop: int, name: str)
         for finding in rejected.diagnostics:
             if finding.code == _SYNTAX_ERROR:
                 spans = tuple(span._replace(line=span.line + start) for span in finding.spans)
-                return finding._replace(spans=spans)
+                return replace(finding, spans=spans)
     first = next((number for number in range(start, stop) if lines[number].strip()), start)
     line = lines[first].rstrip("\r\n")
     return Finding(

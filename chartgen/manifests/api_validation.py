@@ -1,6 +1,7 @@
 """Report objects that the API server rejects, including names that exceed their length limit."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from typing import Any, NamedTuple, TypeAlias
 
@@ -73,7 +74,7 @@ def check(
             )
             # not even lenient mode compiles a pod whose container is not a map
             if field_finding.is_malformed and field_finding.path[-2:-1] in (("containers",), ("initContainers",)):
-                finding = finding._replace(weight="refused")
+                finding = replace(finding, weight="refused")
             findings.setdefault((value_path or tuple(map(str, spans)), field_finding.message), finding)
     return [*findings.values(), *_check_names(checked, merged)]
 

@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from chartgen import bundle, values
@@ -59,7 +60,7 @@ def merge_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
         elif finding is related[0]:
             message = "; ".join(dict.fromkeys(error.message for error in related))
             spans = tuple(dict.fromkeys(span for error in related for span in error.spans))
-            merged.append(finding._replace(message=message, spans=spans))
+            merged.append(replace(finding, message=message, spans=spans))
     return tuple(merged)
 
 

@@ -4,6 +4,7 @@ import gc
 import pickle
 import sys
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple, TypeVar
 
@@ -74,7 +75,7 @@ class Portion(NamedTuple):
             weight = "refused"
             hint = f"to build {FIRST} without the registry, add --version {FIRST}"
         return tuple(
-            finding._replace(weight=weight, hint="; ".join(filter(None, (finding.hint, hint))))
+            replace(finding, weight=weight, hint="; ".join(filter(None, (finding.hint, hint))))
             for finding in pulled.diagnostics
         )
 

@@ -8,6 +8,7 @@ import tempfile
 from collections import Counter
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, closing
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TypeVar
@@ -212,7 +213,7 @@ def merged_findings(results: Iterable[Result | Compared]) -> tuple[Finding, ...]
         for finding in result.findings:
             charts_by_finding.setdefault(repr(finding), (finding, []))[1].append(result.build.name)
     return tuple(
-        finding._replace(charts=tuple(names))
+        replace(finding, charts=tuple(names))
         for finding, names in charts_by_finding.values()
         if finding.code != "ignore-unused"
         or len(names) >= charts_of_file[finding.spans[0].source if finding.spans else ""]

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Any
 
 from chartgen import bundle
@@ -31,7 +32,7 @@ def read(content: bytes, name: str) -> Source:
 def _add_quoting_hint(finding: Finding) -> Finding:
     """Add a hint to a syntax error that an unquoted variable in a flow-style list caused."""
     if finding.code == "yaml-syntax" and any(re.search(_VARIABLE_IN_FLOW_LIST, span.text) for span in finding.spans):
-        return finding._replace(hint="quote any string that contains { inside a [...] list")
+        return replace(finding, hint="quote any string that contains { inside a [...] list")
     return finding
 
 
@@ -41,7 +42,7 @@ def _iter_schema_errors(build_file: Source) -> Iterator[Finding]:
     errors = jsonschema.Draft7Validator(bundle.table("chartgen.schema")).iter_errors(build_file.data)
     for finding in schema_errors.explained(errors, _report_unknown_key, [build_file]):
         # `chartgen fix` rewrites values only, not this file
-        yield validator.placed(finding, [build_file])._replace(fix=None)
+        yield replace(validator.placed(finding, [build_file]), fix=None)
 
 
 def _report_unknown_key(path: Path, properties: Mapping[str, Any], _: Any) -> Finding:

@@ -1,6 +1,7 @@
 """Helpers that report formats share: sorting findings, one-line summaries and file locations."""
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from chartgen.findings import Finding, Span, dotted
@@ -56,12 +57,6 @@ def is_file(span: Span) -> bool:
     return not span.source.startswith(("--", "<"))
 
 
-class _LocatedFinding(Finding):
-    """A finding with the file location at which reports show it."""
-
-    shown_at: Span | None = None
-
-
 def with_lines(findings: Iterable[Finding], files: Sequence[str]) -> list[Finding]:
     """Attach a fallback file location to each finding, because some report formats require one.
 
@@ -75,16 +70,13 @@ def with_lines(findings: Iterable[Finding], files: Sequence[str]) -> list[Findin
         candidates = errors if finding.severity == "note" else ()
         causes = (error for error in candidates if not finding.charts or finding.charts[0] in error.charts)
         spans = (span for related in (finding, *causes) for span in related.spans if is_file(span))
-        copy = _LocatedFinding(*finding)
-        copy.shown_at = next(spans, first_line)
-        located.append(copy)
+        located.append(replace(finding, shown_at=next(spans, first_line)))
     return located
 
 
 def line(finding: Finding) -> Span:
     """Return the location at which reports show a finding. Without any file, use the placeholder name `values`."""
-    shown_at = finding.shown_at if isinstance(finding, _LocatedFinding) else None
-    return next(filter(is_file, finding.spans), None) or shown_at or Span("values", 1, 1)
+    return next(filter(is_file, finding.spans), None) or finding.shown_at or Span("values", 1, 1)
 
 
 def sentence_with_flag(finding: Finding) -> str:

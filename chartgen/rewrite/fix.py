@@ -6,6 +6,7 @@ The result is parsed again, and a fix is skipped if it does not produce the expe
 
 import difflib
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import cache
 from typing import Any
 
@@ -164,7 +165,7 @@ def _reassess_removed(
         is_converted = convert and (is_removal or removed.is_read_by(conversion.path, since))
         allowed[conversion.path] = conversion if is_converted else removed.restrict_fix(conversion, effective, since)
     return [
-        finding._replace(fix=allowed[finding.path].fix, hint=allowed[finding.path].hint)
+        replace(finding, fix=allowed[finding.path].fix, hint=allowed[finding.path].hint)
         if finding.path in allowed
         else finding
         for finding in findings

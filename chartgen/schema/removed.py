@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cache
 from typing import Any, Literal, NamedTuple, TypeAlias
 
@@ -137,14 +138,14 @@ def _split_by_entry(
 def _make_conditional(finding: Finding, enabled_path: Path) -> Finding:
     """Downgrade a finding to a warning, for a value that only matters if another file enables `enabled_path`."""
     parts = tuple(_make_conditional(part, enabled_path) for part in finding.parts)
-    finding = finding._replace(weight="unwise", parts=parts)
+    finding = replace(finding, weight="unwise", parts=parts)
     removal = remove(finding.path)
     is_only_removed = isinstance(finding.hint, Hint) and finding.hint.ways == removal.ways
     if parts or (finding.fix and finding.fix.action == "remove") or is_only_removed:
         return finding
     # a check of this file alone does not need the other alternatives
     text = f"if another values file enables {dotted(enabled_path)}, {finding.hint}; otherwise, remove it"
-    return finding._replace(fix=None, hint=Hint(text, removal.ways))
+    return replace(finding, fix=None, hint=Hint(text, removal.ways))
 
 
 def switches() -> dict[str, Any]:
@@ -331,12 +332,12 @@ def restrict_fix(finding: Finding, effective: Mapping[str, Any], since: str | No
     If that chart needs the value, the hint says so.
     """
     if finding.parts:
-        return finding._replace(parts=tuple(restrict_fix(part, effective, since) for part in finding.parts))
+        return replace(finding, parts=tuple(restrict_fix(part, effective, since) for part in finding.parts))
     if needed := [*_find_needed_entries(finding.path, effective, since)]:
         last = max((removal.last for removal in needed), key=consul_versions.number)
         text = f"keep it for chart {last} or earlier; for later charts, {finding.hint}"
-        return finding._replace(fix=None, hint=Hint(text, _get_alternatives(finding)))
-    return finding._replace(fix=None) if _changes_replacement(finding.fix, effective, since) else finding
+        return replace(finding, fix=None, hint=Hint(text, _get_alternatives(finding)))
+    return replace(finding, fix=None) if _changes_replacement(finding.fix, effective, since) else finding
 
 
 def _get_alternatives(finding: Finding) -> tuple[tuple[Edit, ...], ...]:
@@ -433,7 +434,7 @@ def _build_summary(effect: Effect, group: Sequence[Finding], sources: Sequence[S
 
 def _add_line_count(finding: Finding, sources: Sequence[Source]) -> Finding:
     line_count = len(values.lines_of(finding.path, sources))
-    return finding._replace(found=f"{dotted(finding.path)}, {line_count} lines") if line_count > 1 else finding
+    return replace(finding, found=f"{dotted(finding.path)}, {line_count} lines") if line_count > 1 else finding
 
 
 def _format_key_with_line(finding: Finding) -> str:

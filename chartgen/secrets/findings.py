@@ -7,6 +7,7 @@ in the finding. Fixes and the edits of hints stay complete, because they are app
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import takewhile
 from operator import eq
 from typing import Any
@@ -41,7 +42,7 @@ def redact_findings(
         related += _find_in_hint(finding.hint)
         parts = distinctive | {part for secret in related for part in _split(secret.text)}
         redacted = _remove(finding, sorted(parts, key=lambda part: (-len(part), part)))
-        redacted = redacted._replace(parts=tuple(map(redact_finding, finding.parts)))
+        redacted = replace(redacted, parts=tuple(map(redact_finding, finding.parts)))
         return finding if redacted == finding else redacted
 
     return tuple(map(redact_finding, findings))
@@ -115,7 +116,8 @@ def _remove(finding: Finding, secrets: Sequence[str]) -> Finding:
     hint = finding.hint
     if (text := redact_known(hint)) != hint:
         hint = Hint(text, hint.ways, redact_known(hint.command)) if isinstance(hint, Hint) else text
-    return finding._replace(
+    return replace(
+        finding,
         message=redact_known(finding.message),
         path=tuple(redact_text(key) if isinstance(key, str) else key for key in finding.path),
         spans=tuple(span._replace(source=redact_known(span.source), text=mask(span.text)) for span in finding.spans),

@@ -8,6 +8,7 @@ import json
 import re
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 from chartgen import schema, values
@@ -90,7 +91,7 @@ def _parse_embedded_document(
         findings = []
         for finding in rejected.diagnostics:
             message, locations = f"in {dotted(path)}: {finding.message}", tuple(map(locate_span, finding.spans))
-            findings.append(finding._replace(message=message, path=(*path, *finding.path), spans=locations))
+            findings.append(replace(finding, message=message, path=(*path, *finding.path), spans=locations))
         raise Rejected(findings) from None
     if parsed.data is None:
         return None
@@ -128,7 +129,7 @@ def _merge_parsed_documents(
 
 def check(documents: Opened, sources: Sequence[Source]) -> list[Finding]:
     """Return the parse and schema errors in embedded documents, with their locations."""
-    findings = [finding._replace(weight="harmful") for finding in documents.findings]
+    findings = [replace(finding, weight="harmful") for finding in documents.findings]
     # all other sections were checked before
     if validator.fits({key: documents.effective[key] for key in {str(path[0]) for path in documents.paths}}):
         return findings
@@ -138,10 +139,11 @@ def check(documents: Opened, sources: Sequence[Source]) -> list[Finding]:
             _UNKNOWN in str(part) for part in (*finding.path, tree.at(documents.effective, finding.path))
         ):
             # `chartgen fix` cannot edit inside a string
-            finding = finding._replace(fix=None, weight="harmful")
-            for name in ("message", "found", "hint"):
-                if _UNKNOWN in (text := getattr(finding, name)):
-                    finding = finding._replace(**{name: re.sub(f"{_UNKNOWN}+", "{{ }}", text)})
+            message, found, hint = (
+                re.sub(f"{_UNKNOWN}+", "{{ }}", text) if _UNKNOWN in text else text
+                for text in (finding.message, finding.found, finding.hint)
+            )
+            finding = replace(finding, fix=None, weight="harmful", message=message, found=found, hint=hint)
             findings.append(finding)
     return findings
 

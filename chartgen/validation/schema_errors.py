@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any, TypeAlias
 
 from chartgen.findings import Finding, Fix, Hint, Path, dotted
@@ -107,7 +108,7 @@ def _warn_about_quoted_false(finding: Finding) -> Finding:
         "Helm treats every non-empty string as true, so this value is enabled in a running release. "
         "Use true to keep it enabled, or false without quotes to disable it"
     )
-    return finding._replace(fix=None, hint=value_hints.write(finding.path, False, True, text=text))
+    return replace(finding, fix=None, hint=value_hints.write(finding.path, False, True, text=text))
 
 
 def _report_invalid_value(error: Any, path: Path, sources: Sequence[Source]) -> Finding:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from chartgen.findings import Finding, Hint
@@ -23,7 +24,7 @@ def summarized(findings: Sequence[Finding], user: Mapping[str, Any]) -> tuple[Fi
         value = tree.at(user, finding.path)
         if finding.severity == "error" and isinstance(value, str) and re.search(VARIABLE, value):
             file = finding.spans[0].source if finding.spans else ""
-            groups.setdefault(file, []).append(finding._replace(hint=HINT))
+            groups.setdefault(file, []).append(replace(finding, hint=HINT))
         else:
             groups[index] = [finding]
     return tuple(_merge_findings(group, user) for group in groups.values())
@@ -39,7 +40,8 @@ def _merge_findings(group: Sequence[Finding], user: Mapping[str, Any]) -> Findin
         finding.found if finding.code == _SUMMARY_CODE else shown(tree.at(user, finding.path)) for finding in group
     )
     more = f" and {len(unexpanded) - _MAX_NAMED} more" if len(unexpanded) > _MAX_NAMED else ""
-    return first._replace(
+    return replace(
+        first,
         code=_SUMMARY_CODE,
         message="this file is an unrendered template",
         found=", ".join([*unexpanded][:_MAX_NAMED]) + more,

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import chain, islice
 from typing import Any
 
@@ -145,8 +146,8 @@ def _find_consul_version_with(path: Path) -> str | None:
 def locate_with_hints(finding: Finding, sources: Sequence[Source]) -> Finding:
     """Attach locations to a finding and its parts, adapting hints to how the value was set."""
     if hint := _suggest_escaping_dots(finding, sources) or _suggest_anchor_prefix(finding, sources):
-        finding = finding._replace(hint=hint, meant=())
-    return placed(finding, sources)._replace(parts=tuple(locate_with_hints(part, sources) for part in finding.parts))
+        finding = replace(finding, hint=hint, meant=())
+    return replace(placed(finding, sources), parts=tuple(locate_with_hints(part, sources) for part in finding.parts))
 
 
 def placed(finding: Finding, sources: Sequence[Source]) -> Finding:
@@ -154,10 +155,10 @@ def placed(finding: Finding, sources: Sequence[Source]) -> Finding:
     spans_of = values.spans_of if finding.about in ABOUT_KEYS else values.value_spans_of
     spans = spans_of(finding.path, sources)
     if spans and spans[0].source.startswith("--set") and not spans[0].source.startswith("--set-json"):
-        finding = finding._replace(
-            hint=value_hints.in_flag(finding.hint, finding.path, spans[0].text[spans[0].column - 1 :])
+        finding = replace(
+            finding, hint=value_hints.in_flag(finding.hint, finding.path, spans[0].text[spans[0].column - 1 :])
         )
-    return finding._replace(spans=spans)
+    return replace(finding, spans=spans)
 
 
 def _suggest_escaping_dots(finding: Finding, sources: Sequence[Source]) -> str:

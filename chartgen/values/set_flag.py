@@ -7,6 +7,7 @@ import itertools
 import json
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any, Literal, TypeAlias
 
 from chartgen.findings import Finding, Path, Rejected, Span, dotted, shortened
@@ -266,7 +267,7 @@ class _FlagParser:
                 return files.decoded(files.read(word), word).removeprefix("\ufeff")
             except Rejected as rejected:
                 raise Rejected(
-                    [rejected.diagnostics[0]._replace(spans=(self.make_span(start, self.offset),))]
+                    [replace(rejected.diagnostics[0], spans=(self.make_span(start, self.offset),))]
                 ) from None
         folded = word.casefold()
         if folded in _KEYWORDS and len(folded) == len(word):
@@ -295,7 +296,7 @@ class _FlagParser:
             first = rejected.diagnostics[0]
             raise self.make_error(first.message, start, self.offset, found=first.found) from None
         spans = (self.make_span(start, self.offset),)
-        self.warnings += [warning._replace(path=(), spans=spans) for warning in parsed.warnings]
+        self.warnings += [replace(warning, path=(), spans=spans) for warning in parsed.warnings]
         return parsed.data["value"]
 
     def find_next_nonspace(self) -> int:

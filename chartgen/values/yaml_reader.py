@@ -7,7 +7,7 @@ text or read it differently than it looks.
 import math
 import re
 from collections.abc import Callable, Collection
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Any, NamedTuple
 
@@ -231,7 +231,7 @@ class Reader:
             hint = "remove the first key: it is empty"
         else:
             return
-        self.findings[index] = self.findings[index]._replace(hint=hint)
+        self.findings[index] = replace(self.findings[index], hint=hint)
 
     # Aliases and merges
 

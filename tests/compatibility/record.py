@@ -59,11 +59,11 @@ CALLS = [
     "runbook uninstall",
 ]
 PICKLE_FINDINGS = """
-import pickle, sys, chartgen
+import pickle, chartgen
 try:
     chartgen.compile({"server": {"replica": 3}})
 except chartgen.Rejected as rejected:
-    sys.stdout.buffer.write(pickle.dumps(rejected.diagnostics, 0))
+    print(pickle.dumps(rejected.diagnostics).hex())
 """
 
 
@@ -117,7 +117,7 @@ def record(checkout, destination):
             (destination / "clusters/east.adopted.yaml").unlink()
             run("build", "-f", "clusters/east.yaml", "--baseline", str(running), "-o", scratch, cwd=destination)
         assert run("build", cwd=destination)[0] == 0
-    (destination / "findings.pickle").write_text(run_python(destination, "-c", PICKLE_FINDINGS)[1])
+    (destination / "findings.pickle").write_bytes(bytes.fromhex(run_python(destination, "-c", PICKLE_FINDINGS)[1]))
     calls = {}
     for call in CALLS:
         with tempfile.TemporaryDirectory() as scratch:

@@ -1,6 +1,7 @@
 """`chartgen explain`: what a value means, where it was set, and which objects it affects."""
 
 import re
+from dataclasses import replace
 
 import pytest
 
@@ -102,7 +103,7 @@ def test_rules_that_read_few_values_come_first(path: str, codes: list[str]) -> N
 )
 def test_code_has_the_severity_of_its_findings(code: str, strict: str, lenient: str) -> None:
     finding = Finding(code, "a message")
-    assert (finding.severity, finding._replace(lenient=True).severity) == (strict, lenient)
+    assert (finding.severity, replace(finding, lenient=True).severity) == (strict, lenient)
     explained = explain.data(code, validated())
     assert (explained["severity"], explained["lenient"]) == (strict, lenient)
 

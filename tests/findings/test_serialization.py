@@ -3,12 +3,14 @@
 import copy
 import dataclasses
 import pickle
+from dataclasses import replace
 from typing import get_args
 
 import pytest
 
 import chartgen
-from chartgen.findings import Fix, Mend
+from chartgen.diagnostics import Mend
+from chartgen.findings import Fix
 from chartgen.findings.kinds import KINDS, About, Weight
 
 
@@ -32,8 +34,8 @@ def test_fields_of_chartgen_0_1_still_work() -> None:
     assert finding._fields.index("mend") == 8
     assert finding.mend == finding.fix == finding._asdict()["mend"] == finding._asdict()["fix"] == old
     for changed in (
-        finding._replace(mend=new),
-        finding._replace(fix=new),
+        replace(finding, mend=new),
+        replace(finding, fix=new),
         dataclasses.replace(finding, mend=new),
         dataclasses.replace(finding, fix=new),
     ):

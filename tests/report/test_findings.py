@@ -12,6 +12,7 @@ import subprocess
 import sys
 import termios
 import unicodedata
+from dataclasses import replace
 from fcntl import ioctl
 from functools import cache
 from importlib import import_module
@@ -189,7 +190,7 @@ def test_fingerprints_stay_when_lines_move() -> None:
 def test_fingerprints_do_not_depend_on_the_wording() -> None:
     """Two findings about the same value in a file still have distinct IDs."""
     old = told("server:\n  replica: 3\n")
-    new = [finding._replace(message="other words", hint="another hint") for finding in old]
+    new = [replace(finding, message="other words", hint="another hint") for finding in old]
     assert fingerprints(new) == fingerprints(old)
     assert len(set(fingerprints([*old, *new]))) == 2 * len(old)
 
@@ -197,7 +198,7 @@ def test_fingerprints_do_not_depend_on_the_wording() -> None:
 def test_sarif_has_the_fingerprints_of_older_versions() -> None:
     """These are what chartgen 0.1 and early builds of 0.2 wrote for this finding."""
     finding = Finding("unknown-key", "there is no value server.replica", path=("server", "replica"))
-    finding = finding._replace(spans=(Span("values.yaml", 2, 3),))
+    finding = replace(finding, spans=(Span("values.yaml", 2, 3),))
     (result,) = json.loads(report.sarif.format_findings([finding]))["runs"][0]["results"]
     assert result["partialFingerprints"] == {
         "chartgen/v1": "5b95a38c42a86905b6e7f70d28227db2",
