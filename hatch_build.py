@@ -16,5 +16,5 @@ class PrecompileTemplatesHook(BuildHookInterface):  # type: ignore[type-arg]
 
         file = Path(self.root, "build", "compiled_templates.py")
         file.parent.mkdir(exist_ok=True)
-        file.write_text(environment.compiled(), encoding="utf-8")
+        file.write_text(environment.compile_templates(), encoding="utf-8")
         build_data["force_include"][str(file)] = "chartgen/_bundle/compiled_templates.py"

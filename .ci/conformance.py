@@ -34,7 +34,7 @@ def render(case):
     from chartgen.schema import consul_versions
 
     name = os.environ["CONSUL_RELEASE"]
-    known = consul_versions.all_releases()
+    known = consul_versions.load_supported_versions()
     version, others = OBSERVED[name]
     if (known[name].version, known[name].control_plane) != (version, others):
         known[name] = known[name]._replace(version=version, control_plane=others)
@@ -43,8 +43,8 @@ def render(case):
             "imageK8S": f"hashicorp/consul-k8s-control-plane:{others}",
             "imageConsulDataplane": f"hashicorp/consul-dataplane:{others}",
         }
-        with consul_versions.use(name):
-            schema.defaults()["global"].update(images)
+        with consul_versions.use_consul_version(name):
+            schema.load_defaults()["global"].update(images)
     return score.render(case)
 
 

@@ -88,7 +88,7 @@ def one_chart(folder: Path) -> None:
 
 def fleet(folder: Path) -> None:
     """A build file with many charts, against `helm template` for each, two at a time. Both take turns, as a machine's speed varies."""
-    layers = fleets.written(folder, CHARTS)
+    layers = fleets.write_fleet(folder, CHARTS)
     chartgen(folder, "build", "--quiet")
     rendered = [
         (OFFICIAL, *files) if OFFICIAL else (str(folder / f"charts/consul-{Path(files[-1]).stem}/0.1.0"),)
@@ -123,7 +123,7 @@ def growth(folder: Path) -> None:
 
 def measure_fleet_diff(folder: Path) -> None:
     """Measure the memory of `diff --changed-since` after a change that affects every cluster. Exit if it is over budget."""
-    fleets.written(folder, DIFF_CHARTS)
+    fleets.write_fleet(folder, DIFF_CHARTS)
     identity = ("-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com", "-c", "commit.gpgsign=false")
     for arguments in (("init", "--quiet"), ("add", "."), ("commit", "--quiet", "--message=fleet")):
         subprocess.run(["git", *identity, *arguments], cwd=folder, check=True)

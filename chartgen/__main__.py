@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from typing import Any, NoReturn
 
 from chartgen.cli import signals
-from chartgen.cli.exit_codes import BUG, INTERRUPTED, UNUSABLE
+from chartgen.cli.exit_codes import BUG, INTERRUPTED, USAGE_ERROR
 from chartgen.version import __version__
 
 
@@ -66,9 +66,9 @@ def _run(arguments: Sequence[str]) -> int:
         with signals.unwrap_interrupts():
             # imported here so that Ctrl-C during the import is handled
             from chartgen.cli import commands
-            from chartgen.values.files import pipes_read_once
+            from chartgen.values.files import cache_pipes
 
-            with pipes_read_once():
+            with cache_pipes():
                 code = commands.run(arguments)
         sys.stdout.flush()
         return code
@@ -80,10 +80,10 @@ def _run(arguments: Sequence[str]) -> int:
         prefix = f"{error.filename}: " if error.filename is not None else ""
         is_file = error.errno in (errno.EEXIST, errno.ENOTDIR)
         _print_error(f"error: {prefix}{'expected a directory, found a file' if is_file else error.strerror or error}")
-        return UNUSABLE
+        return USAGE_ERROR
     except MemoryError:
         _print_error("error: out of memory")
-        return UNUSABLE
+        return USAGE_ERROR
     except Exception as error:
         _report_bug(error, arguments)
         return BUG

@@ -8,9 +8,9 @@ from chartgen.chart import Chart, index
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
-from chartgen.compiler.pipeline import Values
+from chartgen.compiler.pipeline import ValuesInput
 from chartgen.diagnostics import export_findings, exporting_rejections
-from chartgen.findings import Finding, Rejected, any_error
+from chartgen.findings import Finding, Rejected, has_errors
 from chartgen.kubernetes.formats import dns_label
 
 # Helm also loads a chart whose version has only one or two numbers, or leading zeros
@@ -18,7 +18,7 @@ _HELM_VERSION = r"v?\d+(\.\d+){0,2}(-[0-9A-Za-z.-]+)?(\+[0-9A-Za-z.-]+)?"
 
 
 def compile(
-    values: Values | Sequence[Values] | None = None,
+    values: ValuesInput | Sequence[ValuesInput] | None = None,
     *,
     strict: bool = True,
     late: Sequence[str] = (),
@@ -26,7 +26,7 @@ def compile(
     kube_version: str | None = None,
     name: str = "consul",
     version: str = "0.1.0",
-    given: Values | Sequence[Values] | None = None,
+    given: ValuesInput | Sequence[ValuesInput] | None = None,
 ) -> Chart:
     """Compile values into a chart. Raise `Rejected` with every finding if there are errors.
 
@@ -44,7 +44,7 @@ def compile(
     ends_with_file = bool(layers) and not isinstance(layers[-1], Mapping)
     with exporting_rejections():
         findings = [*_check_name(name), *_check_version(version), *_check_target(consul, kube_version)]
-        if any_error(findings):
+        if has_errors(findings):
             raise Rejected(findings)
         options = Options(
             strict=strict,
@@ -53,10 +53,10 @@ def compile(
             kube_version=kube_version,
             name=name,
             version=version,
-            alterations=baseline_file.with_baseline(files if ends_with_file else (), None),
+            transforms=baseline_file.add_stored_baseline(files if ends_with_file else (), None),
             values_files=files,
         )
-        chart = pipeline.compile_sources(pipeline.read(layers), options)
+        chart = pipeline.compile_sources(pipeline.load_values(layers), options)
     return chart._replace(diagnostics=export_findings((*findings, *chart.diagnostics)))
 
 
@@ -75,7 +75,7 @@ def _check_name(name: object) -> Iterator[Finding]:
 def _check_version(version: object) -> Iterator[Finding]:
     """Reject a version that Helm cannot load. Only warn about one that Helm completes, such as 1.2."""
     is_usable = isinstance(version, str) and re.fullmatch(_HELM_VERSION, version) is not None
-    if not is_usable or index.parsed_if_any(str(version)) is None:
+    if not is_usable or index.try_parse_version(str(version)) is None:
         yield Finding(
             "bad-version",
             f"version={version!r} is not a semantic version",

@@ -15,13 +15,13 @@ INSTALLED = os.path.isdir(_BUNDLE_DIRECTORY)
 ROOT = _BUNDLE_DIRECTORY if INSTALLED else os.path.dirname(_PACKAGE)
 
 
-def read(name: str) -> bytes:
+def read_bundled_file(name: str) -> bytes:
     """Read a bundled file by its path relative to the root, such as `schema/defaults.json`."""
     with open(os.path.join(ROOT, name), "rb") as file:
         return file.read()
 
 
 @cache
-def table(name: str) -> Any:
+def load_table(name: str) -> Any:
     """Load a JSON file from `schema/` by its stem, such as `versions`. The result is cached: do not modify it."""
-    return json.loads(read(f"schema/{name}.json"))
+    return json.loads(read_bundled_file(f"schema/{name}.json"))

@@ -2,10 +2,10 @@
 
 from importlib.util import find_spec
 
-from chartgen.findings.hints import Hint, run
+from chartgen.findings.hints import Hint, suggest_command
 
 # for each extra, a module whose presence shows that the extra is installed
-_MODULES = {
+_MODULE_BY_EXTRA = {
     "dask": "distributed",
     "helm": "helm_python",
     "kubernetes": "kubernetes_validate",
@@ -14,7 +14,7 @@ _MODULES = {
 }
 
 
-def install(extra: str) -> Hint:
+def suggest_install(extra: str) -> Hint:
     """Return a hint for installing an extra. It includes the installed extras, because uv replaces the installation."""
-    names = sorted({extra, *(name for name, module in _MODULES.items() if find_spec(module))})
-    return run(f"uv tool install '.[{','.join(names)}]'", "install it from a chartgen checkout: ")
+    names = sorted({extra, *(name for name, module in _MODULE_BY_EXTRA.items() if find_spec(module))})
+    return suggest_command(f"uv tool install '.[{','.join(names)}]'", "install it from a chartgen checkout: ")

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from deepmerge import always_merger
 
-from chartgen.compiler.checks import Checked
+from chartgen.compiler.checks import CheckResult
 from chartgen.render import environment
 from chartgen.render.scalar import Markup
 from chartgen.schema import bundled_paths, names
@@ -37,7 +37,7 @@ _SECRET_IN_OPTIONS = (
 )
 
 
-class Rebuild(NamedTuple):
+class RebuildPlan(NamedTuple):
     """How a runbook's steps rebuild the running chart.
 
     `arguments` are passed to `chartgen build`, and `late` has the keys of the install-time values. `is_compared` is
@@ -55,24 +55,26 @@ class Runbook(NamedTuple):
 
     name: str
     title: str
-    unfit: tuple[str, ...]
+    blockers: tuple[str, ...]
     text: str
 
 
-def all_names() -> list[str]:
+def list_runbook_names() -> list[str]:
     files = (bundled_paths.TEMPLATES / _DIRECTORY).glob(f"[!_]*{_SUFFIX}")
     return sorted(file.name.removesuffix(_SUFFIX) for file in files)
 
 
-def runbook(name: str, checked: Checked, target: Target, rebuild: Rebuild) -> Runbook:
+def render_runbook(name: str, checked: CheckResult, target: Target, rebuild: RebuildPlan) -> Runbook:
     """Render a runbook for a Helm release with these values."""
-    templates = environment.shared().overlay(finalize=lambda value: Markup(helm_scalar.go_text(value)))
+    templates = environment.get_shared_environment().overlay(
+        finalize=lambda value: Markup(helm_scalar.format_go_value(value))
+    )
     variables: dict[str, Any] = {
         "values": checked.view,
         "global": checked.view["global"],
         "facts": checked.facts,
-        "app": names.app(checked.view) or names.CHART,
-        "fullname": names.full(checked.view, target.printed_release),
+        "app": names.get_app_label(checked.view) or names.CHART_NAME,
+        "fullname": names.get_fullname(checked.view, target.printed_release),
         "release": target.printed_release,
         "namespace": target.printed_namespace,
         "build_options": rebuild.arguments,
@@ -101,7 +103,7 @@ def runbook(name: str, checked: Checked, target: Target, rebuild: Rebuild) -> Ru
     return Runbook(name, module.title, unfit, "\n\n".join(filter(None, paragraphs)) + "\n")
 
 
-def _describe_rebuild(rebuild: Rebuild) -> Iterator[str]:
+def _describe_rebuild(rebuild: RebuildPlan) -> Iterator[str]:
     """Yield the paragraphs that explain the placeholders and assumptions of the build commands."""
     yield from (note for word, note in _PLACEHOLDER_NOTES.items() if word in " ".join(rebuild.arguments))
     if not rebuild.is_compared:
@@ -125,6 +127,6 @@ def _extend_agent_config(config: Any, options: Mapping[str, Any]) -> str:
     """Merge options into an agent configuration and return JSON, or "" if the configuration is not JSON."""
     try:
         parsed = json.loads(config or "{}") if isinstance(config, str) else dict(config or {})
-        return json.dumps(always_merger.merge(parsed, tree.copied(options)))
+        return json.dumps(always_merger.merge(parsed, tree.copy_tree(options)))
     except ValueError:
         return ""

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from chartgen.explain.lookup import setting_named
+from chartgen.explain.lookup import find_key_by_name
 from tests.support.paths import ROOT
 
 DOCS = ROOT / "docs"
@@ -56,7 +56,7 @@ def test_keys_on_the_components_page_exist() -> None:
     text = read(DOCS / "reference/components.md")
     keys = re.findall(r"`((?:global|server|client|ui|dns|connectInject|[a-z]+[A-Z]\w*)(?:\.\w+)+)`", text)
     assert keys
-    assert [key for key in keys if setting_named(key) is None] == []
+    assert [key for key in keys if find_key_by_name(key) is None] == []
 
 
 def test_every_build_file_key_is_documented() -> None:

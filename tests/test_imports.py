@@ -39,7 +39,7 @@ STAGES = (
 ABOVE = ("__init__",)
 
 
-def modules() -> dict[str, Path]:
+def list_modules() -> dict[str, Path]:
     """Return each module's path by its name within chartgen. A package is its `__init__`."""
     found = {}
     for path in PACKAGE.rglob("*.py"):
@@ -48,10 +48,10 @@ def modules() -> dict[str, Path]:
     return found
 
 
-MODULES = modules()
+MODULES = list_modules()
 
 
-def imported(path: Path) -> set[str]:
+def list_imports(path: Path) -> set[str]:
     """Return the chartgen modules that a file imports, including imports for type checking."""
     found = set()
     for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
@@ -69,10 +69,10 @@ def imported(path: Path) -> set[str]:
     return found
 
 
-IMPORTS = {name: imported(path) for name, path in MODULES.items()}
+IMPORTS = {name: list_imports(path) for name, path in MODULES.items()}
 
 
-def stage(module: str) -> int:
+def get_layer(module: str) -> int:
     first = module.partition(".")[0]
     return next(place for place, row in enumerate((*STAGES, ABOVE)) if first in row)
 
@@ -85,7 +85,10 @@ def test_each_module_belongs_to_a_layer() -> None:
 
 def test_imports_point_downward() -> None:
     upwards = {
-        (module, other) for module, others in IMPORTS.items() for other in others if stage(other) > stage(module)
+        (module, other)
+        for module, others in IMPORTS.items()
+        for other in others
+        if get_layer(other) > get_layer(module)
     }
     assert upwards == set()
 

@@ -26,21 +26,21 @@ from tools import (
 Generator: TypeAlias = Callable[[], Mapping[str, str | bytes]]
 # each returns path → content; later ones read the files of earlier ones
 GENERATORS: tuple[Generator, ...] = (
-    schema_build.outputs,
-    kubernetes_fields.outputs,
-    object_names.outputs,
-    chart_versions.outputs,
-    removed_page.outputs,
-    crd_expansion.outputs,
-    rule_pages.outputs,
-    install_time.outputs,
-    doc_rows.outputs,
-    diagrams.outputs,
+    schema_build.generate_files,
+    kubernetes_fields.generate_files,
+    object_names.generate_files,
+    chart_versions.generate_files,
+    removed_page.generate_files,
+    crd_expansion.generate_files,
+    rule_pages.generate_files,
+    install_time.generate_files,
+    doc_rows.generate_files,
+    diagrams.generate_files,
 )
 CHARTS = "charts"
 EXAMPLE = "consul-quickstart"
 # directories that hold only generated files; any other file in them is deleted
-GENERATED_FOLDERS = ("docs/reference/rules", "templates/crds/_expanded", f"{CHARTS}/{EXAMPLE}/0.1.0")
+GENERATED_DIRECTORIES = ("docs/reference/rules", "templates/crds/_expanded", f"{CHARTS}/{EXAMPLE}/0.1.0")
 _QUICKSTART = bundled_paths.ROOT / "examples" / "quickstart.yaml"
 
 
@@ -84,7 +84,7 @@ def _remove_obsolete_files(generated: set[str], check: bool) -> list[str]:
     """Return the names of files that are no longer generated, and delete them unless `check` is true."""
     obsolete = [
         path
-        for directory in GENERATED_FOLDERS
+        for directory in GENERATED_DIRECTORIES
         for path in (bundled_paths.ROOT / directory).rglob("*")
         if path.is_file() and path.relative_to(bundled_paths.ROOT).as_posix() not in generated
     ]

@@ -21,7 +21,7 @@ _KINDS: Mapping[str, Node] = {
 }
 
 
-class Option(NamedTuple):
+class OptionRow(NamedTuple):
     """A row of the table.
 
     `replacement` is the successor of a deprecated option, "" if it has none, and None if it is not deprecated.
@@ -32,7 +32,7 @@ class Option(NamedTuple):
     replacement: str | None = None
 
     @classmethod
-    def parse(cls, line: str) -> "Option":
+    def parse(cls, line: str) -> "OptionRow":
         """Parse a row. Raise `ValueError` for an annotation other than `since` and `gone`."""
         kind, *annotations = line.split(", ")
         option = cls(kind)
@@ -47,20 +47,20 @@ class Option(NamedTuple):
         return option
 
 
-def of_release(options: Mapping[str, Any], consul_version: str) -> dict[str, Any]:
+def select_for_version(options: Mapping[str, Any], consul_version: str) -> dict[str, Any]:
     """Return the agent options that exist in a Consul version such as `2.0`."""
     available: dict[str, Any] = {}
     for key, kind in options.items():
         if isinstance(kind, dict):
-            nested = of_release(kind, consul_version)
+            nested = select_for_version(kind, consul_version)
             if nested:
                 available[key] = nested
-        elif _number(Option.parse(kind).since) <= _number(consul_version):
+        elif _parse_version(OptionRow.parse(kind).since) <= _parse_version(consul_version):
             available[key] = kind
     return available
 
 
-def _number(version: str) -> tuple[int, ...]:
+def _parse_version(version: str) -> tuple[int, ...]:
     return tuple(int(part) for part in version.split(".") if part)
 
 
@@ -71,7 +71,7 @@ def _build_node(kind: str) -> Node:
     return dict(_KINDS[kind])
 
 
-def definitions(options: Mapping[str, Any]) -> dict[str, Node]:
+def build_definitions(options: Mapping[str, Any]) -> dict[str, Node]:
     """Return schema definitions for the whole configuration (`agent`) and for each section (`agent.acl.tokens`).
 
     Raise `KeyError` for an unknown kind of value.
@@ -91,7 +91,7 @@ def definitions(options: Mapping[str, Any]) -> dict[str, Node]:
     def build_option(name: str, line: Any) -> Node:
         if isinstance(line, dict):
             return define_section(name, line)
-        parsed = Option.parse(line)
+        parsed = OptionRow.parse(line)
         if parsed.replacement is None:
             return _build_node(parsed.kind)
         advice = f"use {parsed.replacement}" if parsed.replacement else "remove it"
@@ -104,7 +104,7 @@ def definitions(options: Mapping[str, Any]) -> dict[str, Node]:
     return schemas
 
 
-def renamed(options: Mapping[str, Any]) -> dict[str, str]:
+def collect_replacements(options: Mapping[str, Any]) -> dict[str, str]:
     """Map each deprecated option to its replacement, or to "" if it has none."""
     replacements: dict[str, str] = {}
 
@@ -113,7 +113,7 @@ def renamed(options: Mapping[str, Any]) -> dict[str, str]:
             if isinstance(line, dict):
                 walk(line, f"{path}{key}.")
             else:
-                replacement = Option.parse(line).replacement
+                replacement = OptionRow.parse(line).replacement
                 if replacement is not None:
                     replacements[path + key] = replacement
 

@@ -23,7 +23,7 @@ import yaml
 from chartgen import schema
 from chartgen.schema import bundled_paths, consul_versions
 from chartgen.values import tree
-from tools.official.trials import is_own
+from tools.official.trials import is_chartgen_only
 
 TABLE = "schema/chart_versions.json"
 
@@ -49,7 +49,7 @@ def main(directory: Path) -> None:
     click.echo(f"recorded {len(charts)} chart versions in {TABLE}")
 
 
-def outputs() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Return the table with the versions that come from chartgen's schema updated."""
     return {TABLE: format_table(parse_table((bundled_paths.ROOT / TABLE).read_text(encoding="utf-8")))}
 
@@ -88,12 +88,14 @@ def _flatten(defaults: Mapping[str, Any]) -> dict[str, Any]:
 
 def _derive_from_schema(recorded: Iterable[str]) -> Iterator[ChartFacts]:
     """Yield a stand-in for each supported Consul version that has no official chart among the recorded versions."""
-    minors = {consul_versions.number(version)[:2] for version in recorded}
-    for release in consul_versions.all_releases().values():
-        if consul_versions.number(release.control_plane)[:2] not in minors:
-            with consul_versions.use(release.name):
-                defaults = _flatten(schema.defaults())
-            official = {name: default for name, default in defaults.items() if not is_own(tuple(name.split(".")))}
+    minors = {consul_versions.parse_version_number(version)[:2] for version in recorded}
+    for release in consul_versions.load_supported_versions().values():
+        if consul_versions.parse_version_number(release.control_plane)[:2] not in minors:
+            with consul_versions.use_consul_version(release.name):
+                defaults = _flatten(schema.load_defaults())
+            official = {
+                name: default for name, default in defaults.items() if not is_chartgen_only(tuple(name.split(".")))
+            }
             yield ChartFacts(release.control_plane, release.version, official)
 
 
@@ -113,7 +115,9 @@ def format_table(official: Iterable[ChartFacts]) -> str:
     """Return the table as JSON with one line per key. Of two charts with the same version, the later one counts."""
     by_version = {chart.version: chart for chart in official}
     stand_ins = [*_derive_from_schema(by_version)]
-    charts = sorted([*by_version.values(), *stand_ins], key=lambda chart: consul_versions.number(chart.version))
+    charts = sorted(
+        [*by_version.values(), *stand_ins], key=lambda chart: consul_versions.parse_version_number(chart.version)
+    )
     names = sorted({name for chart in charts for name in chart.defaults})
     lines = ",\n".join(f"  {json.dumps(name)}: {json.dumps([*_find_rows(name, charts)])}" for name in names)
     return (

@@ -5,34 +5,34 @@ from pathlib import Path
 
 from chartgen.render import components, crds
 from chartgen.schema import consul_versions
-from tools.crd_notation import Definition, NotationError, load
+from tools.crd_notation import Crd, NotationError, load_crds
 
 
-def sources() -> list[Path]:
+def list_sources() -> list[Path]:
     """Return the source files in compact notation, one per kind."""
     excluded = ("_shared.yaml", "component.yaml")
-    return sorted(path for path in crds.SOURCES.glob("*.yaml") if path.name not in excluded)
+    return sorted(path for path in crds.SOURCE_DIRECTORY.glob("*.yaml") if path.name not in excluded)
 
 
-def definitions(release: str) -> list[Definition]:
+def load_all_crds(release: str) -> list[Crd]:
     """Return all CRDs of a Consul version, sorted by file name."""
-    loaded = [definition for source in sources() for definition in load(source, release)]
+    loaded = [definition for source in list_sources() for definition in load_crds(source, release)]
     return sorted(loaded, key=lambda definition: definition.file)
 
 
-def expansion() -> dict[str, str]:
+def expand_crds() -> dict[str, str]:
     """Return the content of each file in `_expanded/`, by path. Raise `NotationError` for an invalid source file.
 
     Each Consul version has a directory with an index of its CRDs, and with the CRDs that differ from earlier versions.
     """
     files: dict[str, str] = {}
-    for release in consul_versions.all_releases():
+    for release in consul_versions.load_supported_versions():
         index = []
-        for definition in definitions(release):
-            text = _text(definition)
+        for definition in load_all_crds(release):
+            text = _render_crd(definition)
             identical = (
                 earlier
-                for earlier in consul_versions.all_releases()
+                for earlier in consul_versions.load_supported_versions()
                 if files.get(f"{earlier}/{definition.file}") == text
             )
             directory = next(identical, release)
@@ -50,17 +50,21 @@ def expansion() -> dict[str, str]:
     return files
 
 
-def _text(definition: Definition) -> str:
+def _render_crd(definition: Crd) -> str:
     """Render a CRD. Raise `NotationError` if its condition is unknown or Helm would read part of it as a template."""
-    conditions = next(component.conditions for component in components.shipped() if component.name == crds.SOURCES.name)
+    conditions = next(
+        component.conditions
+        for component in components.load_components()
+        if component.name == crds.SOURCE_DIRECTORY.name
+    )
     if definition.when not in conditions:
         raise NotationError(f"{definition.file}: unknown condition “{definition.when}”")
-    text = definition.text(crds.LABELS_LINE)
+    text = definition.to_yaml(crds.LABELS_LINE)
     if "{{" in text:
         raise NotationError(f"{definition.file}: Helm would read {{{{ as a template")
     return text
 
 
-def outputs() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
-    return {f"templates/crds/_expanded/{name}": text for name, text in expansion().items()}
+    return {f"templates/crds/_expanded/{name}": text for name, text in expand_crds().items()}

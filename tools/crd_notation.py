@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml12
 
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.schema import consul_versions
 
 Schema = dict[str, Any]
@@ -54,7 +54,7 @@ _KEYS = """
     x-kubernetes-list-type x-kubernetes-list-map-keys x-kubernetes-map-type x-kubernetes-validations required
     properties additionalProperties items
 """
-_ORDER = {key: position for position, key in enumerate(_KEYS.split())}
+_KEYWORD_RANKS = {key: position for position, key in enumerate(_KEYS.split())}
 
 
 @dataclass(frozen=True, slots=True)
@@ -239,7 +239,7 @@ def _filter_lines(lines: Sequence[_Line], release: str, version: str) -> tuple[_
 
 def _is_in_range(release: str, markers: Mapping[str, Any], location: str) -> bool:
     """Return whether the Consul version `release` is between the `since` and `until` markers, inclusive."""
-    known = list(consul_versions.all_releases())
+    known = list(consul_versions.load_supported_versions())
     since, until = markers.get("since", known[0]), markers.get("until", known[-1])
     for bound in (since, until):
         if bound not in known:
@@ -311,7 +311,7 @@ def _parse_one_of(line: _Line) -> Any:
 
 def _sort_keywords(schema: Schema) -> Schema:
     """Return a schema with its keywords in canonical order, recursively."""
-    ordered = {key: schema[key] for key in sorted(schema, key=_ORDER.__getitem__)}
+    ordered = {key: schema[key] for key in sorted(schema, key=_KEYWORD_RANKS.__getitem__)}
     for key in ("items", "additionalProperties"):
         if key in ordered:
             ordered[key] = _sort_keywords(ordered[key])
@@ -345,7 +345,7 @@ metadata object"""
 
 
 @dataclass(frozen=True, slots=True)
-class Definition:
+class Crd:
     """A CustomResourceDefinition, with the condition and labels that it is installed with."""
 
     file: str
@@ -362,17 +362,17 @@ class Definition:
     def kind(self) -> str:
         return str(self.body["spec"]["names"]["kind"])
 
-    def text(self, labels_line: str) -> str:
+    def to_yaml(self, labels_line: str) -> str:
         """Return the CRD as YAML, with `labels_line` in place of its labels if `chart_labels` is true."""
         body = self.body
         if not self.chart_labels:
             metadata = {"name": self.name, "labels": dict(self.labels)} | body["metadata"]
-            return block_yaml(body | {"metadata": metadata})
-        head, name, tail = block_yaml(body).partition(f"\n  name: {self.name}\n")
+            return format_block_yaml(body | {"metadata": metadata})
+        head, name, tail = format_block_yaml(body).partition(f"\n  name: {self.name}\n")
         return f"{head}{name}{labels_line}\n{tail}"
 
 
-def load(source: Path, release: str) -> list[Definition]:
+def load_crds(source: Path, release: str) -> list[Crd]:
     """Load a compact file's CRDs for a Consul version. Raise `NotationError` with the location of an error."""
     shared = _read_compact_file(source.with_name("_shared.yaml"))
     document = _read_compact_file(source)
@@ -385,9 +385,7 @@ def load(source: Path, release: str) -> list[Definition]:
     ]
 
 
-def _build_crd(
-    file: Mapping[str, Any], entry: Mapping[str, Any], shared: Mapping[str, Any], release: str
-) -> Definition:
+def _build_crd(file: Mapping[str, Any], entry: Mapping[str, Any], shared: Mapping[str, Any], release: str) -> Crd:
     """Build the CRD for one entry of `crds`. The entry's keys override the file's top-level keys."""
     if unknown := entry.keys() - _ENTRY_KEYS:
         raise NotationError(f"{entry.get('file')}: unknown key {min(unknown)}")
@@ -417,7 +415,7 @@ def _build_crd(
         "spec": spec,
     }
     labels = {"component": "crd"} | options.get("labels", {})
-    return Definition(options["file"], options["when"], labels, options.get("chart-labels", True), body)
+    return Crd(options["file"], options["when"], labels, options.get("chart-labels", True), body)
 
 
 def _build_version(

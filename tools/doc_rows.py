@@ -10,7 +10,7 @@ from chartgen.report.formats import FORMATS
 from chartgen.schema import bundled_paths
 
 
-def with_rows(page: str, rows: Mapping[str, str]) -> str:
+def insert_missing_rows(page: str, rows: Mapping[str, str]) -> str:
     """Insert the rows that a page lacks below the last one it has. `rows` is keyed by the name in each row."""
     lines = page.splitlines(keepends=True)
     positions = {name: position for position, line in enumerate(lines) for name in rows if f"| `{name}` |" in line}
@@ -36,13 +36,16 @@ def _format_runbook_row(name: str) -> str:
     return f"| {title[1] if title else ''} | `{name}` |"
 
 
-def outputs() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Return the content of each page that has such a table, by its path relative to the project root."""
     rows = {
-        "docs/reference/components.md": {item.name: _format_component_row(item) for item in components.shipped()},
+        "docs/reference/components.md": {
+            item.name: _format_component_row(item) for item in components.load_components()
+        },
         "docs/reference/findings.md": {name: _format_report_row(name) for name in FORMATS},
-        "docs/guides/runbooks.md": {name: _format_runbook_row(name) for name in runbooks.all_names()},
+        "docs/guides/runbooks.md": {name: _format_runbook_row(name) for name in runbooks.list_runbook_names()},
     }
     return {
-        file: with_rows((bundled_paths.ROOT / file).read_text(encoding="utf-8"), item) for file, item in rows.items()
+        file: insert_missing_rows((bundled_paths.ROOT / file).read_text(encoding="utf-8"), item)
+        for file, item in rows.items()
     }

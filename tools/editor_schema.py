@@ -9,18 +9,18 @@ from collections.abc import Callable, Mapping, Sequence
 from types import MappingProxyType
 from typing import Any
 
-from chartgen.render.yaml_writer import block_yaml
-from chartgen.schema import EXPECTED, FOR_EDITORS
-from chartgen.schema.describe import enum_words
+from chartgen.render.yaml_writer import format_block_yaml
+from chartgen.schema import EDITOR_ONLY_KEYWORD, EXPECTED_PREFIX
+from chartgen.schema.describe import list_display_options
 from chartgen.values import helm_scalar
 
 Node = dict[str, Any]
 
-TEMPLATED = "A string is evaluated as a Helm template."
+TEMPLATED_NOTE = "A string is evaluated as a Helm template."
 
 _REF = "#/$defs/"
 # the JSON type of each Python type
-_TYPES = {
+_JSON_TYPES = {
     str: "string", bool: "boolean", int: "integer", float: "number", list: "array", dict: "object",
     type(None): "null",
 }  # fmt: skip
@@ -30,7 +30,7 @@ _TYPES = {
 _MAX_QUICK_FIXES = 8
 
 
-def for_editors(
+def adapt_for_editors(
     root: Node,
     kind: Callable[[Node], str],
     removal_messages: Mapping[str, str] = MappingProxyType({}),
@@ -123,7 +123,7 @@ def _explain_unknown_keys(
     ]  # fmt: skip
     names = "|".join(map(re.escape, (*known, *removed, *mistaken)))
     part: Node = {
-        FOR_EDITORS: {"additionalProperties": False},
+        EDITOR_ONLY_KEYWORD: {"additionalProperties": False},
         "patternProperties": {f"^({names})$": True, **dict.fromkeys(node.get("patternProperties", ()), True)},
         "additionalProperties": False,
     }
@@ -145,7 +145,7 @@ def _add_hover(original: Node, name: str, kind: str) -> Node:
         return node
     paragraphs = [node["description"]]
     if node.get("x-templated"):
-        paragraphs.append(TEMPLATED)
+        paragraphs.append(TEMPLATED_NOTE)
     is_section = "properties" in node and "default" not in node
     # the server already lists the members of an enum
     facts = [] if is_section or not name or "`" in kind else [f"Type: {kind}"]
@@ -167,7 +167,7 @@ def _add_hover(original: Node, name: str, kind: str) -> Node:
 
 
 def _format_code_block(label: str, value: Any) -> str:
-    text = value if isinstance(value, str) else block_yaml(value)
+    text = value if isinstance(value, str) else format_block_yaml(value)
     return f"{label}:\n```yaml\n{text.rstrip()}\n```"
 
 
@@ -198,11 +198,13 @@ def _inline_reference(node: Node, definitions: Mapping[str, Node]) -> Node:
 def _rewrite_error_messages(node: Node) -> Node:
     """Rewrite a node's error messages as sentences that state the expected value."""
     if "patternErrorMessage" in node:
-        node["patternErrorMessage"] = EXPECTED + node["patternErrorMessage"]
+        node["patternErrorMessage"] = EXPECTED_PREFIX + node["patternErrorMessage"]
     if "enum" in node:
-        node["errorMessage"] = EXPECTED + "one of " + ", ".join(map(json.dumps, enum_words(node["enum"])))
+        node["errorMessage"] = (
+            EXPECTED_PREFIX + "one of " + ", ".join(map(json.dumps, list_display_options(node["enum"])))
+        )
         # with a type, completion quotes only strings, and only where necessary
-        node.setdefault("type", list(dict.fromkeys(_TYPES[type(choice)] for choice in node["enum"])))
+        node.setdefault("type", list(dict.fromkeys(_JSON_TYPES[type(choice)] for choice in node["enum"])))
     match node.get("not"):
         case {"pattern": str(pattern)} if re.fullmatch(r"\^[A-Za-z=]+", pattern):
             # the server has only a general message for `not`
@@ -231,7 +233,7 @@ def _tune_completion(node: Node) -> Node:
     if _is_number(types) and not node.keys() & {"default", "examples", "enum", "anyOf"}:
         # for a number without a default or examples, the server inserts 0, which is rarely intended
         del node["type"]
-        return {**node, "anyOf": [{FOR_EDITORS: {"type": types}, "type": types}]}
+        return {**node, "anyOf": [{EDITOR_ONLY_KEYWORD: {"type": types}, "type": types}]}
     if isinstance(node.get("type"), list) and ("default" in node or "enum" in node):
         node["type"] = sorted(node["type"], key=lambda kind: kind != _choose_first_type(node))
     if default is None or default == {}:
@@ -246,7 +248,7 @@ def _tune_completion(node: Node) -> Node:
         isinstance(default, str)
         and default
         and not re.search(r"[\n$]", default)
-        and not helm_scalar.is_ordinary(default)
+        and not helm_scalar.is_plain_in_yaml_11(default)
     )
     keywords = () if default == "" else ("examples", "enum")
     return _hide_from_completion(node, keywords if needs_quotes else (*keywords, "type"))
@@ -285,7 +287,7 @@ def _choose_first_type(node: Node) -> str:
     """Return the type to list first. Completion quotes strings if it is `string`, and inserts no `[]` if `null`."""
     if "default" not in node:
         return "string"
-    return "null" if node["default"] == [] and "null" in node["type"] else _TYPES[type(node["default"])]
+    return "null" if node["default"] == [] and "null" in node["type"] else _JSON_TYPES[type(node["default"])]
 
 
 def _hide_from_completion(node: Node, keywords: Sequence[str]) -> Node:
@@ -305,6 +307,6 @@ def _to_snippet_body(value: Any) -> Any:
         return {key: _to_snippet_body(item) for key, item in value.items()}
     if isinstance(value, list):
         return [_to_snippet_body(item) for item in value]
-    if not isinstance(value, str) or helm_scalar.is_ordinary(value):
+    if not isinstance(value, str) or helm_scalar.is_plain_in_yaml_11(value):
         return value
     return re.sub(r"([\\$}])", r"\\\1", json.dumps(value, ensure_ascii=False))

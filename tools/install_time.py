@@ -11,12 +11,12 @@ from typing import Any
 
 from chartgen import schema
 from chartgen.compiler import install_values, pipeline
-from chartgen.compiler.install_values.value import Limits, Reason
+from chartgen.compiler.install_values.value import BuildTimeReason, Constraints
 from chartgen.compiler.options import Options
-from chartgen.findings import Path, any_error, dotted
+from chartgen.findings import KeyPath, format_path, has_errors
 from chartgen.schema import bundled_paths
 from chartgen.validation import install_time
-from chartgen.values.placeholders import expressions
+from chartgen.values.placeholders import decode_placeholders
 
 _VALUES_DIRECTORIES = ("examples", "tests/cases/compiled")
 _PAGE_HEADER = """\
@@ -29,38 +29,42 @@ required at build time.
 """
 
 
-def settings() -> list[Path]:
+def list_supported_paths() -> list[KeyPath]:
     """Return the paths of all values that chartgen supports. A map with defaults is represented by its entries."""
-    supported = [path for path in install_time.settings() if not dotted(path).startswith(schema.not_built())]
+    supported = [
+        path
+        for path in install_time.list_value_paths()
+        if not format_path(path).startswith(schema.list_unsupported_sections())
+    ]
     parents = {path[:length] for path in supported for length in range(1, len(path))}
     return [path for path in supported if path not in parents]
 
 
 @cache
-def reasons() -> Mapping[Path, Mapping[str, Reason | None]]:
+def collect_reasons() -> Mapping[KeyPath, Mapping[str, BuildTimeReason | None]]:
     """Map each value, and each values file that uses it, to why it cannot be set at install time (None if it can)."""
-    by_path: dict[Path, dict[str, Reason | None]] = {path: {} for path in settings()}
+    by_path: dict[KeyPath, dict[str, BuildTimeReason | None]] = {path: {} for path in list_supported_paths()}
     for file in sorted(
         file for directory in _VALUES_DIRECTORIES for file in (bundled_paths.ROOT / directory).glob("*.yaml")
     ):
-        checked = pipeline.check(pipeline.read(file), Options())
-        if any_error(checked.findings):
+        checked = pipeline.check(pipeline.load_values(file), Options())
+        if has_errors(checked.findings):
             continue
-        limits = Limits()
+        limits = Constraints()
         # values under `pods` cannot be merged with install-time values
         effective = {key: value for key, value in checked.merged.effective.items() if key != "pods"}
-        rendered = install_values.with_values(effective, settings(), limits)
+        rendered = install_values.render_with_expressions(effective, list_supported_paths(), limits)
         text = json.dumps([document.head for document in rendered.documents], ensure_ascii=False)
-        used = " ".join(expression.text for expression in expressions(text))
+        used = " ".join(expression.text for expression in decode_placeholders(text))
         for path in by_path:
             if path in limits.reasons:
                 by_path[path][str(file)] = limits.reasons[path]
-            elif install_values.go_name(path) in used:
+            elif install_values.format_go_operand(path) in used:
                 by_path[path][str(file)] = None
     return by_path
 
 
-def _summarize_reasons(file_reasons: Collection[Reason | None]) -> str:
+def _summarize_reasons(file_reasons: Collection[BuildTimeReason | None]) -> str:
     """Return why a value cannot be set at install time, or "" if it can."""
     blocking = [reason for reason in file_reasons if reason is not None and not reason.is_missing]
     if not blocking or None in file_reasons:
@@ -69,9 +73,11 @@ def _summarize_reasons(file_reasons: Collection[Reason | None]) -> str:
     return re.sub(r":\d+", "", blocking[0].text)
 
 
-def outputs() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
-    reason_by_name = {dotted(path): _summarize_reasons(by_file.values()) for path, by_file in reasons().items()}
+    reason_by_name = {
+        format_path(path): _summarize_reasons(by_file.values()) for path, by_file in collect_reasons().items()
+    }
     allowed_items = "".join(f"- `{name}`\n" for name, reason in reason_by_name.items() if not reason)
     rejected_rows = "".join(f"| `{name}` | {reason} |\n" for name, reason in reason_by_name.items() if reason)
     page = (

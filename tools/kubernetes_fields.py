@@ -15,9 +15,9 @@ from chartgen.manifests import strict_schemas
 _STABLE = re.compile(r"\.v\d+\.\w+(?<!List)$")
 
 
-def outputs() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Return the content of the generated file, by its path relative to the project root."""
-    newest = strict_schemas.folders()[strict_schemas.versions()[-1]]
+    newest = strict_schemas.find_schema_directories()[strict_schemas.list_schema_versions()[-1]]
     definitions = json.loads((newest / "_definitions.json").read_bytes())["$defs"]
     schemas = {_shorten_name(name): schema for name, schema in definitions.items() if "properties" in schema}
     types: dict[str, dict[str, str]] = {}

@@ -20,19 +20,19 @@ _FILLER_WORDS = {"a", "all", "by", "default", "enables", "for", "is", "of", "on"
 
 def find_errors() -> list[str]:
     """Return a message for every error, with its file and how to fix it."""
-    sources = schema_build.sources(bundled_paths.SCHEMA)
+    sources = schema_build.load_sources(bundled_paths.SCHEMA)
     # a schema with unknown definitions cannot be built
-    schema_errors = [*unknown_definitions(sources)] or [
+    schema_errors = [*lint_references(sources)] or [
         error
         for release in sources["_consul_versions"]
-        for error in of_values(schema_build.schema(sources, release), sources)
+        for error in lint_values(schema_build.build_values_schema(sources, release), sources)
     ]
-    return [*dict.fromkeys(schema_errors), *of_components(), *of_rules()]
+    return [*dict.fromkeys(schema_errors), *lint_components(), *lint_rules()]
 
 
-def unknown_definitions(sources: Mapping[str, Any]) -> Iterator[str]:
+def lint_references(sources: Mapping[str, Any]) -> Iterator[str]:
     """Report references to shared schema definitions that do not exist."""
-    known = {*sources["_defs"], *agent_options.definitions(sources["_agent"])}
+    known = {*sources["_defs"], *agent_options.build_definitions(sources["_agent"])}
 
     def iter_references(node: Any) -> Iterator[str]:
         if isinstance(node, dict) and isinstance(node.get("$ref"), str):
@@ -46,10 +46,10 @@ def unknown_definitions(sources: Mapping[str, Any]) -> Iterator[str]:
                 yield f"schema/{file}.yaml: definition {name} not found in schema/_defs.yaml"
 
 
-def of_values(root: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[str]:
+def lint_values(root: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[str]:
     """Report values without a type or a distinct, meaningful description, and sections without a description."""
     name_by_description: dict[str, str] = {}
-    for leaf in schema_build.leaves(root):
+    for leaf in schema_build.iter_leaves(root):
         name = ".".join(leaf.path)
         location = f"schema/{leaf.path[0] if leaf.path[0] in sources else '_top'}.yaml: {name}"
         description = leaf.node.get("description", "")
@@ -59,7 +59,7 @@ def of_values(root: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[str]
             yield f"{location} needs a description of at least {_MIN_DESCRIPTION_LENGTH} characters, ending in a period"
         elif description in name_by_description:
             yield f"{location} has the same description as {name_by_description[description]}; explain how they differ"
-        elif not _words(description) - _words(name) - _FILLER_WORDS:
+        elif not _split_words(description) - _split_words(name) - _FILLER_WORDS:
             yield f"{location} has a description that only repeats its name; explain what it does"
         name_by_description.setdefault(description, name)
     for path, node in _iter_sections(root, ()):
@@ -68,7 +68,7 @@ def of_values(root: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[str]
             yield f"schema/{file}.yaml: the section {'.'.join(path)} needs a description"
 
 
-def _words(text: str) -> set[str]:
+def _split_words(text: str) -> set[str]:
     """Return the lowercase words in a sentence or a camelCase name."""
     return {word.lower() for word in re.findall(r"[A-Z]?[a-z0-9]+|[A-Z]+(?![a-z])", text)}
 
@@ -82,7 +82,7 @@ def _iter_sections(
             yield from _iter_sections(child, (*path, key))
 
 
-def of_components() -> Iterator[str]:
+def lint_components() -> Iterator[str]:
     """Report components whose component.yaml lacks a leading comment or a `when` condition."""
     for directory in sorted(
         entry for entry in bundled_paths.TEMPLATES.iterdir() if entry.is_dir() and entry.name[0] != "_"
@@ -97,9 +97,9 @@ def of_components() -> Iterator[str]:
             yield f"{location} needs `when`: the condition that enables the component"
 
 
-def of_rules() -> Iterator[str]:
+def lint_rules() -> Iterator[str]:
     """Report rules without a docstring or a test case."""
-    for code, (_, rule) in rules.by_slug().items():
+    for code, (_, rule) in rules.rules_by_code().items():
         if not rule.__doc__:
             file = f"{rule.__module__.replace('.', '/')}.py"
             yield f"{file}: {rule.__name__} needs a docstring that explains the rule to users"

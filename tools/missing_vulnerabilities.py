@@ -21,26 +21,30 @@ _REPOSITORIES = {"consul": "consul", "consul-k8s": "control_plane", "consul-data
 _VERSION_PATTERN = r"\d+(?:\.\d+)+"
 
 
-class Row(NamedTuple):
+class VulnerabilityRow(NamedTuple):
     """A vulnerability in one kind of image, as a row of the table."""
 
     cve: str
     image: str
-    first: str
+    first_affected: str
     fixed: tuple[str, ...]
     cvss: float | None
     source: str
     # the record's description, for the person who completes the row
-    text: str
-    envoy: bool
+    description: str
+    is_envoy: bool
 
     def __str__(self) -> str:
-        comment = textwrap.fill(self.text, 120, initial_indent="  # ", subsequent_indent="  # ", break_long_words=False)
-        envoy_note = "  # Envoy versions: replace with the dataplane versions that contain them" if self.envoy else ""
+        comment = textwrap.fill(
+            self.description, 120, initial_indent="  # ", subsequent_indent="  # ", break_long_words=False
+        )
+        envoy_note = (
+            "  # Envoy versions: replace with the dataplane versions that contain them" if self.is_envoy else ""
+        )
         lines = [
             f"{comment}\n  {self.cve}:",
             f"image: {self.image}",
-            f"from: {self.first}{envoy_note}",
+            f"from: {self.first_affected}{envoy_note}",
             f"fixed: [{', '.join(self.fixed)}]{envoy_note}",
             "when: []",
             *([f"cvss: {self.cvss}"] if self.cvss is not None else []),
@@ -50,7 +54,7 @@ class Row(NamedTuple):
         return "\n    ".join(lines) + "\n"
 
 
-def missing(directory: Path, table: Mapping[str, Any]) -> Iterator[Row]:
+def find_missing_rows(directory: Path, table: Mapping[str, Any]) -> Iterator[VulnerabilityRow]:
     """Yield the vulnerabilities in a directory of CVE records that the table does not mention, newest first."""
     known = {*table["vulnerabilities"], *table["omitted"]}
     files = {file.stem: file for file in directory.rglob("CVE-*.json") if file.stem not in known}
@@ -62,10 +66,10 @@ def missing(directory: Path, table: Mapping[str, Any]) -> Iterator[Row]:
                 record = json.loads(content)
             except ValueError as error:
                 sys.exit(f"{files[cve]} is not valid JSON: {error}")
-            yield from rows(record)
+            yield from parse_record(record)
 
 
-def rows(record: Mapping[str, Any]) -> Iterator[Row]:
+def parse_record(record: Mapping[str, Any]) -> Iterator[VulnerabilityRow]:
     """Yield one row for each kind of image that a CVE record affects."""
     cna = record["containers"].get("cna", {})
     products_by_kind: dict[str, list[Mapping[str, Any]]] = {}
@@ -74,14 +78,14 @@ def rows(record: Mapping[str, Any]) -> Iterator[Row]:
         if kind:
             products_by_kind.setdefault(kind, []).append(product)
     for kind, products in products_by_kind.items():
-        first, fixed = _versions(products)
+        first, fixed = _extract_versions(products)
         scores = [
             score["baseScore"]
             for metric in cna.get("metrics", ())
             for score in metric.values()
             if isinstance(score, dict) and "baseScore" in score
         ]
-        yield Row(
+        yield VulnerabilityRow(
             record["cveMetadata"]["cveId"],
             "dataplane" if kind == "envoy" else kind,
             first,
@@ -101,7 +105,7 @@ def rows(record: Mapping[str, Any]) -> Iterator[Row]:
 
 
 def _classify_product(product: Mapping[str, Any]) -> str:
-    """Return the kind of image that contains a product, `envoy` for Envoy itself, or "" for unrelated products."""
+    """Return the kind of image that contains a product, `is_envoy` for Envoy itself, or "" for unrelated products."""
     vendor, name = (str(product.get(key, "")).lower() for key in ("vendor", "product"))
     if vendor == "envoyproxy" and name == "envoy":
         return "envoy"
@@ -112,7 +116,7 @@ def _classify_product(product: Mapping[str, Any]) -> str:
     return _REPOSITORIES.get(repository or name.removesuffix(" enterprise").replace(" ", "-"), "")
 
 
-def _versions(products: list[Mapping[str, Any]]) -> tuple[str, tuple[str, ...]]:
+def _extract_versions(products: list[Mapping[str, Any]]) -> tuple[str, tuple[str, ...]]:
     """Return the first affected version and the fixed versions, with the suffix -ent for Enterprise-only fixes."""
     first, fixed = set(), dict[str, str]()
     # process Enterprise first, so that a fix shared with other editions ends up without -ent
@@ -147,7 +151,7 @@ def main(arguments: list[str]) -> int:
         )
         return 2
     table = yaml.safe_load((bundled_paths.SCHEMA / "_vulnerabilities.yaml").read_text(encoding="utf-8"))
-    missing_rows = [*missing(directory, table)]
+    missing_rows = [*find_missing_rows(directory, table)]
     print("\n".join(map(str, missing_rows)) or "no vulnerabilities are missing")
     return int(bool(missing_rows))
 

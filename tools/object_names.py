@@ -11,7 +11,7 @@ _NAME = re.compile(
 )
 
 
-def outputs() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Return the content of the generated file, by its path relative to the project root.
 
     Templates are named after the kind of their objects. Only the kinds that gateways also have are scanned.

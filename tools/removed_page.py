@@ -7,18 +7,18 @@ from typing import Any
 from ruamel.yaml import YAML
 
 from chartgen import schema
-from chartgen.findings import dotted
+from chartgen.findings import format_path
 from chartgen.schema import bundled_paths, chart_versions
 from chartgen.values import tree
 
 
-def build() -> str:
+def build_removed_json() -> str:
     """Return the content of `schema/removed.json`, generated from `schema/_removed.yaml`."""
     removed_values = YAML(typ="safe").load(bundled_paths.SCHEMA / "_removed.yaml")
     return json.dumps(removed_values, indent=1, ensure_ascii=False, sort_keys=True) + "\n"
 
 
-def page(removed_values: Mapping[str, Mapping[str, Any]]) -> str:
+def render_removed_page(removed_values: Mapping[str, Mapping[str, Any]]) -> str:
     """Return the reference page that lists removed values, their replacements, and changed defaults."""
     lines = [
         "# Removed values",
@@ -52,12 +52,12 @@ def page(removed_values: Mapping[str, Mapping[str, Any]]) -> str:
         "| Value | Last chart version | Old default | New default |",
         "|---|---|---|---|",
     ]
-    for path, default in tree.leaves(schema.defaults()).items():
+    for path, default in tree.collect_leaves(schema.load_defaults()).items():
         versions = chart_versions.list_affected_versions(path, default, path)
-        if versions and dotted(path) not in schema.referring("imageReference"):
+        if versions and format_path(path) not in schema.list_paths_referencing("imageReference"):
             old_default = chart_versions.get_default(path, versions[-1])
             lines.append(
-                f"| `{dotted(path)}` | {versions[-1]} | {_format_default(old_default)} | {_format_default(default)} |"
+                f"| `{format_path(path)}` | {versions[-1]} | {_format_default(old_default)} | {_format_default(default)} |"
             )
     return "\n".join(lines) + "\n"
 
@@ -66,7 +66,7 @@ def _format_default(default: Any) -> str:
     return "a YAML string" if isinstance(default, str) and "\n" in default else f"`{json.dumps(default)}`"
 
 
-def outputs() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
-    text = build()
-    return {"schema/removed.json": text, "docs/reference/removed-values.md": page(json.loads(text))}
+    text = build_removed_json()
+    return {"schema/removed.json": text, "docs/reference/removed-values.md": render_removed_page(json.loads(text))}

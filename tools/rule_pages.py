@@ -7,12 +7,12 @@ from pathlib import Path
 from chartgen import rules
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.findings import dotted
+from chartgen.findings import format_path
 from chartgen.findings.kinds import Weight
 from chartgen.report import text as text_report
 from chartgen.schema import bundled_paths
 from chartgen.values import source
-from chartgen.values.inputs import Read
+from chartgen.values.inputs import LoadedValues
 
 CASES = bundled_paths.ROOT / "tests" / "cases" / "rejected"
 
@@ -24,12 +24,12 @@ _SEVERITY_DESCRIPTIONS: dict[Weight, str] = {
 }
 
 
-def page(code: str) -> str:
+def render_rule_page(code: str) -> str:
     """Return a rule's page as Markdown.
 
     Raise `KeyError` for an unknown rule, and `ValueError` if its test case does not violate the rule.
     """
-    weight, rule = rules.by_slug()[code]
+    weight, rule = rules.rules_by_code()[code]
     reason = " ".join((rule.__doc__ or "").split())
     text = f"# {code}\n\n{reason}\n\n{_SEVERITY_DESCRIPTIONS[weight]}\n"
     case = CASES / code
@@ -55,44 +55,44 @@ def _load_expected_report(case: Path) -> str:
     if report.is_file():
         return report.read_text(encoding="utf-8")
     values = source.read_text((case / "values.yaml").read_bytes(), "values.yaml")
-    return text_report.format_findings(pipeline.check(Read((values,)), Options()).findings)
+    return text_report.format_findings(pipeline.check(LoadedValues((values,)), Options()).findings)
 
 
 def _report_single_rule(code: str, file: Path) -> str:
     """Return one rule's report for values that a normal check reports as a schema error instead."""
     values = source.read_text(file.read_bytes(), file.name)
-    checked = pipeline.check(Read((values,)), Options(strict=False))
-    findings = rules.run(code, checked.view, checked.facts, [values])
+    checked = pipeline.check(LoadedValues((values,)), Options(strict=False))
+    findings = rules.run_rule(code, checked.view, checked.facts, [values])
     if not findings:
         raise ValueError(f"{file} does not violate the rule {code}")
     return text_report.format_findings(findings).rstrip()
 
 
-def reads() -> dict[str, list[str]]:
+def collect_rule_reads() -> dict[str, list[str]]:
     """Return the values that each rule reads when it runs on its test case."""
     paths_by_rule = {}
-    for code in rules.by_slug():
-        loaded = pipeline.read(CASES / code / "values.yaml")
+    for code in rules.rules_by_code():
+        loaded = pipeline.load_values(CASES / code / "values.yaml")
         checked = pipeline.check(loaded, Options(strict=False))
-        run = partial(rules.run, code, checked.view, checked.facts, loaded.sources)
-        paths_by_rule[code] = sorted(map(dotted, checked.view.reads.of(run)[1]))
+        run = partial(rules.run_rule, code, checked.view, checked.facts, loaded.sources)
+        paths_by_rule[code] = sorted(map(format_path, checked.view.reads.track(run)[1]))
     return paths_by_rule
 
 
-def index() -> str:
+def render_rule_index() -> str:
     """Return the index of all rules as Markdown."""
     rows = []
-    for code, (weight, rule) in sorted(rules.by_slug().items()):
+    for code, (weight, rule) in sorted(rules.rules_by_code().items()):
         rows.append(f"| [{code}]({code}.md) | {weight} | {' '.join((rule.__doc__ or '').split())} |")
     legend = "\n".join(f"- *{weight}*: {text}" for weight, text in _SEVERITY_DESCRIPTIONS.items())
     return f"# Rules\n\n{legend}\n\n| Rule | Weight | Description |\n|---|---|---|\n" + "\n".join(rows) + "\n"
 
 
-def outputs() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root."""
-    pages = {f"docs/reference/rules/{code}.md": page(code) for code in rules.by_slug()}
+    pages = {f"docs/reference/rules/{code}.md": render_rule_page(code) for code in rules.rules_by_code()}
     return {
-        "docs/reference/rules/README.md": index(),
-        "schema/rule_reads.json": json.dumps(reads(), indent=1) + "\n",
+        "docs/reference/rules/README.md": render_rule_index(),
+        "schema/rule_reads.json": json.dumps(collect_rule_reads(), indent=1) + "\n",
         **pages,
     }

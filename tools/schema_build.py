@@ -12,23 +12,23 @@ from pathlib import Path
 from typing import Any
 
 from chartgen.schema import bundled_paths, fast_validator
-from chartgen.schema.consul_versions import number
-from chartgen.schema.describe import kind
+from chartgen.schema.consul_versions import parse_version_number
+from chartgen.schema.describe import format_type_name
 from chartgen.values import helm_scalar
 from tools import agent_options
-from tools.editor_schema import TEMPLATED, for_editors
+from tools.editor_schema import TEMPLATED_NOTE, adapt_for_editors
 
 Node = dict[str, Any]
 
 # the permanent ID of the schema, which is also its URL at SchemaStore (editors/schemastore)
-ADDRESS = "https://json.schemastore.org/chartgen-consul-values.json"
+SCHEMA_URL = "https://json.schemastore.org/chartgen-consul-values.json"
 # the same for the schema of chartgen.yaml
-BUILD_FILE_ADDRESS = "https://json.schemastore.org/chartgen.json"
+BUILD_FILE_SCHEMA_URL = "https://json.schemastore.org/chartgen.json"
 
 _REF = "#/$defs/"
 _WIDTH = 100
 # the order in which the keywords of a node are written
-_ORDER = (
+_KEYWORD_ORDER = (
     "$schema", "$id", "title", "description", "markdownDescription", "type", "enum", "const", "errorMessage",
     "default",
     "deprecated", "deprecationMessage", "examples", "allOf", "anyOf", "oneOf", "properties",
@@ -53,7 +53,7 @@ _BEFORE = "before"
 
 
 @dataclass(frozen=True, slots=True)
-class Leaf:
+class SchemaLeaf:
     """A value with a default, its path, and its schema."""
 
     path: tuple[str, ...]
@@ -61,7 +61,7 @@ class Leaf:
     node: Node
 
 
-def sources(directory: Path) -> dict[str, Node]:
+def load_sources(directory: Path) -> dict[str, Node]:
     """Load the source files in a directory, keyed by file name without extension."""
     from ruamel.yaml import YAML
 
@@ -70,7 +70,7 @@ def sources(directory: Path) -> dict[str, Node]:
     return {path.stem: reader.load(path) for path in files}
 
 
-def of_release(documents: Mapping[str, Node], release: str) -> dict[str, Node]:
+def select_for_version(documents: Mapping[str, Node], release: str) -> dict[str, Node]:
     """Return the sources as they apply to one Consul version.
 
     Values that the version lacks are dropped, and its image versions replace `{version}`, `{control_plane}` and
@@ -81,12 +81,12 @@ def of_release(documents: Mapping[str, Node], release: str) -> dict[str, Node]:
 
     def is_available(node: Any) -> bool:
         since, until = (node.get(marker, release) if isinstance(node, dict) else release for marker in _MARKERS)
-        return number(since) <= number(release) <= number(until)
+        return parse_version_number(since) <= parse_version_number(release) <= parse_version_number(until)
 
     def select(node: Any) -> Any:
         if isinstance(node, dict):
             for boundary, overrides in node.get(_BEFORE, {}).items():
-                node = {**node, **(overrides if number(release) < number(boundary) else {})}
+                node = {**node, **(overrides if parse_version_number(release) < parse_version_number(boundary) else {})}
             return {
                 key: select(item)
                 for key, item in node.items()
@@ -106,20 +106,20 @@ def of_release(documents: Mapping[str, Node], release: str) -> dict[str, Node]:
     }
 
 
-def schema(documents: Mapping[str, Node], release: str) -> Node:
-    """Build the JSON Schema (draft-07) of the values for a Consul version from the result of `sources`.
+def build_values_schema(documents: Mapping[str, Node], release: str) -> Node:
+    """Build the JSON Schema (draft-07) of the values for a Consul version from the result of `load_sources`.
 
     Raise `KeyError` if a section or a definition is missing.
     """
-    options = agent_options.of_release(documents["_agent"], release)
-    documents = of_release(documents, release)
-    definitions = {**documents["_defs"], **agent_options.definitions(options)}
-    properties = {key: _built(documents[key], definitions) for key in _list_sections(documents)}
-    properties |= {key: _built(node, definitions) for key, node in documents["_top"]["properties"].items()}
+    options = agent_options.select_for_version(documents["_agent"], release)
+    documents = select_for_version(documents, release)
+    definitions = {**documents["_defs"], **agent_options.build_definitions(options)}
+    properties = {key: _build_node(documents[key], definitions) for key in _list_sections(documents)}
+    properties |= {key: _build_node(node, definitions) for key, node in documents["_top"]["properties"].items()}
     root: Node = _sort_keywords(
         {
             "$schema": "http://json-schema.org/draft-07/schema#",
-            "$id": ADDRESS,
+            "$id": SCHEMA_URL,
             "title": "Consul on Kubernetes values",
             "description": "The values that chartgen compiles into a Consul Helm chart.",
             "type": "object",
@@ -129,7 +129,7 @@ def schema(documents: Mapping[str, Node], release: str) -> Node:
             },
             "additionalProperties": False,
             "$defs": {
-                name: _strip_copied_annotations(_built(_fill_subject(definitions[name]), definitions))
+                name: _strip_copied_annotations(_build_node(_fill_subject(definitions[name]), definitions))
                 for name in definitions
             },
         }
@@ -137,10 +137,10 @@ def schema(documents: Mapping[str, Node], release: str) -> Node:
     return root
 
 
-def build_file(documents: Mapping[str, Node]) -> Node:
+def build_project_schema(documents: Mapping[str, Node]) -> Node:
     """Build the JSON Schema of `chartgen.yaml`, which has no references."""
     root: Node = _sort_keywords(
-        {"$schema": "http://json-schema.org/draft-07/schema#", "$id": BUILD_FILE_ADDRESS, **documents["_chartgen"]}
+        {"$schema": "http://json-schema.org/draft-07/schema#", "$id": BUILD_FILE_SCHEMA_URL, **documents["_chartgen"]}
     )
     return root
 
@@ -152,7 +152,7 @@ def _list_sections(documents: Mapping[str, Node]) -> list[str]:
     return sorted(known, key=lambda key: (order.index(key) if key in order else len(order), key))
 
 
-def _built(source: Node, definitions: Mapping[str, Node]) -> Node:
+def _build_node(source: Node, definitions: Mapping[str, Node]) -> Node:
     """Convert a source node to JSON Schema: resolve references, forbid unknown keys, add defaults and descriptions."""
     node = dict(source)
     if "$ref" in node:
@@ -175,16 +175,16 @@ def _built(source: Node, definitions: Mapping[str, Node]) -> Node:
             }
             # the children carry it now
             del node["default"]
-        node["properties"] = {key: _built(child, definitions) for key, child in children.items()}
+        node["properties"] = {key: _build_node(child, definitions) for key, child in children.items()}
     for keyword in ("items", "additionalProperties", "propertyNames"):
         if isinstance(node.get(keyword), dict):
-            node[keyword] = _built(node[keyword], definitions)
+            node[keyword] = _build_node(node[keyword], definitions)
     if "patternProperties" in node:
         patterns = node["patternProperties"].items()
-        node["patternProperties"] = {pattern: _built(child, definitions) for pattern, child in patterns}
+        node["patternProperties"] = {pattern: _build_node(child, definitions) for pattern, child in patterns}
     for keyword in ("anyOf", "oneOf", "allOf"):
         if keyword in node:
-            node[keyword] = [_built(item, definitions) for item in node[keyword]]
+            node[keyword] = [_build_node(item, definitions) for item in node[keyword]]
     return _add_description(node, node, definitions)
 
 
@@ -260,7 +260,7 @@ def _sort_keywords(node: Any, *, names: bool = False) -> Any:
         return [_sort_keywords(item) if isinstance(item, dict) else item for item in node]
     if names:
         return {key: _sort_keywords(value) if isinstance(value, dict) else value for key, value in node.items()}
-    rank = {keyword: position for position, keyword in enumerate(_ORDER)}
+    rank = {keyword: position for position, keyword in enumerate(_KEYWORD_ORDER)}
     # other keywords go between the annotations and the properties, in source order
     middle = rank["allOf"] - 0.5
     ordered: Node = {}
@@ -282,72 +282,74 @@ def _describe_removed_value(name: str, entry: Mapping[str, Any]) -> str:
     )
 
 
-def editor_form(
+def build_editor_schema(
     root: Node, removed_values: Mapping[str, Mapping[str, Any]] | None = None, words: Mapping[str, str] | None = None
 ) -> Node:
     """Return the schema for editors, with messages for removed values and commonly mistaken keys (`words`)."""
     messages = {path: _describe_removed_value(path, item) for path, item in (removed_values or {}).items()}
-    ordered: Node = _sort_keywords(for_editors(root, lambda node: kind(node, root["$defs"]), messages, words or {}))
+    ordered: Node = _sort_keywords(
+        adapt_for_editors(root, lambda node: format_type_name(node, root["$defs"]), messages, words or {})
+    )
     return ordered
 
 
-def shapes(root: Node) -> Node:
+def strip_annotations(root: Node) -> Node:
     """Strip a schema of annotations, leaving only what affects validation. The result is about a sixth of the size."""
     kept = {keyword: value for keyword, value in root.items() if keyword not in _ANNOTATION_KEYWORDS}
     for keyword in ("properties", "patternProperties", "$defs"):
         if keyword in kept:
-            kept[keyword] = {key: shapes(child) for key, child in kept[keyword].items()}
+            kept[keyword] = {key: strip_annotations(child) for key, child in kept[keyword].items()}
     for keyword in ("items", "additionalProperties", "propertyNames"):
         if isinstance(kept.get(keyword), dict):
-            kept[keyword] = shapes(kept[keyword])
+            kept[keyword] = strip_annotations(kept[keyword])
     for keyword in ("allOf", "anyOf", "oneOf"):
         if keyword in kept:
-            kept[keyword] = [shapes(child) for child in kept[keyword]]
+            kept[keyword] = [strip_annotations(child) for child in kept[keyword]]
     return kept
 
 
-def unread_keywords(shape: Any) -> set[str]:
+def find_unsupported_keywords(shape: Any) -> set[str]:
     """Return the keywords in a schema that `fit` does not support."""
     if isinstance(shape, bool):
         return set()
-    unsupported = set(shape) - fast_validator.KEYWORDS.keys()
+    unsupported = set(shape) - fast_validator.KEYWORD_VALIDATORS.keys()
     for keyword, argument in shape.items():
         if keyword in ("properties", "patternProperties", "$defs"):
-            unsupported.update(*map(unread_keywords, argument.values()))
+            unsupported.update(*map(find_unsupported_keywords, argument.values()))
         elif keyword in ("allOf", "anyOf"):
-            unsupported.update(*map(unread_keywords, argument))
+            unsupported.update(*map(find_unsupported_keywords, argument))
         elif keyword in ("items", "additionalProperties", "propertyNames", "not"):
-            unsupported |= unread_keywords(argument)
+            unsupported |= find_unsupported_keywords(argument)
     return unsupported
 
 
 def _format_shapes(root: Node) -> str:
-    stripped = shapes(root)
-    if unsupported := unread_keywords(stripped):
+    stripped = strip_annotations(root)
+    if unsupported := find_unsupported_keywords(stripped):
         sys.exit(
             f"schema: chartgen/schema/fast_validator.py does not support these keywords yet: {', '.join(sorted(unsupported))}"
         )
     return json.dumps(stripped, separators=(",", ":")) + "\n"
 
 
-def leaves(root: Node) -> Iterator[Leaf]:
+def iter_leaves(root: Node) -> Iterator[SchemaLeaf]:
     """Yield every value that has a default, in schema order."""
 
-    def walk(node: Node, path: tuple[str, ...]) -> Iterator[Leaf]:
+    def walk(node: Node, path: tuple[str, ...]) -> Iterator[SchemaLeaf]:
         for key, child in node.get("properties", {}).items():
             child_path = (*path, key)
             if "default" in child:
-                yield Leaf(child_path, child["default"], child)
+                yield SchemaLeaf(child_path, child["default"], child)
             else:
                 yield from walk(child, child_path)
 
     yield from walk(root, ())
 
 
-def defaults(root: Node) -> Node:
+def extract_defaults(root: Node) -> Node:
     """Return the defaults of all values as nested maps."""
     nested: Node = {}
-    for leaf in leaves(root):
+    for leaf in iter_leaves(root):
         node = nested
         for key in leaf.path[:-1]:
             node = node.setdefault(key, {})
@@ -355,18 +357,18 @@ def defaults(root: Node) -> Node:
     return nested
 
 
-def sections(root: Node) -> Node:
+def extract_sections(root: Node) -> Node:
     """Return the names of all sections as nested maps."""
     properties: Mapping[str, Node] = root.get("properties", {})
     return {
-        key: sections(child)
+        key: extract_sections(child)
         for key, child in properties.items()
         # a map that may be null, such as the resources of a container, is a value and not a section
-        if child.get("type") == "object" and "default" not in child and any(leaves(child))
+        if child.get("type") == "object" and "default" not in child and any(iter_leaves(child))
     }
 
 
-def texts(root: Node) -> dict[str, str]:
+def find_embedded_formats(root: Node) -> dict[str, str]:
     """Return the format (`yaml` or `json`) of each map or list that may also be written as a string, by dotted path.
 
     `[]` in a path stands for every item of a list.
@@ -378,12 +380,12 @@ def texts(root: Node) -> dict[str, str]:
     }
 
 
-def templated(root: Node) -> list[str]:
+def find_templated_paths(root: Node) -> list[str]:
     """Return the dotted paths of the values that may contain Helm templates."""
     return [path for path, node in _iter_resolved_nodes(root) if node.get("x-templated")]
 
 
-def not_built(root: Node) -> list[str]:
+def find_unsupported_paths(root: Node) -> list[str]:
     """Return the dotted paths of the values that are only accepted at their default."""
     return [path for path, node in _iter_resolved_nodes(root) if node.get("not_built")]
 
@@ -412,7 +414,7 @@ def _iter_resolved_nodes(root: Node) -> Iterator[tuple[str, Node]]:
         yield from walk(node, key)
 
 
-def values_file(root: Node) -> str:
+def render_values_file(root: Node) -> str:
     """Return a values file with all defaults, and each value's description as a comment above it."""
     lines = [
         "# All Consul on Kubernetes values, with their defaults.",
@@ -427,17 +429,17 @@ def values_file(root: Node) -> str:
     def walk(node: Node, depth: int) -> None:
         indent = "  " * depth
         for key, child in node["properties"].items():
-            if "default" not in child and not any(leaves(child)):
+            if "default" not in child and not any(iter_leaves(child)):
                 continue
             lines.append("")
             text = child.get("description", "")
             if child.get("x-templated"):
-                text += f" {TEMPLATED}"
+                text += f" {TEMPLATED_NOTE}"
             comment(text, indent)
             if "default" in child:
                 lines.extend(_format_entry(key, child["default"], indent))
             else:
-                lines.append(f"{indent}{_scalar(key)}:")
+                lines.append(f"{indent}{_format_scalar(key)}:")
                 walk(child, depth + 1)
 
     walk(root, 0)
@@ -448,21 +450,21 @@ def _format_entry(key: str, value: Any, indent: str) -> list[str]:
     """Format one key and its value as YAML lines. A multiline string becomes a block scalar."""
     if isinstance(value, str) and "\n" in value.rstrip("\n") and value.endswith("\n"):
         block = (f"{indent}  {line}".rstrip() for line in value[:-1].split("\n"))
-        return [f"{indent}{_scalar(key)}: |", *block]
-    return [f"{indent}{_scalar(key)}: {_scalar(value)}"]
+        return [f"{indent}{_format_scalar(key)}: |", *block]
+    return [f"{indent}{_format_scalar(key)}: {_format_scalar(value)}"]
 
 
-def _scalar(value: Any) -> str:
+def _format_scalar(value: Any) -> str:
     """Format a value on one line, so that YAML 1.1 and 1.2 parse it identically."""
-    if isinstance(value, str) and helm_scalar.is_plain(value):
+    if isinstance(value, str) and helm_scalar.can_omit_quotes(value):
         return value
     return json.dumps(value, ensure_ascii=False)
 
 
-_TABLE = ("", "| Value | Type | Default | Description |", "|---|---|---|---|")
+_TABLE_HEADER = ("", "| Value | Type | Default | Description |", "|---|---|---|---|")
 
 
-def reference(root: Node) -> str:
+def render_reference(root: Node) -> str:
     """Return the reference of all values as Markdown, with a table for each section."""
     definitions = root["$defs"]
     lines = [
@@ -479,7 +481,7 @@ def reference(root: Node) -> str:
     def add_table(node: Node, path: str, level: int) -> None:
         rows, sections = _split_section(node)
         if rows:
-            lines.extend(_TABLE)
+            lines.extend(_TABLE_HEADER)
             lines.extend(_format_row(f"{path}.{key}", child, definitions) for key, child in rows)
         for key, child in sections:
             lines.extend(["", f"{'#' * min(level, 5)} {path}.{key}"])
@@ -490,7 +492,7 @@ def reference(root: Node) -> str:
     for key, node in root["properties"].items():
         lines.extend(["", f"## {key}", "", node.get("description", "")])
         if "default" in node:
-            lines.extend([*_TABLE, _format_row(key, node, definitions)])
+            lines.extend([*_TABLE_HEADER, _format_row(key, node, definitions)])
         add_table(node, key, 3)
     return "\n".join(lines) + "\n"
 
@@ -500,7 +502,7 @@ def _split_section(node: Node) -> tuple[list[tuple[str, Node]], list[tuple[str, 
     rows: list[tuple[str, Node]] = []
     sections: list[tuple[str, Node]] = []
     for key, child in node.get("properties", {}).items():
-        child_leaves = list(leaves(child))
+        child_leaves = list(iter_leaves(child))
         if "default" in child or not child_leaves:
             rows.append((key, child))
         elif len(child_leaves) <= 4 and all(len(leaf.path) <= 2 for leaf in child_leaves):
@@ -514,13 +516,13 @@ def _format_row(path: str, node: Node, definitions: Mapping[str, Node]) -> str:
     default = f"`{_format_default(node['default'])}`" if "default" in node else ""
     text = [node.get("description", "")]
     if node.get("x-templated"):
-        text.append(TEMPLATED)
+        text.append(TEMPLATED_NOTE)
     if node.get("deprecated"):
         text.append(f"**Deprecated:** {node.get('deprecationMessage', '')}".rstrip(": "))
     example = _format_example(node)
     if example:
         text.append(f"Example: `{example}`")
-    cells = [f"`{path}`", kind(node, definitions), default, " ".join(text).replace("|", "\\|")]
+    cells = [f"`{path}`", format_type_name(node, definitions), default, " ".join(text).replace("|", "\\|")]
     return "| " + " | ".join(cells) + " |"
 
 
@@ -547,35 +549,35 @@ _TABLES = (
 )  # fmt: skip
 
 
-def outputs() -> dict[str, str]:
+def generate_files() -> dict[str, str]:
     """Return the content of each generated file, by its path relative to the project root.
 
     Files for the newest Consul version go in `schema/` and `docs/`, and those for an older version in a subdirectory
     named after it.
     """
-    documents = sources(bundled_paths.SCHEMA)
+    documents = load_sources(bundled_paths.SCHEMA)
     files = {
         **{f"schema/{name}.json": _format_json(documents[f"_{name}"]) for name in _TABLES},
-        "schema/renamed_options.json": _format_json(agent_options.renamed(documents["_agent"])),
+        "schema/renamed_options.json": _format_json(agent_options.collect_replacements(documents["_agent"])),
         "schema/vulnerabilities.json": _format_json(documents["_vulnerabilities"]["vulnerabilities"]),
-        "schema/chartgen.schema.json": _format_json(build_file(documents)),
-        "schema/build_file.json": _format_shapes(build_file(documents)),
+        "schema/chartgen.schema.json": _format_json(build_project_schema(documents)),
+        "schema/build_file.json": _format_shapes(build_project_schema(documents)),
     }
-    newest = max(documents["_consul_versions"], key=number)
+    newest = max(documents["_consul_versions"], key=parse_version_number)
     for release in documents["_consul_versions"]:
         prefix = "" if release == newest else f"{release}/"
-        root = schema(documents, release)
+        root = build_values_schema(documents, release)
         files |= {
             f"schema/{prefix}values.schema.json": _format_json(
-                editor_form(root, documents["_removed"], documents["_words"]["names"])
+                build_editor_schema(root, documents["_removed"], documents["_words"]["names"])
             ),
             f"schema/{prefix}shapes.json": _format_shapes(root),
-            f"schema/{prefix}defaults.json": _format_json(defaults(root)),
-            f"schema/{prefix}sections.json": _format_json(sections(root)),
-            f"schema/{prefix}texts.json": _format_json(texts(root)),
-            f"schema/{prefix}templated.json": _format_json(templated(root)),
-            f"schema/{prefix}not_built.json": _format_json(not_built(root)),
-            f"schema/{prefix}values.yaml": values_file(root),
-            f"docs/reference/{prefix}values.md": reference(root),
+            f"schema/{prefix}defaults.json": _format_json(extract_defaults(root)),
+            f"schema/{prefix}sections.json": _format_json(extract_sections(root)),
+            f"schema/{prefix}texts.json": _format_json(find_embedded_formats(root)),
+            f"schema/{prefix}templated.json": _format_json(find_templated_paths(root)),
+            f"schema/{prefix}not_built.json": _format_json(find_unsupported_paths(root)),
+            f"schema/{prefix}values.yaml": render_values_file(root),
+            f"docs/reference/{prefix}values.md": render_reference(root),
         }
     return files

@@ -10,13 +10,13 @@ from typing import Any, TypeVar
 
 from chartgen import bundle
 from chartgen.chart import checksums, frozen, install_time, metadata, readme, release_name
-from chartgen.chart.models import PATCHES, Content, Fields, Folder, Published
-from chartgen.chart.release_name import ReleaseName
+from chartgen.chart.models import PATCHES, ChartContent, ChartFields, Folder, Published
+from chartgen.chart.release_name import ReleaseNameLimit
 from chartgen.diagnostics import exporting_rejections
 from chartgen.findings import Rejected
 from chartgen.render import components, document
-from chartgen.render.document import Answer, Document
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.render.document import Document, ExpressionEvaluator
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.schema import bundled_paths, consul_versions, names
 from chartgen.target.inputs import inspect_values
 
@@ -32,7 +32,7 @@ def _read_common_files() -> Mapping[str, str]:
     """Return the files that are identical in all charts."""
     return {
         ".helmignore": (bundled_paths.TEMPLATES / ".helmignore").read_text(encoding="utf-8"),
-        "LICENSE": bundle.read("LICENSE").decode(),
+        "LICENSE": bundle.read_bundled_file("LICENSE").decode(),
     }
 
 
@@ -45,21 +45,21 @@ def _use_chart_schema(method: Callable[..., T]) -> Callable[..., T]:
 
     @wraps(method)
     def wrapper(chart: "Chart", *args: Any, **kwargs: Any) -> T:
-        with consul_versions.use(chart.consul), exporting_rejections():
+        with consul_versions.use_consul_version(chart.consul), exporting_rejections():
             return method(chart, *args, **kwargs)
 
     return wrapper
 
 
-class Chart(Fields):
+class Chart(ChartFields):
     """A compiled chart. Nothing is written to disk until `write`, `write_archive` or `publish` is called."""
 
     @cached_property
-    def release_name(self) -> ReleaseName | None:
+    def release_name(self) -> ReleaseNameLimit | None:
         """The limit on the length of the release name, or None if the chart needs no guard for it."""
-        if not self.guarded or names.given(self.values):
+        if not self.guarded or names.get_static_fullname(self.values):
             return None
-        return release_name.longest(self.documents, names.app(self.values))
+        return release_name.find_release_name_limit(self.documents, names.get_app_label(self.values))
 
     @cached_property
     @_use_chart_schema
@@ -67,14 +67,16 @@ class Chart(Fields):
         """The content of each file, keyed and sorted by its path in the chart."""
         renamed_images = self.done.renamed if self.done is not None else {}
         files = {
-            "Chart.yaml": block_yaml(self.chart_yaml),
+            "Chart.yaml": format_block_yaml(self.chart_yaml),
             **_read_common_files(),
-            components.NAMES["frozen_file"]: frozen.frozen_text(self.values, self.late, renamed_images),
-            "README.md": readme.text(
+            components.CHART_CONSTANTS["frozen_file"]: frozen.format_frozen_file(
+                self.values, self.late, renamed_images
+            ),
+            "README.md": readme.format_readme(
                 self.chart_yaml, self._build_command, self.values, self.listed(), self.late, self._diagram
             ),
-            "values.schema.json": frozen.schema_text(self.values, self.late),
-            "values.yaml": frozen.values_text(self.values, self.late),
+            "values.schema.json": frozen.format_schema_file(self.values, self.late),
+            "values.yaml": frozen.format_values_file(self.values, self.late),
             **{f"templates/{path}": text for path, text in self.texts.items()},
         }
         for number, text in enumerate(self.done.patches if self.done is not None else (), 1):
@@ -85,7 +87,7 @@ class Chart(Fields):
             files[f"templates/{release_name.FILE}"] = self.release_name.guard()
         manifests: dict[str, list[str]] = {}
         for manifest in self.documents:
-            manifests.setdefault(f"templates/{manifest.template}", []).append(document.chart_text(manifest))
+            manifests.setdefault(f"templates/{manifest.template}", []).append(document.format_as_template(manifest))
         files |= {path: "---\n".join(texts) for path, texts in manifests.items()}
         files[checksums.FILE] = checksums.format_checksums(files)
         return dict(sorted(files.items()))
@@ -93,30 +95,30 @@ class Chart(Fields):
     @property
     def _build_command(self) -> str:
         """The command that rebuilds the unpacked chart. The images in its values already have their digests."""
-        name = f" --name {self.name}" if self.name != names.CHART else ""
+        name = f" --name {self.name}" if self.name != names.CHART_NAME else ""
         # omit flags for files that are not in the chart, such as `--digests sha256:…`
         flags = re.sub(r" --[a-z]+ sha256:[0-9a-f]+", "", "".join(f" {word}" for word in self.flags))
         if "--consul" not in self.flags and inspect_values(self.values).consul not in (None, self.consul):
             flags += f" --consul {self.consul}"
         count = len(self.done.patches) if self.done is not None else 0
         patches = "".join(f" --patches {self.name}/{PATCHES}/{number}.yaml" for number in range(1, count + 1))
-        about = metadata.about_options(self.chart_yaml)
+        about = metadata.format_metadata_options(self.chart_yaml)
         return f"chartgen build -f {self.name}/values.yaml{name}{flags}{patches}{about}"
 
     @cached_property
     @_use_chart_schema
     def chart_yaml(self) -> dict[str, Any]:
         """The content of Chart.yaml, as data."""
-        return metadata.of_chart(self)
+        return metadata.build_chart_yaml(self)
 
     @_use_chart_schema
     def listed(self) -> list[dict[str, str]]:
         """Return the kind, name and file of each object, for a Helm release named RELEASE."""
-        evaluate = install_time.named(self.values, "RELEASE", "NAMESPACE")
+        evaluate = install_time.make_name_evaluator(self.values, "RELEASE", "NAMESPACE")
         return [
             {
                 "kind": manifest.kind,
-                "name": document.resolved(manifest.name, evaluate),
+                "name": document.resolve_placeholders(manifest.name, evaluate),
                 "file": f"templates/{manifest.template}",
             }
             for manifest in self.documents
@@ -133,15 +135,15 @@ class Chart(Fields):
         from chartgen.diagram import mermaid, topology
 
         try:
-            evaluate = self._make_evaluator(names.CHART, names.CHART, upgrade=False)
+            evaluate = self._make_evaluator(names.CHART_NAME, names.CHART_NAME, upgrade=False)
             objects = [
-                document.resolved(manifest.data, evaluate)
+                document.resolve_placeholders(manifest.data, evaluate)
                 for manifest in self.documents
                 if manifest.kind in topology.KINDS
             ]
         except Rejected:
             return ""
-        return mermaid.diagram(topology.installation(objects))
+        return mermaid.render_mermaid(topology.derive_topology(objects))
 
     @_use_chart_schema
     def objects(self, release: str = "consul", namespace: str = "default", *, upgrade: bool = False) -> Iterator[Any]:
@@ -150,17 +152,19 @@ class Chart(Fields):
         Raise `Rejected` if the values contain a template that only Helm can evaluate.
         """
         evaluate = self._make_evaluator(release, namespace, upgrade)
-        installed = self._installed(release, namespace, upgrade)
+        installed = self._iter_installed_documents(release, namespace, upgrade)
         # evaluate eagerly, because the schema is active only until this method returns
-        return iter([(manifest.template, document.resolved(manifest.data, evaluate)) for manifest in installed])
+        return iter(
+            [(manifest.template, document.resolve_placeholders(manifest.data, evaluate)) for manifest in installed]
+        )
 
-    def _make_evaluator(self, release: str, namespace: str, upgrade: bool) -> Answer:
+    def _make_evaluator(self, release: str, namespace: str, upgrade: bool) -> ExpressionEvaluator:
         helpers = (self.texts.get(_HELPERS, ""), _read_install_helpers()) if self.late else ()
-        return install_time.at_install(
+        return install_time.make_install_evaluator(
             self.values, release, namespace, upgrade=upgrade, chart=self.name, version=self.version, helpers=helpers
         )
 
-    def _installed(self, release: str, namespace: str, upgrade: bool) -> Iterator[Document]:
+    def _iter_installed_documents(self, release: str, namespace: str, upgrade: bool) -> Iterator[Document]:
         return (
             manifest.for_release(release, namespace)
             for manifest in self.documents
@@ -196,11 +200,11 @@ class Chart(Fields):
         evaluate = self._make_evaluator(release, namespace, upgrade)
         entries = [
             (
-                document.install_order(document.resolved(manifest.head, evaluate), upgrade=upgrade),
+                document.get_install_order(document.resolve_placeholders(manifest.head, evaluate), upgrade=upgrade),
                 manifest.template,
-                document.installed_text(manifest, evaluate),
+                document.format_as_manifest(manifest, evaluate),
             )
-            for manifest in self._installed(release, namespace, upgrade)
+            for manifest in self._iter_installed_documents(release, namespace, upgrade)
         ]
         return [(file, text) for order, file, text in sorted(entries) if every_hook or order[0] != document.ELSE]
 
@@ -212,7 +216,7 @@ class Chart(Fields):
         # imported lazily, because `check` writes nothing
         from chartgen.chart import publish
 
-        return publish.write_folder(self.files, directory, self.inputs)
+        return publish.write_directory(self.files, directory, self.inputs)
 
     def publish(self, directory: str | os.PathLike[str], *, folder: Folder = "version") -> Published:
         """Write the chart's directory, NAME-VERSION.tgz and index.yaml entry to `directory`, all or nothing.
@@ -228,19 +232,21 @@ class Chart(Fields):
             return publish.publish(self.content, directory, folder=folder)
 
     @property
-    def content(self) -> Content:
+    def content(self) -> ChartContent:
         """The chart as `publish` writes it."""
-        return Content(self.name, self.version, self.files, self.chart_yaml, self.archive(), self.digest, self.inputs)
+        return ChartContent(
+            self.name, self.version, self.files, self.chart_yaml, self.archive(), self.digest, self.inputs
+        )
 
     @cached_property
-    def _packed(self) -> bytes:
-        from chartgen.chart.archive import tgz
+    def _archive_bytes(self) -> bytes:
+        from chartgen.chart.archive import pack_chart
 
-        return tgz(self.name, self.files)
+        return pack_chart(self.name, self.files)
 
     def archive(self) -> bytes:
         """Return the .tgz that Helm installs. The same input produces the same bytes on any machine."""
-        return self._packed
+        return self._archive_bytes
 
     @cached_property
     def digest(self) -> str:

@@ -9,7 +9,7 @@ import deflate
 _COMPRESSION_LEVEL = 4
 
 
-def tgz(name: str, files: Mapping[str, str]) -> bytes:
+def pack_chart(name: str, files: Mapping[str, str]) -> bytes:
     """Pack the files of the chart `name` into the .tgz that Helm installs."""
     buffer = io.BytesIO()
     with tarfile.open(fileobj=buffer, mode="w", format=tarfile.USTAR_FORMAT) as tar:
@@ -18,10 +18,10 @@ def tgz(name: str, files: Mapping[str, str]) -> bytes:
             member = tarfile.TarInfo(f"{name}/{path}")
             member.size = len(content)
             tar.addfile(member, io.BytesIO(content))
-    return gzipped(buffer.getvalue())
+    return compress_gzip(buffer.getvalue())
 
 
-def gzipped(data: bytes) -> bytes:
+def compress_gzip(data: bytes) -> bytes:
     """Compress `data` with gzip, omitting the file name, timestamp and operating system.
 
     The output of Python's zlib depends on the machine; that of libdeflate, bundled in the `deflate` wheel, does not.

@@ -21,7 +21,7 @@ _STAGING_PREFIX = ".chartgen-"
 _STALE_SECONDS = 3600
 
 
-def make_folder(path: Path) -> None:
+def make_directory(path: Path) -> None:
     """Create a directory and its parents if they do not exist."""
     try:
         path.mkdir(parents=True, exist_ok=True)
@@ -43,15 +43,15 @@ def write_files(files: Mapping[str, str], directory: Path) -> None:
 
 
 @contextmanager
-def staging_in(parent: Path) -> Iterator[Path]:
+def use_staging_directory(parent: Path) -> Iterator[Path]:
     """Yield the path of a hidden directory in `parent` for the caller to create, and delete it on exit."""
-    with signals_blocked():
+    with block_signals():
         _delete_stale(parent)
     staging = parent / f"{_STAGING_PREFIX}{os.urandom(8).hex()}"
     try:
         yield staging
     finally:
-        with signals_blocked():
+        with block_signals():
             shutil.rmtree(staging, ignore_errors=True)
 
 
@@ -63,7 +63,7 @@ def _delete_stale(parent: Path) -> None:
 
 
 @contextmanager
-def replaced(target: Path, new: Path, old: Path) -> Iterator[None]:
+def replace_with_rollback(target: Path, new: Path, old: Path) -> Iterator[None]:
     """Rename `new` to `target`, and roll back if the block raises.
 
     The previous content of `target` is kept at `old`.
@@ -85,7 +85,7 @@ def replaced(target: Path, new: Path, old: Path) -> Iterator[None]:
 
 
 @contextmanager
-def locked(directory: Path) -> Iterator[None]:
+def lock_directory(directory: Path) -> Iterator[None]:
     """Hold an exclusive lock on a directory for the block, waiting for other processes to release it.
 
     The lock is on the directory itself, so that no file is left behind. Windows and some file systems do not support
@@ -112,7 +112,7 @@ def locked(directory: Path) -> Iterator[None]:
 
 
 @contextmanager
-def signals_blocked() -> Iterator[None]:
+def block_signals() -> Iterator[None]:
     """Defer SIGINT and SIGTERM until the block ends, on platforms that support it."""
     if not hasattr(signal, "pthread_sigmask"):
         yield

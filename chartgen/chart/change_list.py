@@ -6,7 +6,7 @@ from typing import Any
 
 from chartgen.chart import metadata
 from chartgen.findings import Rejected
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.secrets.policy import might_be_secret
 from chartgen.secrets.search import find_secrets
 
@@ -26,14 +26,14 @@ def redact_entry(entry: Mapping[str, Any]) -> Mapping[str, Any]:
     if " from " not in text or not might_be_secret(text):
         return entry
     try:
-        changes = metadata.changes_in(annotations)
+        changes = metadata.parse_changes(annotations)
     except Rejected:
         return entry
     redacted = tuple((kind, re.sub(_FIELD, _redact_field, description)) for kind, description in changes)
     if redacted == changes:
         return entry
     rows = [{"kind": kind, "description": description} for kind, description in redacted]
-    return {**entry, "annotations": {**annotations, metadata.CHANGES: block_yaml(rows)}}
+    return {**entry, "annotations": {**annotations, metadata.CHANGES: format_block_yaml(rows)}}
 
 
 def _redact_field(field: re.Match[str]) -> str:

@@ -14,40 +14,48 @@ from functools import reduce
 from typing import Any, TypeAlias
 
 from chartgen import schema
-from chartgen.findings import Path, dotted
+from chartgen.findings import KeyPath, format_path
 from chartgen.kubernetes import images
-from chartgen.render.document import without_nulls
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.render.document import drop_nulls
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.schema import fast_validator
 from chartgen.validation import install_time
 from chartgen.values import tree
-from chartgen.values.access_tracking import touches
+from chartgen.values.access_tracking import paths_overlap
 
-_FIXED = "Values are baked into this chart. To change one, build a new version; see README.md."
-_PARTLY_FIXED = "Keys with a type can be set at install time. To change any other value, build a new version."
+_BAKED_DESCRIPTION = "Values are baked into this chart. To change one, build a new version; see README.md."
+_PARTLY_BAKED_DESCRIPTION = (
+    "Keys with a type can be set at install time. To change any other value, build a new version."
+)
 # stands for an install-time value in frozen.json
 _ANY = "any"
 
-InstallValues: TypeAlias = Mapping[Path, Sequence[Mapping[str, Any]]]
+InstallValues: TypeAlias = Mapping[KeyPath, Sequence[Mapping[str, Any]]]
 
 
-def values_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
+def format_values_file(values: Mapping[str, Any], install_values: InstallValues) -> str:
     """Return the content of `values.yaml`."""
-    exceptions = f", except {', '.join(map(dotted, install_values))}" if install_values else ""
+    exceptions = f", except {', '.join(map(format_path, install_values))}" if install_values else ""
     header = f"# Values are baked into this chart{exceptions}. To change one, build a new version.\n"
-    return header + block_yaml(without_nulls(values))
+    return header + format_block_yaml(drop_nulls(values))
 
 
-def schema_text(values: Mapping[str, Any], install_values: InstallValues) -> str:
+def format_schema_file(values: Mapping[str, Any], install_values: InstallValues) -> str:
     """Return the content of `values.schema.json`: a draft-07 schema with each value as a default."""
     values = _restore_install_values(values, install_values)
     header = {"$schema": "http://json-schema.org/draft-07/schema#"}
-    keywords = {"$defs": install_time.definitions([*install_values.values()])} if install_values else {"readOnly": True}
-    description = _PARTLY_FIXED if install_values else _FIXED
+    keywords = (
+        {"$defs": install_time.collect_referenced_definitions([*install_values.values()])}
+        if install_values
+        else {"readOnly": True}
+    )
+    description = _PARTLY_BAKED_DESCRIPTION if install_values else _BAKED_DESCRIPTION
     return _format_json({**header, **keywords, "description": description, **_build_schema(values, install_values, ())})
 
 
-def frozen_text(values: Mapping[str, Any], install_values: InstallValues, renamed_images: Mapping[str, str]) -> str:
+def format_frozen_file(
+    values: Mapping[str, Any], install_values: InstallValues, renamed_images: Mapping[str, str]
+) -> str:
     """Return the JSON that the guard compares an installation's values with: the accepted forms of each value.
 
     The values file of the build has the original image names, so these are accepted as well as the new ones.
@@ -55,40 +63,45 @@ def frozen_text(values: Mapping[str, Any], install_values: InstallValues, rename
     values = _restore_install_values(values, install_values)
     original_names = {new: old for old, new in renamed_images.items()}
     original = (
-        images.replaced(values, lambda use: original_names.get(use.image, use.image)) if renamed_images else values
+        images.replace_images(values, lambda use: original_names.get(use.image, use.image))
+        if renamed_images
+        else values
     )
-    return _format_json(_list_accepted(values, original, schema.sections(), install_values, ()))
+    return _format_json(_list_accepted(values, original, schema.load_sections(), install_values, ()))
 
 
-def are_accepted(
-    values: Mapping[str, Any], built: Mapping[str, Any], install_paths: Sequence[Path], chart_schema: Mapping[str, Any]
+def is_accepted_override(
+    values: Mapping[str, Any],
+    built: Mapping[str, Any],
+    install_paths: Sequence[KeyPath],
+    chart_schema: Mapping[str, Any],
 ) -> bool:
     """Return whether effective values differ from the built ones only in valid install-time values."""
     for path in install_paths:
-        section = tree.at(chart_schema, [step for key in path[:-1] for step in ("properties", key)])
-        limits = {"allOf": tree.at(section, ("properties", path[-1], "allOf")) or []}
-        if tree.has(values, path):
-            if not fast_validator.fits(tree.at(values, path), limits, chart_schema.get("$defs", {})):
+        section = tree.get_value(chart_schema, [step for key in path[:-1] for step in ("properties", key)])
+        limits = {"allOf": tree.get_value(section, ("properties", path[-1], "allOf")) or []}
+        if tree.has_path(values, path):
+            if not fast_validator.matches_schema(tree.get_value(values, path), limits, chart_schema.get("$defs", {})):
                 return False
-        elif path[-1] in (tree.at(section, ("required",)) or ()):
+        elif path[-1] in (tree.get_value(section, ("required",)) or ()):
             return False
-    fixed_values, fixed_built = (without_nulls(reduce(tree.removed, install_paths, data)) for data in (values, built))
-    return tree.same(fixed_values, fixed_built)
+    fixed_values, fixed_built = (drop_nulls(reduce(tree.remove_value, install_paths, data)) for data in (values, built))
+    return tree.is_identical(fixed_values, fixed_built)
 
 
 def find_rejected_keys(
     values: Mapping[str, Any],
     built: Mapping[str, Any],
-    install_paths: Sequence[Path],
+    install_paths: Sequence[KeyPath],
     renamed_images: Mapping[str, str],
-) -> tuple[Path, ...]:
+) -> tuple[KeyPath, ...]:
     """Return the keys of an installation's effective values that the chart's guard rejects."""
-    accepted = json.loads(frozen_text(built, dict.fromkeys(install_paths, ()), renamed_images))
+    accepted = json.loads(format_frozen_file(built, dict.fromkeys(install_paths, ()), renamed_images))
     without_anchors = {key: value for key, value in values.items() if not key.startswith("x-")}
-    return tuple(_find_unaccepted(without_nulls(without_anchors), accepted, ()))
+    return tuple(_find_unaccepted(drop_nulls(without_anchors), accepted, ()))
 
 
-def _find_unaccepted(value: Any, accepted: Any, path: Path) -> Iterator[Path]:
+def _find_unaccepted(value: Any, accepted: Any, path: KeyPath) -> Iterator[KeyPath]:
     if isinstance(accepted, dict) and isinstance(value, dict | None):
         for key in sorted({*accepted, *(value or ())}):
             yield from _find_unaccepted((value or {}).get(key), accepted.get(key, [None]), (*path, key))
@@ -99,8 +112,8 @@ def _find_unaccepted(value: Any, accepted: Any, path: Path) -> Iterator[Path]:
 def _restore_install_values(values: Mapping[str, Any], install_values: InstallValues) -> Mapping[str, Any]:
     """Add a null for each install-time value whose default the build removed, so that it can still be set."""
     for path in install_values:
-        if not tree.has(values, path):
-            values = tree.replaced(values, path, None)
+        if not tree.has_path(values, path):
+            values = tree.replace_value(values, path, None)
     return values
 
 
@@ -109,10 +122,10 @@ def _format_json(data: Any) -> str:
     return json.dumps(data, separators=(",\n", ": ")) + "\n"
 
 
-def _build_schema(value: Any, install_values: InstallValues, path: Path) -> dict[str, Any]:
+def _build_schema(value: Any, install_values: InstallValues, path: KeyPath) -> dict[str, Any]:
     if not isinstance(value, dict) or not value or path in install_values:
         # Helm drops nulls in lists of a chart's own values
-        default = {"default": without_nulls(value)}
+        default = {"default": drop_nulls(value)}
         if path not in install_values:
             return default
         limits = install_values[path]
@@ -128,7 +141,7 @@ def _build_schema(value: Any, install_values: InstallValues, path: Path) -> dict
     return node
 
 
-def _is_required(path: Path, install_values: InstallValues) -> bool:
+def _is_required(path: KeyPath, install_values: InstallValues) -> bool:
     """Return whether templates require a key: a section with install-time values, or a value that cannot be empty.
 
     Users clear a value by setting it to null, which removes its key.
@@ -138,14 +151,14 @@ def _is_required(path: Path, install_values: InstallValues) -> bool:
 
 
 def _list_accepted(
-    value: Any, original: Any, sections: Mapping[str, Any] | None, install_values: InstallValues, path: Path
+    value: Any, original: Any, sections: Mapping[str, Any] | None, install_values: InstallValues, path: KeyPath
 ) -> Any:
     if path in install_values:
         return _ANY
     if not isinstance(value, dict) or (
-        sections is None and not any(touches(path, install_path) for install_path in install_values)
+        sections is None and not any(paths_overlap(path, install_path) for install_path in install_values)
     ):
-        return [*map(without_nulls, [value] if value == original else [value, original])]
+        return [*map(drop_nulls, [value] if value == original else [value, original])]
     return {
         key: _list_accepted(item, original[key], (sections or {}).get(key), install_values, (*path, key))
         for key, item in sorted(value.items())

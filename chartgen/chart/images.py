@@ -4,27 +4,27 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import Any, NamedTuple
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.kubernetes import images as in_objects
-from chartgen.kubernetes.image_name import Reference, reference
+from chartgen.kubernetes.image_name import ImageReference, parse_reference
 from chartgen.render.document import Document
-from chartgen.values.placeholders import OPEN
+from chartgen.values.placeholders import PLACEHOLDER_START
 
 
-class Use(NamedTuple):
+class ImageUsage(NamedTuple):
     """A use of an image: its object (`Deployment/consul-gateway`), its location (`container consul`) and its path."""
 
     object: str
     by: str
-    path: Path
+    path: KeyPath
 
 
 class Image(NamedTuple):
     """An image name, its parsed reference (None if the name is invalid) and its uses."""
 
     name: str
-    reference: Reference | None
-    uses: tuple[Use, ...]
+    reference: ImageReference | None
+    uses: tuple[ImageUsage, ...]
 
     @property
     def objects(self) -> list[str]:
@@ -33,30 +33,32 @@ class Image(NamedTuple):
 
     @property
     def floating(self) -> bool:
-        return self.reference is not None and self.reference.floating
+        return self.reference is not None and self.reference.is_floating
 
 
-def images(objects: Iterable[Mapping[str, Any]]) -> tuple[Image, ...]:
+def collect_images(objects: Iterable[Mapping[str, Any]]) -> tuple[Image, ...]:
     """Return the images in the objects, sorted by name, with their uses.
 
     Images occur in containers and volumes, and in the flags, environment variables and configuration of programs that
     create pods, such as the injector.
     """
-    uses_by_image: dict[str, list[Use]] = {}
+    uses_by_image: dict[str, list[ImageUsage]] = {}
     for data in objects:
         owner = f"{data['kind']}/{data['metadata']['name']}"
-        for use in in_objects.uses(data):
-            uses_by_image.setdefault(use.image, []).append(Use(owner, use.by, use.path))
-    return tuple(Image(image, reference(image), tuple(uses)) for image, uses in sorted(uses_by_image.items()))
+        for use in in_objects.find_images(data):
+            uses_by_image.setdefault(use.image, []).append(ImageUsage(owner, use.location, use.path))
+    return tuple(Image(image, parse_reference(image), tuple(uses)) for image, uses in sorted(uses_by_image.items()))
 
 
-def named(documents: Iterable[Document]) -> list[str]:
+def list_image_names(documents: Iterable[Document]) -> list[str]:
     """Return the sorted image names in the documents, except those that contain install-time values."""
-    return sorted({image for document in documents for image in _find_images(document) if OPEN not in image})
+    return sorted(
+        {image for document in documents for image in _find_images(document) if PLACEHOLDER_START not in image}
+    )
 
 
 # the charts of a fleet share most objects
 @lru_cache(2000)
 def _find_images(document: Document) -> frozenset[str]:
     # documents with pregenerated text are CRDs, which use no images
-    return frozenset() if document.text else frozenset(use.image for use in in_objects.uses(document.data))
+    return frozenset() if document.text else frozenset(use.image for use in in_objects.find_images(document.data))

@@ -14,12 +14,12 @@ from semver import Version
 
 from chartgen.chart.change_list import redact_entry
 from chartgen.findings import Finding, Rejected, Span
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.values import source
 from chartgen.values.findings import reject
 
 FILE = "index.yaml"
-EPOCH = "SOURCE_DATE_EPOCH"
+EPOCH_VARIABLE = "SOURCE_DATE_EPOCH"
 # about 100,000 charts: an index may be much larger than a values file
 _MAX_NODES = 5_000_000
 Entry: TypeAlias = Mapping[str, Any]
@@ -32,14 +32,14 @@ class Index(NamedTuple):
     # the file's other top-level keys
     other: Mapping[str, Any] = {}
 
-    def entry(self, name: str, version: str) -> Entry | None:
+    def find_entry(self, name: str, version: str) -> Entry | None:
         """Return the entry of a chart version, if there is one."""
         return next((entry for entry in self.entries.get(name, ()) if entry["version"] == version), None)
 
     def find_previous(self, name: str, version: str) -> Entry | None:
         """Return the chart that a build of `version` follows: the newest up to that version, or overall for `auto`."""
-        limit = parsed_if_any(version)
-        versions = ((parsed_if_any(entry["version"]), entry) for entry in self.entries.get(name, ()))
+        limit = try_parse_version(version)
+        versions = ((try_parse_version(entry["version"]), entry) for entry in self.entries.get(name, ()))
         return next(
             (
                 entry
@@ -60,24 +60,24 @@ class Index(NamedTuple):
         changed = {name: _sort_newest_first(by_version.values()) for name, by_version in versions.items()}
         return self._replace(entries={**self.entries, **changed})
 
-    def text(self) -> str:
+    def format_yaml(self) -> str:
         """Format the index as YAML with sorted keys."""
         entries = {name: [_sort_keys(entry) for entry in self.entries[name]] for name in sorted(self.entries)}
         data = {**self.other, "apiVersion": "v1", "entries": entries}
-        if (timestamp := made_at()) is not None:
+        if (timestamp := format_source_date()) is not None:
             data["generated"] = timestamp
-        return block_yaml(_sort_keys(data))
+        return format_block_yaml(_sort_keys(data))
 
 
-def read(directory: Path) -> Index:
+def read_index(directory: Path) -> Index:
     """Read a directory's index, or return an empty index if it has none. Raise `Rejected` if the file is invalid."""
     path = directory / FILE
     if not path.exists():
         return Index()
-    return parse(path.read_bytes(), path)
+    return parse_index(path.read_bytes(), path)
 
 
-def parse(content: bytes, path: str | Path) -> Index:
+def parse_index(content: bytes, path: str | Path) -> Index:
     """Parse the content of the index file at `path`. Raise `Rejected` if it is not a valid index."""
     try:
         text = content.decode("utf-8")
@@ -98,41 +98,47 @@ def parse(content: bytes, path: str | Path) -> Index:
     return Index({name: _sort_newest_first(map(redact_entry, entries)) for name, entries in charts.items()}, data)
 
 
-def entry(metadata: Mapping[str, Any], digest: str, url: str) -> Entry:
+def make_entry(metadata: Mapping[str, Any], digest: str, url: str) -> Entry:
     """Build a chart's index entry: the data of its Chart.yaml, with the SHA-256 and URL of its archive."""
-    timestamp = made_at()
+    timestamp = format_source_date()
     created = {} if timestamp is None else {"created": timestamp}
     return {**redact_entry(metadata), **created, "digest": digest, "urls": [url]}
 
 
-def parsed(version: str) -> Version:
+def parse_version(version: str) -> Version:
     """Parse a semantic version with an optional `v` prefix. Raise ValueError if it is invalid."""
     return Version.parse(version.removeprefix("v"))
 
 
-def parsed_if_any(text: str) -> Version | None:
+def try_parse_version(text: str) -> Version | None:
     """Parse a semantic version with an optional `v` prefix; return None if it is invalid."""
-    return parsed(text) if Version.is_valid(text.removeprefix("v")) else None
+    return parse_version(text) if Version.is_valid(text.removeprefix("v")) else None
 
 
-def made_at() -> str | None:
+def format_source_date() -> str | None:
     """Return SOURCE_DATE_EPOCH as an RFC 3339 timestamp, if it is set. Raise `Rejected` if it is invalid."""
-    seconds = epoch()
+    seconds = read_source_date_epoch()
     if seconds is None:
         return None
     return datetime.fromtimestamp(seconds, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
-def epoch() -> int | None:
+def read_source_date_epoch() -> int | None:
     """Return SOURCE_DATE_EPOCH as seconds since 1970, if it is set. Raise `Rejected` if it is invalid."""
-    seconds = os.environ.get(EPOCH)
+    seconds = os.environ.get(EPOCH_VARIABLE)
     if not seconds:
         return None
     try:
         datetime.fromtimestamp(int(seconds), UTC)
     except (ValueError, OverflowError, OSError):
         expected = "seconds since 1970, such as 1767225600"
-        reject("bad-epoch", f"{EPOCH} is not a valid Unix timestamp", EPOCH, found=seconds, expected=expected)
+        reject(
+            "bad-epoch",
+            f"{EPOCH_VARIABLE} is not a valid Unix timestamp",
+            EPOCH_VARIABLE,
+            found=seconds,
+            expected=expected,
+        )
     return int(seconds)
 
 
@@ -150,7 +156,7 @@ def _sort_newest_first(entries: Iterable[Entry]) -> tuple[Entry, ...]:
     """Sort entries as Helm does: newest first, and those without a semantic version last."""
 
     def sort_key(entry: Entry) -> tuple[bool, Any, str]:
-        version = parsed_if_any(entry["version"])
+        version = try_parse_version(entry["version"])
         return version is not None, version or 0, entry["version"]
 
     return tuple(sorted(entries, key=sort_key, reverse=True))

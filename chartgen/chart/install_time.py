@@ -4,8 +4,8 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import cache, partial
 from typing import Any, TypeAlias
 
-from chartgen.findings import Finding, Rejected, dotted, shortened
-from chartgen.render.document import Answer, without_nulls
+from chartgen.findings import Finding, Rejected, format_path, truncate_text
+from chartgen.render.document import ExpressionEvaluator, drop_nulls
 from chartgen.schema import names, templated
 from chartgen.values import helm_scalar, source
 from chartgen.values.placeholders import Expression
@@ -14,13 +14,13 @@ from chartgen.values.placeholders import Expression
 Renderer: TypeAlias = Callable[[str], str | None]
 
 
-def named(values: Mapping[str, Any], release: str, namespace: str) -> Answer:
+def make_name_evaluator(values: Mapping[str, Any], release: str, namespace: str) -> ExpressionEvaluator:
     """Return a function that evaluates the placeholders in object names."""
-    results = _texts(values, release, namespace)
+    results = _map_release_expressions(values, release, namespace)
     return lambda expression: results[expression.text]
 
 
-def at_install(
+def make_install_evaluator(
     values: Mapping[str, Any],
     release: str,
     namespace: str,
@@ -29,18 +29,18 @@ def at_install(
     chart: str,
     version: str,
     helpers: Sequence[str] = (),
-) -> Answer:
+) -> ExpressionEvaluator:
     """Return a function that evaluates placeholders and raises `Rejected` for templates that need Helm.
 
     `helpers` are the contents of the chart's `.tpl` files, which the placeholders of install-time values call.
     """
-    known = _texts(values, release, namespace) | {".Chart.Name": chart, ".Chart.Version": version}
+    known = _map_release_expressions(values, release, namespace) | {".Chart.Name": chart, ".Chart.Version": version}
     results: dict[Expression, Any] = {}
 
     @cache
     def load_renderer() -> Renderer:
         return make_renderer(
-            without_nulls(values), helpers, release, namespace, upgrade=upgrade, chart=chart, version=version
+            drop_nulls(values), helpers, release, namespace, upgrade=upgrade, chart=chart, version=version
         )
 
     def evaluate(expression: Expression) -> Any:
@@ -54,12 +54,16 @@ def at_install(
         if expression.text not in known:
             return evaluate_install_value(expression)
         text = known[expression.text]
-        return helm_scalar.plain(text) if expression.plain else text
+        return helm_scalar.parse_plain_scalar(text) if expression.plain else text
 
     def evaluate_install_value(expression: Expression) -> Any:
         text = load_renderer()(f"{{{{ {expression.text} }}}}")
         if text is None:
-            culprits = (template for _, template in templated.texts(values) if load_renderer()(template) is None)
+            culprits = (
+                template
+                for _, template in templated.iter_templated_strings(values)
+                if load_renderer()(template) is None
+            )
             raise Rejected([_report_needs_helm(values, next(culprits, expression.text))])
         return source.read_text(text, "text", any_shape=True).data if expression.plain else text
 
@@ -68,14 +72,14 @@ def at_install(
         from chartgen.schema import template_results
 
         text = expression.template
-        installed = template_results.install_data(
+        installed = template_results.create_install_context(
             values, release, namespace, upgrade=upgrade, chart=chart, version=version
         )
-        output = template_results.result(text, installed)
+        output = template_results.try_render(text, installed)
         if output is None:
             raise Rejected([_report_needs_helm(values, text)])
         if expression.plain:
-            return templated.stripped(output)
+            return templated.strip_config(output)
         try:
             return source.read_text(output, "text", any_shape=True).data
         except Rejected:
@@ -99,26 +103,28 @@ def make_renderer(
     from chartgen.gotemplate import interpreter
     from chartgen.schema import template_results
 
-    data = template_results.install_data(values, release, namespace, upgrade=upgrade, chart=chart, version=version)
-    return partial(interpreter.render, data=data, helpers=tuple(helpers))
+    data = template_results.create_install_context(
+        values, release, namespace, upgrade=upgrade, chart=chart, version=version
+    )
+    return partial(interpreter.render_chart_template, data=data, helpers=tuple(helpers))
 
 
-def _texts(values: Mapping[str, Any], release: str, namespace: str) -> dict[str, str]:
+def _map_release_expressions(values: Mapping[str, Any], release: str, namespace: str) -> dict[str, str]:
     return {
         ".Release.Name": release,
         ".Release.Namespace": namespace,
         "trunc 58 .Release.Namespace": namespace[:58],
         ".Release.Service": "Helm",
-        'include "consul.fullname" .': names.full(values, release),
-        'include "consul.name" .': names.app(values) or names.CHART,
+        'include "consul.fullname" .': names.get_fullname(values, release),
+        'include "consul.name" .': names.get_app_label(values) or names.CHART_NAME,
     }
 
 
 def _report_needs_helm(values: Mapping[str, Any], text: str) -> Finding:
-    path = next((path for path, template_text in templated.texts(values) if template_text == text), ())
+    path = next((path for path, template_text in templated.iter_templated_strings(values) if template_text == text), ())
     return Finding(
         "needs-helm",
-        f"only Helm can evaluate the template in {dotted(path) or 'the values'}",
+        f"only Helm can evaluate the template in {format_path(path) or 'the values'}",
         path=path,
-        found=shortened(text, 80),
+        found=truncate_text(text, 80),
     )

@@ -13,14 +13,14 @@ from typing import Any
 
 from chartgen import schema
 from chartgen.chart import images
-from chartgen.chart.models import Changes, Fields, SignKey
+from chartgen.chart.models import ChangelogEntries, ChartFields, SignKey
 from chartgen.kubernetes import image_name
-from chartgen.kubernetes.accessors import part
+from chartgen.kubernetes.accessors import get_map
 from chartgen.render import components, scalar
-from chartgen.render.document import without_nulls
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.render.document import drop_nulls
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.schema import bundled_paths, consul_versions
-from chartgen.target import Candidate, Origin
+from chartgen.target import TargetCandidate, TargetOrigin
 from chartgen.values import source, tree
 from chartgen.version import FORMAT, __version__
 
@@ -38,32 +38,32 @@ CHANGES = "artifacthub.io/changes"
 SIGN_KEY = "artifacthub.io/signKey"
 _IMAGES, _PRERELEASE = "artifacthub.io/images", "artifacthub.io/prerelease"
 # the user-supplied fields of Chart.yaml
-ABOUT = ("maintainers", "home", "sources", "icon")
+USER_FIELDS = ("maintainers", "home", "sources", "icon")
 
 
-def of_chart(chart: Fields) -> dict[str, Any]:
+def build_chart_yaml(chart: ChartFields) -> dict[str, Any]:
     """Build the data of a chart's Chart.yaml."""
     renamed = chart.done.renamed if chart.done is not None else {}
     kept = chart.done.kept if chart.done is not None else None
     fingerprint, key_url = chart.sign_key or ("", "")
     is_prerelease = "-" in chart.version.partition("+")[0]
-    common, image_names = components.chart(), images.named(chart.documents)
+    common, image_names = components.load_chart_metadata(), images.list_image_names(chart.documents)
     annotations = {
         # as a dependency, the chart may have an alias instead of its name
-        components.NAMES["name_annotation"]: chart.name,
+        components.CHART_CONSTANTS["name_annotation"]: chart.name,
         COMPILER: __version__,
         CHART_FORMAT: str(FORMAT),
-        CONSUL: consul_versions.current().name,
+        CONSUL: consul_versions.get_current_version().name,
         FLAGS: " ".join(chart.flags),
-        INPUTS: f"sha256:{inputs_digest(chart.values, chart.flags)}",
+        INPUTS: f"sha256:{hash_inputs(chart.values, chart.flags)}",
         VALUES_FILES: "\n".join(chart.values_files),
-        RENAMED: block_yaml(dict(renamed)) if renamed else "",
+        RENAMED: format_block_yaml(dict(renamed)) if renamed else "",
         BASELINE: f"{kept.namespace}/{kept.release}" if kept is not None else "",
         **common["annotations"],
-        _IMAGES: _format_rows({"name": image_name.short(image), "image": image} for image in image_names),
+        _IMAGES: _format_rows({"name": image_name.get_short_name(image), "image": image} for image in image_names),
         _PRERELEASE: "true" if is_prerelease else "",
         CHANGES: _format_rows({"kind": kind, "description": text} for kind, text in chart.changes),
-        SIGN_KEY: block_yaml({"fingerprint": fingerprint, "url": key_url}) if fingerprint else "",
+        SIGN_KEY: format_block_yaml({"fingerprint": fingerprint, "url": key_url}) if fingerprint else "",
     }
     return {
         "apiVersion": "v2",
@@ -72,16 +72,16 @@ def of_chart(chart: Fields) -> dict[str, Any]:
         "type": "application",
         "version": chart.version,
         **common,
-        "appVersion": components.app_version(chart.values),
+        "appVersion": components.get_app_version(chart.values),
         "icon": _read_icon_url(),
         **{key: [*value] if isinstance(value, tuple) else value for key, value in chart.about.items() if value},
         "annotations": {key: text for key, text in annotations.items() if text},
     }
 
 
-def about_options(chart_yaml: Mapping[str, Any]) -> str:
+def format_metadata_options(chart_yaml: Mapping[str, Any]) -> str:
     """Format the `build` options that reproduce the user-supplied fields of Chart.yaml."""
-    defaults = {**components.chart(), "icon": _read_icon_url()}
+    defaults = {**components.load_chart_metadata(), "icon": _read_icon_url()}
     options = [
         *(("maintainer", _format_maintainer(maintainer)) for maintainer in chart_yaml.get("maintainers") or ()),
         *(("source", url) for url in chart_yaml.get("sources") or ()),
@@ -95,7 +95,7 @@ def _format_maintainer(maintainer: Mapping[str, str]) -> str:
     return f"{maintainer['name']} <{email}>" if email else maintainer["name"]
 
 
-def changes_in(annotations: Mapping[str, Any]) -> Changes:
+def parse_changes(annotations: Mapping[str, Any]) -> ChangelogEntries:
     """Return the change list in a chart's annotations; empty if it is not in chartgen's format."""
     text = annotations.get(CHANGES)
     rows = source.read_text(text, CHANGES, any_shape=True).data if isinstance(text, str) and text else []
@@ -104,39 +104,39 @@ def changes_in(annotations: Mapping[str, Any]) -> Changes:
     return tuple((str(row.get("kind")), str(row.get("description"))) for row in rows)
 
 
-def values_files_in(annotations: Mapping[str, Any]) -> tuple[str, ...]:
+def parse_values_files(annotations: Mapping[str, Any]) -> tuple[str, ...]:
     """Return the values files recorded in a chart's annotations."""
     return tuple(str(annotations.get(VALUES_FILES, "")).splitlines())
 
 
-def release_in(chart_yaml: Mapping[str, Any]) -> str | None:
+def get_consul_version(chart_yaml: Mapping[str, Any]) -> str | None:
     """Return the Consul version that a chart is for, or None if chartgen does not support it."""
     # older charts have only appVersion
     annotations = chart_yaml.get("annotations")
     version = annotations.get(CONSUL) if isinstance(annotations, Mapping) else None
-    return consul_versions.of_version(str(version or chart_yaml.get("appVersion")))
+    return consul_versions.find_minor_version(str(version or chart_yaml.get("appVersion")))
 
 
-def inspect_chart(chart_yaml: Mapping[str, Any], origin: Origin = Origin.CHART) -> Candidate:
+def inspect_chart(chart_yaml: Mapping[str, Any], origin: TargetOrigin = TargetOrigin.CHART) -> TargetCandidate:
     """Return a chart's Consul version and, if it was built with a baseline, the Helm release of that baseline."""
-    release, namespace = baseline_of(part(chart_yaml, "annotations")) or (None, None)
+    release, namespace = parse_baseline_release(get_map(chart_yaml, "annotations")) or (None, None)
     location = f"{chart_yaml.get('name')} {chart_yaml.get('version')}"
-    return Candidate(origin, location, release_in(chart_yaml), release, namespace)
+    return TargetCandidate(origin, location, get_consul_version(chart_yaml), release, namespace)
 
 
-def renamed_in(annotations: Mapping[str, Any]) -> dict[str, str]:
+def parse_renamed_images(annotations: Mapping[str, Any]) -> dict[str, str]:
     """Return the image renames in a chart's annotations, old name → new name. Raise `Rejected` if they are invalid."""
     text = annotations.get(RENAMED)
     return dict(source.read_text(text, RENAMED).data) if isinstance(text, str) and text else {}
 
 
-def baseline_of(annotations: Mapping[str, Any]) -> tuple[str, str] | None:
+def parse_baseline_release(annotations: Mapping[str, Any]) -> tuple[str, str] | None:
     """Return the name and namespace of the baseline's Helm release, if a chart's annotations record one."""
     namespace, slash, release = str(annotations.get(BASELINE, "")).partition("/")
     return (release, namespace) if slash else None
 
 
-def sign_key_in(annotations: Mapping[str, Any]) -> SignKey | None:
+def parse_sign_key(annotations: Mapping[str, Any]) -> SignKey | None:
     """Return the signing key in a chart's annotations; None if it is missing or not in chartgen's format."""
     text = annotations.get(SIGN_KEY)
     key = source.read_text(text, SIGN_KEY, any_shape=True).data if isinstance(text, str) and text else {}
@@ -145,13 +145,13 @@ def sign_key_in(annotations: Mapping[str, Any]) -> SignKey | None:
     return str(key["fingerprint"]), str(key["url"])
 
 
-def own(values: Mapping[str, Any]) -> dict[str, Any]:
+def extract_overrides(values: Mapping[str, Any]) -> dict[str, Any]:
     """Return the effective values that differ from the defaults, with None for removed defaults.
 
     Together with the flags and the chartgen version, they determine the chart. A missing section does not count as
     removed: only charts from older versions of chartgen lack sections, those that were added since.
     """
-    return _diff_from_defaults(values, schema.defaults(), schema.sections())
+    return _diff_from_defaults(values, schema.load_defaults(), schema.load_sections())
 
 
 def _diff_from_defaults(
@@ -165,21 +165,21 @@ def _diff_from_defaults(
         if isinstance(value, dict) and isinstance(default, dict):
             if nested := _diff_from_defaults(value, default, sections.get(key) or {}):
                 overrides[key] = nested
-        elif not tree.same(value := without_nulls(value), without_nulls(default)):
+        elif not tree.is_identical(value := drop_nulls(value), drop_nulls(default)):
             overrides[key] = value
     return overrides
 
 
-def inputs_digest(values: Mapping[str, Any], flags: Sequence[str]) -> str:
+def hash_inputs(values: Mapping[str, Any], flags: Sequence[str]) -> str:
     """Return the SHA-256 of a chart's values and flags, independent of file layout, key order and formatting."""
-    text = scalar.json_text({"values": tree.ordered(own(values)), "flags": [*flags]})
+    text = scalar.format_inline_json({"values": tree.sort_keys(extract_overrides(values)), "flags": [*flags]})
     return hashlib.sha256(text.encode()).hexdigest()
 
 
 def _format_rows(rows: Iterable[Mapping[str, str]]) -> str:
     """Format rows as a YAML string for Artifact Hub; "" if there are none."""
     entries = [dict(row) for row in rows]
-    return block_yaml(entries) if entries else ""
+    return format_block_yaml(entries) if entries else ""
 
 
 @cache

@@ -6,17 +6,17 @@ from typing import Any, Literal, NamedTuple, TypeAlias
 
 from chartgen.render.document import Document
 from chartgen.target import Target, resolve_target
-from chartgen.transforms import Done
+from chartgen.transforms import TransformResult
 
 # the directory in a chart that contains the patches of its build
 PATCHES = "patches"
 # the kind and description of each change since the previous version, which Artifact Hub shows
-Changes = Sequence[tuple[str, str]]
+ChangelogEntries = Sequence[tuple[str, str]]
 # the fingerprint of a chart's signing key and the URL of the public key
 SignKey = tuple[str, str]
 
 
-class Fields(NamedTuple):
+class ChartFields(NamedTuple):
     """The fields of `Chart`. The subclass can cache properties, which a NamedTuple itself cannot."""
 
     name: str
@@ -31,9 +31,9 @@ class Fields(NamedTuple):
     # the `build` flags that affect the chart
     flags: tuple[str, ...] = ()
     # what has changed since the previous version
-    changes: Changes = ()
+    changes: ChangelogEntries = ()
     # what patches, renamed images and a baseline changed
-    done: Done | None = None
+    done: TransformResult | None = None
     # the key that signs the chart
     sign_key: SignKey | None = None
     # the user-supplied fields of Chart.yaml
@@ -55,7 +55,7 @@ class Fields(NamedTuple):
 Folder: TypeAlias = Literal["version", "name", "none"] | bool
 
 
-class Content(NamedTuple):
+class ChartContent(NamedTuple):
     """A chart ready to be written: its files, the data of Chart.yaml, the archive and the archive's SHA-256."""
 
     name: str

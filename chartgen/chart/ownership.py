@@ -17,7 +17,7 @@ from chartgen.schema import consul_versions
 from chartgen.transforms import patch_files
 
 # file managers drop these into any directory that they display
-_LITTER = (".DS_Store", "Thumbs.db", "desktop.ini")
+_FILE_MANAGER_FILES = (".DS_Store", "Thumbs.db", "desktop.ini")
 # what chartgen 0.1 and 0.2 wrote besides manifests and patches
 _LEGACY_FILES = (
     "Chart.yaml .helmignore LICENSE README.md frozen.json global.json values.schema.json values.yaml "
@@ -43,10 +43,10 @@ def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Itera
         _reject(
             directory, f"contains {_format_names(inside)}, an input of this build. Move the input, {_CHOOSE_ANOTHER}"
         )
-    if all(entry.name in _LITTER for entry in directory.iterdir()):
+    if all(entry.name in _FILE_MANAGER_FILES for entry in directory.iterdir()):
         return
     chart_yaml = directory / "Chart.yaml"
-    if not chart_yaml.is_file() or not reader.is_ours(chart_yaml.read_text("utf-8", errors="replace")):
+    if not chart_yaml.is_file() or not reader.is_compiled_by_chartgen(chart_yaml.read_text("utf-8", errors="replace")):
         _reject(directory, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
     if foreign := _find_foreign_files(directory, archives):
         _reject(
@@ -60,13 +60,17 @@ def check_archive(archive: Path) -> None:
     """Raise FileExistsError unless `archive` is missing, is empty, or is a chart that chartgen wrote."""
     if not archive.exists() or not archive.stat().st_size:
         return
-    if not reader.is_ours(_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
+    if not reader.is_compiled_by_chartgen(_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
         _reject(archive, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
 
 
 def _find_foreign_files(directory: Path, archives: Iterable[Path]) -> list[str]:
     """List the files and links in a compiled chart's directory that are not as chartgen wrote them."""
-    files = {name: data for name, data in reader.in_folder(directory).items() if Path(name).name not in _LITTER}
+    files = {
+        name: data
+        for name, data in reader.read_directory_files(directory).items()
+        if Path(name).name not in _FILE_MANAGER_FILES
+    }
     links = [path.relative_to(directory).as_posix() for path in directory.rglob("*") if path.is_symlink()]
     recorded = checksums.parse_checksums(files) or _hash_matching_archive(files, archives)
     if recorded is None:
@@ -92,8 +96,8 @@ def _hash_matching_archive(files: Mapping[str, bytes], archives: Iterable[Path])
 
 def _list_legacy_files(files: Mapping[str, bytes]) -> set[str]:
     """List the file names that a chart without checksums can have."""
-    manifests = [template.output for component in components.shipped() for template in component.templates]
-    manifests += [crd.file for version in consul_versions.all_releases() for crd in crds.expanded(version)]
+    manifests = [template.output for component in components.load_components() for template in component.templates]
+    manifests += [crd.file for version in consul_versions.load_supported_versions() for crd in crds.load_crds(version)]
     patch_count = files["Chart.yaml"].count(b"--patches sha256:")
     if patch_count:
         manifests.append(patch_files.OBJECTS_FILE)
@@ -106,7 +110,7 @@ def _list_legacy_files(files: Mapping[str, bytes]) -> set[str]:
 
 def _read_archive(archive: Path) -> Mapping[str, bytes]:
     try:
-        return reader.files(archive) if archive.is_file() else {}
+        return reader.read_chart_files(archive) if archive.is_file() else {}
     except Rejected:
         return {}
 

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from chartgen.chart import atomic, index, ownership, reader
-from chartgen.chart.archive import tgz
-from chartgen.chart.models import Content, Folder, Published
-from chartgen.chart.published import released
+from chartgen.chart.archive import pack_chart
+from chartgen.chart.models import ChartContent, Folder, Published
+from chartgen.chart.published import read_published_charts
 from chartgen.findings import Rejected
 from chartgen.values import files as user_files
 from chartgen.values.findings import reject
@@ -22,7 +22,7 @@ from chartgen.values.writing import write_file
 _ARCHIVE, _DIRECTORY = "chart.tgz", "chart"
 
 
-class Staged(NamedTuple):
+class StagedChart(NamedTuple):
     """A chart that is ready to be moved into the output directory.
 
     `staging` holds its archive and chart directory, `folder` selects the layout, and `inputs` are the files that the
@@ -35,18 +35,18 @@ class Staged(NamedTuple):
     inputs: tuple[str, ...] = ()
 
 
-def write_folder(files: Mapping[str, str], directory: str | os.PathLike[str], inputs: Sequence[str] = ()) -> Path:
+def write_directory(files: Mapping[str, str], directory: str | os.PathLike[str], inputs: Sequence[str] = ()) -> Path:
     """Write a chart directory, replacing an unedited compiled chart, and return it.
 
     Raise FileExistsError if anything else is there, or if the directory contains one of the `inputs`.
     """
     target = Path(directory)
-    atomic.make_folder(target.parent)
-    with atomic.locked(target.parent), atomic.staging_in(target.parent) as staging:
+    atomic.make_directory(target.parent)
+    with atomic.lock_directory(target.parent), atomic.use_staging_directory(target.parent) as staging:
         staging.mkdir(mode=0o700)
         atomic.write_files(files, staging / _DIRECTORY)
         ownership.check_directory(target, inputs)
-        with atomic.signals_blocked(), atomic.replaced(target, staging / _DIRECTORY, staging / "old"):
+        with atomic.block_signals(), atomic.replace_with_rollback(target, staging / _DIRECTORY, staging / "old"):
             pass
     return target
 
@@ -54,34 +54,38 @@ def write_folder(files: Mapping[str, str], directory: str | os.PathLike[str], in
 def write_archive(name: str, files: Mapping[str, str], path: str | os.PathLike[str]) -> Path:
     """Write the archive of the chart `name` to `path`, and return the path."""
     target = Path(path)
-    atomic.make_folder(target.parent)
-    write_file(target, tgz(name, files))
+    atomic.make_directory(target.parent)
+    write_file(target, pack_chart(name, files))
     return target
 
 
-def publish(chart: Content, directory: str | os.PathLike[str], *, folder: Folder = "version") -> Published:
+def publish(chart: ChartContent, directory: str | os.PathLike[str], *, folder: Folder = "version") -> Published:
     """Write a chart's archive, index entry and, as `folder` specifies, chart directory to an output directory.
 
     Raise `Rejected` if this version is already published with different content, and FileExistsError if something other
     than a compiled chart is in the way.
     """
     root = Path(directory)
-    atomic.make_folder(root)
-    with user_files.naming(root), atomic.locked(root), atomic.staging_in(root) as staging:
-        old_index = released(root)
-        staged = stage(chart, old_index.entry(chart.name, chart.version), staging, root, folder=folder)
+    atomic.make_directory(root)
+    with (
+        user_files.add_filename_to_errors(root),
+        atomic.lock_directory(root),
+        atomic.use_staging_directory(root) as staging,
+    ):
+        old_index = read_published_charts(root)
+        staged = stage_chart(chart, old_index.find_entry(chart.name, chart.version), staging, root, folder=folder)
         if isinstance(staged, Published):
             return staged
-        (result,) = _place_charts([staged], root, old_index)
+        (result,) = _move_charts([staged], root, old_index)
     if isinstance(result, Exception):
         raise result
     return result
 
 
-def stage(
-    chart: Content, entry: index.Entry | None, staging: Path, root: Path, *, folder: Folder = "version"
-) -> Staged | Published:
-    """Write a chart under `staging`, from where `place` moves it into `root`.
+def stage_chart(
+    chart: ChartContent, entry: index.Entry | None, staging: Path, root: Path, *, folder: Folder = "version"
+) -> StagedChart | Published:
+    """Write a chart under `staging`, from where `move_staged_charts` moves it into `root`.
 
     `entry` is the index entry of this version if it is already published. Return `Published` if the chart is already
     complete in `root`. Raise `Rejected` if it is published with different content.
@@ -89,63 +93,67 @@ def stage(
     if entry is not None:
         _check_digest(entry, chart.digest, root)
         if _is_complete(chart, root, folder=folder):
-            return Published(*places(entry, root, folder), chart.digest, written=False)
-    atomic.make_folder(root)
-    with user_files.naming(root):
+            return Published(*get_chart_paths(entry, root, folder), chart.digest, written=False)
+    atomic.make_directory(root)
+    with user_files.add_filename_to_errors(root):
         staging.mkdir(mode=0o700, exist_ok=True)
         chart_staging = Path(tempfile.mkdtemp(dir=staging))
         (chart_staging / _ARCHIVE).write_bytes(chart.archive)
         if folder not in ("none", False):
             atomic.write_files(chart.files, chart_staging / _DIRECTORY)
-    entry = entry or index.entry(chart.metadata, chart.digest, f"{chart.name}-{chart.version}.tgz")
-    return Staged(entry, chart_staging, folder, chart.inputs)
+    entry = entry or index.make_entry(chart.metadata, chart.digest, f"{chart.name}-{chart.version}.tgz")
+    return StagedChart(entry, chart_staging, folder, chart.inputs)
 
 
-def stage_copy(entry: index.Entry, root: Path, staging: Path) -> Staged:
-    """Copy a chart from another output directory to `staging`, for `place`. Its chart directory is optional."""
+def stage_copy(entry: index.Entry, root: Path, staging: Path) -> StagedChart:
+    """Copy a chart from another output directory to `staging`, for `move_staged_charts`. Its chart directory is optional."""
     chart_staging = Path(tempfile.mkdtemp(dir=staging))
-    _, archive = places(entry, root)
+    _, archive = get_chart_paths(entry, root)
     shutil.copyfile(archive, chart_staging / _ARCHIVE)
     # a chart at NAME is the latest build; other versions have no directory
     layout: Folder = "name" if (root / entry["name"] / "Chart.yaml").is_file() else "version"
-    folder, _ = places(entry, root, layout)
-    if folder.is_dir() and (layout == "version" or reader.files(folder) == reader.files(archive)):
+    folder, _ = get_chart_paths(entry, root, layout)
+    if folder.is_dir() and (layout == "version" or reader.read_chart_files(folder) == reader.read_chart_files(archive)):
         shutil.copytree(folder, chart_staging / _DIRECTORY)
-    return Staged(entry, chart_staging, layout)
+    return StagedChart(entry, chart_staging, layout)
 
 
-def place(charts: Sequence[Staged], directory: str | os.PathLike[str]) -> list[Published | OSError | Rejected]:
+def move_staged_charts(
+    charts: Sequence[StagedChart], directory: str | os.PathLike[str]
+) -> list[Published | OSError | Rejected]:
     """Move staged charts into an output directory, and add them to its index.
 
     Return each chart's outcome: `Published`, `Rejected` if the version was published with different content in the
     meantime, or OSError if it cannot be written. If the index cannot be written, roll back all charts and raise.
     """
     root = Path(directory)
-    with user_files.naming(root), atomic.locked(root):
-        return _place_charts(charts, root, released(root))
+    with user_files.add_filename_to_errors(root), atomic.lock_directory(root):
+        return _move_charts(charts, root, read_published_charts(root))
 
 
-def _place_charts(charts: Sequence[Staged], root: Path, old_index: index.Index) -> list[Published | OSError | Rejected]:
-    with atomic.signals_blocked(), ExitStack() as rollback:
-        results = [_place_chart(chart, root, old_index, rollback) for chart in charts]
+def _move_charts(
+    charts: Sequence[StagedChart], root: Path, old_index: index.Index
+) -> list[Published | OSError | Rejected]:
+    with atomic.block_signals(), ExitStack() as rollback:
+        results = [_move_chart(chart, root, old_index, rollback) for chart in charts]
         entries = [
-            old_index.entry(chart.entry["name"], chart.entry["version"]) or chart.entry
+            old_index.find_entry(chart.entry["name"], chart.entry["version"]) or chart.entry
             for chart, result in zip(charts, results, strict=True)
             if isinstance(result, Published)
         ]
         if entries:
-            write_file(root / index.FILE, old_index.with_entries(entries).text().encode())
+            write_file(root / index.FILE, old_index.with_entries(entries).format_yaml().encode())
     return results
 
 
-def _place_chart(
-    chart: Staged, root: Path, old_index: index.Index, rollback: ExitStack
+def _move_chart(
+    chart: StagedChart, root: Path, old_index: index.Index, rollback: ExitStack
 ) -> Published | OSError | Rejected:
     """Move one chart into the output directory. `rollback` undoes the move if a later step fails."""
     digest = str(chart.entry["digest"])
-    folder, archive = places(chart.entry, root, chart.folder)
+    folder, archive = get_chart_paths(chart.entry, root, chart.folder)
     try:
-        if (entry := old_index.entry(chart.entry["name"], chart.entry["version"])) is not None:
+        if (entry := old_index.find_entry(chart.entry["name"], chart.entry["version"])) is not None:
             _check_digest(entry, digest, root)
         if archive.is_dir():
             raise FileExistsError(errno.EISDIR, "is a directory, so the archive cannot be written there", str(archive))
@@ -155,15 +163,19 @@ def _place_chart(
             if (chart.staging / _DIRECTORY).exists():
                 _check_destination(folder, root, chart.inputs)
                 folder.parent.mkdir(parents=True, exist_ok=True)
-                chart_rollback.enter_context(atomic.replaced(folder, chart.staging / _DIRECTORY, chart.staging / "old"))
-            chart_rollback.enter_context(atomic.replaced(archive, chart.staging / _ARCHIVE, chart.staging / "old.tgz"))
+                chart_rollback.enter_context(
+                    atomic.replace_with_rollback(folder, chart.staging / _DIRECTORY, chart.staging / "old")
+                )
+            chart_rollback.enter_context(
+                atomic.replace_with_rollback(archive, chart.staging / _ARCHIVE, chart.staging / "old.tgz")
+            )
             rollback.push(chart_rollback.pop_all())
     except (OSError, Rejected) as error:
         return error
     return Published(folder, archive, digest, written=True)
 
 
-def places(entry: index.Entry, root: Path, folder: Folder = "version") -> tuple[Path, Path]:
+def get_chart_paths(entry: index.Entry, root: Path, folder: Folder = "version") -> tuple[Path, Path]:
     """Return the paths of a chart's directory and archive. For a chart without a directory, the first is `root`."""
     name, version = entry["name"], entry["version"]
     for part in (name, version):
@@ -189,16 +201,16 @@ def _check_digest(entry: index.Entry, digest: str, root: Path) -> None:
     )
 
 
-def _is_complete(chart: Content, root: Path, *, folder: Folder) -> bool:
+def _is_complete(chart: ChartContent, root: Path, *, folder: Folder) -> bool:
     """Return whether the index exists, and the chart's archive and directory have the expected content."""
-    unpacked, archive = places(chart.metadata, root, folder)
+    unpacked, archive = get_chart_paths(chart.metadata, root, folder)
     return (
         (root / index.FILE).exists()
         and archive.is_file()
         and archive.read_bytes() == chart.archive
         and (
             folder in ("none", False)
-            or reader.in_folder(unpacked) == {name: text.encode() for name, text in chart.files.items()}
+            or reader.read_directory_files(unpacked) == {name: text.encode() for name, text in chart.files.items()}
         )
     )
 

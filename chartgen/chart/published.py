@@ -6,12 +6,12 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from chartgen.chart import index, reader
-from chartgen.chart.archive import tgz
+from chartgen.chart.archive import pack_chart
 from chartgen.findings import Rejected
 from chartgen.values import source
 
 
-def released(root: Path) -> index.Index:
+def read_published_charts(root: Path) -> index.Index:
     """Return the published charts of an output directory: those in its index.
 
     A directory without an index may come from another tool. In that case, every archive and every chart directory that
@@ -19,22 +19,22 @@ def released(root: Path) -> index.Index:
     """
     path = root / index.FILE
     if path.exists() and path.stat().st_size:
-        return listed(root)
+        return read_branch_index(root)
     # skip hidden directories, where chartgen stages new charts
     directories = (*root.glob("[!.]*/"), *root.glob("[!.]*/[!.]*/"))
-    entries = [*_entries(directories), *_entries(sorted(root.glob("*.tgz")))]
+    entries = [*_iter_chart_entries(directories), *_iter_chart_entries(sorted(root.glob("*.tgz")))]
     # the last entry of a version wins: prefer an archive with the usual name to a directory or a renamed archive
     entries.sort(key=lambda entry: entry["urls"] == [f"{entry['name']}-{entry['version']}.tgz"])
     return index.Index().with_entries(entries)
 
 
-def listed(root: Path) -> index.Index:
+def read_branch_index(root: Path) -> index.Index:
     """Return the index of an output directory, without the versions that other git branches left behind.
 
     A repository may commit only the directory NAME of each chart, and ignore the archives and the index. The index then
     still lists charts from previously checked-out branches, and NAME holds the newest version of this branch.
     """
-    stored_index = index.read(root)
+    stored_index = index.read_index(root)
     committed = {
         name: chart
         for name in stored_index.entries
@@ -46,8 +46,8 @@ def listed(root: Path) -> index.Index:
     entries = dict(stored_index.entries)
     for name, chart in committed.items():
         if f"{name}/Chart.yaml" not in ignored:
-            newest = index.parsed(chart["version"])
-            versions = ((entry, index.parsed_if_any(entry["version"])) for entry in entries[name])
+            newest = index.parse_version(chart["version"])
+            versions = ((entry, index.try_parse_version(entry["version"])) for entry in entries[name])
             older = [entry for entry, version in versions if version is not None and version < newest]
             entries[name] = (chart, *older)
     return stored_index._replace(entries=entries)
@@ -62,7 +62,7 @@ def _find_committed_entry(root: Path, name: str, stored_index: index.Index) -> i
     matches = [entry for entry in stored_index.entries[name] if metadata.items() <= entry.items()]
     if not index.is_entry(metadata) or matches[:1] == [*stored_index.entries[name][:1]]:
         return None
-    return matches[0] if matches else next(_entries([directory]), None)
+    return matches[0] if matches else next(_iter_chart_entries([directory]), None)
 
 
 def _find_git_ignored(root: Path, names: Iterable[str]) -> set[str]:
@@ -76,11 +76,11 @@ def _find_git_ignored(root: Path, names: Iterable[str]) -> set[str]:
     return {*process.stdout.splitlines()}
 
 
-def _entries(charts: Iterable[Path]) -> Iterator[index.Entry]:
+def _iter_chart_entries(charts: Iterable[Path]) -> Iterator[index.Entry]:
     """Yield index entries for archives, and for chart directories that chartgen wrote."""
     for path in charts:
         try:
-            files = reader.files(path)
+            files = reader.read_chart_files(path)
             metadata = source.read_text(files["Chart.yaml"], str(path)).data
         except Rejected:
             continue
@@ -88,14 +88,16 @@ def _entries(charts: Iterable[Path]) -> Iterator[index.Entry]:
             continue
         name, version = metadata["name"], metadata["version"]
         if path.is_file():
-            yield index.entry(metadata, digest(name, path), path.name)
-        elif (path.name == name or path.parts[-2:] == (name, version)) and reader.is_ours(files["Chart.yaml"].decode()):
-            yield index.entry(metadata, digest(name, path), f"{name}-{version}.tgz")
+            yield index.make_entry(metadata, compute_digest(name, path), path.name)
+        elif (path.name == name or path.parts[-2:] == (name, version)) and reader.is_compiled_by_chartgen(
+            files["Chart.yaml"].decode()
+        ):
+            yield index.make_entry(metadata, compute_digest(name, path), f"{name}-{version}.tgz")
 
 
-def digest(name: str, path: Path) -> str:
+def compute_digest(name: str, path: Path) -> str:
     """Return the SHA-256 of an archive, or of the archive that a chart directory would produce."""
     if path.is_file():
         return hashlib.sha256(path.read_bytes()).hexdigest()
-    contents = {file: data.decode(errors="replace") for file, data in sorted(reader.files(path).items())}
-    return hashlib.sha256(tgz(name, contents)).hexdigest()
+    contents = {file: data.decode(errors="replace") for file, data in sorted(reader.read_chart_files(path).items())}
+    return hashlib.sha256(pack_chart(name, contents)).hexdigest()

@@ -11,30 +11,30 @@ from chartgen.values.findings import reject
 _MAX_BYTES = 200_000_000
 
 
-def files(path: Path) -> dict[str, bytes]:
+def read_chart_files(path: Path) -> dict[str, bytes]:
     """Return the content of each file, by its path in the chart. Raise `Rejected` if `path` is not a chart."""
     if not path.exists():
         # raises Rejected with a hint
-        user_files.read(str(path))
+        user_files.read_input(str(path))
     contents: dict[str, bytes] = {}
     if not path.is_dir():
         contents = _read_archive(path)
     elif (path / "Chart.yaml").is_file():
         # check first, because a directory without a chart may be as large as a home directory
-        contents = in_folder(path)
+        contents = read_directory_files(path)
     if "Chart.yaml" not in contents:
         hint = "a chart must contain Chart.yaml; for a directory of charts, specify one of the charts"
         reject("no-chart", f"{path} is not a chart", str(path), hint=hint)
     return contents
 
 
-def is_ours(chart_yaml: str) -> bool:
+def is_compiled_by_chartgen(chart_yaml: str) -> bool:
     """Return whether any version of chartgen compiled the chart with this Chart.yaml."""
     # the first versions wrote no annotations
     return "chartgen/name" in chart_yaml or "compiled from values by chartgen" in chart_yaml
 
 
-def in_folder(path: Path) -> dict[str, bytes]:
+def read_directory_files(path: Path) -> dict[str, bytes]:
     """Return the content of each file under a directory, by relative path; empty if the directory does not exist."""
     return {file.relative_to(path).as_posix(): file.read_bytes() for file in sorted(path.rglob("*")) if file.is_file()}
 

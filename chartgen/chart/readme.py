@@ -4,20 +4,20 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from chartgen import schema
-from chartgen.findings import Path, dotted
+from chartgen.findings import KeyPath, format_path
 from chartgen.render import scalar
-from chartgen.render.document import without_nulls
+from chartgen.render.document import drop_nulls
 from chartgen.secrets.redact import redact
 from chartgen.values import tree
-from chartgen.values.user_text import code_in_cell
+from chartgen.values.user_text import format_code_cell
 
 
-def text(
+def format_readme(
     chart_yaml: Mapping[str, Any],
     build_command: str,
     values: Mapping[str, Any],
     objects: Iterable[Mapping[str, str]],
-    install_values: Iterable[Path],
+    install_values: Iterable[KeyPath],
     diagram: str = "",
 ) -> str:
     """Return the content of README.md.
@@ -28,8 +28,8 @@ def text(
     archive = f"{chart_yaml['name']}-{chart_yaml['version']}.tgz"
     rows = "".join(f"| {row['kind']} | {row['name']} |\n" for row in objects)
     value_rows = "".join(
-        f"| {code_in_cell(path)} | {code_in_cell(formatted)} |\n"
-        for path, formatted in _diff_from_defaults(values, schema.defaults(), ())
+        f"| {format_code_cell(path)} | {format_code_cell(formatted)} |\n"
+        for path, formatted in _diff_from_defaults(values, schema.load_defaults(), ())
     )
     values_table = (
         f"| key | value |\n|---|---|\n{value_rows}" if value_rows else "All values are the official chart's defaults.\n"
@@ -59,11 +59,11 @@ def _format_diagram_section(diagram: str) -> str:
     return f"## Architecture\n\n```mermaid\n{diagram}```\n\n" if diagram else ""
 
 
-def _format_install_values_section(values: Mapping[str, Any], install_values: Sequence[Path]) -> str:
+def _format_install_values_section(values: Mapping[str, Any], install_values: Sequence[KeyPath]) -> str:
     if not install_values:
         return ""
     rows = "".join(
-        f"| {code_in_cell(dotted(path))} | {code_in_cell(scalar.shortened(redact(tree.at(values, path), path)))} |\n"
+        f"| {format_code_cell(format_path(path))} | {format_code_cell(scalar.format_truncated_json(redact(tree.get_value(values, path), path)))} |\n"
         for path in install_values
     )
     return (
@@ -80,5 +80,5 @@ def _diff_from_defaults(node: Any, default: Any, path: tuple[str, ...]) -> Itera
         for key, item in node.items():
             yield from _diff_from_defaults(item, default.get(key), (*path, key))
     # Helm drops nulls from a chart's own values
-    elif without_nulls(node) != without_nulls(default):
-        yield dotted(path), scalar.shortened(redact(node, path))
+    elif drop_nulls(node) != drop_nulls(default):
+        yield format_path(path), scalar.format_truncated_json(redact(node, path))

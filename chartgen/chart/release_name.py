@@ -9,7 +9,7 @@ from typing import NamedTuple
 from chartgen.kubernetes import names as limits
 from chartgen.render.document import Document
 from chartgen.schema import names
-from chartgen.values.placeholders import OPEN, PLACEHOLDER, placeholder
+from chartgen.values.placeholders import PLACEHOLDER, PLACEHOLDER_START, make_placeholder
 
 FILE = "release-name.yaml"
 _FULLNAME = 'include "consul.fullname" .'
@@ -28,7 +28,7 @@ _GUARD = """\
 """
 
 
-class ReleaseName(NamedTuple):
+class ReleaseNameLimit(NamedTuple):
     """The maximum lengths of the release name and of `consul.fullname`.
 
     `kind` and `ending` are the kind and name suffix of the object that imposes the limit.
@@ -49,20 +49,20 @@ class ReleaseName(NamedTuple):
         return len(release) <= self.most and "." not in release
 
 
-def longest(documents: Iterable[Document], app: str) -> ReleaseName | None:
+def find_release_name_limit(documents: Iterable[Document], app: str) -> ReleaseNameLimit | None:
     """Return the tightest limit that the object names impose, or None if Helm's own limit is enough.
 
     `app` is the name that follows the release name in object names.
     """
-    fullname, release = placeholder(_FULLNAME), placeholder(_RELEASE)
-    infix_length = len(app or names.CHART) + 1
-    tightest: ReleaseName | None = None
+    fullname, release = make_placeholder(_FULLNAME), make_placeholder(_RELEASE)
+    infix_length = len(app or names.CHART_NAME) + 1
+    tightest: ReleaseNameLimit | None = None
     for document in documents:
-        for name, max_length in limits.lengths(document.head):
-            if name.count(OPEN) != 1 or not (fullname in name or release in name):
+        for name, max_length in limits.iter_length_limits(document.head):
+            if name.count(PLACEHOLDER_START) != 1 or not (fullname in name or release in name):
                 continue
             available = max_length - len(PLACEHOLDER.sub("", name)) - (infix_length if fullname in name else 0)
             if available < _MAX_RELEASE_LENGTH and (tightest is None or available < tightest.most):
                 suffix = name.partition(fullname if fullname in name else release)[2]
-                tightest = ReleaseName(available, available + infix_length, document.kind, suffix)
+                tightest = ReleaseNameLimit(available, available + infix_length, document.kind, suffix)
     return tightest

@@ -13,9 +13,9 @@ from collections.abc import Iterator
 from chartgen import values
 from chartgen.chart import Chart
 from chartgen.findings import Finding
-from chartgen.values import Merged
+from chartgen.values import MergedValues
 
-MOST = 1024 * 1024
+MAX_SECRET_BYTES = 1024 * 1024
 # the rest of a release: its description, notes and status
 _OVERHEAD_BYTES = 2048
 # report a release from this percentage of the size limit
@@ -24,17 +24,17 @@ _WARNING_PERCENT = 80
 _LARGE_CHARACTERS = 100_000
 
 
-def findings(chart: Chart, merged: Merged) -> Iterator[Finding]:
+def check_release_size(chart: Chart, merged: MergedValues) -> Iterator[Finding]:
     """Report a release Secret that is near or over the limit, blaming the longest string value or the baseline."""
     has_baseline = chart.done is not None and chart.done.kept is not None
     # other charts are far below the limit, and measuring takes as long as rendering
-    if sum(len(text) for _, text in values.texts(merged.user)) <= _LARGE_CHARACTERS and not has_baseline:
+    if sum(len(text) for _, text in values.iter_strings(merged.user)) <= _LARGE_CHARACTERS and not has_baseline:
         return
-    size = secret_bytes(chart, within=MOST * _WARNING_PERCENT // 100)
-    percent = round(100 * size / MOST)
+    size = estimate_secret_size(chart, within=MAX_SECRET_BYTES * _WARNING_PERCENT // 100)
+    percent = round(100 * size / MAX_SECRET_BYTES)
     if percent < _WARNING_PERCENT:
         return
-    path, text = max(values.texts(merged.user), key=lambda entry: len(entry[1]), default=((), ""))
+    path, text = max(values.iter_strings(merged.user), key=lambda entry: len(entry[1]), default=((), ""))
     is_due_to_baseline = has_baseline and len(text) < _LARGE_CHARACTERS
     if is_due_to_baseline:
         path = ()
@@ -43,21 +43,21 @@ def findings(chart: Chart, merged: Merged) -> Iterator[Finding]:
         f"Helm will store this release in a Secret of {size} bytes, {percent}% of the size limit",
         "harmful" if percent > 100 else "unwise",
         path,
-        values.value_spans_of(path, merged.sources),
-        expected=f"at most {MOST} bytes",
+        values.find_value_spans(path, merged.sources),
+        expected=f"at most {MAX_SECRET_BYTES} bytes",
         hint="baseline objects are stored twice; build without --baseline, which will restart pods"
         if is_due_to_baseline
         else "move large content to your own ConfigMap or Secret, and mount it",
     )
 
 
-def secret_bytes(chart: Chart, *, within: int = 0) -> int:
+def estimate_secret_size(chart: Chart, *, within: int = 0) -> int:
     """Estimate the size of the Secret. Return a quick upper bound instead if that is at most `within`."""
-    upper_bound = _packed(chart, 1)
-    return upper_bound if upper_bound <= within else _packed(chart, 9)
+    upper_bound = _estimate_compressed_size(chart, 1)
+    return upper_bound if upper_bound <= within else _estimate_compressed_size(chart, 9)
 
 
-def _packed(chart: Chart, level: int) -> int:
+def _estimate_compressed_size(chart: Chart, level: int) -> int:
     compressor = zlib.compressobj(level)
     size = 0
     # compress incrementally, because the whole payload is many times larger than the values

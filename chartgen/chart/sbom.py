@@ -22,13 +22,13 @@ from chartgen.version import __version__
 _UUID_NAMESPACE = uuid.uuid5(uuid.NAMESPACE_OID, "chartgen/images")
 
 
-def cyclonedx(images: Iterable[Image], name: str, version: str = "") -> str:
+def format_cyclonedx(images: Iterable[Image], name: str, version: str = "") -> str:
     """Return the SBOM of a chart, or of a group of charts called `name`.
 
     Raise `Rejected` if SOURCE_DATE_EPOCH is invalid.
     """
     images = [*images]
-    timestamp = index.made_at()
+    timestamp = index.format_source_date()
     chart = Component(type=ComponentType.APPLICATION, name=name, version=version or None, bom_ref="chart")
     tool = Component(type=ComponentType.APPLICATION, name="chartgen", version=__version__, bom_ref="chartgen")
     uses = [(image.name, [str(use) for use in image.uses]) for image in images]
@@ -53,7 +53,7 @@ def _build_component(image: Image) -> Component:
     properties = [Property(name="chartgen:used-by", value=f"{use.object} {use.by}") for use in image.uses]
     if reference is None:
         return Component(type=ComponentType.CONTAINER, name=image.name, bom_ref=image.name, properties=properties)
-    registry, repository = reference.full
+    registry, repository = reference.qualified_name
     algorithm, _, value = reference.digest.partition(":")
     hashes = [HashType(alg=HashAlgorithm.SHA_256, content=value)] if algorithm == "sha256" else []
     return Component(

@@ -12,12 +12,12 @@ import click
 from chartgen.chart import Chart, index
 from chartgen.chart.index import Entry
 from chartgen.cli import options as common
-from chartgen.cli.build_file import chosen, is_given
-from chartgen.cli.chart_options import Choice, chart_options, names_charts
+from chartgen.cli.build_file import is_on_command_line, resolve_charts
+from chartgen.cli.chart_options import ChartSelection, chart_options, is_project_run
 from chartgen.cli.command import command
-from chartgen.cli.exit_codes import FINDINGS, FINE, exit_code
+from chartgen.cli.exit_codes import FINDINGS, SUCCESS, get_exit_code
 from chartgen.cli.missing_values import reject_defaults_as_next_version, warn_about_unused_values
-from chartgen.cli.output import Output, table
+from chartgen.cli.output import Output, format_table
 from chartgen.cli.target import print_next_step, report_target
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
@@ -27,20 +27,20 @@ from chartgen.project import FILE, BuildFile
 from chartgen.project.build import Build
 from chartgen.project.targets import TargetFinder
 from chartgen.publishing import version as versions
-from chartgen.publishing.version import Outcome, Step
-from chartgen.report.finding import with_lines
+from chartgen.publishing.version import PublishOutcome, VersionBump
+from chartgen.report.finding import attach_fallback_locations
 from chartgen.report.formats import FORMATS
-from chartgen.target import Candidate, resolve_target
+from chartgen.target import TargetCandidate, resolve_target
 from chartgen.target.inputs import inspect_manifests
-from chartgen.transforms import Alterations, KeptBaseline
-from chartgen.values.inputs import Inputs
+from chartgen.transforms import KeptBaseline, Transforms
+from chartgen.values.inputs import ValuesArguments
 from chartgen.values.writing import write_file
 
 
-class Extra(NamedTuple):
+class BuildOptions(NamedTuple):
     """The build options that have no key in `chartgen.yaml`. With `check`, nothing is written."""
 
-    bump: Step | None
+    bump: VersionBump | None
     plain_http: bool
     check: bool
     scheduler: str | None
@@ -79,7 +79,7 @@ def _parse_sign_key(
 
 @command()
 @common.values_options
-@common.adjust_options
+@common.transform_options
 @click.option(
     "-o", "--output-dir", default="charts", show_default=True, type=click.Path(),
     help="The output directory.",
@@ -89,7 +89,9 @@ def _parse_sign_key(
     help="Where to write the unpacked chart: NAME/VERSION (version); NAME, replaced by each build so that git shows "
     "the changes (name); or nowhere, leaving only the archive (none).",
 )  # fmt: skip
-@click.option("--name", default="consul", show_default=True, callback=common.chart_name, help="The chart name.")
+@click.option(
+    "--name", default="consul", show_default=True, callback=common.validate_chart_name, help="The chart name."
+)
 @click.option(
     "--version", default=versions.AUTO, show_default=True, metavar="VERSION",
     help="The chart version. `auto` starts at 0.1.0, then bumps the version according to what changed.",
@@ -137,14 +139,14 @@ def _parse_sign_key(
 @common.IGNORE
 @common.FAIL_ON
 @common.output_options(FORMATS)
-@common.grouped(extra=Extra)
+@common.bundle_options(extra=BuildOptions)
 def build(
-    inputs: Inputs,
-    adjustments: common.Adjustments,
-    extra: Extra,
-    target_flags: Candidate,
-    compiling: common.Compiling,
-    choice: Choice,
+    inputs: ValuesArguments,
+    adjustments: common.TransformFlags,
+    extra: BuildOptions,
+    target_flags: TargetCandidate,
+    compiling: common.CompileFlags,
+    choice: ChartSelection,
     output: Output,
     output_dir: str,
     ignore: Sequence[str],
@@ -185,7 +187,7 @@ def build(
         output.info(f"writing charts to a directory named {output_dir}; to choose the output format, use --format")
     build_file = common.read_build_file(ignore=ignore)
     fail_level = fail_on or build_file.fail_on
-    if names_charts(build_file, inputs, choice):
+    if is_project_run(build_file, inputs, choice):
         return _build_charts(build_file, choice, adjustments, requested, extra, output, fail_level)
     if extra.scheduler is not None:
         raise click.UsageError(f"--scheduler only builds the charts in {FILE}; it cannot be used with -f or --set.")
@@ -194,21 +196,23 @@ def build(
     try:
         finder = TargetFinder(build_file)
         requested = requested.with_candidates(target_flags, finder.inspect_build_file(requested.files))
-        alterations = _add_baseline(requested, adjustments.read())
+        alterations = _add_baseline(requested, adjustments.load())
         with _pull_newest(requested, plain_http=extra.plain_http) as pulled:
-            chart = _compile(finder.add_previous_version(requested, pulled), inputs, alterations, build_file.selection)
+            chart = _compile_chart(
+                finder.add_previous_version(requested, pulled), inputs, alterations, build_file.selection
+            )
             if extra.check:
                 # imported lazily: the multi-chart code takes as long to import as one chart takes to build
                 from chartgen.cli import charts
                 from chartgen.project import stale
 
-                return charts.show_stale([stale.compare(chart, requested)], (), output, fail_level)
+                return charts.print_stale_charts([stale.check_staleness(chart, requested)], (), output, fail_level)
             return _write_chart(chart, requested, extra.bump, pulled, build_file.selection, output, fail_level)
     except Rejected as rejected:
-        raise Rejected(with_lines(rejected.diagnostics, inputs.files)) from None
+        raise Rejected(attach_fallback_locations(rejected.diagnostics, inputs.files)) from None
 
 
-def _reject_conflicting_options(requested: Build, extra: Extra) -> None:
+def _reject_conflicting_options(requested: Build, extra: BuildOptions) -> None:
     """Raise UsageError for mutually exclusive options."""
     has_version = requested.version != versions.AUTO
     for is_conflict, message in (
@@ -230,10 +234,10 @@ def _reject_conflicting_options(requested: Build, extra: Extra) -> None:
 
 def _build_charts(
     build_file: BuildFile,
-    choice: Choice,
-    adjustments: common.Adjustments,
+    choice: ChartSelection,
+    adjustments: common.TransformFlags,
     requested: Build,
-    extra: Extra,
+    extra: BuildOptions,
     output: Output,
     fail_on: str,
 ) -> int:
@@ -242,42 +246,48 @@ def _build_charts(
     # imported lazily: a single-chart build does not need it
     from chartgen.cli import charts
 
-    if is_given("name"):
+    if is_on_command_line("name"):
         raise click.UsageError(f"--name requires -f or --set. To select a chart from {FILE}, use --chart.")
     # report invalid files once rather than for each chart
-    adjustments.read()
-    chosen_charts = chosen(build_file, choice, output)
+    adjustments.load()
+    chosen_charts = resolve_charts(build_file, choice, output)
     if extra.check:
-        return charts.compare(chosen_charts, output, fail_on)
+        return charts.report_staleness(chosen_charts, output, fail_on)
     index_file = Path(requested.output) / index.FILE
     if choice.shard is not None and not chosen_charts.builds and not index_file.exists():
         # `index merge` reads the directory of every shard, even one without charts
         index_file.parent.mkdir(parents=True, exist_ok=True)
-        write_file(index_file, index.Index().text().encode())
-    return charts.build(chosen_charts, output, fail_on, extra.bump, extra.scheduler, plain_http=extra.plain_http)
+        write_file(index_file, index.Index().format_yaml().encode())
+    return charts.build_and_report(
+        chosen_charts, output, fail_on, extra.bump, extra.scheduler, plain_http=extra.plain_http
+    )
 
 
-def _compile(build: Build, inputs: Inputs, alterations: Alterations | None, selection: Selection) -> Chart:
-    options = build._replace(baseline=None).options(selection)._replace(alterations=alterations)
+def _compile_chart(
+    build: Build, inputs: ValuesArguments, alterations: Transforms | None, selection: Selection
+) -> Chart:
+    options = build._replace(baseline=None).make_options(selection)._replace(transforms=alterations)
     if build.baseline is not None and alterations is not None and (baseline := alterations.baseline) is not None:
-        running = inspect_manifests(baseline.objects) if baseline.is_whole else baseline.helm_release
+        running = inspect_manifests(baseline.objects) if baseline.is_complete else baseline.helm_release
         options = options.with_candidates(running._replace(release=baseline.release, namespace=baseline.namespace))
     return pipeline.compile_sources(inputs.read(expected=True), options)
 
 
-def _add_baseline(requested: Build, alterations: Alterations | None) -> Alterations | None:
+def _add_baseline(requested: Build, alterations: Transforms | None) -> Transforms | None:
     """Return the alterations with the baseline from --baseline, or else the one that an earlier build stored."""
     if requested.baseline is None:
-        return baseline_file.with_baseline(requested.files, alterations)
-    if baseline_file.path_for(requested.files) is None:
+        return baseline_file.add_stored_baseline(requested.files, alterations)
+    if baseline_file.get_baseline_path(requested.files) is None:
         raise click.UsageError("--baseline requires a values file, next to which the baseline is saved. Pass -f FILE.")
     from chartgen.compiler import baseline
     from chartgen.diff import charts as other_charts
 
-    read_baseline = other_charts.as_it_runs if other_charts.is_named(requested.baseline) else baseline.read
+    read_baseline = (
+        other_charts.render_baseline if other_charts.is_chart_path(requested.baseline) else baseline.read_baseline
+    )
     target = resolve_target(requested.candidates)
     loaded = read_baseline(requested.baseline, target.sources["release"].release, target.sources["namespace"].namespace)
-    return (alterations or Alterations())._replace(baseline=loaded)
+    return (alterations or Transforms())._replace(baseline=loaded)
 
 
 @contextmanager
@@ -289,7 +299,7 @@ def _pull_newest(build: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]
     from chartgen.project import pulls
 
     with tempfile.TemporaryDirectory() as directory:
-        (result,) = pulls.newest([build], directory, plain_http=plain_http)
+        (result,) = pulls.pull_latest_charts([build], directory, plain_http=plain_http)
         if isinstance(result, Rejected):
             raise result
         yield result
@@ -298,39 +308,42 @@ def _pull_newest(build: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]
 def _write_chart(
     chart: Chart,
     requested: Build,
-    bump: Step | None,
+    bump: VersionBump | None,
     pulled: Sequence[Entry],
     selection: Selection,
     output: Output,
     fail_on: str,
 ) -> int:
     """Write the chart, print a summary, and return the exit code."""
-    decision = versions.decided(chart, requested.output, requested.version, bump, pulled=pulled)
-    findings = with_lines(decision.findings(selection), requested.files)
-    if fail_on == "warning" and exit_code(findings, "warning"):
-        output.refuse(findings)
+    decision = versions.choose_version(chart, requested.output, requested.version, bump, pulled=pulled)
+    findings = attach_fallback_locations(decision.collect_findings(selection), requested.files)
+    if fail_on == "warning" and get_exit_code(findings, "warning"):
+        output.report_rejection(findings)
         output.info("nothing was written because of --fail-on warning")
         return FINDINGS
     if output.format != "json":
         output.warn(findings)
     kept = chart.done.kept if chart.done is not None else None
-    baseline_path = baseline_file.path_for(requested.files) if requested.baseline is not None else None
-    with baseline_file.written(baseline_path, kept) if baseline_path is not None else nullcontext():
-        outcome = versions.published(
+    baseline_path = baseline_file.get_baseline_path(requested.files) if requested.baseline is not None else None
+    with baseline_file.write_with_rollback(baseline_path, kept) if baseline_path is not None else nullcontext():
+        outcome = versions.publish_chart(
             chart, requested.output, requested.version, bump, folder=requested.folder, decision=decision, pulled=pulled
         )
     if output.format == "json":
         from chartgen.cli import charts
 
-        output.data(outcome.decision.findings(selection), chart=charts.chart_data(versions.summary(outcome)))
+        output.write_json(
+            outcome.decision.collect_findings(selection),
+            chart=charts.serialize_chart(versions.summarize_outcome(outcome)),
+        )
     elif output.format == "text" and not output.quiet:
         report_target(chart.target, output)
         output.write(_format_summary(outcome, output) + _describe_baseline(kept, baseline_path))
         print_next_step(outcome.decision.next_step, outcome.published.archive, output)
-    return FINE
+    return SUCCESS
 
 
-def _format_summary(outcome: Outcome, output: Output) -> str:
+def _format_summary(outcome: PublishOutcome, output: Output) -> str:
     decision, published = outcome.decision, outcome.published
     name = f"{decision.chart.name} {decision.chart.version}"
     if not published.written:
@@ -342,7 +355,7 @@ def _format_summary(outcome: Outcome, output: Output) -> str:
         name += f": {decision.reason}" if decision.reason else ""
     objects = decision.chart.listed()
     rows = [(f"{entry['kind']}/{entry['name']}", entry["file"]) for entry in objects]
-    listing = "\n\n" + table(("object", "file"), rows) if output.verbose else ""
+    listing = "\n\n" + format_table(("object", "file"), rows) if output.verbose else ""
     return f"{name}\n{len(objects)} objects in {published.place}{listing}\n"
 
 

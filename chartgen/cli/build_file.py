@@ -8,20 +8,20 @@ from click.core import ParameterSource
 
 from chartgen import project
 from chartgen.cli import options as common
-from chartgen.cli.chart_options import SINGLE_CHART, Choice, names_charts
+from chartgen.cli.chart_options import SINGLE_CHART_OPTION, ChartSelection, is_project_run
 from chartgen.cli.missing_values import warn_about_unused_values
 from chartgen.cli.output import Output
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
-from chartgen.findings import Finding, Rejected, Span, any_error
+from chartgen.findings import Finding, Rejected, Span, has_errors
 from chartgen.project import BuildFile
-from chartgen.project.build import Build, Charts
-from chartgen.project.entries import charts_in
-from chartgen.project.file_source import Disk, ValuesFiles
+from chartgen.project.build import Build, ProjectCharts
+from chartgen.project.entries import expand_charts
+from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.targets import TargetFinder
 from chartgen.schema import consul_versions, suggest
-from chartgen.target import Candidate, Origin
-from chartgen.values.inputs import Inputs, Read
+from chartgen.target import TargetCandidate, TargetOrigin
+from chartgen.values.inputs import LoadedValues, ValuesArguments
 
 if TYPE_CHECKING:
     from chartgen.project.revision import Revision
@@ -33,7 +33,7 @@ _OVERRIDING_OPTIONS = (
 )  # fmt: skip
 
 
-def chosen(build_file: BuildFile, choice: Choice, output: Output) -> Charts:
+def resolve_charts(build_file: BuildFile, choice: ChartSelection, output: Output) -> ProjectCharts:
     """Return the charts that the command line selects, with its options overriding those in chartgen.yaml.
 
     Raise BadParameter if a chart or revision does not exist.
@@ -49,10 +49,10 @@ def chosen(build_file: BuildFile, choice: Choice, output: Output) -> Charts:
     return selected._replace(builds=tuple(map(apply_flags, selected.builds)))
 
 
-def list_charts(build_file: BuildFile) -> Charts:
+def list_charts(build_file: BuildFile) -> ProjectCharts:
     """Return all charts of chartgen.yaml, with a warning if its entries define none."""
-    charts = charts_in(build_file)
-    if charts.builds or any_error(charts.findings) or not build_file.has_charts:
+    charts = expand_charts(build_file)
+    if charts.builds or has_errors(charts.findings) or not build_file.has_charts:
         return charts
     message, hint = f"{project.FILE} defines no charts: no file matches its patterns", "check the paths in `values`"
     empty = Finding("nothing-checked", message, "unwise", spans=(Span(project.FILE, 0, 0),), hint=hint)
@@ -62,33 +62,33 @@ def list_charts(build_file: BuildFile) -> Charts:
 def apply_flags(build: Build) -> Build:
     """Return a chart with the options of the command line in place of its keys in chartgen.yaml."""
     context = click.get_current_context()
-    overrides = {option: context.params[option] for option in _OVERRIDING_OPTIONS if is_given(option)}
-    if is_given("output_dir"):
+    overrides = {option: context.params[option] for option in _OVERRIDING_OPTIONS if is_on_command_line(option)}
+    if is_on_command_line("output_dir"):
         overrides["output"] = context.params["output_dir"]
-    if is_given("consul"):
-        overrides["consul"] = consul_versions.current().name
+    if is_on_command_line("consul"):
+        overrides["consul"] = consul_versions.get_current_version().name
     release, namespace = context.params.get("release"), context.params.get("namespace")
-    flags = Candidate(Origin.FLAG, consul=overrides.get("consul"), release=release, namespace=namespace)
+    flags = TargetCandidate(TargetOrigin.FLAG, consul=overrides.get("consul"), release=release, namespace=namespace)
     patches = [file for file in context.params.get("patches", ()) if file not in build.patches]
     return build._replace(**overrides, patches=(*build.patches, *patches)).with_candidates(flags)
 
 
-def is_given(option: str) -> bool:
+def is_on_command_line(option: str) -> bool:
     """Return whether an option was passed on the command line."""
     return click.get_current_context().get_parameter_source(option) is ParameterSource.COMMANDLINE
 
 
-def select_charts(all_charts: Charts, names: tuple[str, ...]) -> Charts:
+def select_charts(all_charts: ProjectCharts, names: tuple[str, ...]) -> ProjectCharts:
     """Return the charts that match the globs of --chart. Raise BadParameter for a glob that matches none."""
     if not names:
         return all_charts
     for name in names:
         # a chart may be missing because its entry is invalid, which the findings report
-        if not all_charts.named([name]) and not any_error(all_charts.findings):
-            suggestion = suggest.closest(name, sorted({build.name for build in all_charts.builds}))
+        if not all_charts.match_names([name]) and not has_errors(all_charts.findings):
+            suggestion = suggest.find_closest(name, sorted({build.name for build in all_charts.builds}))
             hint = f"; did you mean {suggestion}?" if suggestion else ""
             raise click.BadParameter(f"{project.FILE} has no chart named {name}{hint}", param_hint="--chart")
-    return all_charts._replace(builds=all_charts.named(names))
+    return all_charts._replace(builds=all_charts.match_names(names))
 
 
 def open_revision(since: str) -> tuple["Revision", list[Finding]]:
@@ -109,7 +109,7 @@ def open_revision(since: str) -> tuple["Revision", list[Finding]]:
     return revision, [Finding("no-merge-base", message)] if base.is_fallback else []
 
 
-def _select_changed(selected: Charts, all_charts: Charts, since: str, output: Output) -> Charts:
+def _select_changed(selected: ProjectCharts, all_charts: ProjectCharts, since: str, output: Output) -> ProjectCharts:
     from chartgen.project.changed import find_changes
 
     revision, warnings = open_revision(since)
@@ -125,19 +125,21 @@ def _select_changed(selected: Charts, all_charts: Charts, since: str, output: Ou
     return selected._replace(builds=builds)
 
 
-def single(build_file: BuildFile, name: str, inputs: Inputs, adjustments: common.Adjustments, output: Output) -> Build:
+def resolve_single_chart(
+    build_file: BuildFile, name: str, inputs: ValuesArguments, adjustments: common.TransformFlags, output: Output
+) -> Build:
     """Return the one chart of chartgen.yaml that matches `name`.
 
     Raise UsageError if values or adjustments are also given, or unless exactly one chart matches. Raise `Rejected` if
     chartgen.yaml is invalid.
     """
-    if adjustments != common.Adjustments():
+    if adjustments != common.TransformFlags():
         raise click.UsageError(
             f"--mirror, --digests and --patches cannot be used with --chart; set them in {project.FILE}."
         )
-    choice = Choice((name,))
-    names_charts(build_file, inputs, choice)
-    charts = chosen(build_file, choice, output)
+    choice = ChartSelection((name,))
+    is_project_run(build_file, inputs, choice)
+    charts = resolve_charts(build_file, choice, output)
     if not charts.builds:
         raise Rejected(charts.findings)
     if len(charts.builds) > 1:
@@ -146,37 +148,40 @@ def single(build_file: BuildFile, name: str, inputs: Inputs, adjustments: common
     return TargetFinder().add_previous_version(charts.builds[0])
 
 
-class OneChart(NamedTuple):
+class ChartInput(NamedTuple):
     """The input for one chart: either values and adjustments from the command line, or a name from chartgen.yaml."""
 
-    inputs: Inputs
-    adjustments: common.Adjustments
+    inputs: ValuesArguments
+    adjustments: common.TransformFlags
     chart_name: str | None
 
     def read(
-        self, output: Output, *, expected: bool = False, ignore: Sequence[str] = (), **fields: Any
-    ) -> tuple[Read, Options]:
+        self, output: Output, *, require_values: bool = False, ignore: Sequence[str] = (), **fields: Any
+    ) -> tuple[LoadedValues, Options]:
         """Load the values, and return them with the options to compile them with.
 
-        If values are `expected`, the baseline next to them is applied, a finding is reported if there are none, and a
+        If values are `require_values`, the baseline next to them is applied, a finding is reported if there are none, and a
         warning is printed if the current directory has an unused values file. `fields` are passed to `Options`, except
-        for a chart of chartgen.yaml. Errors from `single`, `Inputs.read` and `Adjustments.read` propagate.
+        for a chart of chartgen.yaml. Errors from `resolve_single_chart`, `ValuesArguments.read` and `Adjustments.read` propagate.
         """
         build_file = common.read_build_file(ignore=ignore)
         if self.chart_name is None:
-            if expected:
+            if require_values:
                 warn_about_unused_values(self.inputs, output)
-            values_files = self.inputs.files if expected else ()
-            alterations = baseline_file.with_baseline(values_files, self.adjustments.read())
-            loaded = self.inputs.read(expected=expected)
-            options = Options(selection=build_file.selection, alterations=alterations, **fields)
+            values_files = self.inputs.files if require_values else ()
+            alterations = baseline_file.add_stored_baseline(values_files, self.adjustments.load())
+            loaded = self.inputs.read(expected=require_values)
+            options = Options(selection=build_file.selection, transforms=alterations, **fields)
             return loaded, options.with_candidates(*TargetFinder(build_file).inspect_files(self.inputs.files))
-        build = single(build_file, self.chart_name, self.inputs, self.adjustments, output)
-        return build.read(ValuesFiles(Disk())), build.options(build_file.selection)
+        build = resolve_single_chart(build_file, self.chart_name, self.inputs, self.adjustments, output)
+        return build.load_values(ValuesFiles(DiskFiles())), build.make_options(build_file.selection)
 
 
-def one_chart_options(command: common.Command) -> common.Command:
+def chart_input_options(command: common.CommandFunction) -> common.CommandFunction:
     """Add the options that specify one chart's values. The command receives them as `chart_input`."""
-    return common.with_options(
-        common.grouped(chart_input=OneChart)(command), common.values_options, SINGLE_CHART, common.adjust_options
+    return common.add_options(
+        common.bundle_options(chart_input=ChartInput)(command),
+        common.values_options,
+        SINGLE_CHART_OPTION,
+        common.transform_options,
     )

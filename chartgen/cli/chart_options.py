@@ -6,12 +6,12 @@ from typing import NamedTuple
 import click
 
 from chartgen import project
-from chartgen.cli.options import Command, grouped, with_options
+from chartgen.cli.options import CommandFunction, add_options, bundle_options
 from chartgen.project import BuildFile
-from chartgen.values.inputs import Inputs
+from chartgen.values.inputs import ValuesArguments
 
 
-class Choice(NamedTuple):
+class ChartSelection(NamedTuple):
     """A selection of charts from chartgen.yaml. The default selects all charts."""
 
     charts: tuple[str, ...] = ()
@@ -35,13 +35,13 @@ def _complete_chart(_: click.Context, __: click.Parameter, incomplete: str) -> l
     # imported lazily: only shell completion needs it
     from chartgen.cli import complete
 
-    return complete.charts(incomplete)
+    return complete.complete_chart_names(incomplete)
 
 
-def chart_options(command: Command) -> Command:
+def chart_options(command: CommandFunction) -> CommandFunction:
     """Add the options that select charts. The command receives them as `choice`."""
-    return with_options(
-        grouped(choice=Choice)(command),
+    return add_options(
+        bundle_options(choice=ChartSelection)(command),
         click.option(
             "--chart", "charts", multiple=True, metavar="NAME",
             help="Select charts from chartgen.yaml by name or glob, such as 'consul-eu-*'. Can be repeated.",
@@ -59,30 +59,32 @@ def chart_options(command: Command) -> Command:
 
 
 # selects one chart instead of values
-SINGLE_CHART = click.option(
+SINGLE_CHART_OPTION = click.option(
     "--chart", "chart_name", metavar="NAME", help="Use the values and options of this chart in chartgen.yaml.",
     shell_complete=_complete_chart,
 )  # fmt: skip
-COMPARED_CHARTS = click.option(
+COMPARED_CHARTS_OPTION = click.option(
     "--chart", "chart_names", multiple=True, metavar="NAME", shell_complete=_complete_chart,
     help="Compare the latest published version of this chart in chartgen.yaml with a fresh build. Pass it twice to "
     "compare two charts.",
 )  # fmt: skip
 
 
-def names_charts(build_file: BuildFile, inputs: Inputs, choice: Choice, *, files: bool = False) -> bool:
-    """Return whether the command applies to charts of chartgen.yaml rather than to values (`inputs` or other `files`).
+def is_project_run(
+    build_file: BuildFile, inputs: ValuesArguments, choice: ChartSelection, *, has_paths: bool = False
+) -> bool:
+    """Return whether the command applies to charts of chartgen.yaml rather than to values (`inputs` or other `has_paths`).
 
     Raise UsageError if charts are selected together with values, or although chartgen.yaml lists none.
     """
-    has_values = files or inputs != Inputs()
-    if choice != Choice():
+    has_values = has_paths or inputs != ValuesArguments()
+    if choice != ChartSelection():
         if has_values:
             raise click.UsageError(
                 f"Cannot combine values with charts from {project.FILE}, which have their own values."
             )
         if not build_file.has_charts:
-            reason = "lists no charts" if project.there() else "is not in the current directory"
+            reason = "lists no charts" if project.has_build_file() else "is not in the current directory"
             raise click.UsageError(
                 f"--chart, --changed-since and --shard select charts from {project.FILE}, which {reason}."
             )

@@ -8,45 +8,47 @@ from typing import Any
 
 import click
 
-from chartgen.cli.build_file import chosen
-from chartgen.cli.chart_options import Choice
-from chartgen.cli.command import typed
-from chartgen.cli.exit_codes import exit_code
-from chartgen.cli.output import Output, summary, table
+from chartgen.cli.build_file import resolve_charts
+from chartgen.cli.chart_options import ChartSelection
+from chartgen.cli.command import format_command_line
+from chartgen.cli.exit_codes import get_exit_code
+from chartgen.cli.output import Output, format_chart_counts, format_table
 from chartgen.cli.target import print_next_step, report_fleet_targets
 from chartgen.findings import Finding
 from chartgen.project import FILE, BuildFile, fleet
-from chartgen.project.batch import Result
-from chartgen.project.build import Build, Charts
-from chartgen.project.stale import Compared
-from chartgen.publishing.version import Step, Summary
+from chartgen.project.batch import BuildResult
+from chartgen.project.build import Build, ProjectCharts
+from chartgen.project.stale import StalenessResult
+from chartgen.publishing.version import ChartSummary, VersionBump
 from chartgen.report import text
-from chartgen.report.finding import with_lines
+from chartgen.report.finding import attach_fallback_locations
 from chartgen.target.text import serialize_target
 
 
-def check(build_file: BuildFile, choice: Choice, output: Output, fail_on: str) -> int:
+def check_and_report(build_file: BuildFile, choice: ChartSelection, output: Output, fail_on: str) -> int:
     """Check the selected charts, print the findings, and return the exit code."""
-    findings, results = check_charts(chosen(build_file, choice, output), output)
-    output.report(findings)
-    rejected = [result.build.name for result in results if exit_code(result.findings, fail_on)]
+    findings, results = check_charts(resolve_charts(build_file, choice, output), output)
+    output.write_findings(findings)
+    rejected = [result.build.name for result in results if get_exit_code(result.findings, fail_on)]
     if output.format == "text":
-        output.info(summary({"valid": len(results) - len(rejected), "rejected": len(rejected)}, rejected))
-    return exit_code(findings, fail_on)
+        output.info(format_chart_counts({"valid": len(results) - len(rejected), "rejected": len(rejected)}, rejected))
+    return get_exit_code(findings, fail_on)
 
 
-def check_charts(charts: Charts, output: Output) -> tuple[list[Finding], list[Result]]:
+def check_charts(charts: ProjectCharts, output: Output) -> tuple[list[Finding], list[BuildResult]]:
     """Check charts; return their merged findings and the result of each chart."""
     results = []
     with _show_progress(len(charts.builds), "checking", output) as advance:
-        for result in fleet.check(charts):
-            output.detail(f"checked {result.build.name}: {text.count(result.findings) or 'no findings'}")
+        for result in fleet.check_all(charts):
+            output.detail(f"checked {result.build.name}: {text.format_counts(result.findings) or 'no findings'}")
             results.append(result)
             advance()
-    return with_lines((*_require_charts(charts), *fleet.merged_findings(results)), [FILE]), results
+    return attach_fallback_locations(
+        (*_escalate_empty_project(charts), *fleet.merge_findings(results)), [FILE]
+    ), results
 
 
-def _require_charts(charts: Charts) -> list[Finding]:
+def _escalate_empty_project(charts: ProjectCharts) -> list[Finding]:
     """Return the findings about chartgen.yaml. Having no charts, a warning for a build, is an error for a check."""
     return [
         replace(finding, weight="refused") if finding.code == "nothing-checked" else finding
@@ -54,38 +56,50 @@ def _require_charts(charts: Charts) -> list[Finding]:
     ]
 
 
-def build(
-    charts: Charts, output: Output, fail_on: str, step: Step | None, scheduler: str | None, *, plain_http: bool
+def build_and_report(
+    charts: ProjectCharts,
+    output: Output,
+    fail_on: str,
+    step: VersionBump | None,
+    scheduler: str | None,
+    *,
+    plain_http: bool,
 ) -> int:
     """Build charts, print the new versions and the findings, and return the exit code.
 
     If `scheduler` is the address of a Dask scheduler, its workers compile the charts.
     """
-    results = _build(charts, output, fail_on, step, scheduler, plain_http=plain_http)
-    findings = with_lines((*charts.findings, *fleet.merged_findings(results)), [FILE])
+    results = _build_with_progress(charts, output, fail_on, step, scheduler, plain_http=plain_http)
+    findings = attach_fallback_locations((*charts.findings, *fleet.merge_findings(results)), [FILE])
     summaries = [result.summary for result in results if result.summary is not None]
     rejected = [result.build.name for result in results if result.summary is None]
     if output.format == "json":
-        output.data(findings, charts=[chart_data(chart) for chart in summaries], rejected=rejected)
-        return exit_code(findings, fail_on)
+        output.write_json(findings, charts=[serialize_chart(chart) for chart in summaries], rejected=rejected)
+        return get_exit_code(findings, fail_on)
     output.warn(findings)
     if output.format == "text":
         rows = [_format_row(chart) for chart in summaries if chart.published.written or output.verbose]
         report_fleet_targets({chart.name: chart.target for chart in summaries}, output)
         if rows and not output.quiet:
-            output.write(table(("chart", "version", "result"), rows) + "\n")
+            output.write(format_table(("chart", "version", "result"), rows) + "\n")
             if len(summaries) == 1:
                 print_next_step(summaries[0].next_step, summaries[0].published.archive, output)
             output.write("\n")
         written = sum(chart.published.written for chart in summaries)
         counts = {"written": written, "unchanged": len(summaries) - written, "rejected": len(rejected)}
-        output.info(summary(counts, rejected))
-    return exit_code(findings, fail_on)
+        output.info(format_chart_counts(counts, rejected))
+    return get_exit_code(findings, fail_on)
 
 
-def _build(
-    charts: Charts, output: Output, fail_on: str, step: Step | None, scheduler: str | None, *, plain_http: bool
-) -> Sequence[Result]:
+def _build_with_progress(
+    charts: ProjectCharts,
+    output: Output,
+    fail_on: str,
+    step: VersionBump | None,
+    scheduler: str | None,
+    *,
+    plain_http: bool,
+) -> Sequence[BuildResult]:
     built: list[Build] = []
     with _show_progress(len(charts.builds), "building", output) as advance:
 
@@ -94,49 +108,53 @@ def _build(
             advance()
 
         try:
-            return fleet.build(
-                charts, step=step, fail_on=fail_on, scheduler=scheduler, plain_http=plain_http, done=record_progress
+            return fleet.build_all(
+                charts, step=step, fail_on=fail_on, scheduler=scheduler, plain_http=plain_http, on_built=record_progress
             )
-        except fleet.NoScheduler as error:
+        except fleet.SchedulerUnavailableError as error:
             raise click.BadParameter(str(error), param_hint="--scheduler") from None
         except KeyboardInterrupt:
             output.info(f"built {len(built)} of {len(charts.builds)} charts; no chart was partially written")
             raise
 
 
-def compare(charts: Charts, output: Output, fail_on: str) -> int:
+def report_staleness(charts: ProjectCharts, output: Output, fail_on: str) -> int:
     """Compare charts with their output directories, print which are stale, and return the exit code."""
     comparisons = []
     with _show_progress(len(charts.builds), "comparing", output) as advance:
-        for comparison in fleet.compared(charts):
+        for comparison in fleet.compare_all(charts):
             comparisons.append(comparison)
             advance()
-    return show_stale(comparisons, _require_charts(charts), output, fail_on)
+    return print_stale_charts(comparisons, _escalate_empty_project(charts), output, fail_on)
 
 
-def show_stale(comparisons: Iterable[Compared], other_findings: Sequence[Finding], output: Output, fail_on: str) -> int:
+def print_stale_charts(
+    comparisons: Iterable[StalenessResult], other_findings: Sequence[Finding], output: Output, fail_on: str
+) -> int:
     """Print which charts are stale, and return the exit code."""
     charts = [*comparisons]
     stale = [chart.build.name for chart in charts if chart.stale]
     rejected = [chart.build.name for chart in charts if chart.rejected]
-    hint = f"to update it, run `{typed(changed={'--check': None})}`"
+    hint = f"to update it, run `{format_command_line(replacements={'--check': None})}`"
     findings = [
         replace(finding, hint=hint) if finding.code == "chart-stale" else finding
-        for finding in with_lines((*other_findings, *fleet.merged_findings(charts)), [FILE])
+        for finding in attach_fallback_locations((*other_findings, *fleet.merge_findings(charts)), [FILE])
     ]
     if output.format == "json":
-        output.data(findings, stale=stale, rejected=rejected)
-        return exit_code(findings, fail_on)
+        output.write_json(findings, stale=stale, rejected=rejected)
+        return get_exit_code(findings, fail_on)
     output.warn(findings)
     if output.format == "text":
         unchanged = len(charts) - len(stale) - len(rejected)
-        output.info(summary({"unchanged": unchanged, "stale": len(stale), "rejected": len(rejected)}, rejected))
+        output.info(
+            format_chart_counts({"unchanged": unchanged, "stale": len(stale), "rejected": len(rejected)}, rejected)
+        )
         if stale:
             output.info(f"stale: {', '.join(stale)}")
-    return exit_code(findings, fail_on)
+    return get_exit_code(findings, fail_on)
 
 
-def _format_row(chart: Summary) -> tuple[str, str, str]:
+def _format_row(chart: ChartSummary) -> tuple[str, str, str]:
     if not chart.published.written:
         return chart.name, chart.version, "unchanged"
     step = f", {chart.step} bump from {chart.previous}" if chart.previous and chart.step else ""
@@ -145,7 +163,7 @@ def _format_row(chart: Summary) -> tuple[str, str, str]:
     return chart.name, chart.version + step, f"{len(chart.objects)} objects in {chart.published.place}{reason}"
 
 
-def chart_data(chart: Summary) -> dict[str, Any]:
+def serialize_chart(chart: ChartSummary) -> dict[str, Any]:
     """Serialize a chart's summary for `build --format json`."""
     kept = chart.kept
     return {

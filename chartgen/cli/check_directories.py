@@ -6,19 +6,24 @@ from dataclasses import replace
 from pathlib import Path
 
 from chartgen import project
-from chartgen.cli import folders
-from chartgen.cli.chart_options import Choice
+from chartgen.cli import values_search
+from chartgen.cli.chart_options import ChartSelection
 from chartgen.cli.output import Output
 from chartgen.compiler import selection
 from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
-from chartgen.project.file_source import normal
-from chartgen.report.finding import is_file, line
-from chartgen.values.inputs import Inputs
+from chartgen.project.file_source import normalize_path
+from chartgen.report.finding import get_report_location, is_file
+from chartgen.values.inputs import ValuesArguments
 
 
-def search(
-    paths: Sequence[str], inputs: Inputs, read_build_file: Callable[[], BuildFile], output: Output, *, skip_others: bool
+def check_discovered_projects(
+    paths: Sequence[str],
+    inputs: ValuesArguments,
+    read_build_file: Callable[[], BuildFile],
+    output: Output,
+    *,
+    skip_others: bool,
 ) -> tuple[list[str], list[Finding]]:
     """Return the files that remain to be checked one by one, and the findings about charts and skipped files.
 
@@ -26,18 +31,22 @@ def search(
     part of its charts. That does not apply to files that the user passed explicitly, or if `inputs` supplies other
     layers.
     """
-    search_result = folders.values_files(paths, output, skip_others=skip_others, plausible=True)
-    findings = [*filter(selection.selector(read_build_file().selection, ()).counts, search_result.skipped)]
+    search_result = values_search.find_values_files(paths, output, skip_others=skip_others, include_probable=True)
+    findings = [
+        *filter(selection.create_selector(read_build_file().selection, ()).should_report, search_result.skipped)
+    ]
     discovered = {Path(file).resolve() for file in search_result.files if file not in paths}
     # None selects every chart; a chartgen.yaml above the searched directories contributes only the charts that use a
     # discovered file
-    projects: dict[Path, Collection[Path] | None] = {Path(): discovered} if project.there() and discovered else {}
+    projects: dict[Path, Collection[Path] | None] = (
+        {Path(): discovered} if project.has_build_file() and discovered else {}
+    )
     projects |= {Path() if file.parent.samefile(".") else file.parent: None for file in search_result.build_files}
     layers: set[Path] = set()
-    for directory, wanted in projects.items() if inputs == Inputs() else ():
+    for directory, wanted in projects.items() if inputs == ValuesArguments() else ():
         with chdir(directory):
             chart_findings, chart_files = _check_project(read_build_file, wanted, output)
-        findings += [_relocate(finding, directory) for finding in chart_findings]
+        findings += [_relocate_finding(finding, directory) for finding in chart_findings]
         layers |= chart_files
     files = [file for file in search_result.files if file in paths or Path(file).resolve() not in layers]
     # a hook passes the files of all charts, and most commits touch none of Consul's
@@ -60,10 +69,10 @@ def _check_project(
     if not build_file.has_charts:
         return (), set()
     # imported lazily: most directories have no charts
-    from chartgen.cli.build_file import chosen
+    from chartgen.cli.build_file import resolve_charts
     from chartgen.cli.charts import check_charts
 
-    charts = chosen(build_file, Choice(), output)
+    charts = resolve_charts(build_file, ChartSelection(), output)
     if wanted is not None:
         builds = (build for build in charts.builds if any(Path(file).resolve() in wanted for file in build.files))
         charts = charts._replace(builds=tuple(builds))
@@ -74,12 +83,14 @@ def _check_project(
     return findings, {Path(file).resolve() for file in files}
 
 
-def _relocate(finding: Finding, directory: Path) -> Finding:
+def _relocate_finding(finding: Finding, directory: Path) -> Finding:
     """Make the locations of a finding, which are relative to `directory`, relative to the current directory."""
     if directory == Path():
         return finding
     spans = [
-        span._replace(source=normal(str(directory / span.source))) if is_file(span) else span
-        for span in finding.spans or (line(finding),)
+        span._replace(source=normalize_path(str(directory / span.source))) if is_file(span) else span
+        for span in finding.spans or (get_report_location(finding),)
     ]
-    return replace(finding, spans=tuple(spans), parts=tuple(_relocate(part, directory) for part in finding.parts))
+    return replace(
+        finding, spans=tuple(spans), parts=tuple(_relocate_finding(part, directory) for part in finding.parts)
+    )

@@ -19,7 +19,7 @@ from chartgen import project
 from chartgen.cli import commands, github
 from chartgen.cli.check import check
 from chartgen.cli.diff import diff
-from chartgen.cli.exit_codes import FINDINGS, FINE, UNUSABLE
+from chartgen.cli.exit_codes import FINDINGS, SUCCESS, USAGE_ERROR
 from chartgen.cli.output import Output
 from chartgen.diff import comment
 from chartgen.findings import Finding, Rejected
@@ -109,7 +109,7 @@ def comment_on_github(
         github.annotate(
             "error" if is_failure else "notice", f"could not post the comment; see the job summary instead. {error}"
         )
-        return code or (FINDINGS if is_failure else FINE)
+        return code or (FINDINGS if is_failure else SUCCESS)
     return code
 
 
@@ -166,7 +166,7 @@ def _run_diff(
     """
     is_requested = bool(values) or _parse_arguments(diff, diff_arguments).get("fail_on", "never") != "never"
     if not is_requested and not _has_charts():
-        return FINE, ""
+        return SUCCESS, ""
     arguments = [*_select_shared_options(check_arguments, for_file=bool(values)), *diff_arguments]
     with tempfile.TemporaryDirectory() as directory:
         file = Path(directory, "comment.md")
@@ -175,18 +175,18 @@ def _run_diff(
             code = commands.run(["diff", *arguments, *options, *(["--", values] if values else [])])
         except git.GitError as error:
             print(f"error: cannot fetch the base commit: {error}", file=sys.stderr)
-            code = UNUSABLE
+            code = USAGE_ERROR
         # replace any comment about an earlier push
         failure = comment.format_failure(
             [Finding("cannot-compare", "`chartgen diff` failed; see the job log for details")]
         )
         text = file.read_text(encoding="utf-8", errors="replace") if file.is_file() else failure
-    return code if is_requested else FINE, text
+    return code if is_requested else SUCCESS, text
 
 
 def _has_charts() -> bool:
     try:
-        return project.there() and project.read().has_charts
+        return project.has_build_file() and project.load_build_file().has_charts
     except Rejected:
         # `diff` reports the errors in the comment
         return True

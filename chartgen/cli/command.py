@@ -13,7 +13,7 @@ from chartgen.findings import running_command
 from chartgen.secrets.redact import redact_text
 
 # the parameter names in each help group; ungrouped options are listed first
-GROUPS = {
+OPTION_GROUPS = {
     "Values": ("files", "set", "set_string", "set_json", "set_file", "set_literal", "late", "consul"),
     "Post-render transforms": ("mirror", "digests", "patches"),
     "Chart": (
@@ -29,11 +29,11 @@ GROUPS = {
 _MAX_UNGROUPED_OPTIONS = 8
 
 
-class Command(click.Command):
+class GroupedHelpCommand(click.Command):
     """A command that groups the options in its help, and records its name for use in hints."""
 
     def invoke(self, ctx: click.Context) -> Any:
-        with running_command.use(self.name or ""):
+        with running_command.use_command(self.name or ""):
             return super().invoke(ctx)
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
@@ -46,8 +46,8 @@ class Command(click.Command):
         return extra
 
     def format_options(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        groups: dict[str, list[tuple[str, str]]] = {name: [] for name in ("Options", *GROUPS)}
-        group_by_parameter = {parameter: name for name, parameters in GROUPS.items() for parameter in parameters}
+        groups: dict[str, list[tuple[str, str]]] = {name: [] for name in ("Options", *OPTION_GROUPS)}
+        group_by_parameter = {parameter: name for name, parameters in OPTION_GROUPS.items() for parameter in parameters}
         parameters = self.get_params(ctx)
         for parameter in parameters:
             # positional arguments are covered by the usage line and the description
@@ -64,19 +64,19 @@ class Command(click.Command):
                     formatter.write_dl(records)
 
 
-command = partial(click.command, cls=Command)
+command = partial(click.command, cls=GroupedHelpCommand)
 
 
-def typed(*, more: Sequence[str] = (), changed: Mapping[str, str | None] = {}) -> str:
+def format_command_line(*, extra_arguments: Sequence[str] = (), replacements: Mapping[str, str | None] = {}) -> str:
     """Return the current command line, with secrets redacted, for the user to run again.
 
-    `more` is inserted after the command name. `changed` maps arguments to their replacements, or to None to omit them.
+    `extra_arguments` is inserted after the command name. `replacements` maps arguments to their replacements, or to None to omit them.
     """
     context = click.get_current_context()
     name, *arguments = context.obj or [context.info_name]
-    replaced = (changed.get(argument, argument) for argument in arguments)
+    replaced = (replacements.get(argument, argument) for argument in arguments)
     return shlex.join(
-        ["chartgen", name, *more, *(redact_text(argument) for argument in replaced if argument is not None)]
+        ["chartgen", name, *extra_arguments, *(redact_text(argument) for argument in replaced if argument is not None)]
     )
 
 
@@ -93,7 +93,7 @@ def reject_input_as_output(output_file: str | None) -> None:
             if isinstance(argument, str)
             for name in (argument, *re.split("[,=]", argument))
         ]
-        if parameter not in GROUPS["Output"] and any(
+        if parameter not in OPTION_GROUPS["Output"] and any(
             os.path.isfile(name) and os.path.samefile(name, output_file) for name in names
         ):
             message = f"{output_file} is also an input and would be overwritten. Choose another output file."

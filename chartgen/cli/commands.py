@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import click
 
 from chartgen import bundle
-from chartgen.cli.exit_codes import UNUSABLE
+from chartgen.cli.exit_codes import USAGE_ERROR
 from chartgen.secrets.redact import redact_words
 from chartgen.version import __version__
 
@@ -114,7 +114,7 @@ def run(arguments: Sequence[str]) -> int:
     if "_CHARTGEN_COMPLETE" in os.environ:
         from chartgen.cli import shells
 
-        shells.register()
+        shells.register_completion_classes()
     try:
         return int(cli.main(args=list(arguments), prog_name="chartgen", standalone_mode=False, obj=list(arguments)))
     except click.exceptions.Abort:
@@ -126,9 +126,9 @@ def run(arguments: Sequence[str]) -> int:
         message = io.StringIO()
         error.show(message)
         click.echo(redact_words(message.getvalue(), arguments), err=True, nl=False)
-        return UNUSABLE
+        return USAGE_ERROR
 
 
 def _suggest_equivalent(kind: str, word: str) -> str:
     """Return advice on what to use instead of another tool's command or option, or "" if there is none."""
-    return str(bundle.table("words")[kind].get(word, ""))
+    return str(bundle.load_table("words")[kind].get(word, ""))

@@ -1,34 +1,36 @@
 """Candidates for shell completion."""
 
 from chartgen import project, rules, schema
-from chartgen.explain.lookup import accepted_words, setting_named
-from chartgen.findings import Rejected, dotted
-from chartgen.project.entries import charts_in
+from chartgen.explain.lookup import find_key_by_name, list_accepted_values
+from chartgen.findings import Rejected, format_path
+from chartgen.project.entries import expand_charts
 
 
-def assignments(prefix: str) -> list[str]:
+def complete_assignments(prefix: str) -> list[str]:
     """Complete a --set argument: `key=` for matching keys, or `key=value` once a key with few valid values is typed."""
     path, equals, value = prefix.rpartition("=")
     if equals:
-        setting = setting_named(path)
-        words = accepted_words(setting) if setting else ()
+        setting = find_key_by_name(path)
+        words = list_accepted_values(setting) if setting else ()
         return [f"{path}={word}" for word in words if word.startswith(value)]
     return [
         f"{name}="
-        for leaf, default in schema.leaves().items()
-        if not (isinstance(default, dict) and default) and (name := dotted(leaf)).startswith(prefix)
+        for leaf, default in schema.index_defaults().items()
+        if not (isinstance(default, dict) and default) and (name := format_path(leaf)).startswith(prefix)
     ]
 
 
-def charts(prefix: str) -> list[str]:
+def complete_chart_names(prefix: str) -> list[str]:
     """Complete the name of a chart in chartgen.yaml."""
     try:
-        return [build.name for build in charts_in(project.read()).builds if build.name.startswith(prefix)]
+        return [
+            build.name for build in expand_charts(project.load_build_file()).builds if build.name.startswith(prefix)
+        ]
     except Rejected:
         return []
 
 
-def topics(prefix: str) -> list[str]:
+def complete_topics(prefix: str) -> list[str]:
     """Complete a key or finding code for `explain`."""
-    paths = [dotted(path) for path in schema.leaves()]
-    return [name for name in (*paths, *rules.kinds()) if name.startswith(prefix)]
+    paths = [format_path(path) for path in schema.index_defaults()]
+    return [name for name in (*paths, *rules.list_finding_kinds()) if name.startswith(prefix)]

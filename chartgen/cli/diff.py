@@ -11,42 +11,42 @@ import click
 from chartgen import diff as comparison
 from chartgen.cli import diff_changed_charts, diff_changed_file
 from chartgen.cli import options as common
-from chartgen.cli.build_file import single
-from chartgen.cli.chart_options import COMPARED_CHARTS
-from chartgen.cli.command import command, typed
-from chartgen.cli.exit_codes import FINDINGS, FINE
+from chartgen.cli.build_file import resolve_single_chart
+from chartgen.cli.chart_options import COMPARED_CHARTS_OPTION
+from chartgen.cli.command import command, format_command_line
+from chartgen.cli.exit_codes import FINDINGS, SUCCESS
 from chartgen.cli.install_values import check_install_values, install_values_option, require_install_values
 from chartgen.cli.output import Output
 from chartgen.cli.target import print_next_step
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
 from chartgen.diff import charts, comment, difference, gate, upgrade
-from chartgen.diff.difference import Difference
-from chartgen.diff.state import State
-from chartgen.diff.text import text
+from chartgen.diff.difference import UpgradeDiff
+from chartgen.diff.state import ReleaseState
+from chartgen.diff.text import format_diff
 from chartgen.findings import Finding, Rejected
 from chartgen.project import BuildFile
 from chartgen.project.build import Build
-from chartgen.project.file_source import Disk, ValuesFiles
+from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.states import compile_state
 from chartgen.project.targets import TargetFinder
 from chartgen.publishing import registry
 from chartgen.publishing.next_step import Action, NextStep
 from chartgen.schema import consul_versions
-from chartgen.target import Candidate, Target, resolve_target
+from chartgen.target import Target, TargetCandidate, resolve_target
 from chartgen.target.text import describe_target, serialize_target
-from chartgen.values.files import is_pipe, pipes_read_once
-from chartgen.values.inputs import Inputs
+from chartgen.values.files import cache_pipes, is_pipe
+from chartgen.values.inputs import ValuesArguments
 
 
 @command()
 @common.values_options
-@COMPARED_CHARTS
+@COMPARED_CHARTS_OPTION
 @click.option(
     "--changed-since", metavar="REV",
     help="Compare FILE, or all charts in chartgen.yaml, with the merge base of HEAD and this git revision.",
 )  # fmt: skip
-@common.adjust_options
+@common.transform_options
 @common.compile_options
 @common.target_options
 @common.IGNORE
@@ -65,11 +65,11 @@ from chartgen.values.inputs import Inputs
 @click.argument("old", metavar="[OLD", required=False)
 @click.argument("new", metavar="NEW]", required=False)
 def diff(
-    inputs: Inputs,
-    adjustments: common.Adjustments,
+    inputs: ValuesArguments,
+    adjustments: common.TransformFlags,
     output: Output,
-    compiling: common.Compiling,
-    target_flags: Candidate,
+    compiling: common.CompileFlags,
+    target_flags: TargetCandidate,
     ignore: Sequence[str],
     objects: Sequence[str],
     spelling: bool,
@@ -101,7 +101,7 @@ def diff(
     with _comment_on_errors(output):
         build_file = common.read_build_file(ignore=ignore)
         if changed_since is not None and old is None:
-            if inputs != Inputs():
+            if inputs != ValuesArguments():
                 raise click.UsageError(
                     "With --changed-since, -f and --set require a FILE; charts in chartgen.yaml have their own values."
                 )
@@ -114,12 +114,12 @@ def diff(
                 raise click.UsageError("Specify either --chart or OLD and NEW, not both.")
             if len(chart_names) > 2:
                 raise click.UsageError("--chart can be specified at most twice.")
-            builds = [single(build_file, name, inputs, adjustments, output) for name in chart_names]
+            builds = [resolve_single_chart(build_file, name, inputs, adjustments, output) for name in chart_names]
             old_state, new_state = _load_chart_states(builds, build_file.selection)
             gaps: list[Finding] = []
         else:
             old, new = _validate_states(old, new, inputs, has_revision=changed_since is not None)
-            options = Options(**compiling._asdict(), selection=build_file.selection, alterations=adjustments.read())
+            options = Options(**compiling._asdict(), selection=build_file.selection, transforms=adjustments.load())
             options = options.with_candidates(target_flags, *_inspect_states(old, new, inputs, build_file))
             if changed_since is not None:
                 old_state, new_state, gaps = diff_changed_file.read_states(
@@ -137,11 +137,11 @@ def diff(
     # without --fail-on, the comparison is shown with a note
     gaps = gaps if fail_on != "never" else []
     target = new_state.target
-    result = upgrade.decided(comparison.compared(old_state, new_state, target), old_state, new_state)
+    result = upgrade.assess_upgrade(comparison.compare_states(old_state, new_state, target), old_state, new_state)
     _print_difference(result, old_state, new_state, gaps, output, objects, spelling=spelling)
     if gaps:
         return FINDINGS
-    if output.format == "text" and (stops := result.stops):
+    if output.format == "text" and (stops := result.upgrade_path):
         _print_first_stop(stops, new_state, output)
     elif (
         output.format == "text"
@@ -150,7 +150,9 @@ def diff(
         and new_state.flags is not None
     ):
         _print_helm_command(result, old_state, new_state, target, output)
-    return FINDINGS if gate.reaches_level(fail_on, result.consequence, is_changed=gate.has_changes(result)) else FINE
+    return (
+        FINDINGS if gate.is_level_reached(fail_on, result.consequence, is_changed=gate.has_changes(result)) else SUCCESS
+    )
 
 
 @contextmanager
@@ -164,10 +166,12 @@ def _comment_on_errors(output: Output) -> Iterator[None]:
         raise
 
 
-def _validate_states(old: str | None, new: str | None, inputs: Inputs, *, has_revision: bool) -> tuple[str, str]:
+def _validate_states(
+    old: str | None, new: str | None, inputs: ValuesArguments, *, has_revision: bool
+) -> tuple[str, str]:
     """Return the old and new state arguments, which are the same with a revision. Raise UsageError if invalid."""
     if has_revision and old is not None:
-        if new is not None or comparison.names_no_file(old) or any(map(is_pipe, comparison.list_files(old))):
+        if new is not None or comparison.has_only_assignments(old) or any(map(is_pipe, comparison.list_files(old))):
             raise click.UsageError("--changed-since takes one FILE in the repository, or none for all charts.")
         return old, old
     if old is None or new is None:
@@ -175,10 +179,12 @@ def _validate_states(old: str | None, new: str | None, inputs: Inputs, *, has_re
     return old, new
 
 
-def _read_states(old: str, new: str, inputs: Inputs, options: Options) -> tuple[State, State, list[Finding]]:
+def _read_states(
+    old: str, new: str, inputs: ValuesArguments, options: Options
+) -> tuple[ReleaseState, ReleaseState, list[Finding]]:
     """Return both states, and the reasons why a gate cannot trust them."""
-    with pipes_read_once():
-        old_state, new_state = comparison.read(old, new, inputs, options, resolve_target(options.candidates))
+    with cache_pipes():
+        old_state, new_state = comparison.load_states(old, new, inputs, options, resolve_target(options.candidates))
         gaps = [
             *gate.find_gaps(old_state, comparison.list_files(old)),
             *gate.find_gaps(new_state, comparison.list_files(new)),
@@ -186,7 +192,7 @@ def _read_states(old: str, new: str, inputs: Inputs, options: Options) -> tuple[
     return old_state, new_state, gaps
 
 
-def _list_build_options(adjustments: common.Adjustments, options: Options) -> tuple[str, ...]:
+def _list_build_options(adjustments: common.TransformFlags, options: Options) -> tuple[str, ...]:
     """Return the options that another command needs to build the same chart from the same values."""
     pairs = (
         *(("--late", key) for key in options.late),
@@ -197,50 +203,53 @@ def _list_build_options(adjustments: common.Adjustments, options: Options) -> tu
     return tuple(word for flag, argument in pairs if argument for word in (flag, argument))
 
 
-def _inspect_states(old: str, new: str, inputs: Inputs, build_file: BuildFile) -> Iterator[Candidate]:
+def _inspect_states(old: str, new: str, inputs: ValuesArguments, build_file: BuildFile) -> Iterator[TargetCandidate]:
     """Yield what both states know about the target: the old one is what runs, the new one is what gets built."""
-    yield from (*comparison.inspect(old), *comparison.inspect(new))
+    yield from (*comparison.inspect_state(old), *comparison.inspect_state(new))
     finder = TargetFinder(build_file)
     yield from finder.inspect_files(*([*inputs.files, *comparison.list_files(state)] for state in (new, old)))
 
 
-def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[State, State]:
+def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[ReleaseState, ReleaseState]:
     """Return the states to compare: fresh builds of two charts, or one chart's newest version and a fresh build."""
-    files = ValuesFiles(Disk())
+    files = ValuesFiles(DiskFiles())
     new = compile_state(builds[-1], files, selection)
     if len(builds) == 2:
         # the same Helm release for both, so that only the charts differ
         return compile_state(builds[0], files, selection, target=new.target), new
-    archive = registry.built(builds[0].output, builds[0].name, builds[0].version)
-    return charts.state(archive, new.target, with_causes=True), new
+    archive = registry.find_built_archive(builds[0].output, builds[0].name, builds[0].version)
+    return charts.load_chart_state(archive, new.target, with_causes=True), new
 
 
-def _print_first_stop(stops: Sequence[str], new: State, output: Output) -> None:
+def _print_first_stop(stops: Sequence[str], new: ReleaseState, output: Output) -> None:
     """Print the command for the first step of an upgrade path through several Consul versions."""
     name = ".".join(stops[0].split(".")[:2])
-    if new.kind == "values" and name in consul_versions.all_releases():
+    if new.kind == "values" and name in consul_versions.load_supported_versions():
         consul_version = new.target.consul
-        command = typed(
-            more=("--consul", name), changed=dict.fromkeys(("--consul", consul_version, f"--consul={consul_version}"))
+        command = format_command_line(
+            extra_arguments=("--consul", name),
+            replacements=dict.fromkeys(("--consul", consul_version, f"--consul={consul_version}")),
         )
         output.write(f"\n  {command}   # step 1 of {len(stops)}: {', then '.join(stops)}\n")
 
 
-def _print_helm_command(result: Difference, running: State, chart: State, target: Target, output: Output) -> None:
+def _print_helm_command(
+    result: UpgradeDiff, running: ReleaseState, chart: ReleaseState, target: Target, output: Output
+) -> None:
     """Print the command that installs or upgrades to a chart, unless the upgrade is harmful."""
     # a state such as `chart.tgz,values.yaml` is not a valid Helm argument
-    if (running.objects and result.harm) or not charts.is_named(chart.name):
+    if (running.objects and result.harm_reason) or not charts.is_chart_path(chart.name):
         return
     action: Action = "upgrade" if running.objects else "install"
-    step = NextStep(action, target, has_install_values="--late" in chart.arguments)
+    step = NextStep(action, target, has_install_values="--late" in chart.flag_arguments)
     note = "" if result.is_simple or not running.objects else "complete the pre-upgrade steps first"
     print_next_step(step, chart.name, output, note)
 
 
 def _print_difference(
-    result: Difference,
-    old_state: State,
-    new_state: State,
+    result: UpgradeDiff,
+    old_state: ReleaseState,
+    new_state: ReleaseState,
     gaps: Sequence[Finding],
     output: Output,
     objects: Sequence[str],
@@ -251,26 +260,30 @@ def _print_difference(
         dict.fromkeys((*gaps, *old_state.findings, *new_state.findings, *check_install_values(old_state, new_state)))
     )
     if output.format == "json":
-        output.data(findings, difference=difference.data(result), target=serialize_target(new_state.target))
+        output.write_json(
+            findings, difference=difference.serialize_diff(result), target=serialize_target(new_state.target)
+        )
         return
     output.warn(findings)
     if description := describe_target(new_state.target):
         output.info(f"target: {description}")
     if output.format == "markdown":
-        output.write(comment.markdown(result, spelling=spelling, findings=findings))
+        output.write(comment.format_comment(result, spelling=spelling, findings=findings))
     else:
         output.write(_format_text(output, objects, result, spelling=spelling))
 
 
-def _format_text(output: Output, objects: Sequence[str], result: Difference, *, spelling: bool) -> str:
-    colour, width = output.wants_colour(), output.columns()
-    return text(result, details=output.verbose, objects=objects, spelling=spelling, colour=colour, width=width)
+def _format_text(output: Output, objects: Sequence[str], result: UpgradeDiff, *, spelling: bool) -> str:
+    colour, width = output.should_use_color(), output.get_width()
+    return format_diff(
+        result, details=output.verbose, objects=objects, spelling=spelling, use_color=colour, width=width
+    )
 
 
-def _format_chart_details(output: Output, objects: Sequence[str], result: Difference, *, spelling: bool) -> Any:
+def _format_chart_details(output: Output, objects: Sequence[str], result: UpgradeDiff, *, spelling: bool) -> Any:
     """Format the difference of one of many charts. Plain text has only the table, unless an option asks for more."""
     if output.format == "json":
-        return difference.data(result)
+        return difference.serialize_diff(result)
     if output.format == "markdown":
-        return comment.markdown(result, spelling=spelling)
+        return comment.format_comment(result, spelling=spelling)
     return _format_text(output, objects, result, spelling=spelling) if output.verbose or objects or spelling else None

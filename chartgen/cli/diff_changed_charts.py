@@ -10,26 +10,26 @@ from typing import Any
 
 from chartgen import diff as comparison
 from chartgen.cli.build_file import apply_flags, list_charts, open_revision, select_charts
-from chartgen.cli.chart_options import Choice, names_charts
-from chartgen.cli.exit_codes import FINDINGS, FINE
+from chartgen.cli.chart_options import ChartSelection, is_project_run
+from chartgen.cli.exit_codes import FINDINGS, SUCCESS
 from chartgen.cli.output import Output
 from chartgen.cli.target import report_fleet_targets
 from chartgen.compiler.selection import Selection
 from chartgen.diff import gate, groups, upgrade
-from chartgen.diff.difference import Difference
+from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.groups import ChartChange
-from chartgen.diff.state import State
-from chartgen.findings import Finding, Rejected, any_error
+from chartgen.diff.state import ReleaseState
+from chartgen.findings import Finding, Rejected, has_errors
 from chartgen.project import BuildFile, fleet
-from chartgen.project.batch import Result
+from chartgen.project.batch import BuildResult
 from chartgen.project.build import Build
 from chartgen.project.changed import ChangedChart, find_changes
-from chartgen.project.file_source import Disk, ValuesFiles
+from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.revision import Revision
 from chartgen.project.states import RevisionTargets, compile_state
-from chartgen.target import Candidate, Origin, Target
-from chartgen.values.inputs import Inputs
-from chartgen.values.user_text import visible
+from chartgen.target import Target, TargetCandidate, TargetOrigin
+from chartgen.values.inputs import ValuesArguments
+from chartgen.values.user_text import replace_nonprintable
 
 # the columns "charts", "impact" and "changed values" wrap at these widths
 _COLUMN_WIDTHS = (32, 40, 40)
@@ -40,7 +40,7 @@ def compare_charts(
     names: Sequence[str],
     since: str,
     fail_on: str,
-    format_details: Callable[[Difference], Any],
+    format_details: Callable[[UpgradeDiff], Any],
     output: Output,
 ) -> int:
     """Compare the charts that a branch changes, print the result, and return the exit code."""
@@ -48,26 +48,28 @@ def compare_charts(
     current = list_charts(build_file)
     changes = find_changes(current, revision)
     if not changes.removed:
-        names_charts(build_file, Inputs(), Choice(changed_since=since))
+        is_project_run(build_file, ValuesArguments(), ChartSelection(changed_since=since))
     selected = select_charts(current._replace(builds=(*current.builds, *changes.removed)), tuple(names))
     selected_names = {build.name for build in selected.builds}
 
-    comparer = _Comparer(revision, groups.abbreviate(since), build_file.selection, changes.old_errors, format_details)
+    comparer = _RevisionComparer(
+        revision, groups.abbreviate_revision(since), build_file.selection, changes.old_errors, format_details
+    )
     charts = [*comparer.compare_each([pair for pair in changes.changed if pair.new.name in selected_names])]
     charts += [ChartChange(old.name, "removed", "loses-data") for old in changes.removed if old.name in selected_names]
     findings = [*warnings, *current.findings, *comparer.list_errors()]
     _print_charts(charts, findings, since, output)
     report_fleet_targets(comparer.targets, output)
 
-    if any_error(current.findings) or any(chart.what == "wrong" for chart in charts):
+    if has_errors(current.findings) or any(chart.what == "wrong" for chart in charts):
         return FINDINGS
-    if fail_on != "never" and any_error(findings):
+    if fail_on != "never" and has_errors(findings):
         return FINDINGS
-    fails = (gate.reaches_level(fail_on, chart.consequence, is_changed=chart.is_changed) for chart in charts)
-    return FINDINGS if any(fails) else FINE
+    fails = (gate.is_level_reached(fail_on, chart.consequence, is_changed=chart.is_changed) for chart in charts)
+    return FINDINGS if any(fails) else SUCCESS
 
 
-class _Comparer:
+class _RevisionComparer:
     """Compare charts with a git revision, keeping only what is printed, to limit memory use in a fleet."""
 
     def __init__(
@@ -76,13 +78,13 @@ class _Comparer:
         since: str,
         selection: Selection,
         old_errors: Sequence[Finding],
-        format_details: Callable[[Difference], Any],
+        format_details: Callable[[UpgradeDiff], Any],
     ) -> None:
         self._revision, self._since, self._selection = revision, since, selection
         self._old_errors, self._format_details = old_errors, format_details
-        self._files, self._old_files = ValuesFiles(Disk()), ValuesFiles(revision)
+        self._files, self._old_files = ValuesFiles(DiskFiles()), ValuesFiles(revision)
         self._revision_targets = RevisionTargets(revision)
-        self._failures: list[Result] = []
+        self._failures: list[BuildResult] = []
         self.targets: dict[str, Target] = {}
 
     def compare_each(self, pairs: Sequence[ChangedChart]) -> Iterator[ChartChange]:
@@ -94,13 +96,13 @@ class _Comparer:
     def list_errors(self) -> list[Finding]:
         """Return the errors on both sides so far, each once with the names of its charts."""
         build_file_errors = [gate.report_old_error(error, self._since) for error in self._old_errors]
-        return [*build_file_errors, *fleet.merged_findings(self._failures)]
+        return [*build_file_errors, *fleet.merge_findings(self._failures)]
 
     def _compare(self, build: Build, old: Build | None) -> ChartChange:
         try:
             new_state = compile_state(self._revision_targets.prepare_new(build, old), self._files, self._selection)
         except Rejected as rejected:
-            self._failures.append(Result(build, gate.select_errors(rejected.diagnostics)))
+            self._failures.append(BuildResult(build, gate.select_errors(rejected.diagnostics)))
             return ChartChange(build.name, "wrong")
         self.targets[build.name] = new_state.target
         if old is None:
@@ -110,19 +112,19 @@ class _Comparer:
         except Rejected as rejected:
             self._record_old_errors(build, gate.select_errors(rejected.diagnostics))
             return ChartChange(build.name, "unknown")
-        changes = comparison.compared_objects(old_state, new_state, new_state.target)
-        difference = upgrade.decided(changes, old_state, new_state)
-        chart = groups.summarize(build.name, difference, groups.settings(new_state, old_state))
+        changes = comparison.compare_objects(old_state, new_state, new_state.target)
+        difference = upgrade.assess_upgrade(changes, old_state, new_state)
+        chart = groups.summarize_chart(build.name, difference, groups.list_changed_values(new_state, old_state))
         chart = chart._replace(details=self._format_details(difference))
         return chart if old.name == build.name else chart._replace(what="new", is_changed=True, old_name=old.name)
 
-    def _compile_old(self, old: Build, new: Build) -> State:
+    def _compile_old(self, old: Build, new: Build) -> ReleaseState:
         """Compile a chart with the files of the revision. Raise `Rejected` if that fails even in lenient mode."""
         # flags apply to both sides, but --consul must not hide the Consul version that the old chart is known to have
         old = apply_flags(old)._replace(consul=old.consul, candidates=())
         old = self._revision_targets.prepare_old(old, new)
-        flags = (candidate for candidate in new.candidates if candidate.origin is Origin.FLAG)
-        old = old.with_candidates(*(Candidate(Origin.DEFAULT, consul=flag.consul) for flag in flags))
+        flags = (candidate for candidate in new.candidates if candidate.origin is TargetOrigin.FLAG)
+        old = old.with_candidates(*(TargetCandidate(TargetOrigin.DEFAULT, consul=flag.consul) for flag in flags))
         paths = [path for path in (old.digests, *old.patches, old.baseline) if path]
         old_paths = {path: None if self._revision.is_unversioned(path) else path for path in paths}
         with self._revision.check_out(old_paths) if paths else nullcontext():
@@ -136,27 +138,27 @@ class _Comparer:
 
     def _record_old_errors(self, build: Build, errors: Sequence[Finding], hint: str = "") -> None:
         findings = (replace(gate.report_old_error(error, self._since), hint=hint) for error in errors)
-        self._failures.append(Result(build, tuple(findings)))
+        self._failures.append(BuildResult(build, tuple(findings)))
 
 
 def _print_charts(charts: Sequence[ChartChange], findings: Sequence[Finding], since: str, output: Output) -> None:
     if output.format == "json":
-        output.data(findings, charts=groups.data(charts))
+        output.write_json(findings, charts=groups.serialize_charts(charts))
         return
     output.warn(findings)
     if output.format == "markdown":
-        output.write(groups.markdown(charts, findings, since))
+        output.write(groups.format_groups_comment(charts, findings, since))
     elif charts:
-        details = [f"\n{first.name}\n{first.details}" for first, *_ in groups.grouped(charts) if first.details]
+        details = [f"\n{first.name}\n{first.details}" for first, *_ in groups.group_charts(charts) if first.details]
         output.write(_format_table(charts) + "".join(details))
     else:
-        output.write("No chart was compared.\n" if any_error(findings) else f"No chart has changed since {since}.\n")
+        output.write("No chart was compared.\n" if has_errors(findings) else f"No chart has changed since {since}.\n")
 
 
 def _format_table(charts: Sequence[ChartChange]) -> str:
     """Format a row for each group of charts, with long cells wrapped."""
     lines: list[Sequence[str]] = []
-    for *cells, version in groups.rows(charts):
+    for *cells, version in groups.iter_table_rows(charts):
         wrapped = [
             textwrap.wrap(cell, width, break_long_words=False, break_on_hyphens=False)
             for cell, width in zip(cells, _COLUMN_WIDTHS, strict=True)
@@ -164,4 +166,4 @@ def _format_table(charts: Sequence[ChartChange]) -> str:
         lines += zip_longest(*wrapped, [version], fillvalue="")
     lines.insert(0, ("charts", "impact", "changed values", "version bump"))
     widths = [max(map(len, column)) for column in zip(*lines, strict=True)]
-    return "".join(visible("  ".join(map(str.ljust, line, widths)).rstrip()) + "\n" for line in lines)
+    return "".join(replace_nonprintable("  ".join(map(str.ljust, line, widths)).rstrip()) + "\n" for line in lines)

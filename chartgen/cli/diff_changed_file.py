@@ -7,29 +7,29 @@ from pathlib import Path
 
 from chartgen import diff as comparison
 from chartgen.cli.build_file import open_revision
-from chartgen.cli.options import Adjustments
+from chartgen.cli.options import TransformFlags
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
 from chartgen.diff import gate, groups
-from chartgen.diff.state import State
+from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Rejected
 from chartgen.project import FILE
 from chartgen.project.revision import Revision
 from chartgen.target import resolve_target
 from chartgen.values import files, source
-from chartgen.values.inputs import Inputs
+from chartgen.values.inputs import ValuesArguments
 
 
 def read_states(
-    state: str, since: str, inputs: Inputs, adjustments: Adjustments, options: Options
-) -> tuple[State, State, list[Finding]]:
+    state: str, since: str, inputs: ValuesArguments, adjustments: TransformFlags, options: Options
+) -> tuple[ReleaseState, ReleaseState, list[Finding]]:
     """Return the old state, the new state, and the reasons why a gate cannot trust them. Raise `Rejected` on errors.
 
     For the old state, every file on the command line is read from the revision, under the name that it had there.
     """
     revision, warnings = open_revision(since)
-    target, label = resolve_target(options.candidates), groups.abbreviate(since)
-    new = comparison.single(state, inputs, options, target, with_causes=True)
+    target, label = resolve_target(options.candidates), groups.abbreviate_revision(since)
+    new = comparison.load_state(state, inputs, options, target, with_causes=True)
     gaps = [*gate.find_gaps(new, comparison.list_files(state))]
 
     state, inputs, adjustments = _make_relative(state, inputs, adjustments)
@@ -46,11 +46,11 @@ def read_states(
     placeholders = [path for path in (*inputs.files, *state_files) if path not in old_paths and not files.is_pipe(path)]
     try:
         with revision.check_out(old_paths, empty=placeholders):
-            lenient = options._replace(strict=False, alterations=adjustments.read())
-            old = comparison.single(state, inputs, lenient, target, with_causes=True)
+            lenient = options._replace(strict=False, transforms=adjustments.load())
+            old = comparison.load_state(state, inputs, lenient, target, with_causes=True)
             old = replace(old, name=_name_old_state(new.name, state_files, old_paths, has_base=bool(inputs.files)))
             # the files in the working tree hold the new values
-            old = replace(comparison.summarize_mistakes(old, is_strict=options.strict), input_options=None)
+            old = replace(comparison.summarize_old_errors(old, is_strict=options.strict), input_options=None)
             gaps += gate.find_gaps(old, state_files)
     except Rejected as rejected:
         raise Rejected(
@@ -77,16 +77,18 @@ def _has_build_file_changed(revision: Revision) -> bool:
     return any(old.get(key) != new.get(key) for key in ("charts", "defaults"))
 
 
-def _list_paths(state_files: list[str], inputs: Inputs, adjustments: Adjustments) -> Iterator[str]:
+def _list_paths(state_files: list[str], inputs: ValuesArguments, adjustments: TransformFlags) -> Iterator[str]:
     """Yield every path that compiling a state reads."""
     yield from (*inputs.files, *state_files, *adjustments.patches)
-    yield from filter(None, (adjustments.digests, baseline_file.path_for([*inputs.files, *state_files])))
+    yield from filter(None, (adjustments.digests, baseline_file.get_baseline_path([*inputs.files, *state_files])))
     for kind, text in inputs.flags:
         if kind == "set-file":
             yield from (assignment.partition("=")[2] for assignment in text.split(","))
 
 
-def _make_relative(state: str, inputs: Inputs, adjustments: Adjustments) -> tuple[str, Inputs, Adjustments]:
+def _make_relative(
+    state: str, inputs: ValuesArguments, adjustments: TransformFlags
+) -> tuple[str, ValuesArguments, TransformFlags]:
     """Make absolute paths relative, so that they resolve to the checked-out revision and not the working tree."""
     paths = _list_paths(comparison.list_files(state), inputs, adjustments)
     absolute = [path for path in paths if Path(path).is_absolute() and not files.is_pipe(path)]
@@ -100,8 +102,8 @@ def _make_relative(state: str, inputs: Inputs, adjustments: Adjustments) -> tupl
     digests, patches = adjustments.digests and rewrite(adjustments.digests), tuple(map(rewrite, adjustments.patches))
     return (
         rewrite(state),
-        Inputs(tuple(map(rewrite, inputs.files)), flags),
-        Adjustments(adjustments.mirror, digests, patches),
+        ValuesArguments(tuple(map(rewrite, inputs.files)), flags),
+        TransformFlags(adjustments.mirror, digests, patches),
     )
 
 

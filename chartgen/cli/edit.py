@@ -9,41 +9,49 @@ from typing import TypeAlias
 
 import click
 
-from chartgen.cli import folders
+from chartgen.cli import values_search
 from chartgen.cli.command import command
-from chartgen.cli.options import CONSUL, SKIP_OTHERS, Command, output_options, read_build_file, separated, with_options
+from chartgen.cli.options import (
+    CONSUL,
+    SKIP_OTHERS,
+    CommandFunction,
+    add_options,
+    output_options,
+    read_build_file,
+    split_at_commas,
+)
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify, parent_values
-from chartgen.findings import Finding, Rejected, Span, any_error, single
-from chartgen.findings.hints import on_files
+from chartgen.findings import Finding, Rejected, Span, flatten_findings, has_errors
+from chartgen.findings.hints import format_file_command
 from chartgen.project import BuildFile
 from chartgen.rewrite import fix as fixes
 from chartgen.rewrite import subchart
 from chartgen.rewrite.context import EditContext, read_sources
-from chartgen.rewrite.tidy import tidied
+from chartgen.rewrite.tidy import tidy_text
 from chartgen.rewrite.yaml_edits import NotEditable
 from chartgen.schema import chart_versions
 from chartgen.values import source
-from chartgen.values.files import display_name
-from chartgen.values.inputs import Read
+from chartgen.values.files import get_display_name
+from chartgen.values.inputs import LoadedValues
 from chartgen.values.writing import write_file
 
 # a file's new text, the fixed findings and the remaining findings
-Edited: TypeAlias = tuple[str, Sequence[Finding], Sequence[Finding]]
+EditResult: TypeAlias = tuple[str, Sequence[Finding], Sequence[Finding]]
 # takes a file's text and name
-Edit: TypeAlias = Callable[[str, str], Edited]
+FileEditor: TypeAlias = Callable[[str, str], EditResult]
 
-_FILES = click.argument(
+_FILES_ARGUMENT = click.argument(
     "files", nargs=-1, required=True, metavar="FILE...", type=click.Path(exists=True, allow_dash=True)
 )
-_DIFF = click.option("--diff", "only_diff", is_flag=True, help="Print a diff instead of writing the file.")
-_OTHERS = click.option(
-    "-f", "--values", "others", multiple=True, metavar="FILE", type=click.Path(), callback=separated,
+_DIFF_OPTION = click.option("--diff", "only_diff", is_flag=True, help="Print a diff instead of writing the file.")
+_VALUES_OPTION = click.option(
+    "-f", "--values", "others", multiple=True, metavar="FILE", type=click.Path(), callback=split_at_commas,
     help="Another values file of the same release. An obsolete value is removed only if no file enables its component.",
 )  # fmt: skip
-_UNSAFE_FIXES = click.option(
+_UNSAFE_FIXES_OPTION = click.option(
     "--unsafe-fixes",
     is_flag=True,
     help="Also apply fixes that would harm a running release. Use it if the release is not installed yet.",
@@ -63,22 +71,24 @@ def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | No
     )
 
 
-_FROM = click.option(
+_FROM_OPTION = click.option(
     "--from", "since", metavar="CHART_VERSION", callback=_resolve_chart_version,
     help="The deployed version of the official chart, as shown by `helm list`. "
     "Without it, values that any chart version needs are kept.",
 )  # fmt: skip
 
 
-def _edit_options(*options: Callable[[Command], Command]) -> Callable[[Command], Command]:
+def _add_edit_options(
+    *options: Callable[[CommandFunction], CommandFunction],
+) -> Callable[[CommandFunction], CommandFunction]:
     """Return a decorator that adds `options`, followed by the options that all editing commands share."""
-    return lambda command: with_options(
-        command, *options, _FROM, _DIFF, CONSUL, SKIP_OTHERS, _FILES, output_options(())
+    return lambda command: add_options(
+        command, *options, _FROM_OPTION, _DIFF_OPTION, CONSUL, SKIP_OTHERS, _FILES_ARGUMENT, output_options(())
     )
 
 
 @command()
-@_edit_options(_OTHERS, _UNSAFE_FIXES)
+@_add_edit_options(_VALUES_OPTION, _UNSAFE_FIXES_OPTION)
 def fix(
     output: Output,
     files: Sequence[str],
@@ -105,12 +115,12 @@ def fix(
     """
     paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
     context = EditContext(paths, others, _read_build_file(output), since)
-    edit = partial(_fix_in_context, fixes.fixed, context, unsafe_fixes=unsafe_fixes)
+    edit = partial(_fix_in_context, fixes.fix_text, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
 @command()
-@_edit_options(_OTHERS, _UNSAFE_FIXES)
+@_add_edit_options(_VALUES_OPTION, _UNSAFE_FIXES_OPTION)
 def migrate(
     output: Output,
     files: Sequence[str],
@@ -136,14 +146,14 @@ def migrate(
     if since is None:
         output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
     context = EditContext(paths, others, _read_build_file(output), since)
-    edit = partial(_fix_in_context, fixes.migrate, context, unsafe_fixes=unsafe_fixes)
+    edit = partial(_fix_in_context, fixes.migrate_text, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
 
 @command()
-@_edit_options(
+@_add_edit_options(
     click.option(
-        "-f", "--values", "below", multiple=True, metavar="FILE", type=click.Path(), callback=separated,
+        "-f", "--values", "below", multiple=True, metavar="FILE", type=click.Path(), callback=split_at_commas,
         help="A base file that FILE overrides. Values that repeat the base file are removed.",
     ),
     click.option("--sort", "ordered", is_flag=True, help="Also sort the sections in schema order."),
@@ -171,10 +181,10 @@ def tidy(
     paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
     context = EditContext(paths, (), _read_build_file(output), since)
 
-    def edit(text: str, name: str) -> Edited:
+    def edit(text: str, name: str) -> EditResult:
         overrides = () if below else context.list_overrides(name)
         with context.use_consul(text, name):
-            return tidied(text, name, sources, ordered=ordered, set_elsewhere=overrides, since=since)
+            return tidy_text(text, name, sources, ordered=ordered, set_elsewhere=overrides, since=since)
 
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not below)
 
@@ -183,18 +193,20 @@ def suggest_fix(findings: Sequence[Finding]) -> str:
     """Return a sentence saying how many findings `chartgen fix` corrects, or "" for none, based on a dry run."""
     fixable = {
         (finding.spans[0].source, finding.code, finding.path)
-        for finding in single(findings)
+        for finding in flatten_findings(findings)
         if finding.fix and finding.spans
     }
-    paths = sorted({file for file, _, _ in fixable if Path(file).is_file() and not classify.is_default(Path(file))})
+    paths = sorted(
+        {file for file, _, _ in fixable if Path(file).is_file() and not classify.is_chart_defaults_file(Path(file))}
+    )
     context = EditContext(paths, (), _read_build_file(Output(quiet=True)))
-    edit = partial(_fix_in_context, fixes.fixed, context, unsafe_fixes=False)
+    edit = partial(_fix_in_context, fixes.fix_text, context, unsafe_fixes=False)
     corrected = []
     for file in paths:
         with suppress(Rejected):
-            _, fixed, _ = _edit_text(fixes.read(file), file, edit, lambda _: None, alone=True)
+            _, fixed, _ = _edit_text(fixes.read_values_text(file), file, edit, lambda _: None, alone=True)
             corrected += [file for finding in fixed if (file, finding.code, finding.path) in fixable]
-    return f"{on_files('fix', corrected)} fixes {len(corrected)} of them" if corrected else ""
+    return f"{format_file_command('fix', corrected)} fixes {len(corrected)} of them" if corrected else ""
 
 
 def _read_build_file(output: Output) -> BuildFile:
@@ -207,8 +219,8 @@ def _read_build_file(output: Output) -> BuildFile:
 
 
 def _fix_in_context(
-    fix_text: Callable[..., Edited], context: EditContext, text: str, file: str, *, unsafe_fixes: bool
-) -> Edited:
+    fix_text: Callable[..., EditResult], context: EditContext, text: str, file: str, *, unsafe_fixes: bool
+) -> EditResult:
     """Fix or migrate a file's text, taking its other values files and its releases into account."""
     others, overrides = context.read_others(file), context.list_overrides(file)
     releases = () if unsafe_fixes else context.list_releases(file)
@@ -220,7 +232,7 @@ def _find_files(files: Sequence[str], output: Output, *, skip_others: bool, only
     """Return the files to edit, replacing each directory with the values files in it."""
     if "-" in files and len(files) > 1:
         raise click.UsageError("- (standard input) cannot be combined with other files.")
-    paths = folders.values_files(files, output, to_write=True, skip_others=skip_others).files
+    paths = values_search.find_values_files(files, output, for_writing=True, skip_others=skip_others).files
     # the exit code of --diff is a gate, except in a hook, which also gets the files of other charts
     if not paths and only_diff and not skip_others:
         message = f"no Consul values files found in {', '.join(files)}"
@@ -228,7 +240,7 @@ def _find_files(files: Sequence[str], output: Output, *, skip_others: bool, only
     return paths
 
 
-def _edit_files(paths: Sequence[str], edit: Edit, output: Output, *, only_diff: bool, alone: bool) -> int:
+def _edit_files(paths: Sequence[str], edit: FileEditor, output: Output, *, only_diff: bool, alone: bool) -> int:
     """Edit files, print the changes and the remaining findings, and return the exit code."""
     unreadable: list[Finding] = []
     all_fixed: list[Finding] = []
@@ -253,7 +265,7 @@ def _edit_files(paths: Sequence[str], edit: Edit, output: Output, *, only_diff: 
         )
     if unreadable:
         raise Rejected(unreadable)
-    return int(any_error(all_remaining) or (only_diff and bool(all_fixed)))
+    return int(has_errors(all_remaining) or (only_diff and bool(all_fixed)))
 
 
 def _describe_change(finding: Finding) -> str:
@@ -266,12 +278,12 @@ def _describe_change(finding: Finding) -> str:
 
 
 def _edit_file(
-    file: str, edit: Edit, output: Output, *, only_diff: bool, alone: bool
+    file: str, edit: FileEditor, output: Output, *, only_diff: bool, alone: bool
 ) -> tuple[Sequence[Finding], Sequence[Finding]]:
     """Edit a file and print the diff, or the new text for standard input. Return the fixed and remaining findings."""
     is_stdin = file == "-"
-    before = fixes.read(file)
-    if not is_stdin and classify.is_default(Path(file)):
+    before = fixes.read_values_text(file)
+    if not is_stdin and classify.is_chart_defaults_file(Path(file)):
         output.info(
             f"skipped {file}: it holds the defaults of the chart in its directory. Put your values in a separate file."
         )
@@ -280,21 +292,21 @@ def _edit_file(
     if is_stdin and not only_diff:
         output.write(after)
     else:
-        output.write(fixes.unified_diff(before, after, file))
+        output.write(fixes.format_unified_diff(before, after, file))
         if after != before and not only_diff:
             write_file(file, after.encode())
     return fixed, remaining
 
 
-def _edit_text(text: str, file: str, edit: Edit, inform: Callable[[str], object], *, alone: bool) -> Edited:
+def _edit_text(text: str, file: str, edit: FileEditor, inform: Callable[[str], object], *, alone: bool) -> EditResult:
     """Return the edited text, the fixed findings and the remaining findings.
 
     `alone` means that no other values files were passed on the command line.
     """
-    name = display_name(file)
+    name = get_display_name(file)
     loaded = source.read_text(text, name)
-    if subchart_keys := parent_values.keys([loaded]):
-        if alone and not parent_values.has_global(loaded.data):
+    if subchart_keys := parent_values.find_subchart_keys([loaded]):
+        if alone and not parent_values.has_consul_globals(loaded.data):
             return _edit_subcharts(text, name, subchart_keys, edit, inform)
         reason = "the parent chart's `global` values also apply" if alone else "-f only supports top-level values"
         for key in subchart_keys:
@@ -304,14 +316,16 @@ def _edit_text(text: str, file: str, edit: Edit, inform: Callable[[str], object]
     if (
         after != text
         and file != "-"
-        and (ownership := classify.of_file(Path(file), loaded.data)).verdict in ("other", "none")
+        and (ownership := classify.classify_file(Path(file), loaded.data)).verdict in ("other", "none")
     ):
         inform(f"skipped {file}: {ownership.reason}")
-        return text, (), fixes.findings(text, name)
+        return text, (), fixes.check_text(text, name)
     return after, applied, remaining
 
 
-def _edit_subcharts(text: str, name: str, keys: Sequence[str], edit: Edit, inform: Callable[[str], object]) -> Edited:
+def _edit_subcharts(
+    text: str, name: str, keys: Sequence[str], edit: FileEditor, inform: Callable[[str], object]
+) -> EditResult:
     """Edit the subchart values under `keys` in a parent chart's values file."""
     fixed: list[Finding] = []
     unsafe: list[Finding] = []
@@ -325,7 +339,7 @@ def _edit_subcharts(text: str, name: str, keys: Sequence[str], edit: Edit, infor
 
     for key in keys:
         try:
-            text, applied = subchart.edited(text, key, edit_subchart)
+            text, applied = subchart.edit_subchart_values(text, key, edit_subchart)
             fixed += applied
         except NotEditable:
             inform(f"{name}: skipped the values under {key}: their YAML cannot be edited safely")
@@ -333,5 +347,5 @@ def _edit_subcharts(text: str, name: str, keys: Sequence[str], edit: Edit, infor
 
 
 def _check_subcharts(text: str, name: str) -> list[Finding]:
-    subcharts = parent_values.separated(Read((source.read_text(text, name),)))
+    subcharts = parent_values.split_by_subchart(LoadedValues((source.read_text(text, name),)))
     return [finding for values in subcharts for finding in pipeline.check(values, Options()).findings]

@@ -5,25 +5,27 @@ from typing import Any
 import click
 
 from chartgen import explain as explanations
-from chartgen.cli.build_file import OneChart, one_chart_options
+from chartgen.cli.build_file import ChartInput, chart_input_options
 from chartgen.cli.command import command
-from chartgen.cli.complete import topics
+from chartgen.cli.complete import complete_topics
 from chartgen.cli.options import output_options
-from chartgen.cli.output import Output, table
+from chartgen.cli.output import Output, format_table
 from chartgen.compiler import pipeline
 from chartgen.compiler.selection import Selection
-from chartgen.findings.kinds import severity
-from chartgen.rules import by_slug, kinds
+from chartgen.findings.kinds import get_severity
+from chartgen.rules import list_finding_kinds, rules_by_code
 
 _MAX_WIDTH = 120
 
 
 @command()
-@one_chart_options
+@chart_input_options
 @output_options(("text", "json"))
-@click.argument("query", metavar="[PATH|CODE|OBJECT]", default="", shell_complete=lambda _, __, typed: topics(typed))
+@click.argument(
+    "query", metavar="[PATH|CODE|OBJECT]", default="", shell_complete=lambda _, __, typed: complete_topics(typed)
+)
 @click.argument("field", metavar="[FIELD]", default="")
-def explain(chart_input: OneChart, output: Output, query: str, field: str) -> int:
+def explain(chart_input: ChartInput, output: Output, query: str, field: str) -> int:
     """Explain a value, a section, a finding code or an object.
 
     For a value, print its type, default and description, its effective value and source (with -f or --set), and the
@@ -44,10 +46,12 @@ def explain(chart_input: OneChart, output: Output, query: str, field: str) -> in
     checked = pipeline.check(loaded, options._replace(strict=False, selection=Selection()))
     with options.resolve_target(loaded.sources).use_consul():
         if output.format == "json":
-            output.data((), explained=explanations.data(query, checked, field))
+            output.write_json((), explained=explanations.explain_as_data(query, checked, field))
         else:
-            width = min(output.columns(), _MAX_WIDTH)
-            output.write(explanations.answer(query, checked, field, width=width, colour=output.wants_colour()))
+            width = min(output.get_width(), _MAX_WIDTH)
+            output.write(
+                explanations.explain_as_text(query, checked, field, width=width, colour=output.should_use_color())
+            )
     return 0
 
 
@@ -66,19 +70,19 @@ def rules(output: Output) -> int:
     entries: list[dict[str, Any]] = [
         {
             "code": code,
-            "severity": severity(kind.weight),
-            "lenient": severity(kind.weight, lenient=True),
-            "rule": code in by_slug(),
+            "severity": get_severity(kind.weight),
+            "lenient": get_severity(kind.weight, lenient=True),
+            "rule": code in rules_by_code(),
             "meaning": kind.text,
         }
-        for code, kind in kinds().items()
+        for code, kind in list_finding_kinds().items()
     ]
     if output.format == "json":
-        output.data((), rules=entries)
+        output.write_json((), rules=entries)
         return 0
     rows = [
         (rule["code"], " / ".join(dict.fromkeys((rule["severity"], rule["lenient"]))), rule["meaning"])
         for rule in entries
     ]
-    output.write(table(("code", "severity", "description"), rows, output.columns()) + "\n")
+    output.write(format_table(("code", "severity", "description"), rows, output.get_width()) + "\n")
     return 0

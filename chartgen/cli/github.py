@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from chartgen.project import git
-from chartgen.values.user_text import visible
+from chartgen.values.user_text import replace_nonprintable
 
 _MARKER = "<!-- chartgen diff -->\n"
 
@@ -39,7 +39,7 @@ def can_have_write_access(head_repository: str) -> bool:
 
 def annotate(level: str, message: str) -> None:
     """Show a message on the page of the workflow run."""
-    print(f"::{level} title=chartgen::{visible(' '.join(message.split())).replace('%', '%25')}")
+    print(f"::{level} title=chartgen::{replace_nonprintable(' '.join(message.split())).replace('%', '%25')}")
 
 
 def append_to_summary(text: str) -> None:
@@ -57,7 +57,9 @@ def publish_comment(number: str, text: str, key: Sequence[str]) -> None:
     issues = f"repos/{os.environ.get('GITHUB_REPOSITORY', '{owner}/{repo}')}/issues"
     response = _call_api("--paginate", f"{issues}/{number}/comments", "--jq", ".[] | {id, body, user} | @json")
     comments = [json.loads(line) for line in response.split("\n") if line]
-    existing = next((comment for comment in comments if comment["body"].startswith(marker) and _is_own(comment)), None)
+    existing = next(
+        (comment for comment in comments if comment["body"].startswith(marker) and _is_own_comment(comment)), None
+    )
     method, path = (
         ("PATCH", f"{issues}/comments/{existing['id']}") if existing else ("POST", f"{issues}/{number}/comments")
     )
@@ -67,7 +69,7 @@ def publish_comment(number: str, text: str, key: Sequence[str]) -> None:
         _call_api("--silent", "--method", method, path, "--field", f"body=@{body.name}")
 
 
-def _is_own(comment: dict[str, Any]) -> bool:
+def _is_own_comment(comment: dict[str, Any]) -> bool:
     """Return whether the token wrote a comment. The token of a job or an app has no user, and writes as a bot."""
     with suppress(ApiError):
         return bool(comment["user"]["login"] == _call_api("user", "--jq", ".login").strip())

@@ -50,15 +50,15 @@ def print_version() -> int:
     \b
       chartgen version
     """
-    images = schema.defaults()["global"]
+    images = schema.load_defaults()["global"]
     consul, control_plane = (str(images[key]).rpartition(":")[2] for key in ("image", "imageK8S"))
     Output().write(f"chartgen {__version__}\nConsul {consul}, control plane {control_plane}\n\n")
-    for release in reversed(consul_versions.all_releases().values()):
+    for release in reversed(consul_versions.load_supported_versions().values()):
         oldest, newest = release.kubernetes
         Output().write(
             f"--consul {release.name}  images {release.version}, Kubernetes {oldest} to {newest}"
-            + (" (default)\n" if release == consul_versions.newest() else "\n")
+            + (" (default)\n" if release == consul_versions.get_newest_version() else "\n")
         )
-    end_of_life = " and ".join(bundle.table("versions")["end_of_life"])
+    end_of_life = " and ".join(bundle.load_table("versions")["end_of_life"])
     Output().write(f"\nConsul {end_of_life} have reached end of life and no longer receive security fixes.\n")
     return 0

@@ -9,23 +9,23 @@ from chartgen import diff as comparison
 from chartgen import optional_deps
 from chartgen.chart import images as chart_images
 from chartgen.chart.images import Image
-from chartgen.cli.build_file import OneChart, one_chart_options
+from chartgen.cli.build_file import ChartInput, chart_input_options
 from chartgen.cli.command import command
 from chartgen.cli.options import KUBE_VERSION, STRICT, output_options
 from chartgen.cli.output import Output
-from chartgen.diff.state import State
-from chartgen.findings import Finding, Rejected, Span, dotted
+from chartgen.diff.state import ReleaseState
+from chartgen.findings import Finding, Rejected, Span, format_path
 from chartgen.target import Target
-from chartgen.values.files import display_name, is_empty_pipe
+from chartgen.values.files import get_display_name, is_empty_pipe
 
 
 @command()
-@one_chart_options
+@chart_input_options
 @KUBE_VERSION
 @STRICT
 @output_options(("text", "json", "cyclonedx"), to_file=True)
 @click.argument("chart", required=False, type=click.Path(allow_dash=True))
-def images(chart_input: OneChart, output: Output, kube_version: str | None, strict: bool, chart: str | None) -> int:
+def images(chart_input: ChartInput, output: Output, kube_version: str | None, strict: bool, chart: str | None) -> int:
     """List the container images that a chart runs.
 
     Also shows where each image is referenced: in pod specs, and in the flags, environment variables, annotations and
@@ -42,26 +42,26 @@ def images(chart_input: OneChart, output: Output, kube_version: str | None, stri
     target = Target("RELEASE", "NAMESPACE")
     if chart_input.chart_name is not None and chart is not None:
         raise click.UsageError("--chart and the CHART argument cannot be used together.")
-    loaded, options = chart_input.read(output, expected=chart is None, strict=strict, kube_version=kube_version)
+    loaded, options = chart_input.read(output, require_values=chart is None, strict=strict, kube_version=kube_version)
     if chart is None:
-        state = comparison.of_values(options.name, loaded, options, target)
+        state = comparison.compile_values_state(options.name, loaded, options, target)
     else:
         if is_empty_pipe(chart):
             # a scanner must not get the default images in place of those that run
             hint = "check the command that feeds the pipe; to use the defaults, pass `{}`"
-            raise Rejected([Finding("nothing-checked", f"{display_name(chart)} is empty", hint=hint)])
-        state = comparison.single(chart, chart_input.inputs, options, target)
-    _print_images(state, chart_images.images(state.objects), output)
+            raise Rejected([Finding("nothing-checked", f"{get_display_name(chart)} is empty", hint=hint)])
+        state = comparison.load_state(chart, chart_input.inputs, options, target)
+    _print_images(state, chart_images.collect_images(state.objects), output)
     return 0
 
 
-def _print_images(state: State, used_images: Sequence[Image], output: Output) -> None:
+def _print_images(state: ReleaseState, used_images: Sequence[Image], output: Output) -> None:
     # for values, validation has already reported floating tags
     findings = state.findings
     if state.kind != "values":
         findings = (*findings, *_check_floating_tags(state.name, used_images))
     if output.format == "json":
-        output.data(findings, images=[_data(image) for image in used_images])
+        output.write_json(findings, images=[_serialize_image(image) for image in used_images])
         return
     output.warn(findings)
     if output.format == "cyclonedx":
@@ -69,20 +69,22 @@ def _print_images(state: State, used_images: Sequence[Image], output: Output) ->
     elif output.quiet:
         output.write("".join(f"{image.name}\n" for image in used_images))
     else:
-        output.write("".join(map(_text, used_images)))
+        output.write("".join(map(_format_image, used_images)))
 
 
-def _format_sbom(state: State, used_images: Sequence[Image]) -> str:
+def _format_sbom(state: ReleaseState, used_images: Sequence[Image]) -> str:
     try:
         from chartgen.chart import sbom
     except ModuleNotFoundError as error:
         if error.name not in ("cyclonedx", "packageurl"):
             raise
-        raise click.UsageError(f"--format cyclonedx requires the sbom extra; {optional_deps.install('sbom')}") from None
-    return sbom.cyclonedx(used_images, state.chart or state.name, state.version)
+        raise click.UsageError(
+            f"--format cyclonedx requires the sbom extra; {optional_deps.suggest_install('sbom')}"
+        ) from None
+    return sbom.format_cyclonedx(used_images, state.chart or state.name, state.version)
 
 
-def _text(image: Image) -> str:
+def _format_image(image: Image) -> str:
     """Format an image, followed by the objects that reference it."""
     by_object: dict[str, list[str]] = {}
     for use in image.uses:
@@ -92,10 +94,10 @@ def _text(image: Image) -> str:
     return "\n".join([image.name, *rows]) + "\n"
 
 
-def _data(image: Image) -> dict[str, Any]:
+def _serialize_image(image: Image) -> dict[str, Any]:
     reference = image.reference
     registry, repository, tag, digest = (
-        (*reference.full, reference.tag, reference.digest) if reference is not None else ("",) * 4
+        (*reference.qualified_name, reference.tag, reference.digest) if reference is not None else ("",) * 4
     )
     return {
         "image": image.name,
@@ -105,7 +107,7 @@ def _data(image: Image) -> dict[str, Any]:
         "digest": digest,
         "floating": image.floating,
         "objects": image.objects,
-        "uses": [{"object": use.object, "by": use.by, "path": dotted(use.path)} for use in image.uses],
+        "uses": [{"object": use.object, "by": use.by, "path": format_path(use.path)} for use in image.uses],
     }
 
 

@@ -10,8 +10,8 @@ from chartgen.cli.options import CONSUL
 from chartgen.cli.output import Output
 from chartgen.findings import Rejected
 from chartgen.rewrite import starter
-from chartgen.rewrite.starter import Kind
-from chartgen.values.files import decoded, read
+from chartgen.rewrite.starter import StarterFileType
+from chartgen.values.files import decode_text, read_input
 from chartgen.values.writing import write_file
 
 
@@ -46,7 +46,7 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
         raise click.UsageError(
             f"{file} already exists. Pass --schema to add the schema comment, or --force to overwrite the file."
         )
-    kind = starter.kind(path)
+    kind = starter.detect_file_type(path)
     if full and kind is starter.BUILD_FILE:
         raise click.UsageError("--full applies only to values files.")
     if adds_line and path.suffix == ".json":
@@ -58,20 +58,20 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
         if force and schema.exists() and not starter.is_schema(schema):
             raise click.UsageError(f"{schema} exists and is not a JSON Schema. Pass another path to --schema.")
         if file and (force or not schema.exists()):
-            write_file(schema, starter.schema_of(kind))
+            write_file(schema, starter.read_schema(kind))
             output.write(f"wrote {schema}\n")
-        location = starter.relative_path(schema, path)
-    elif location is None and (nearest_schema := starter.nearest_schema(kind, path.parent)):
-        location = starter.relative_path(nearest_schema, path)
+        location = starter.format_relative_path(schema, path)
+    elif location is None and (nearest_schema := starter.find_nearest_schema(kind, path.parent)):
+        location = starter.format_relative_path(nearest_schema, path)
     if adds_line and location:
         try:
-            before = decoded(read(str(path)), str(path))
+            before = decode_text(read_input(str(path)), str(path))
         except Rejected as rejected:
             raise click.UsageError(str(rejected)) from None
-        write_file(path, starter.with_schema(before, location).encode())
+        write_file(path, starter.set_schema_comment(before, location).encode())
         output.write(f"updated {path} to use the schema {location}\n")
         return 0
-    text = starter.text(kind, location, full=full)
+    text = starter.create_starter_text(kind, location, full=full)
     if file is None:
         output.write(text)
         return 0
@@ -81,7 +81,7 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
     return 0
 
 
-def _format_next_commands(path: Path, kind: Kind, *, with_schema: bool) -> str:
+def _format_next_commands(path: Path, kind: StarterFileType, *, with_schema: bool) -> str:
     """Format the commands to suggest after `init`."""
     file = shlex.quote(str(path))
     if kind is starter.BUILD_FILE:
@@ -106,5 +106,5 @@ def print_schema(build_file: bool) -> int:
       chartgen schema > consul-values.schema.json
       chartgen schema --build-file > chartgen.schema.json
     """
-    Output().write(starter.schema_of(starter.BUILD_FILE if build_file else starter.VALUES).decode())
+    Output().write(starter.read_schema(starter.BUILD_FILE if build_file else starter.VALUES).decode())
     return 0

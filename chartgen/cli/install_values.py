@@ -7,23 +7,23 @@ from typing import Any
 
 import click
 
-from chartgen.cli.command import typed
-from chartgen.cli.options import Command
+from chartgen.cli.command import format_command_line
+from chartgen.cli.options import CommandFunction
 from chartgen.diff import charts
-from chartgen.diff.state import State
+from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding, Rejected
 from chartgen.publishing.next_step import format_install_values_flag
-from chartgen.target import Candidate
-from chartgen.values import files, layer, source
+from chartgen.target import TargetCandidate
+from chartgen.values import files, merge_sources, source
 
 _WITHOUT_VALUES = f"if the release has no values, add `--install-values {os.devnull}`"
 
 
-def install_values_option(command: Command) -> Command:
+def install_values_option(command: CommandFunction) -> CommandFunction:
     """Add --install-values, and pass its values to the command in `target_flags`."""
 
     @functools.wraps(command)
-    def with_install_values(install_values: str | None, target_flags: Candidate, **params: Any) -> int:
+    def with_install_values(install_values: str | None, target_flags: TargetCandidate, **params: Any) -> int:
         if install_values is not None:
             if params["new"] is None:
                 raise click.UsageError("--install-values requires OLD and NEW.")
@@ -40,22 +40,22 @@ def install_values_option(command: Command) -> Command:
 
 
 def _read_install_values(path: str, *, is_gate: bool) -> Mapping[str, Any]:
-    with files.pipes_read_once():
+    with files.cache_pipes():
         # `helm get values` prints `null` for a release without values, and nothing if it fails
-        if is_gate and files.is_pipe(path) and path != os.devnull and not files.read(path).strip():
+        if is_gate and files.is_pipe(path) and path != os.devnull and not files.read_input(path).strip():
             hint = f"check the command that produced it; {_WITHOUT_VALUES}"
             raise Rejected([Finding("cannot-compare", "cannot compare: --install-values is empty", hint=hint)])
-        return layer([source.read_file(path)])
+        return merge_sources([source.read_file(path)])
 
 
-def require_install_values(old: State, new: State) -> None:
+def require_install_values(old: ReleaseState, new: ReleaseState) -> None:
     """Raise `Rejected` if the release may have install-time values that the comparison does not know."""
     if keys := _list_unknown_keys(old, new):
         message = f"cannot compare: the release's install-time values are unknown ({', '.join(keys)})"
         raise Rejected([Finding("cannot-compare", message, hint=_format_hint(new))])
 
 
-def check_install_values(old: State, new: State) -> list[Finding]:
+def check_install_values(old: ReleaseState, new: ReleaseState) -> list[Finding]:
     """Warn if running manifests are compared with the defaults of install-time values."""
     keys = _list_unknown_keys(old, new)
     if not keys:
@@ -67,14 +67,14 @@ def check_install_values(old: State, new: State) -> list[Finding]:
     return [Finding("install-values-not-compared", message, hint=_format_hint(new))]
 
 
-def _list_unknown_keys(old: State, new: State) -> list[str]:
+def _list_unknown_keys(old: ReleaseState, new: ReleaseState) -> list[str]:
     """Return the install-time keys that a running release may override. Two charts are compared at their defaults."""
     # `chart.tgz,values.yaml` has the values already
-    has_own_values = new.kind == "chart" and not charts.is_named(new.name)
+    has_own_values = new.kind == "chart" and not charts.is_chart_path(new.name)
     if has_own_values or old.kind != "manifests" or not old.objects or new.target.install_values is not None:
         return []
-    return new.arguments.get("--late", "").split()
+    return new.flag_arguments.get("--late", "").split()
 
 
-def _format_hint(new: State) -> str:
-    return f"{_WITHOUT_VALUES}; otherwise pass its values: {typed()} {format_install_values_flag(new.target)}"
+def _format_hint(new: ReleaseState) -> str:
+    return f"{_WITHOUT_VALUES}; otherwise pass its values: {format_command_line()} {format_install_values_flag(new.target)}"

@@ -26,5 +26,7 @@ def lsp(stdio: bool) -> int:
     except ModuleNotFoundError as error:
         if error.name not in ("pygls", "lsprotocol"):
             raise
-        raise click.UsageError(f"The language server requires the lsp extra; {optional_deps.install('lsp')}") from None
-    return server.run()
+        raise click.UsageError(
+            f"The language server requires the lsp extra; {optional_deps.suggest_install('lsp')}"
+        ) from None
+    return server.run_server()

@@ -6,59 +6,59 @@ from pathlib import Path
 import click
 
 from chartgen import schema
-from chartgen.cli.command import typed
+from chartgen.cli.command import format_command_line
 from chartgen.cli.output import Output
-from chartgen.values.inputs import Inputs
+from chartgen.values.inputs import ValuesArguments
 
 
 def _has_top_level_key(file: Path) -> bool:
     """Return whether a YAML or JSON file has a line that starts with a top-level key of Consul's values."""
     if file.suffix not in (".yaml", ".yml", ".json") or not file.is_file():
         return False
-    keys = "|".join(schema.defaults())
+    keys = "|".join(schema.load_defaults())
     # files saved on Windows may be UTF-16
     text = file.read_bytes().replace(b"\0", b"").decode(errors="replace")
     return bool(re.search(rf"""^[\s{{]*["']?(?:{keys})["']?\s*:""", text, re.MULTILINE))
 
 
-def values_here() -> list[str]:
+def find_local_values_files() -> list[str]:
     """Return the Consul values files directly in the current directory."""
     try:
         if not any(map(_has_top_level_key, Path().iterdir())):
             return []
         # deferred until here: the search also reads subdirectories, and few commands need it
-        from chartgen.cli import folders
+        from chartgen.cli import values_search
 
-        files = folders.values_files(["."], Output(quiet=True)).files
+        files = values_search.find_values_files(["."], Output(quiet=True)).files
     except OSError:
         # a file or directory is unreadable
         return []
     return [name for name in files if Path(name).parent == Path()]
 
 
-def warn_about_unused_values(inputs: Inputs, output: Output) -> None:
+def warn_about_unused_values(inputs: ValuesArguments, output: Output) -> None:
     """Print a warning and the corrected command if no values file is given although there is one here."""
-    if files := values_here() if not inputs.files else []:
-        command = typed(more=("-f", files[0]))
+    if files := find_local_values_files() if not inputs.files else []:
+        command = format_command_line(extra_arguments=("-f", files[0]))
         output.info(f"warning: {files[0]} is not used because no values file was given. To use it:\n\n  {command}\n")
 
 
-def reject_defaults_as_next_version(inputs: Inputs, output_directory: str, name: str) -> None:
+def reject_defaults_as_next_version(inputs: ValuesArguments, output_directory: str, name: str) -> None:
     """Raise UsageError if a build without any values would succeed a chart version that was built from values."""
     if inputs.files or inputs.flags:
         return
     from chartgen.chart import metadata, published
 
-    entries = published.released(Path(output_directory)).entries.get(name, ())
+    entries = published.read_published_charts(Path(output_directory)).entries.get(name, ())
     annotations = (entries[0].get("annotations") or {}) if entries else {}
     flags = str(annotations.get(metadata.FLAGS) or "").split()
-    defaults_digest = f"sha256:{metadata.inputs_digest(schema.defaults(), flags)}"
+    defaults_digest = f"sha256:{metadata.hash_inputs(schema.load_defaults(), flags)}"
     if annotations.get(metadata.INPUTS, defaults_digest) == defaults_digest:
         return
-    if files := metadata.values_files_in(annotations) or values_here()[:1]:
-        command = typed(more=[argument for file in files for argument in ("-f", file)])
+    if files := metadata.parse_values_files(annotations) or find_local_values_files()[:1]:
+        command = format_command_line(extra_arguments=[argument for file in files for argument in ("-f", file)])
         raise click.UsageError(
             f"No values were given, but {name} {entries[0]['version']} was built from values, and its next version "
             f"would reset them all. Pass the values:\n\n  {command}\n\n"
-            f"To publish the defaults, pass an empty map:\n\n  echo '{{}}' | {typed(more=('-f', '-'))}"
+            f"To publish the defaults, pass an empty map:\n\n  echo '{{}}' | {format_command_line(extra_arguments=('-f', '-'))}"
         )

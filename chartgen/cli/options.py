@@ -10,28 +10,28 @@ import click
 
 from chartgen import project, rules
 from chartgen.cli.command import reject_input_as_output
-from chartgen.cli.exit_codes import exit_code
+from chartgen.cli.exit_codes import get_exit_code
 from chartgen.cli.output import Output
 from chartgen.compiler.selection import Selection
 from chartgen.findings import Rejected
 from chartgen.findings.kinds import OLD_CODES
 from chartgen.project import BuildFile
 from chartgen.schema import consul_versions, suggest
-from chartgen.target import Candidate, Origin, names
+from chartgen.target import TargetCandidate, TargetOrigin, names
 from chartgen.target.names import NameRule
-from chartgen.transforms import Alterations, images, patch_files
-from chartgen.values.inputs import FLAGS, Inputs
+from chartgen.transforms import Transforms, images, patch_files
+from chartgen.values.inputs import FLAGS, ValuesArguments
 
-Command: TypeAlias = Callable[..., int]
+CommandFunction: TypeAlias = Callable[..., int]
 
 
-def grouped(**groups: Any) -> Callable[[Command], Command]:
+def bundle_options(**groups: Any) -> Callable[[CommandFunction], CommandFunction]:
     """Return a decorator that bundles a command's options into named tuples.
 
     `grouped(choice=Choice)` passes the options that are fields of `Choice` as the single parameter `choice`.
     """
 
-    def decorate(command: Command) -> Command:
+    def decorate(command: CommandFunction) -> CommandFunction:
         @functools.wraps(command)
         def with_groups(**params: Any) -> int:
             values = {
@@ -44,7 +44,7 @@ def grouped(**groups: Any) -> Callable[[Command], Command]:
     return decorate
 
 
-def with_options(command: Command, *options: Callable[[Command], Command]) -> Command:
+def add_options(command: CommandFunction, *options: Callable[[CommandFunction], CommandFunction]) -> CommandFunction:
     """Add options to a command, in the order in which its help lists them."""
     for option in reversed(options):
         command = option(command)
@@ -52,40 +52,40 @@ def with_options(command: Command, *options: Callable[[Command], Command]) -> Co
 
 
 def _use_consul_version(context: click.Context, _: click.Parameter, release: str | None) -> None:
-    if release is not None and release not in consul_versions.all_releases():
-        choices = ", ".join(map(repr, consul_versions.all_releases()))
+    if release is not None and release not in consul_versions.load_supported_versions():
+        choices = ", ".join(map(repr, consul_versions.load_supported_versions()))
         raise click.BadParameter(
             f"{release!r} is not one of {choices}. {consul_versions.describe_upgrade_path(release)}".rstrip()
         )
-    context.with_resource(consul_versions.use(release))
+    context.with_resource(consul_versions.use_consul_version(release))
 
 
 CONSUL = click.option(
-    "--consul", metavar=f"[{'|'.join(consul_versions.all_releases())}]", expose_value=False,
+    "--consul", metavar=f"[{'|'.join(consul_versions.load_supported_versions())}]", expose_value=False,
     callback=_use_consul_version,
-    shell_complete=lambda _, __, prefix: [name for name in consul_versions.all_releases() if name.startswith(prefix)],
+    shell_complete=lambda _, __, prefix: [name for name in consul_versions.load_supported_versions() if name.startswith(prefix)],
     help="The Consul version to build the chart for.  [default: from chartgen.yaml, the input or the chart's previous "
-    f"version, otherwise {consul_versions.newest().name}]",
+    f"version, otherwise {consul_versions.get_newest_version().name}]",
 )  # fmt: skip
 
 
-def separated(_: click.Context, __: click.Parameter, arguments: tuple[str, ...]) -> tuple[str, ...]:
+def split_at_commas(_: click.Context, __: click.Parameter, arguments: tuple[str, ...]) -> tuple[str, ...]:
     """Split an option's arguments at commas, as Helm's -f does. The path of an existing file is not split."""
     return tuple(part for text in arguments for part in ([text] if Path(text).exists() else text.split(",")))
 
 
-def values_options(command: Command) -> Command:
+def values_options(command: CommandFunction) -> CommandFunction:
     """Add the options for values and their Consul version. The command receives the values as `inputs`."""
 
     @functools.wraps(command)
     def with_inputs(files: tuple[str, ...], **params: Any) -> int:
         flags = tuple((kind, text) for kind in FLAGS for text in params.pop(kind.replace("-", "_")))
-        return command(inputs=Inputs(files, flags), **params)
+        return command(inputs=ValuesArguments(files, flags), **params)
 
-    return with_options(
+    return add_options(
         with_inputs,
         click.option(
-            "-f", "--values", "files", multiple=True, metavar="FILE", type=click.Path(), callback=separated,
+            "-f", "--values", "files", multiple=True, metavar="FILE", type=click.Path(), callback=split_at_commas,
             help="A values file, or - for standard input. Can be repeated; later files take precedence.",
         ),
         _make_set_option("set", "KEY=VALUE", "Set a value, using Helm's --set syntax."),
@@ -97,7 +97,7 @@ def values_options(command: Command) -> Command:
     )  # fmt: skip
 
 
-def _make_set_option(name: str, metavar: str, help_text: str) -> Callable[[Command], Command]:
+def _make_set_option(name: str, metavar: str, help_text: str) -> Callable[[CommandFunction], CommandFunction]:
     return click.option(
         f"--{name}", multiple=True, metavar=metavar, help=help_text, shell_complete=_complete_assignment
     )
@@ -107,36 +107,36 @@ def _complete_assignment(_: click.Context, __: click.Parameter, incomplete: str)
     # imported lazily: only shell completion needs the descriptions of all keys
     from chartgen.cli import complete
 
-    return complete.assignments(incomplete)
+    return complete.complete_assignments(incomplete)
 
 
-def _complete_setting(context: click.Context, parameter: click.Parameter, incomplete: str) -> list[str]:
+def _complete_key(context: click.Context, parameter: click.Parameter, incomplete: str) -> list[str]:
     return [name.removesuffix("=") for name in _complete_assignment(context, parameter, incomplete)]
 
 
 def output_options(
     formats: Sequence[str], *, to_file: bool = False, findings: bool = False
-) -> Callable[[Command], Command]:
+) -> Callable[[CommandFunction], CommandFunction]:
     """Return a decorator that adds the output options, which the command receives as `output`.
 
     If the command raises `Rejected`, its findings are printed. `formats` are the choices for --format, which is omitted
     if there are none. `findings` means that the findings are the command's result.
     """
 
-    def decorate(command: Command) -> Command:
+    def decorate(command: CommandFunction) -> CommandFunction:
         @functools.wraps(command)
         def with_output(**params: Any) -> int:
             requested = Output(**{field: params.pop(field) for field in Output._fields if field in params})
             reject_input_as_output(requested.file)
-            with requested.saving_result() as output:
+            with requested.buffer_result() as output:
                 try:
                     return command(output=output, **params)
                 except Rejected as rejected:
                     if findings:
-                        output.report(rejected.diagnostics)
+                        output.write_findings(rejected.diagnostics)
                     else:
-                        output.refuse(rejected.diagnostics)
-                    return exit_code(rejected.diagnostics)
+                        output.report_rejection(rejected.diagnostics)
+                    return get_exit_code(rejected.diagnostics)
 
         options = [
             click.option("-q", "--quiet", is_flag=True, help="Print only findings."),
@@ -154,7 +154,7 @@ def output_options(
             options.insert(
                 0, click.option("--format", type=choices, default=formats[0], show_default=True, help=help_text)
             )
-        return with_options(with_output, *options)
+        return add_options(with_output, *options)
 
     return decorate
 
@@ -164,7 +164,7 @@ STRICT = click.option(
     help="With --lenient, unknown keys and wrong types are warnings, since the official chart accepts them.",
 )  # fmt: skip
 LATE = click.option(
-    "--late", multiple=True, metavar="KEY", shell_complete=_complete_setting, callback=separated,
+    "--late", multiple=True, metavar="KEY", shell_complete=_complete_key, callback=split_at_commas,
     help="Make a key, such as server.replicas, an install-time value that Helm can still set. Can be repeated.",
 )  # fmt: skip
 KUBE_VERSION = click.option("--kube-version", metavar="VERSION", help="The cluster's Kubernetes version, such as 1.30.")
@@ -177,7 +177,7 @@ SKIP_OTHERS = click.option(
 )
 
 
-class Compiling(NamedTuple):
+class CompileFlags(NamedTuple):
     """The options that control compilation, named after the fields of `Options`."""
 
     late: tuple[str, ...]
@@ -185,39 +185,39 @@ class Compiling(NamedTuple):
     strict: bool
 
 
-def compile_options(command: Command) -> Command:
+def compile_options(command: CommandFunction) -> CommandFunction:
     """Add --late, --kube-version and --strict/--lenient. The command receives them as `compiling`."""
-    return with_options(grouped(compiling=Compiling)(command), LATE, KUBE_VERSION, STRICT)
+    return add_options(bundle_options(compiling=CompileFlags)(command), LATE, KUBE_VERSION, STRICT)
 
 
-class Adjustments(NamedTuple):
+class TransformFlags(NamedTuple):
     """The raw command-line options for post-render transforms."""
 
     mirror: str | None = None
     digests: str | None = None
     patches: tuple[str, ...] = ()
 
-    def read(self) -> Alterations | None:
+    def load(self) -> Transforms | None:
         """Load the transforms, or return None if there are none.
 
         Raise `Rejected` for an invalid file, and BadParameter for an invalid registry.
         """
-        if self == Adjustments():
+        if self == TransformFlags():
             return None
         try:
-            registry = images.mirror(self.mirror) if self.mirror is not None else ""
+            registry = images.validate_mirror(self.mirror) if self.mirror is not None else ""
         except ValueError as error:
             raise click.BadParameter(str(error), param_hint="--mirror") from None
         renaming = None
         if registry or self.digests is not None:
-            renaming = images.Renaming(registry, images.read_digests(self.digests) if self.digests else None)
-        return Alterations(renaming, tuple(map(patch_files.read, self.patches)))
+            renaming = images.ImageRewrite(registry, images.read_digests(self.digests) if self.digests else None)
+        return Transforms(renaming, tuple(map(patch_files.read_patch_file, self.patches)))
 
 
-def adjust_options(command: Command) -> Command:
+def transform_options(command: CommandFunction) -> CommandFunction:
     """Add --mirror, --digests and --patches. The command receives them as `adjustments`."""
-    return with_options(
-        grouped(adjustments=Adjustments)(command),
+    return add_options(
+        bundle_options(adjustments=TransformFlags)(command),
         click.option(
             "--mirror", metavar="REGISTRY",
             help="Pull all images from this registry, such as registry.example.com/mirror.",
@@ -242,24 +242,24 @@ def _make_name_validator(rule: NameRule) -> Callable[..., str | None]:
     """Return a callback that raises BadParameter for a name that Helm or Kubernetes rejects."""
 
     def validate(_: click.Context, __: click.Parameter, name: str | None) -> str | None:
-        if name is not None and not rule.allows(name):
+        if name is not None and not rule.is_valid(name):
             raise click.BadParameter(f"a {rule.subject} name must consist of {rule.expected}")
         return name
 
     return validate
 
 
-chart_name = _make_name_validator(names.CHART)
+validate_chart_name = _make_name_validator(names.CHART)
 
 
-def target_options(command: Command) -> Command:
+def target_options(command: CommandFunction) -> CommandFunction:
     """Add the options that identify the Helm release. The command receives them as `target_flags`."""
 
     @functools.wraps(command)
     def with_target_flags(release: str | None, namespace: str | None, **params: Any) -> int:
-        return command(target_flags=Candidate(Origin.FLAG, release=release, namespace=namespace), **params)
+        return command(target_flags=TargetCandidate(TargetOrigin.FLAG, release=release, namespace=namespace), **params)
 
-    return with_options(
+    return add_options(
         with_target_flags,
         click.option(
             "--release",
@@ -279,16 +279,16 @@ def target_options(command: Command) -> Command:
 
 def _complete_code(_: click.Context, __: click.Parameter, incomplete: str) -> list[str]:
     before, comma, prefix = incomplete.rpartition(",")
-    return [f"{before}{comma}{code}" for code in rules.kinds() if code.startswith(prefix)]
+    return [f"{before}{comma}{code}" for code in rules.list_finding_kinds() if code.startswith(prefix)]
 
 
-_CODES = "comma-separated finding codes, where `*` is a wildcard."
+_CODES_HELP = "comma-separated finding codes, where `*` is a wildcard."
 SELECT = click.option(
-    "--select", multiple=True, metavar="CODES", help=f"Report only these findings: {_CODES}",
+    "--select", multiple=True, metavar="CODES", help=f"Report only these findings: {_CODES_HELP}",
     shell_complete=_complete_code,
 )  # fmt: skip
 IGNORE = click.option(
-    "--ignore", multiple=True, metavar="CODES", help=f"Ignore these findings: {_CODES}",
+    "--ignore", multiple=True, metavar="CODES", help=f"Ignore these findings: {_CODES_HELP}",
     shell_complete=_complete_code,
 )  # fmt: skip
 
@@ -298,7 +298,7 @@ def read_build_file(select: Iterable[str] = (), ignore: Iterable[str] = ()) -> B
 
     Raise `Rejected` if the file is invalid, and BadParameter for unknown codes.
     """
-    build_file = project.read() if project.there() else BuildFile()
+    build_file = project.load_build_file() if project.has_build_file() else BuildFile()
     selected, ignored = _parse_codes(select, "--select"), _parse_codes(ignore, "--ignore")
     file_selection = build_file.selection
     selection = Selection(selected or file_selection.select, (*file_selection.ignore, *ignored), file_selection.files)
@@ -307,13 +307,13 @@ def read_build_file(select: Iterable[str] = (), ignore: Iterable[str] = ()) -> B
 
 def _parse_codes(arguments: Iterable[str], option: str) -> tuple[str, ...]:
     codes = [code.strip() for text in arguments for code in text.split(",") if code.strip()]
-    known_codes = [*rules.kinds()] if codes else []
+    known_codes = [*rules.list_finding_kinds()] if codes else []
     for code in [*codes]:
         if matching(known_codes, code):
             continue
         old_codes = matching(OLD_CODES, code)
         if not old_codes:
-            suggestion = suggest.closest(code, known_codes)
+            suggestion = suggest.find_closest(code, known_codes)
             hint = f"did you mean {suggestion}?" if suggestion else "run `chartgen rules` to list the codes."
             raise click.BadParameter(f"unknown finding code {code}; {hint}", param_hint=option)
         codes += [OLD_CODES[old_code] for old_code in old_codes]

@@ -10,7 +10,7 @@ import click
 from chartgen.findings import Finding
 from chartgen.report import formats, json, terminal, text
 from chartgen.secrets.findings import redact_findings
-from chartgen.values.user_text import visible
+from chartgen.values.user_text import replace_nonprintable
 from chartgen.values.writing import write_file
 
 
@@ -22,11 +22,11 @@ class Output(NamedTuple):
     quiet: bool = False
     verbose: bool = False
     color: str = "auto"
-    # collects the parts of the result inside `saving_result`
+    # collects the parts of the result inside `buffer_result`
     parts: list[str] | None = None
 
     def write(self, text: str) -> None:
-        """Write the result, or a part of it inside `saving_result`. Raise OSError with the file's name."""
+        """Write the result, or a part of it inside `buffer_result`. Raise OSError with the file's name."""
         if self.file is None:
             sys.stdout.write(text)
         elif self.parts is not None:
@@ -37,7 +37,7 @@ class Output(NamedTuple):
                 write_file(self.file, text.encode(errors="surrogateescape"))
 
     @contextmanager
-    def saving_result(self) -> Iterator["Output"]:
+    def buffer_result(self) -> Iterator["Output"]:
         """Collect everything that the block writes, and write it to the output file at once unless the block fails."""
         parts: list[str] = []
         try:
@@ -62,50 +62,52 @@ class Output(NamedTuple):
         if self.verbose:
             print(message, file=sys.stderr)
 
-    def report(self, findings: Sequence[Finding]) -> None:
+    def write_findings(self, findings: Sequence[Finding]) -> None:
         """Write findings as the result. In text format, no findings means an empty file or no output."""
         if self.format != "text":
             self.write(formats.format_findings(self.format, findings))
         elif findings or self.file is not None:
-            self.write(self._text(findings, None if self.file else sys.stdout))
+            self.write(self._format_findings(findings, None if self.file else sys.stdout))
 
     def warn(self, findings: Sequence[Finding]) -> None:
         """Print findings to standard error, or as the result if the format holds only findings, such as SARIF."""
         if self.format in formats.FORMATS and self.format not in ("text", "json"):
-            self.report(findings)
+            self.write_findings(findings)
         elif findings:
-            sys.stderr.write(self._text(findings, sys.stderr))
+            sys.stderr.write(self._format_findings(findings, sys.stderr))
 
-    def refuse(self, findings: Sequence[Finding]) -> None:
+    def report_rejection(self, findings: Sequence[Finding]) -> None:
         """Print the findings that prevented a result."""
         if self.format == "json":
-            self.data(findings)
+            self.write_json(findings)
         else:
             self.warn(findings)
 
-    def data(self, findings: Sequence[Finding], **result: Any) -> None:
+    def write_json(self, findings: Sequence[Finding], **result: Any) -> None:
         """Write the result and the findings as JSON."""
         self.write(json.format_findings(redact_findings(findings), **result))
 
-    def wants_colour(self) -> bool:
+    def should_use_color(self) -> bool:
         """Return whether to write the result in color."""
-        return self.file is None and terminal.wants_colour(sys.stdout, self.color)
+        return self.file is None and terminal.should_use_color(sys.stdout, self.color)
 
-    def columns(self) -> int:
+    def get_width(self) -> int:
         """Return the width of the terminal."""
-        return terminal.columns(sys.stdout)
+        return terminal.get_terminal_width(sys.stdout)
 
-    def _text(self, findings: Sequence[Finding], stream: TextIO | None) -> str:
-        use_color = stream is not None and terminal.wants_colour(stream, self.color)
-        return text.format_findings(redact_findings(findings), use_color=use_color, width=terminal.columns(stream))
+    def _format_findings(self, findings: Sequence[Finding], stream: TextIO | None) -> str:
+        use_color = stream is not None and terminal.should_use_color(stream, self.color)
+        return text.format_findings(
+            redact_findings(findings), use_color=use_color, width=terminal.get_terminal_width(stream)
+        )
 
 
-def table(header: Sequence[str], rows: Sequence[Sequence[str]], width: int = 0) -> str:
+def format_table(header: Sequence[str], rows: Sequence[Sequence[str]], width: int = 0) -> str:
     """Format rows as aligned columns under a header. Lines are truncated to `width` if it is given.
 
     Column N is padded to at most 64 / N characters. Longer cells are not truncated.
     """
-    rows = [[visible(cell) for cell in row] for row in rows]
+    rows = [[replace_nonprintable(cell) for cell in row] for row in rows]
     columns = list(zip(header, *rows, strict=True))[:-1]
     widths = [max(len(cells[0]), min(max(map(len, cells)), 64 // number)) for number, cells in enumerate(columns, 1)]
     lines = []
@@ -117,7 +119,7 @@ def table(header: Sequence[str], rows: Sequence[Sequence[str]], width: int = 0) 
     return "\n".join(lines)
 
 
-def summary(counts: Mapping[str, int], rejected: Sequence[str]) -> str:
+def format_chart_counts(counts: Mapping[str, int], rejected: Sequence[str]) -> str:
     """Summarize the number of charts, in total and by status, and list the rejected charts."""
     total = sum(counts.values())
     breakdown = ", ".join(f"{number} {status}" for status, number in counts.items() if number)

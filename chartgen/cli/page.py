@@ -5,17 +5,17 @@ from collections.abc import Sequence
 import click
 
 from chartgen import diff as comparison
-from chartgen.cli.build_file import OneChart, one_chart_options
+from chartgen.cli.build_file import ChartInput, chart_input_options
 from chartgen.cli.command import command
-from chartgen.cli.options import IGNORE, Compiling, compile_options, output_options, target_options
+from chartgen.cli.options import IGNORE, CompileFlags, compile_options, output_options, target_options
 from chartgen.cli.output import Output
 from chartgen.diagram import svg, topology
 from chartgen.diff import html_report, upgrade
-from chartgen.target import Candidate
+from chartgen.target import TargetCandidate
 
 
 @command()
-@one_chart_options
+@chart_input_options
 @compile_options
 @target_options
 @IGNORE
@@ -25,10 +25,10 @@ from chartgen.target import Candidate
 )  # fmt: skip
 @output_options(("html", "svg"), to_file=True)
 def page(
-    chart_input: OneChart,
+    chart_input: ChartInput,
     output: Output,
-    compiling: Compiling,
-    target_flags: Candidate,
+    compiling: CompileFlags,
+    target_flags: TargetCandidate,
     ignore: Sequence[str],
     old: str | None,
 ) -> int:
@@ -43,23 +43,25 @@ def page(
       chartgen page -f values.yaml --from old.yaml --output-file change.html
       chartgen page -f values.yaml --format svg --output-file consul.svg
     """
-    loaded, options = chart_input.read(output, expected=True, ignore=ignore, **compiling._asdict())
-    options = options.with_candidates(target_flags, *(comparison.inspect(old) if old is not None else ()))
+    loaded, options = chart_input.read(output, require_values=True, ignore=ignore, **compiling._asdict())
+    options = options.with_candidates(target_flags, *(comparison.inspect_state(old) if old is not None else ()))
     target = options.resolve_target(loaded.sources)
     name = chart_input.chart_name or ", ".join(chart_input.inputs.files) or options.name
-    new = comparison.of_values(name, loaded, options, target)
+    new = comparison.compile_values_state(name, loaded, options, target)
     old_state = (
         None
         if old is None
-        else comparison.single(old, chart_input.inputs._replace(files=(), flags=()), options, target)
+        else comparison.load_state(old, chart_input.inputs._replace(files=(), flags=()), options, target)
     )
     if output.format == "svg":
-        old_installation = topology.installation(old_state.objects) if old_state is not None else None
-        output.write(svg.svg(topology.installation(new.objects), old_installation, name))
+        old_installation = topology.derive_topology(old_state.objects) if old_state is not None else None
+        output.write(svg.render_svg(topology.derive_topology(new.objects), old_installation, name))
         return 0
     difference = (
-        None if old_state is None else upgrade.decided(comparison.compared(old_state, new, target), old_state, new)
+        None
+        if old_state is None
+        else upgrade.assess_upgrade(comparison.compare_states(old_state, new, target), old_state, new)
     )
     with target.use_consul():
-        output.write(html_report.html(new, difference, old_state))
+        output.write(html_report.render_report(new, difference, old_state))
     return 0

@@ -8,17 +8,17 @@ from typing import Any
 import click
 
 from chartgen.chart.index import FILE as INDEX
-from chartgen.cli.build_file import chosen
-from chartgen.cli.chart_options import Choice, chart_options, names_charts
+from chartgen.cli.build_file import resolve_charts
+from chartgen.cli.chart_options import ChartSelection, chart_options, is_project_run
 from chartgen.cli.command import command
-from chartgen.cli.exit_codes import FINE, exit_code
+from chartgen.cli.exit_codes import SUCCESS, get_exit_code
 from chartgen.cli.options import PLAIN_HTTP, output_options, read_build_file
-from chartgen.cli.output import Output, summary, table
+from chartgen.cli.output import Output, format_chart_counts, format_table
 from chartgen.findings import Finding, Rejected
 from chartgen.project.build import Build
 from chartgen.publishing import merge, rebuild, registry
-from chartgen.publishing.registry import Key, Pushed
-from chartgen.values.inputs import Inputs
+from chartgen.publishing.registry import PushResult, SigningKey
+from chartgen.values.inputs import ValuesArguments
 
 
 @command()
@@ -34,7 +34,7 @@ from chartgen.values.inputs import Inputs
 @click.argument("arguments", metavar="[CHART... REGISTRY]", nargs=-1, type=click.Path())
 def push(
     output: Output,
-    choice: Choice,
+    choice: ChartSelection,
     arguments: Sequence[str],
     plain_http: bool,
     sign: bool,
@@ -59,11 +59,11 @@ def push(
         raise click.UsageError("--sign requires --key and --keyring.")
     if not sign and (key or keyring or passphrase_file):
         raise click.UsageError("--key, --keyring and --passphrase-file require --sign.")
-    signing_key = Key(key, keyring, passphrase_file) if key and keyring else None
-    if not arguments or choice != Choice():
+    signing_key = SigningKey(key, keyring, passphrase_file) if key and keyring else None
+    if not arguments or choice != ChartSelection():
         build_file = read_build_file()
-        if names_charts(build_file, Inputs(), choice, files=bool(arguments)):
-            charts = chosen(build_file, choice, output)
+        if is_project_run(build_file, ValuesArguments(), choice, has_paths=bool(arguments)):
+            charts = resolve_charts(build_file, choice, output)
             uploads = {
                 build.name: partial(_push_build, build, signing_key, plain_http)
                 for build in charts.builds
@@ -78,7 +78,7 @@ def push(
         return _push_all({archive: partial(push_one, archive) for archive in archives}, output)
     pushed = registry.push(archives[0], remote, plain_http=plain_http, key=signing_key)
     if output.format == "json":
-        output.data((), pushed=_data(pushed))
+        output.write_json((), pushed=_serialize_push_result(pushed))
     elif not output.quiet:
         result = "was pushed" if pushed.written else "is up to date; nothing was pushed"
         output.write(
@@ -86,18 +86,18 @@ def push(
         )
         if pushed.provenance:
             output.write(f"  signed    {pushed.provenance}\n")
-    return FINE
+    return SUCCESS
 
 
 def _push_all(
-    uploads: Mapping[str, Callable[[], Pushed]],
+    uploads: Mapping[str, Callable[[], PushResult]],
     output: Output,
     initial_findings: Sequence[Finding] = (),
     without_registry: int = 0,
 ) -> int:
     """Push several charts, continuing after a rejected one. `without_registry` counts those that were skipped."""
     findings = [*initial_findings]
-    pushed: dict[str, Pushed] = {}
+    pushed: dict[str, PushResult] = {}
     rejected = []
     for name, upload in uploads.items():
         try:
@@ -106,26 +106,28 @@ def _push_all(
             findings += error.diagnostics
             rejected.append(name)
     if output.format == "json":
-        output.data(
-            findings, charts=[{"name": name, **_data(result)} for name, result in pushed.items()], rejected=rejected
+        output.write_json(
+            findings,
+            charts=[{"name": name, **_serialize_push_result(result)} for name, result in pushed.items()],
+            rejected=rejected,
         )
-        return exit_code(findings)
+        return get_exit_code(findings)
     output.warn(findings)
     rows = [
         (name, result.reference, result.manifest) for name, result in pushed.items() if result.written or output.verbose
     ]
     if rows and not output.quiet:
-        output.write(table(("chart", "reference", "manifest"), rows) + "\n\n")
+        output.write(format_table(("chart", "reference", "manifest"), rows) + "\n\n")
     written = sum(result.written for result in pushed.values())
     counts = {"pushed": written, "unchanged": len(pushed) - written, "rejected": len(rejected)}
-    output.info(summary({**counts, "without a registry": without_registry}, rejected))
-    return exit_code(findings)
+    output.info(format_chart_counts({**counts, "without a registry": without_registry}, rejected))
+    return get_exit_code(findings)
 
 
-def _push_build(build: Build, key: Key | None, plain_http: bool) -> Pushed:
+def _push_build(build: Build, key: SigningKey | None, plain_http: bool) -> PushResult:
     """Push the newest version of a chart in chartgen.yaml."""
     try:
-        archive = registry.built(build.output, build.name, build.version)
+        archive = registry.find_built_archive(build.output, build.name, build.version)
         return registry.push(archive, str(build.registry), plain_http=plain_http, key=key)
     except Rejected as error:
         command = f"chartgen build --chart {build.name}{' --plain-http' if plain_http else ''}"
@@ -137,7 +139,7 @@ def _push_build(build: Build, key: Key | None, plain_http: bool) -> Pushed:
         raise Rejected(findings) from None
 
 
-def _data(pushed: Pushed) -> dict[str, Any]:
+def _serialize_push_result(pushed: PushResult) -> dict[str, Any]:
     return {**pushed._asdict(), "digest": f"sha256:{pushed.digest}"}
 
 
@@ -154,16 +156,16 @@ def verify(output: Output, chart: str) -> int:
       chartgen verify charts/consul-0.1.0.tgz
       chartgen verify charts/consul/0.1.0 --format json
     """
-    verification = rebuild.verified(chart)
+    verification = rebuild.verify_chart(chart)
     if output.format == "json":
         result = {field: getattr(verification, field) for field in ("name", "version", "inputs", "flags", "same")}
-        output.data(verification.findings, verified=result)
+        output.write_json(verification.findings, verified=result)
     elif verification.findings:
-        output.refuse(verification.findings)
+        output.report_rejection(verification.findings)
     elif not output.quiet:
         flags = f" with {' '.join(verification.flags)}" if verification.flags else ""
         output.write(f"{verification.name} {verification.version} matches a rebuild from its values{flags}\n")
-    return exit_code(verification.findings)
+    return get_exit_code(verification.findings)
 
 
 @click.group()
@@ -193,14 +195,14 @@ def merge_indexes(output: Output, output_dir: str, directories: Sequence[str]) -
       chartgen build --shard 2/2 -o shard-2
       chartgen index merge shard-1 shard-2 -o charts
     """
-    merged = merge.merge(directories, output_dir)
+    merged = merge.merge_directories(directories, output_dir)
     added = [(str(entry["name"]), str(entry["version"])) for entry in merged.added]
     if output.format == "json":
         rows = [{"name": name, "version": version} for name, version in added]
-        output.data((), merged={"index": f"{output_dir}/{INDEX}", "added": rows})
-        return FINE
+        output.write_json((), merged={"index": f"{output_dir}/{INDEX}", "added": rows})
+        return SUCCESS
     if added and not output.quiet:
-        output.write(table(("chart", "version"), added) + "\n")
+        output.write(format_table(("chart", "version"), added) + "\n")
     count = sum(len(versions) for versions in merged.index.entries.values())
     output.info(f"added {len(added)} to {output_dir}/{INDEX} ({count} in total)")
-    return FINE
+    return SUCCESS

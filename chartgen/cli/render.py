@@ -6,18 +6,18 @@ from pathlib import Path
 
 import click
 
-from chartgen.cli.build_file import OneChart, one_chart_options
+from chartgen.cli.build_file import ChartInput, chart_input_options
 from chartgen.cli.command import command
-from chartgen.cli.options import Compiling, compile_options, output_options, target_options
+from chartgen.cli.options import CompileFlags, compile_options, output_options, target_options
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.schema import suggest
-from chartgen.target import Candidate
+from chartgen.target import TargetCandidate
 from chartgen.values.writing import write_file
 
 
 @command()
-@one_chart_options
+@chart_input_options
 @compile_options
 @target_options
 @click.option("--upgrade", is_flag=True, help="Render as `helm upgrade` would, instead of `helm install`.")
@@ -33,10 +33,10 @@ from chartgen.values.writing import write_file
 )
 @output_options(())
 def render(
-    chart_input: OneChart,
+    chart_input: ChartInput,
     output: Output,
-    compiling: Compiling,
-    target_flags: Candidate,
+    compiling: CompileFlags,
+    target_flags: TargetCandidate,
     upgrade: bool,
     every_hook: bool,
     show_only: Sequence[str],
@@ -54,7 +54,7 @@ def render(
       chartgen render -f values.yaml --upgrade | kubectl diff -f -
       chartgen render --chart consul-production
     """
-    loaded, options = chart_input.read(output, expected=True, **compiling._asdict())
+    loaded, options = chart_input.read(output, require_values=True, **compiling._asdict())
     chart = pipeline.compile_sources(loaded, options.with_candidates(target_flags))
     release, namespace = chart.target.release, chart.target.namespace
     name_limit = chart.release_name
@@ -67,7 +67,7 @@ def render(
     manifests = chart.manifests_by_file(release, namespace, upgrade=upgrade, every_hook=every_hook)
     output.warn(chart.diagnostics)
     if show_only:
-        wanted = _files(show_only, {file for file, _ in manifests})
+        wanted = _resolve_template_names(show_only, {file for file, _ in manifests})
         manifests = [(file, text) for file, text in manifests if file in wanted]
     if output_dir is None:
         output.write("---\n" + "---\n".join(f"# {file}\n{text}" for file, text in manifests))
@@ -81,11 +81,11 @@ def render(
     return 0
 
 
-def _files(names: Sequence[str], existing: set[str]) -> set[str]:
+def _resolve_template_names(names: Sequence[str], existing: set[str]) -> set[str]:
     """Normalize --show-only arguments to template file names. Raise BadParameter for an unknown template."""
     files = {name.removeprefix("./").removeprefix("templates/") for name in names}
     for file in files - existing:
-        suggestion = suggest.closest(file, sorted(existing))
+        suggestion = suggest.find_closest(file, sorted(existing))
         hint = f"; did you mean templates/{suggestion}?" if suggestion else ""
         raise click.BadParameter(f"the chart has no templates/{file}{hint}", param_hint="--show-only")
     return files

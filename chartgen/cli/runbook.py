@@ -5,22 +5,22 @@ import re
 import click
 
 from chartgen import runbooks
-from chartgen.cli.build_file import OneChart, one_chart_options, single
+from chartgen.cli.build_file import ChartInput, chart_input_options, resolve_single_chart
 from chartgen.cli.command import command
 from chartgen.cli.missing_values import warn_about_unused_values
-from chartgen.cli.options import LATE, Adjustments, output_options, read_build_file, target_options
-from chartgen.cli.output import Output, table
+from chartgen.cli.options import LATE, TransformFlags, output_options, read_build_file, target_options
+from chartgen.cli.output import Output, format_table
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
-from chartgen.explain import page
-from chartgen.findings import Rejected, any_error, dotted
+from chartgen.explain import format_markdown
+from chartgen.findings import Rejected, format_path, has_errors
 from chartgen.project.build import Build
 from chartgen.project.previous_chart import find_previous_charts
 from chartgen.project.targets import TargetFinder
 from chartgen.render import scalar
 from chartgen.schema import suggest
-from chartgen.target import Candidate, Target
+from chartgen.target import Target, TargetCandidate
 from chartgen.values import tree
 from chartgen.values.files import is_pipe
 
@@ -28,15 +28,17 @@ _MAX_WIDTH = 120
 
 
 @command()
-@one_chart_options
+@chart_input_options
 @LATE
 @target_options
 @output_options(("text", "markdown"), to_file=True)
 @click.argument(
     "task", metavar="[TASK]", default="",
-    shell_complete=lambda _, __, typed: [name for name in runbooks.all_names() if name.startswith(typed)],
+    shell_complete=lambda _, __, typed: [name for name in runbooks.list_runbook_names() if name.startswith(typed)],
 )  # fmt: skip
-def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late: tuple[str, ...], task: str) -> int:
+def runbook(
+    chart_input: ChartInput, output: Output, target_flags: TargetCandidate, late: tuple[str, ...], task: str
+) -> int:
     """Print the steps for a maintenance task on a running release.
 
     The commands are filled in for your values. Each step explains how to verify it, what can go wrong and how to roll
@@ -48,9 +50,9 @@ def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late
       chartgen runbook uninstall -f values.yaml --format markdown --output-file steps.md
       chartgen runbook replace-server --chart consul-production
     """
-    names = runbooks.all_names()
+    names = runbooks.list_runbook_names()
     if task and task not in names:
-        suggestion = suggest.closest(task, names)
+        suggestion = suggest.find_closest(task, names)
         hint = f"did you mean {suggestion}?" if suggestion else f"choose from {', '.join(names)}"
         raise click.BadParameter(f"unknown runbook {task}; {hint}", param_hint="TASK")
     if task and chart_input.chart_name is None:
@@ -59,19 +61,21 @@ def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late
     build_file = read_build_file()
     build = None
     if chart_input.chart_name is not None:
-        build = single(build_file, chart_input.chart_name, chart_input.inputs, chart_input.adjustments, output)
+        build = resolve_single_chart(
+            build_file, chart_input.chart_name, chart_input.inputs, chart_input.adjustments, output
+        )
     previous = find_previous_charts(TargetFinder(build_file), build, chart_input.inputs.files)
     options = options._replace(late=(*options.late, *late))
     if build is None and len(previous) == 1:
         options = previous[0].inherit_flags(options)
-    baseline = baseline_file.with_baseline(chart_input.inputs.files, options.alterations)
-    target = options._replace(alterations=baseline).with_candidates(target_flags).resolve_target(loaded.sources)
+    baseline = baseline_file.add_stored_baseline(chart_input.inputs.files, options.transforms)
+    target = options._replace(transforms=baseline).with_candidates(target_flags).resolve_target(loaded.sources)
     checked = pipeline.check(loaded, options)
-    if any_error(checked.findings):
+    if has_errors(checked.findings):
         # the release runs with these values already, so they are checked as with --lenient
         errors, options = checked.findings, options._replace(strict=False)
         checked = pipeline.check(loaded, options)
-        if any_error(checked.findings) or any(finding.about == "other file" for finding in errors):
+        if has_errors(checked.findings) or any(finding.about == "other file" for finding in errors):
             raise Rejected(errors)
         output.warn(checked.findings)
     arguments = _list_build_arguments(chart_input, build, options, target)
@@ -79,44 +83,44 @@ def runbook(chart_input: OneChart, output: Output, target_flags: Candidate, late
     overrides = loaded.sources[len(chart_input.inputs.files) :] if build is None else ()
     with target.use_consul():
         differences = [
-            chart.describe_difference(checked, options._replace(alterations=baseline), overrides) for chart in previous
+            chart.describe_difference(checked, options._replace(transforms=baseline), overrides) for chart in previous
         ]
-    rebuild = runbooks.Rebuild(
+    rebuild = runbooks.RebuildPlan(
         arguments, options.late, differences[0] if differences and all(differences) else "", bool(previous)
     )
     if not task:
         rows = []
         for name in names:
-            guide = runbooks.runbook(name, checked, target, rebuild)
-            reasons = f" (does not apply: {'; '.join(guide.unfit)})" if guide.unfit else ""
+            guide = runbooks.render_runbook(name, checked, target, rebuild)
+            reasons = f" (does not apply: {'; '.join(guide.blockers)})" if guide.blockers else ""
             rows.append((name, guide.title + reasons))
-        output.write(table(("runbook", "task"), rows) + "\n")
+        output.write(format_table(("runbook", "task"), rows) + "\n")
         return 0
-    guide = runbooks.runbook(task, checked, target, rebuild)
-    if guide.unfit:
-        reasons = "; ".join(guide.unfit)
+    guide = runbooks.render_runbook(task, checked, target, rebuild)
+    if guide.blockers:
+        reasons = "; ".join(guide.blockers)
         raise click.BadParameter(f"{task} does not apply: {reasons}", param_hint="TASK")
     if output.format == "markdown":
         output.write(guide.text)
     else:
-        output.write(page(guide.text, min(output.columns(), _MAX_WIDTH), output.wants_colour()))
+        output.write(format_markdown(guide.text, min(output.get_width(), _MAX_WIDTH), output.should_use_color()))
     return 0
 
 
-def _list_build_arguments(chart_input: OneChart, build: Build | None, options: Options, target: Target) -> list[str]:
+def _list_build_arguments(chart_input: ChartInput, build: Build | None, options: Options, target: Target) -> list[str]:
     """Return the `chartgen build` arguments that reproduce the chart, such as `-f values.yaml --set a=5`."""
     files, adjustments, baseline = chart_input.inputs.files, chart_input.adjustments, None
     flags: list[tuple[str, str]] = [*chart_input.inputs.flags]
     if build is not None:
-        files, adjustments = build.files, Adjustments(build.mirror, build.digests, build.patches)
+        files, adjustments = build.files, TransformFlags(build.mirror, build.digests, build.patches)
         # a build finds the baseline next to its values
-        baseline = build.baseline if build.baseline != baseline_file.path_for(files) else None
+        baseline = build.baseline if build.baseline != baseline_file.get_baseline_path(files) else None
         flags = [
-            ("set-json", f"{dotted(path)}={scalar.json_text(tree.at(source.data, path))}")
-            for source in build.sets
-            for path in tree.leaves(source.data)
+            ("set-json", f"{format_path(path)}={scalar.format_inline_json(tree.get_value(source.data, path))}")
+            for source in build.inline_values
+            for path in tree.collect_leaves(source.data)
         ]
-    images = options.alterations.images if options.alterations is not None else None
+    images = options.transforms.images if options.transforms is not None else None
     pairs = [
         *(("-f", _replace_pipe(file)) for file in files),
         *((f"--{kind}", _replace_pipe_in_assignment(text) if kind == "set-file" else text) for kind, text in flags),

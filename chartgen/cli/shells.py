@@ -67,7 +67,7 @@ class _Powershell(ShellComplete):
 SHELLS = {"bash": _Bash, "zsh": _Zsh, "fish": _Fish, "powershell": _Powershell}
 
 
-def register() -> None:
+def register_completion_classes() -> None:
     """Register the completion classes with Click."""
     for shell in SHELLS.values():
         add_completion_class(shell)

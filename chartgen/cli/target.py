@@ -5,7 +5,7 @@ from pathlib import Path
 
 from chartgen.cli.output import Output
 from chartgen.publishing.next_step import NextStep
-from chartgen.target import Part, Target
+from chartgen.target import Target, TargetPart
 from chartgen.target.text import describe_newer_consul, describe_placeholders, describe_target
 
 _MAX_NAMES = 3
@@ -14,7 +14,7 @@ _MAX_NAMES = 3
 def report_target(target: Target, output: Output) -> None:
     """Print the parts of the target that were inferred, and whether a newer Consul version exists."""
     # a chart does not depend on its release name and namespace, so their defaults are not used
-    parts: list[Part] = ["consul"]
+    parts: list[TargetPart] = ["consul"]
     parts += filter(target.is_known, ("release", "namespace"))
     if description := describe_target(target, parts):
         output.info(f"target: {description}")
@@ -39,7 +39,7 @@ def report_fleet_targets(targets: Mapping[str, Target], output: Output) -> None:
 
 def print_next_step(step: NextStep, archive: str | Path, output: Output, comment: str = "") -> None:
     """Print the command for a step, and explain its placeholders."""
-    command = step.command(archive)
+    command = step.format_command(archive)
     output.write(f"\n  {command}{f'   # {comment}' if comment else ''}\n")
     if explanation := describe_placeholders(step.target, command):
         output.info(explanation)

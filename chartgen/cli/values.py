@@ -3,18 +3,18 @@
 import click
 
 from chartgen import schema
-from chartgen.cli.build_file import OneChart, one_chart_options
-from chartgen.cli.command import command, typed
-from chartgen.cli.missing_values import values_here
+from chartgen.cli.build_file import ChartInput, chart_input_options
+from chartgen.cli.command import command, format_command_line
+from chartgen.cli.missing_values import find_local_values_files
 from chartgen.cli.options import STRICT, output_options
-from chartgen.cli.output import Output, table
+from chartgen.cli.output import Output, format_table
 from chartgen.compiler import pipeline
-from chartgen.findings import Finding, Rejected, any_error, dotted
+from chartgen.findings import Finding, Rejected, format_path, has_errors
 from chartgen.render import scalar
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.secrets.redact import redact
-from chartgen.values import origins, tree
-from chartgen.values.inputs import Inputs
+from chartgen.values import iter_origins, tree
+from chartgen.values.inputs import ValuesArguments
 from chartgen.values.writing import is_stream
 
 # No YAML token starts with @. A failing exit code would not be enough, because Helm still runs at the end of a pipe.
@@ -23,14 +23,14 @@ _SHOW_SECRETS_HINT = "pass --show-secrets to print the secrets, or write the val
 
 
 @command()
-@one_chart_options
+@chart_input_options
 @STRICT
 @click.option("--provenance", is_flag=True, help="Show which file and line, flag or default sets each value.")
 @click.option("--changed", is_flag=True, help="Show only values that differ from the defaults.")
 @click.option("--show-secrets", is_flag=True, help="Print secrets instead of their length.")
 @output_options(("text", "json"), to_file=True)
 def values(
-    chart_input: OneChart, output: Output, strict: bool, provenance: bool, changed: bool, show_secrets: bool
+    chart_input: ChartInput, output: Output, strict: bool, provenance: bool, changed: bool, show_secrets: bool
 ) -> int:
     """Print the effective values: yours merged over the defaults.
 
@@ -44,42 +44,48 @@ def values(
       chartgen values --chart consul-production --changed
       chartgen values --chart consul-production --output-file merged.yaml
     """
-    if chart_input.chart_name is None and chart_input.inputs == Inputs() and (files := values_here()):
-        output.info(f"These are the defaults. To use your values, run:\n\n  {typed(more=('-f', files[0]))}\n")
+    if (
+        chart_input.chart_name is None
+        and chart_input.inputs == ValuesArguments()
+        and (files := find_local_values_files())
+    ):
+        output.info(
+            f"These are the defaults. To use your values, run:\n\n  {format_command_line(extra_arguments=('-f', files[0]))}\n"
+        )
     loaded, options = chart_input.read(output, strict=strict)
     result = pipeline.check(loaded, options)
-    if any_error(result.findings):
+    if has_errors(result.findings):
         raise Rejected(result.findings)
     with options.resolve_target(loaded.sources).use_consul():
-        defaults = schema.defaults()
+        defaults = schema.load_defaults()
     is_table = provenance and output.format == "text"
     # standard output often ends up in a log, but a values file is useless without its secrets
     is_values_file = output.file is not None and not is_stream(output.file) and not is_table
     actual = result.merged.effective
     effective = actual if show_secrets or is_values_file else redact(actual)
     is_redacted = effective != actual
-    shown = tree.different(effective, defaults) if changed else effective
+    shown = tree.diff_from_defaults(effective, defaults) if changed else effective
     if is_redacted and output.format == "json":
         message = "the values contain secrets, and redacting them would produce JSON that is unsafe to install"
         raise Rejected([*result.findings, Finding("redacted-value", message, hint=_SHOW_SECRETS_HINT)])
     rows = []
     if provenance:
         # a path is listed if it or one of its parent maps is shown
-        paths = set(tree.leaves(shown)) if changed else {()}
+        paths = set(tree.collect_leaves(shown)) if changed else {()}
         rows = [
-            {"path": dotted(path), "value": value, "setBy": origin}
-            for path, value, origin in origins(result.merged._replace(effective=effective), defaults)
+            {"path": format_path(path), "value": value, "setBy": origin}
+            for path, value, origin in iter_origins(result.merged._replace(effective=effective), defaults)
             if any(path[:length] in paths for length in range(len(path) + 1))
         ]
     if output.format == "json":
-        output.data(result.findings, values=shown, **({"origins": rows} if provenance else {}))
+        output.write_json(result.findings, values=shown, **({"origins": rows} if provenance else {}))
         return 0
     output.warn(result.findings)
     if is_redacted:
         output.info("warning: secrets are redacted; to print them, pass --show-secrets")
     if provenance:
-        cells = [(row["path"], scalar.shortened(row["value"]), row["setBy"]) for row in rows]
-        output.write(table(("key", "value", "set by"), cells) + "\n")
+        cells = [(row["path"], scalar.format_truncated_json(row["value"]), row["setBy"]) for row in rows]
+        output.write(format_table(("key", "value", "set by"), cells) + "\n")
     else:
-        output.write((_REDACTED_HEADER if is_redacted else "") + (block_yaml(shown) if shown else "{}\n"))
+        output.write((_REDACTED_HEADER if is_redacted else "") + (format_block_yaml(shown) if shown else "{}\n"))
     return 0

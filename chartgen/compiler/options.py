@@ -6,9 +6,9 @@ from typing import Any, NamedTuple
 from chartgen.compiler.selection import Selection
 from chartgen.kubernetes import kube_version as kube_versions
 from chartgen.schema import consul_versions
-from chartgen.target import Candidate, Origin, Target, inputs, resolve_target
-from chartgen.transforms import Alterations
-from chartgen.values import layer
+from chartgen.target import Target, TargetCandidate, TargetOrigin, inputs, resolve_target
+from chartgen.transforms import Transforms
+from chartgen.values import merge_sources
 from chartgen.values.source import Source
 
 
@@ -32,7 +32,7 @@ class Options(NamedTuple):
     # which findings to report
     selection: Selection = Selection()
     # transforms beyond what the values specify: patches, image renames and a baseline
-    alterations: Alterations | None = None
+    transforms: Transforms | None = None
     # the fingerprint of the signing key and the URL of its public key
     sign_key: tuple[str, str] | None = None
     # the values files, which the chart records
@@ -40,37 +40,41 @@ class Options(NamedTuple):
     # the user-supplied fields of Chart.yaml: maintainers, home, sources and icon
     about: Mapping[str, Any] = {}
     # what is known about the target apart from the values
-    candidates: tuple[Candidate, ...] = ()
+    candidates: tuple[TargetCandidate, ...] = ()
 
-    def with_candidates(self, *candidates: Candidate) -> "Options":
+    def with_candidates(self, *candidates: TargetCandidate) -> "Options":
         """Return the options with more candidates for the target."""
         return self._replace(candidates=(*self.candidates, *candidates))
 
     def resolve_target(self, sources: Sequence[Source]) -> Target:
         """Resolve the target for which these values are compiled."""
-        in_context = consul_versions.current().name if consul_versions.is_stated() else None
-        pinned = inputs.inspect_values(layer(sources))
+        in_context = consul_versions.get_current_version().name if consul_versions.is_version_explicit() else None
+        pinned = inputs.inspect_values(merge_sources(sources))
         candidates = [
-            Candidate(Origin.FLAG, consul=self.consul),
+            TargetCandidate(TargetOrigin.FLAG, consul=self.consul),
             *self.candidates,
-            Candidate(Origin.FLAG, consul=in_context),
+            TargetCandidate(TargetOrigin.FLAG, consul=in_context),
             pinned,
         ]
-        if self.alterations is not None and self.alterations.baseline is not None:
-            candidates.append(self.alterations.baseline.helm_release)
+        if self.transforms is not None and self.transforms.baseline is not None:
+            candidates.append(self.transforms.baseline.helm_release)
         return resolve_target(candidates)
 
     @property
-    def cluster(self) -> tuple[int, int] | None:
+    def parsed_kube_version(self) -> tuple[int, int] | None:
         """`kube_version` as (major, minor). Raises `Rejected` if it is not a valid version."""
-        return kube_versions.parsed(self.kube_version)
+        return kube_versions.parse_kube_version(self.kube_version)
 
     @property
     def flags(self) -> tuple[str, ...]:
         """The `build` flags that affect the chart compiled from a given set of values."""
-        consul_version = consul_versions.named(self.consul) if self.consul else consul_versions.current()
-        consul_flags = ("--consul", consul_version.name) if consul_version != consul_versions.newest() else ()
+        consul_version = (
+            consul_versions.get_supported_version(self.consul) if self.consul else consul_versions.get_current_version()
+        )
+        consul_flags = (
+            ("--consul", consul_version.name) if consul_version != consul_versions.get_newest_version() else ()
+        )
         version_flags = (*consul_flags, *(("--kube-version", self.kube_version) if self.kube_version else ()))
-        alteration_flags = self.alterations.flags if self.alterations is not None else ()
+        alteration_flags = self.transforms.flags if self.transforms is not None else ()
         late_flags = (part for key in sorted(set(self.late)) for part in ("--late", key))
         return (*(() if self.strict else ("--lenient",)), *version_flags, *late_flags, *alteration_flags)

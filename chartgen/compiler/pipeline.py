@@ -8,61 +8,61 @@ from typing import Any, TypeAlias
 from chartgen import manifests, schema, values
 from chartgen.chart import Chart
 from chartgen.compiler import checks, recovery, stages, transform_stages
-from chartgen.compiler.checks import Checked
+from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
-from chartgen.findings import Rejected, any_error
+from chartgen.findings import Rejected, has_errors
 from chartgen.findings.caveats import add_caveats
 from chartgen.target import Target
 from chartgen.validation import unexpanded_variables
 from chartgen.values import source
-from chartgen.values.access_tracking import SetAside
-from chartgen.values.inputs import Read, read_each
+from chartgen.values.access_tracking import InvalidValueError
+from chartgen.values.inputs import LoadedValues, load_sources
 
-Values: TypeAlias = Mapping[str, Any] | str | os.PathLike[str]
+ValuesInput: TypeAlias = Mapping[str, Any] | str | os.PathLike[str]
 
 
-def read(given: Values | Sequence[Values]) -> Read:
+def load_values(given: ValuesInput | Sequence[ValuesInput]) -> LoadedValues:
     """Load each values input; return the sources and any read errors."""
     inputs = [given] if isinstance(given, (Mapping, str, os.PathLike)) else list(given)
-    return read_each(
-        partial(source.from_mapping, item) if isinstance(item, Mapping) else partial(source.read_file, os.fspath(item))
+    return load_sources(
+        partial(source.read_mapping, item) if isinstance(item, Mapping) else partial(source.read_file, os.fspath(item))
         for item in inputs
     )
 
 
-def compile_sources(given: Read, options: Options) -> Chart:
+def compile_sources(loaded: LoadedValues, options: Options) -> Chart:
     """Compile loaded sources into a chart. Raise `Rejected` with all findings on errors."""
-    checked = check(given, options)
+    checked = check(loaded, options)
     if checked.chart is None:
         raise Rejected(checked.findings)
     return checked.chart
 
 
-def check(loaded: Read, options: Options) -> Checked:
+def check(loaded: LoadedValues, options: Options) -> CheckResult:
     """Compile loaded sources and collect all findings. The result has a chart unless there are errors."""
     target = options.resolve_target(loaded.sources)
     with target.use_consul():
-        merged = values.merge(loaded.sources, schema.defaults())
+        merged = values.merge_values(loaded.sources, schema.load_defaults())
         checked = _validate_values(merged, loaded, options)
-        if any_error(checked.findings):
+        if has_errors(checked.findings):
             # there will be no chart, but one run should report as many errors as possible
-            checked = checked.adding(recovery.refused_in_the_rest(checked, options))
+            checked = checked.with_findings(recovery.check_remaining_values(checked, options))
         else:
             checked = _build_chart(checked, options)
         return _finalize_result(checked, target, options)
 
 
-def _validate_values(merged: values.Merged, loaded: Read, options: Options) -> Checked:
+def _validate_values(merged: values.MergedValues, loaded: LoadedValues, options: Options) -> CheckResult:
     """Validate keys and types, then run the rules, which rely on both."""
-    checked = checks.against_schema(merged, loaded, options)
-    checked = checks.against_rules(checked)
+    checked = checks.validate_schema(merged, loaded, options)
+    checked = checks.run_rules(checked)
     return checks.check_patches(checked, options)
 
 
-def _build_chart(checked: Checked, options: Options) -> Checked:
+def _build_chart(checked: CheckResult, options: Options) -> CheckResult:
     """Turn valid values into a chart, or report why that fails."""
     # before rendering, because templates also write image references into flags
-    checked = transform_stages.with_image_names(checked, options.alterations)
+    checked = transform_stages.rewrite_value_images(checked, options.transforms)
     try:
         draft = stages.render_templates(checked, options)
         draft = stages.apply_transforms(draft)
@@ -72,15 +72,15 @@ def _build_chart(checked: Checked, options: Options) -> Checked:
         # after validation, because a baseline changes only formatting
         draft = stages.apply_baseline(draft, options)
         return stages.package_chart(draft, options)
-    except (Rejected, SetAside) as rejection:
-        return checked._replace(findings=recovery.causes(rejection, checked, options))
+    except (Rejected, InvalidValueError) as rejection:
+        return checked._replace(findings=recovery.explain_render_failure(rejection, checked, options))
 
 
-def _finalize_result(checked: Checked, target: Target, options: Options) -> Checked:
+def _finalize_result(checked: CheckResult, target: Target, options: Options) -> CheckResult:
     """Group related findings, report unused ignore comments, redact secrets, and attach the findings to the chart."""
-    findings = unexpanded_variables.summarized(checked.findings, checked.merged.user)
+    findings = unexpanded_variables.summarize_unexpanded_variables(checked.findings, checked.merged.user)
     checked = checked._replace(findings=tuple(map(add_caveats, manifests.images.merge_findings(findings))))
-    checked = checked.adding(checked.selection.idle(judged=checked.chart is not None))
+    checked = checked.with_findings(checked.selection.check_ignore_comments(has_chart=checked.chart is not None))
     checked = checks.redact_secrets(checked, options)
     if checked.chart is None:
         return checked

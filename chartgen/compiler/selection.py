@@ -6,10 +6,10 @@ from fnmatch import fnmatchcase
 from itertools import chain
 from typing import NamedTuple
 
-from chartgen.findings import Finding, bounded
+from chartgen.findings import Finding, limit_findings
 from chartgen.findings.kinds import KINDS
 from chartgen.values import comments, tree
-from chartgen.values.comments import Ignore
+from chartgen.values.comments import IgnoreComment
 from chartgen.values.source import Source
 
 
@@ -31,14 +31,14 @@ class Selector:
 
     selection: Selection
     sources: Sequence[Source]
-    ignores: Sequence[Ignore] = ()
+    ignores: Sequence[IgnoreComment] = ()
     invalid_comments: Sequence[Finding] = ()
     # (comment index, code) for each code that suppressed a finding
     used: set[tuple[int, str]] = field(default_factory=set)
     # the codes of all findings, including suppressed ones
     seen: set[str] = field(default_factory=set)
 
-    def counts(self, finding: Finding) -> bool:
+    def should_report(self, finding: Finding) -> bool:
         """Return whether to report a finding, and record it as seen. "refused" findings cannot be ignored."""
         self.seen.add(finding.code)
         if finding.weight == "refused":
@@ -73,25 +73,25 @@ class Selector:
             (source.name, span.line)
             for source in self.sources
             if source.name in files
-            for path in tree.upwards(finding.path)
+            for path in tree.iter_ancestors(finding.path)
             if (span := source.spans.get(path)) is not None
         }
         return [index for index, ignore in enumerate(self.ignores) if (ignore.span.source, ignore.line) in lines]
 
-    def idle(self, *, judged: bool) -> Iterator[Finding]:
+    def check_ignore_comments(self, *, has_chart: bool) -> Iterator[Finding]:
         """Yield warnings about invalid and unused ignore comments.
 
         No comment is reported as unused if rules were skipped, because it may be meant for one of them. The same holds
-        for comments about objects unless all objects were validated (`judged`).
+        for comments about objects unless all objects were validated (`has_chart`).
         """
-        unused = self._find_unused(judged) if "rules-wait" not in self.seen else ()
-        yield from bounded(chain(self.invalid_comments, unused))
+        unused = self._find_unused(has_chart) if "rules-wait" not in self.seen else ()
+        yield from limit_findings(chain(self.invalid_comments, unused))
 
-    def _find_unused(self, judged: bool) -> Iterator[Finding]:
+    def _find_unused(self, has_chart: bool) -> Iterator[Finding]:
         for index, ignore in enumerate(self.ignores):
             for code in ignore.codes:
                 about_objects = code in KINDS and KINDS[code].about == "object"
-                if (index, code) in self.used or (about_objects and not judged):
+                if (index, code) in self.used or (about_objects and not has_chart):
                     continue
                 is_seen_elsewhere = any(fnmatchcase(seen_code, code) for seen_code in self.seen)
                 yield Finding(
@@ -104,9 +104,9 @@ class Selector:
                 )
 
 
-def selector(selection: Selection, sources: Sequence[Source]) -> Selector:
+def create_selector(selection: Selection, sources: Sequence[Source]) -> Selector:
     """Create the selector for findings in these sources by parsing their ignore comments."""
-    parsed = [comments.ignores(source) for source in sources]
+    parsed = [comments.parse_ignore_comments(source) for source in sources]
     all_ignores = [ignore for ignores, _ in parsed for ignore in ignores]
     return Selector(selection, sources, all_ignores, [warning for _, invalid in parsed for warning in invalid])
 

@@ -6,22 +6,22 @@ from typing import Any, NamedTuple
 from chartgen import manifests, render, schema
 from chartgen.chart import Chart, release_size
 from chartgen.compiler import transform_stages
-from chartgen.compiler.checks import Checked
+from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
-from chartgen.findings import Finding, Path, any_error
-from chartgen.render import Rendered
+from chartgen.findings import Finding, KeyPath, has_errors
+from chartgen.render import RenderResult
 from chartgen.schema import consul_versions
-from chartgen.transforms import Done
+from chartgen.transforms import TransformResult
 from chartgen.values import files as user_files
 
 
 class Draft(NamedTuple):
     """A chart in the making: its validated values, its objects so far, and all findings about those objects."""
 
-    checked: Checked
-    rendered: Rendered
-    transformed: Done | None = None
-    install_values: Mapping[Path, Any] = {}
+    checked: CheckResult
+    rendered: RenderResult
+    transformed: TransformResult | None = None
+    install_values: Mapping[KeyPath, Any] = {}
     findings: tuple[Finding, ...] = ()
 
     def with_findings(self, findings: Iterable[Finding]) -> "Draft":
@@ -29,14 +29,14 @@ class Draft(NamedTuple):
         return self._replace(findings=(*self.findings, *findings))
 
 
-def render_templates(checked: Checked, options: Options) -> Draft:
+def render_templates(checked: CheckResult, options: Options) -> Draft:
     """Render the templates into objects."""
-    return Draft(checked, render.render(checked.view, checked.facts, options.only, options.cluster))
+    return Draft(checked, render.render(checked.view, checked.facts, options.only, options.parsed_kube_version))
 
 
 def apply_transforms(draft: Draft) -> Draft:
     """Apply patches, add extra manifests and rewrite image references."""
-    rendered, transformed, findings = transform_stages.adjusted(draft.rendered, draft.checked)
+    rendered, transformed, findings = transform_stages.transform_documents(draft.rendered, draft.checked)
     return draft._replace(rendered=rendered, transformed=transformed).with_findings(findings)
 
 
@@ -47,46 +47,48 @@ def add_install_values(draft: Draft, options: Options) -> Draft:
     # imported lazily: it renders the templates a second time, and few charts have install-time values
     from chartgen.compiler import install_values
 
-    rendered, values, findings = install_values.added(draft.rendered, draft.checked, options)
+    rendered, values, findings = install_values.render_install_values(draft.rendered, draft.checked, options)
     return draft._replace(rendered=rendered, install_values=values).with_findings(findings)
 
 
 def check_manifests(draft: Draft, options: Options) -> Draft:
     """Validate the objects, unless some are missing: the remaining objects may refer to them."""
-    if options.only or any_error(draft.findings):
+    if options.only or has_errors(draft.findings):
         return draft
-    removed = draft.transformed.gone if draft.transformed is not None else ()
+    removed = draft.transformed.removed if draft.transformed is not None else ()
     removed_at = {removal.document.name: removal.mark.span for removal in removed if removal.mark.span}
     return draft.with_findings(
-        manifests.check(draft.rendered, draft.checked.opened, options.cluster, removed_at, schemas=options.validate)
+        manifests.check(
+            draft.rendered, draft.checked.expanded, options.parsed_kube_version, removed_at, schemas=options.validate
+        )
     )
 
 
 def apply_baseline(draft: Draft, options: Options) -> Draft:
     """Keep the formatting of the running release for the objects that are equivalent to it."""
-    rendered, transformed = transform_stages.with_baseline(draft.rendered, draft.transformed, draft.checked, options)
+    rendered, transformed = transform_stages.attach_baseline(draft.rendered, draft.transformed, draft.checked, options)
     return draft._replace(rendered=rendered, transformed=transformed)
 
 
-def package_chart(draft: Draft, options: Options) -> Checked:
+def package_chart(draft: Draft, options: Options) -> CheckResult:
     """Assemble the chart and check its size. The result has the chart unless there are errors."""
     chart = Chart(
         name=options.name,
         version=options.version,
-        values=schema.settled(draft.checked.merged.effective),
+        values=schema.normalize_values(draft.checked.merged.effective),
         documents=draft.rendered.documents,
-        texts=draft.rendered.texts,
+        texts=draft.rendered.text_files,
         guarded=options.strict,
         flags=(*options.flags, *(draft.transformed.flags if draft.transformed is not None else ())),
         done=draft.transformed,
         sign_key=options.sign_key,
-        values_files=user_files.portable_names(options.values_files),
+        values_files=user_files.make_portable_names(options.values_files),
         inputs=options.values_files,
         about=options.about,
-        consul=consul_versions.current().name,
+        consul=consul_versions.get_current_version().name,
         late=draft.install_values,
     )
-    checked = draft.checked.adding(draft.findings)
-    if not options.only and not any_error(checked.findings):
-        checked = checked.adding(release_size.findings(chart, checked.merged))
-    return checked if any_error(checked.findings) else checked._replace(chart=chart)
+    checked = draft.checked.with_findings(draft.findings)
+    if not options.only and not has_errors(checked.findings):
+        checked = checked.with_findings(release_size.check_release_size(chart, checked.merged))
+    return checked if has_errors(checked.findings) else checked._replace(chart=chart)

@@ -2,27 +2,27 @@
 
 from collections.abc import Iterator
 
-from chartgen.diagram.topology import Installation
-from chartgen.values.user_text import visible
+from chartgen.diagram.topology import Topology
+from chartgen.values.user_text import replace_nonprintable
 
 # Mermaid's entity codes for characters that are special in Mermaid or Markdown
 _ESCAPES = {'"': "#quot;", "<": "#lt;", ">": "#gt;", "`": "#96;", "#": "#35;"}
 
 
-def diagram(installation: Installation) -> str:
+def render_mermaid(installation: Topology) -> str:
     """Return the Mermaid source for an installation."""
     return "flowchart TB\n" + "".join(f"  {line}\n" for line in _iter_statements(installation))
 
 
-def _iter_statements(installation: Installation) -> Iterator[str]:
+def _iter_statements(installation: Topology) -> Iterator[str]:
     for key, box in installation.boxes.items():
-        yield f'{key}["{"<br>".join(map(_text, (box.title, *box.facts)))}"]'
-    for line in installation.lines:
+        yield f'{key}["{"<br>".join(map(_escape_label, (box.title, *box.details)))}"]'
+    for line in installation.connections:
         words = [", ".join(map(str, line.ports))] if line.ports else []
         words += ["TLS"] if line.encrypted else []
         label = f' -- "{" ".join(words)}"' if words else ""
         yield f"{line.start}{label} --> {line.end}"
 
 
-def _text(text: str) -> str:
-    return "".join(_ESCAPES.get(character, character) for character in visible(text))
+def _escape_label(text: str) -> str:
+    return "".join(_ESCAPES.get(character, character) for character in replace_nonprintable(text))

@@ -8,8 +8,8 @@ from html import escape
 from typing import NamedTuple
 
 from chartgen import bundle
-from chartgen.diagram.topology import Box, Installation, Line
-from chartgen.values.user_text import visible
+from chartgen.diagram.topology import Box, Connection, Topology
+from chartgen.values.user_text import replace_nonprintable
 
 _WIDTH, _HEIGHT, _COLUMN_GAP, _ROW_GAP = 196, 66, 44, 44
 _MARGIN = 12
@@ -42,7 +42,7 @@ _STYLE = """
 """
 
 
-class Change(NamedTuple):
+class BoxChange(NamedTuple):
     """A box and its status: "added", "removed", "changed" or "". `before` holds its old facts if they differ."""
 
     box: Box
@@ -50,25 +50,25 @@ class Change(NamedTuple):
     before: tuple[str, ...] = ()
 
 
-def compared(new: Installation, old: Installation | None) -> list[Change]:
+def compare_boxes(new: Topology, old: Topology | None) -> list[BoxChange]:
     """Return the boxes of both installations, each with its change status."""
     changes = []
-    for key in bundle.table("diagram")["boxes"]:
+    for key in bundle.load_table("diagram")["boxes"]:
         box, old_box = new.boxes.get(key), old.boxes.get(key) if old is not None else new.boxes.get(key)
         if box is not None:
-            status = "added" if old_box is None else "changed" if old_box.facts != box.facts else ""
-            changes.append(Change(box, status, old_box.facts if old_box is not None and status else ()))
+            status = "added" if old_box is None else "changed" if old_box.details != box.details else ""
+            changes.append(BoxChange(box, status, old_box.details if old_box is not None and status else ()))
         elif old_box is not None:
-            changes.append(Change(old_box, "removed"))
+            changes.append(BoxChange(old_box, "removed"))
     return changes
 
 
-def svg(new: Installation, old: Installation | None = None, title: str = "Topology") -> str:
+def render_svg(new: Topology, old: Topology | None = None, title: str = "Topology") -> str:
     """Render an installation as SVG, highlighting the changes from `old` if it is given."""
-    changes = compared(new, old)
+    changes = compare_boxes(new, old)
     # lines are identified by their endpoints; a new line replaces the old one
-    current = {line[:2] for line in new.lines}
-    lines = [*new.lines, *(line for line in (old.lines if old else ()) if line[:2] not in current)]
+    current = {line[:2] for line in new.connections}
+    lines = [*new.connections, *(line for line in (old.connections if old else ()) if line[:2] not in current)]
     columns, used_rows = 3, [_get_cell(change.box.key)[1] for change in changes]
     top, rows = min(used_rows, default=0), 1 + max(used_rows, default=0)
     width = 2 * _MARGIN + columns * _WIDTH + (columns - 1) * _COLUMN_GAP
@@ -81,18 +81,18 @@ def svg(new: Installation, old: Installation | None = None, title: str = "Topolo
     ]
     return (
         f'<svg class="picture" xmlns="http://www.w3.org/2000/svg" viewBox="0 {min_y} {width} {height}" role="img" '
-        f'aria-labelledby="picture-title picture-text">\n<title id="picture-title">{_text(title)}</title>\n'
-        f'<desc id="picture-text">{_text(" ".join(described(changes, lines)))}</desc>\n<style>{_STYLE}</style>\n'
+        f'aria-labelledby="picture-title picture-text">\n<title id="picture-title">{_escape_and_truncate(title)}</title>\n'
+        f'<desc id="picture-text">{_escape_and_truncate(" ".join(describe_diagram(changes, lines)))}</desc>\n<style>{_STYLE}</style>\n'
         + "\n".join(body)
         + f"\n{_draw_legend(min_y + height - _LEGEND_HEIGHT + 10, changes)}\n</svg>\n"
     )
 
 
-def described(changes: Sequence[Change], lines: Sequence[Line]) -> Iterator[str]:
+def describe_diagram(changes: Sequence[BoxChange], lines: Sequence[Connection]) -> Iterator[str]:
     """Yield sentences that describe the diagram, as its text alternative."""
     titles = {change.box.key: change.box.title for change in changes}
     for change in changes:
-        facts = f": {', '.join(change.box.facts)}" if change.box.facts else ""
+        facts = f": {', '.join(change.box.details)}" if change.box.details else ""
         before = f" (before: {', '.join(change.before)})" if change.before else ""
         yield f"{change.box.title}{f' ({change.what})' if change.what else ''}{facts}{before}."
     for line in lines:
@@ -101,7 +101,7 @@ def described(changes: Sequence[Change], lines: Sequence[Line]) -> Iterator[str]
 
 
 def _get_cell(key: str) -> tuple[int, int]:
-    column, row = bundle.table("diagram")["boxes"][key]["at"]
+    column, row = bundle.load_table("diagram")["boxes"][key]["at"]
     return column, row
 
 
@@ -109,19 +109,21 @@ def _locate_corner(column: int, row: int) -> tuple[int, int]:
     return _MARGIN + column * (_WIDTH + _COLUMN_GAP), _MARGIN + row * (_HEIGHT + _ROW_GAP)
 
 
-def _text(text: str, limit: int = 0) -> str:
+def _escape_and_truncate(text: str, limit: int = 0) -> str:
     """Escape a string for XML, truncated to `limit` characters unless `limit` is 0."""
-    text = visible(text)
+    text = replace_nonprintable(text)
     return escape(text if not limit or len(text) <= limit else text[: limit - 1] + "…")
 
 
-def _draw_box(change: Change) -> str:
+def _draw_box(change: BoxChange) -> str:
     x, y = _locate_corner(*_get_cell(change.box.key))
     sign = f"{_SIGNS[change.what]} " if change.what else ""
-    texts = [f'<text class="title" x="{x + 10}" y="{y + 22}">{sign}{_text(change.box.title, _MAX_TITLE_LENGTH)}</text>']
+    texts = [
+        f'<text class="title" x="{x + 10}" y="{y + 22}">{sign}{_escape_and_truncate(change.box.title, _MAX_TITLE_LENGTH)}</text>'
+    ]
     texts += [
-        f'<text class="fact" x="{x + 10}" y="{y + 40 + 16 * number}">{_text(fact, _MAX_FACT_LENGTH)}</text>'
-        for number, fact in enumerate(change.box.facts[:2])
+        f'<text class="fact" x="{x + 10}" y="{y + 40 + 16 * number}">{_escape_and_truncate(fact, _MAX_FACT_LENGTH)}</text>'
+        for number, fact in enumerate(change.box.details[:2])
     ]
     return (
         f'<g class="{change.what or "same"}"><rect x="{x}" y="{y}" width="{_WIDTH}" height="{_HEIGHT}" rx="6"/>'
@@ -129,7 +131,7 @@ def _draw_box(change: Change) -> str:
     )
 
 
-def _locate_endpoints(line: Line) -> tuple[tuple[float, float], tuple[float, float]]:
+def _locate_endpoints(line: Connection) -> tuple[tuple[float, float], tuple[float, float]]:
     """Return the points where a line leaves one box and meets the other."""
     (column, row), (to_column, to_row) = _get_cell(line.start), _get_cell(line.end)
     (x, y), (to_x, to_y) = _locate_corner(column, row), _locate_corner(to_column, to_row)
@@ -142,7 +144,7 @@ def _locate_endpoints(line: Line) -> tuple[tuple[float, float], tuple[float, flo
     return ((start, y + _HEIGHT), (end, to_y)) if row < to_row else ((start, y), (end, to_y + _HEIGHT))
 
 
-def _draw_arrow(line: Line) -> Iterator[str]:
+def _draw_arrow(line: Connection) -> Iterator[str]:
     (x, y), (to_x, to_y) = _locate_endpoints(line)
     length = ((to_x - x) ** 2 + (to_y - y) ** 2) ** 0.5
     unit_x, unit_y = (to_x - x) / length, (to_y - y) / length
@@ -154,7 +156,7 @@ def _draw_arrow(line: Line) -> Iterator[str]:
     yield f'<path class="head{tls}" d="M{"L".join(f"{px:.1f} {py:.1f}" for px, py in points)}Z"/>'
 
 
-def _draw_port_label(line: Line) -> str:
+def _draw_port_label(line: Connection) -> str:
     """Draw a line's ports: beside it if it is vertical, above it if it is horizontal, and otherwise on it."""
     (x, y), (to_x, to_y) = _locate_endpoints(line)
     ports = [str(port) for port in line.ports]
@@ -164,7 +166,7 @@ def _draw_port_label(line: Line) -> str:
     return f'<text class="port" x="{middle:.0f}" y="{height:.0f}" text-anchor="{anchor}">{text}</text>'
 
 
-def _draw_legend(y: int, changes: Sequence[Change]) -> str:
+def _draw_legend(y: int, changes: Sequence[BoxChange]) -> str:
     signs = [f"{_SIGNS[status]} {status}" for status in _SIGNS if any(change.what == status for change in changes)]
     caption = "; ".join(filter(None, ("numbers are ports", ", ".join(signs))))
     return (

@@ -8,16 +8,16 @@ from fnmatch import fnmatchcase
 from typing import Any, NamedTuple
 
 from chartgen import bundle
-from chartgen.impact.normalize import parts
-from chartgen.impact.servers import servers
-from chartgen.kubernetes.accessors import part
-from chartgen.kubernetes.pod_template import pod_spec
+from chartgen.impact.normalize import list_child_maps
+from chartgen.impact.servers import read_servers
+from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.pod_template import get_pod_spec
 
 Objects = Sequence[Mapping[str, Any]]
 _WORKLOADS = ("DaemonSet", "Deployment", "StatefulSet")
 # the kinds of objects that the diagram is derived from
 KINDS = (*_WORKLOADS, "ConfigMap", "PodMonitor", "Service")
-# the `component` label of each box whose key differs from it
+# the `get_component_label` label of each box whose key differs from it
 _COMPONENTS = {"dns": "dns-proxy", "telemetry-collector": "consul-telemetry-collector"}
 # the port at which sidecars accept connections
 _PROXY_PORT = ("proxy", 20000)
@@ -29,15 +29,15 @@ class Box(NamedTuple):
     """A component inside or outside the cluster. `facts` are short lines that describe it."""
 
     key: str
-    facts: tuple[str, ...] = ()
+    details: tuple[str, ...] = ()
 
     @property
     def title(self) -> str:
         """The display name."""
-        return str(bundle.table("diagram")["boxes"][self.key]["title"])
+        return str(bundle.load_table("diagram")["boxes"][self.key]["title"])
 
 
-class Line(NamedTuple):
+class Connection(NamedTuple):
     """A connection between two boxes, with its ports and whether it uses TLS."""
 
     start: str
@@ -46,18 +46,18 @@ class Line(NamedTuple):
     encrypted: bool
 
 
-class Installation(NamedTuple):
+class Topology(NamedTuple):
     """The boxes by key, and the connections between them."""
 
     boxes: Mapping[str, Box]
-    lines: tuple[Line, ...]
+    connections: tuple[Connection, ...]
 
 
-def installation(objects: Objects) -> Installation:
+def derive_topology(objects: Objects) -> Topology:
     """Derive the boxes and connections from Kubernetes objects."""
     boxes, ports = {}, {}
-    for key in bundle.table("diagram")["boxes"]:
-        box_workloads = workloads(objects, key)
+    for key in bundle.load_table("diagram")["boxes"]:
+        box_workloads = find_box_workloads(objects, key)
         if key == "server":
             facts = _describe_servers(box_workloads, objects)
         elif not box_workloads and key in _DESCRIBERS:
@@ -66,7 +66,7 @@ def installation(objects: Objects) -> Installation:
             facts = (_describe_size(box_workloads),) if box_workloads else None
         if facts is not None:
             boxes[key], ports[key] = Box(key, facts), [*_iter_ports(box_workloads)]
-    env = _settings(objects)
+    env = _find_server_environment(objects)
     if "server" in boxes and not ports["server"]:
         # external servers: the ports are in the components' environment; client agents use fixed ports
         api = "https" if env.get("CONSUL_USE_TLS") == "true" else "http"
@@ -75,21 +75,21 @@ def installation(objects: Objects) -> Installation:
         ports["server"] += _AGENT_PORTS if "client" in boxes else ()
     if "mesh" in boxes:
         ports["mesh"] = [_PROXY_PORT]
-    return Installation(boxes, tuple(_iter_connections(ports)))
+    return Topology(boxes, tuple(_iter_connections(ports)))
 
 
-def workloads(objects: Objects, key: str) -> list[Mapping[str, Any]]:
+def find_box_workloads(objects: Objects, key: str) -> list[Mapping[str, Any]]:
     """Return the workloads that belong to a box."""
     return [
         manifest
         for manifest in objects
-        if manifest["kind"] in _WORKLOADS and component(manifest) == _COMPONENTS.get(key, key)
+        if manifest["kind"] in _WORKLOADS and get_component_label(manifest) == _COMPONENTS.get(key, key)
     ]
 
 
-def component(data: Mapping[str, Any]) -> str:
-    """Return the `component` label of a workload's pods."""
-    return str(part(part(part(part(data, "spec"), "template"), "metadata"), "labels").get("component"))
+def get_component_label(data: Mapping[str, Any]) -> str:
+    """Return the `get_component_label` label of a workload's pods."""
+    return str(get_map(get_map(get_map(get_map(data, "spec"), "template"), "metadata"), "labels").get("component"))
 
 
 # ---------------------------------------------------------------- facts
@@ -99,7 +99,7 @@ def _describe_size(box_workloads: Objects) -> str:
     """Describe the number of workloads and pods."""
     if any(workload["kind"] == "DaemonSet" for workload in box_workloads):
         return "one per node"
-    replicas = [part(workload, "spec").get("replicas") for workload in box_workloads]
+    replicas = [get_map(workload, "spec").get("replicas") for workload in box_workloads]
     fixed_replicas = [number for number in replicas if isinstance(number, int)]
     prefix = f"{len(box_workloads)} gateways, " if len(box_workloads) > 1 else ""
     pods = sum(fixed_replicas)
@@ -107,40 +107,43 @@ def _describe_size(box_workloads: Objects) -> str:
 
 
 def _describe_servers(server_workloads: Objects, objects: Objects) -> tuple[str, ...] | None:
-    running, env = servers(objects), _settings(objects)
+    running, env = read_servers(objects), _find_server_environment(objects)
     if running is not None and server_workloads:
-        pvc_templates = parts(part(server_workloads[0], "spec"), "volumeClaimTemplates")
+        pvc_templates = list_child_maps(get_map(server_workloads[0], "spec"), "volumeClaimTemplates")
         storage = (
-            part(part(part(pvc_templates[0], "spec"), "resources"), "requests").get("storage")
+            get_map(get_map(get_map(pvc_templates[0], "spec"), "resources"), "requests").get("storage")
             if pvc_templates
             else None
         )
         size = _describe_size(server_workloads) + (f", {storage} each" if storage else "")
-        has_acls = bool(part(running.configuration, "acl").get("enabled"))
+        has_acls = bool(get_map(running.configuration, "acl").get("enabled"))
         has_tls, has_gossip_key = "https" in dict(_iter_ports(server_workloads)), bool(running.agents[0].gossip_key)
     elif "CONSUL_ADDRESSES" in env:
         size = f"external: {env['CONSUL_ADDRESSES']}"
         has_acls, has_gossip_key = "CONSUL_LOGIN_AUTH_METHOD" in env, False
         has_tls = env.get("CONSUL_USE_TLS") == "true"
     else:
-        return ("external",) if workloads(objects, "client") else None
+        return ("external",) if find_box_workloads(objects, "client") else None
     features = (("TLS", has_tls), ("ACLs", has_acls), ("gossip key", has_gossip_key))
     return size, ", ".join(name for name, is_enabled in features if is_enabled) or "no TLS, no ACLs"
 
 
-def _settings(objects: Objects) -> dict[str, str]:
+def _find_server_environment(objects: Objects) -> dict[str, str]:
     """Return the environment of the first container that sets CONSUL_ADDRESSES, or an empty dictionary."""
     for manifest in objects:
         if manifest["kind"] in _WORKLOADS:
-            for container in parts(pod_spec(manifest), "containers"):
-                env = {str(variable.get("name")): str(variable.get("value")) for variable in parts(container, "env")}
+            for container in list_child_maps(get_pod_spec(manifest), "containers"):
+                env = {
+                    str(variable.get("name")): str(variable.get("value"))
+                    for variable in list_child_maps(container, "env")
+                }
                 if "CONSUL_ADDRESSES" in env:
                     return env
     return {}
 
 
 def _describe_mesh(objects: Objects) -> tuple[str, ...] | None:
-    injectors = workloads(objects, "connect-injector")
+    injectors = find_box_workloads(objects, "connect-injector")
     if not injectors:
         return None
     return ("injected by default" if "-default-inject=true" in str(injectors) else "injected by annotation",)
@@ -152,7 +155,7 @@ def _make_service_describer(suffix: str) -> Callable[[Objects], tuple[str, ...] 
     def describe(objects: Objects) -> tuple[str, ...] | None:
         for manifest in objects:
             if manifest["kind"] == "Service" and str(manifest["metadata"]["name"]).endswith(suffix):
-                return (f"{part(manifest, 'spec').get('type') or 'ClusterIP'} Service",)
+                return (f"{get_map(manifest, 'spec').get('type') or 'ClusterIP'} Service",)
         return None
 
     return describe
@@ -161,21 +164,21 @@ def _make_service_describer(suffix: str) -> Callable[[Objects], tuple[str, ...] 
 def _describe_monitoring(objects: Objects) -> tuple[str, ...] | None:
     if any(manifest["kind"] == "PodMonitor" for manifest in objects):
         return ("Prometheus Operator",)
-    annotations = "".join(map(str, workloads(objects, "server")))
+    annotations = "".join(map(str, find_box_workloads(objects, "server")))
     monitors = {"prometheus.io/scrape": "Prometheus", "ad.datadoghq.com": "Datadog"}
     return next(((name,) for annotation, name in monitors.items() if annotation in annotations), None)
 
 
 def _describe_datacenters(objects: Objects) -> tuple[str, ...] | None:
-    if not workloads(objects, "mesh-gateway"):
+    if not find_box_workloads(objects, "mesh-gateway"):
         return None
-    running = servers(objects)
-    connect = part(running.configuration, "connect") if running is not None else {}
+    running = read_servers(objects)
+    connect = get_map(running.configuration, "connect") if running is not None else {}
     return ("federated",) if connect.get("enable_mesh_gateway_wan_federation") else ("peers",)
 
 
 def _make_presence_check(key: str) -> Callable[[Objects], tuple[str, ...] | None]:
-    return lambda objects: () if workloads(objects, key) else None
+    return lambda objects: () if find_box_workloads(objects, key) else None
 
 
 # for boxes that need no workload of their own: a function that returns the facts, or None if the box is absent
@@ -195,28 +198,28 @@ _DESCRIBERS: Mapping[str, Callable[[Objects], tuple[str, ...] | None]] = {
 
 def _iter_ports(box_workloads: Objects) -> Iterator[tuple[str, int]]:
     for workload in box_workloads:
-        for container in parts(pod_spec(workload), "containers"):
-            for port in parts(container, "ports"):
+        for container in list_child_maps(get_pod_spec(workload), "containers"):
+            for port in list_child_maps(container, "ports"):
                 # user-supplied containers may have a value of any type here
                 if isinstance(number := port.get("containerPort"), int):
                     yield str(port.get("name")), number
 
 
-def _iter_connections(ports: Mapping[str, Sequence[tuple[str, int]]]) -> Iterator[Line]:
+def _iter_connections(ports: Mapping[str, Sequence[tuple[str, int]]]) -> Iterator[Connection]:
     has_tls = any("https" in dict(ports.get(key, ())) for key in ("server", "client"))
-    for row in bundle.table("diagram")["lines"]:
+    for row in bundle.load_table("diagram")["lines"]:
         start, end = row["from"], row["to"]
         if start in ports and end in ports:
-            numbers = [number for patterns in row["ports"] for number in _named(ports[end], patterns)]
+            numbers = [number for patterns in row["ports"] for number in _match_ports(ports[end], patterns)]
             if row["ports"] and not numbers:
                 # for example, the DNS port of external servers, which nothing in the release queries
                 continue
             # traffic between proxies is always encrypted; encryption of external traffic and DNS is up to the user
             encrypted = has_tls if end == "server" else start != "callers" and end != "outside"
-            yield Line(start, end, tuple(dict.fromkeys(numbers)), encrypted and start != "dns")
+            yield Connection(start, end, tuple(dict.fromkeys(numbers)), encrypted and start != "dns")
 
 
-def _named(ports: Sequence[tuple[str, int]], patterns: str) -> list[int]:
+def _match_ports(ports: Sequence[tuple[str, int]], patterns: str) -> list[int]:
     """Return the port numbers whose names match the first glob in `a|b` that matches any."""
     for pattern in patterns.split("|"):
         if numbers := [number for name, number in ports if fnmatchcase(name, pattern)]:

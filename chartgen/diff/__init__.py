@@ -12,23 +12,25 @@ from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
 from chartgen.diff import causes, charts
-from chartgen.diff.state import Flag, State
+from chartgen.diff.state import FlagChange, ReleaseState
 from chartgen.findings import Finding, Rejected
 from chartgen.impact.effects import is_hook
-from chartgen.impact.object_diff import Change, changes, identity
+from chartgen.impact.object_diff import Change, diff_objects, get_identity
 from chartgen.kubernetes import manifest_reader
 from chartgen.secrets.redact import redact_text
-from chartgen.target import Candidate, Target, resolve_target
+from chartgen.target import Target, TargetCandidate, resolve_target
 from chartgen.target.inputs import inspect_manifests
 from chartgen.target.placeholders import Placeholders
 from chartgen.values import files
 from chartgen.values.findings import reject
-from chartgen.values.inputs import Inputs, Read
+from chartgen.values.inputs import LoadedValues, ValuesArguments
 
 _ASSIGNMENT = re.compile(r"[^=/\\]+=")
 
 
-def read(old: str, new: str, common: Inputs, options: Options, target: Target) -> tuple[State, State]:
+def load_states(
+    old: str, new: str, common: ValuesArguments, options: Options, target: Target
+) -> tuple[ReleaseState, ReleaseState]:
     """Load the two states specified on the command line.
 
     A state is a comma-separated list of values files and assignments such as `server.replicas=5`. Later ones override
@@ -40,25 +42,25 @@ def read(old: str, new: str, common: Inputs, options: Options, target: Target) -
     """
     if old == new == "-":
         reject("stdin-twice", "standard input can be read only once", "<stdin>")
-    states: list[State] = []
+    states: list[ReleaseState] = []
     errors: list[Finding] = []
     for text, state_options in ((old, options._replace(strict=False)), (new, options)):
         try:
-            if not states and text == "-" and not files.read(text).strip():
+            if not states and text == "-" and not files.read_input(text).strip():
                 # `helm get manifest` prints nothing if there is no such release
                 message = "standard input is empty; assuming that the release is not installed, so every object is new"
-                states.append(State(text, "manifests", (), findings=(Finding("no-release", message, "note"),)))
+                states.append(ReleaseState(text, "manifests", (), findings=(Finding("no-release", message, "note"),)))
                 continue
-            states.append(single(text, common, state_options, target, with_causes=True))
+            states.append(load_state(text, common, state_options, target, with_causes=True))
         except Rejected as rejected:
             errors += [finding for finding in rejected.diagnostics if finding not in errors]
     if errors:
         raise Rejected(errors)
     old_state, new_state = states
-    return summarize_mistakes(old_state, is_strict=options.strict), new_state
+    return summarize_old_errors(old_state, is_strict=options.strict), new_state
 
 
-def summarize_mistakes(old: State, *, is_strict: bool) -> State:
+def summarize_old_errors(old: ReleaseState, *, is_strict: bool) -> ReleaseState:
     """Return the old state as if compiled in the new state's mode, with its findings reduced to one summary."""
     if not is_strict or old.kind != "values":
         return old
@@ -71,7 +73,7 @@ def summarize_mistakes(old: State, *, is_strict: bool) -> State:
     return replace(old, flags=flags, findings=(note,) if errors else ())
 
 
-def of_values(name: str, loaded: Read, options: Options, target: Target) -> State:
+def compile_values_state(name: str, loaded: LoadedValues, options: Options, target: Target) -> ReleaseState:
     """Compile loaded values into a state. Raise `Rejected` on errors."""
     loaded = loaded._replace(sources=(*loaded.sources, *charts.select_install_values(target, options.late)))
     result = pipeline.check(loaded, options)
@@ -82,7 +84,7 @@ def of_values(name: str, loaded: Read, options: Options, target: Target) -> Stat
     renamed_images = chart.done.renamed if chart.done is not None else {}
     with chart.target.use_consul():
         rejected_keys = charts.check_release_values(target, chart.values, options.late, renamed_images)
-    return State(
+    return ReleaseState(
         name,
         "values",
         tuple(data for _, data in objects),
@@ -91,48 +93,48 @@ def of_values(name: str, loaded: Read, options: Options, target: Target) -> Stat
         tuple(template for template, _ in objects),
         chart.diagnostics,
         flags=chart.flags,
-        renamed=result.merged.sources[len(loaded.sources) :],
-        marks=causes.marks(chart, target),
+        image_flag_sources=result.merged.sources[len(loaded.sources) :],
+        marks=causes.collect_marks(chart, target),
         target=target.with_consul_of(chart.target),
         rejected_keys=rejected_keys,
     )
 
 
-def compared(old: State, new: State, target: Target) -> tuple[Change, ...]:
+def compare_states(old: ReleaseState, new: ReleaseState, target: Target) -> tuple[Change, ...]:
     """Compare two states, attaching to each changed field the values that cause the change, if they are known."""
     with new.target.use_consul():
-        return causes.with_causes(compared_objects(old, new, target), old, new, target)
+        return causes.attribute_changes(compare_objects(old, new, target), old, new, target)
 
 
-def compared_objects(old: State, new: State, target: Target) -> tuple[Change, ...]:
+def compare_objects(old: ReleaseState, new: ReleaseState, target: Target) -> tuple[Change, ...]:
     """Compare the objects of two states without looking for causes."""
     old_objects, new_objects = (
         _select_comparable_objects(old, new, target),
         _select_comparable_objects(new, old, target),
     )
     placeholders = Placeholders(target, old.values or new.values or {})
-    differences = changes(old_objects, new_objects, target.namespace, others=new.objects)
+    differences = diff_objects(old_objects, new_objects, target.namespace, others=new.objects)
     return tuple(replace(change, placeholders=placeholders) for change in differences)
 
 
-def flags_apart(old: State, new: State) -> tuple[Flag, ...]:
+def diff_build_flags(old: ReleaseState, new: ReleaseState) -> tuple[FlagChange, ...]:
     """Return the `chartgen build` flags that differ between two states; none unless chartgen built both."""
     if old.flags is None or new.flags is None:
         return ()
-    old_arguments, new_arguments = old.arguments, new.arguments
+    old_arguments, new_arguments = old.flag_arguments, new.flag_arguments
     return tuple(
-        Flag(name, old_arguments.get(name), new_arguments.get(name))
+        FlagChange(name, old_arguments.get(name), new_arguments.get(name))
         for name in dict.fromkeys((*old_arguments, *new_arguments))
         if old_arguments.get(name) != new_arguments.get(name)
     )
 
 
-def _select_comparable_objects(state: State, other: State, target: Target) -> list[Mapping[str, Any]]:
+def _select_comparable_objects(state: ReleaseState, other: ReleaseState, target: Target) -> list[Mapping[str, Any]]:
     """Return a state's objects, except hooks that the other state's manifests lack: `helm get manifest` omits hooks."""
     if other.kind != "manifests":
         return [*state.objects]
-    others = {identity(data, target.namespace) for data in other.objects}
-    return [data for data in state.objects if not is_hook(data) or identity(data, target.namespace) in others]
+    others = {get_identity(data, target.namespace) for data in other.objects}
+    return [data for data in state.objects if not is_hook(data) or get_identity(data, target.namespace) in others]
 
 
 def _split_state(text: str) -> list[str]:
@@ -149,7 +151,7 @@ def _split_state(text: str) -> list[str]:
     return parts
 
 
-def names_no_file(text: str) -> bool:
+def has_only_assignments(text: str) -> bool:
     """Return whether a state argument consists only of assignments."""
     return all(map(_is_assignment, _split_state(text)))
 
@@ -163,18 +165,20 @@ def list_files(text: str) -> list[str]:
     return [part for part in _split_state(text) if not _is_assignment(part)]
 
 
-def inspect(text: str) -> list[Candidate]:
+def inspect_state(text: str) -> list[TargetCandidate]:
     """Return the target candidates from a state's chart, manifests or stored baseline.
 
-    An unreadable state has no candidates; `read` reports the error.
+    An unreadable state has no candidates; `load_states` reports the error.
     """
     paths = list_files(text)
     with suppress(Rejected):
-        if paths and charts.is_named(paths[0]):
-            return [charts.inspect(paths[0])]
-        if len(paths) == 1 and (objects := _parse_manifests(files.display_name(paths[0]), files.read(paths[0]))):
+        if paths and charts.is_chart_path(paths[0]):
+            return [charts.inspect_chart_path(paths[0])]
+        if len(paths) == 1 and (
+            objects := _parse_manifests(files.get_display_name(paths[0]), files.read_input(paths[0]))
+        ):
             return [inspect_manifests(objects)]
-        alterations = baseline_file.with_baseline(paths, None)
+        alterations = baseline_file.add_stored_baseline(paths, None)
         if alterations is not None and alterations.baseline is not None:
             return [alterations.baseline.helm_release]
     return []
@@ -183,25 +187,31 @@ def inspect(text: str) -> list[Candidate]:
 # both states are inspected before either is read
 @lru_cache(maxsize=2)
 def _parse_manifests(name: str, data: bytes) -> tuple[Mapping[str, Any], ...]:
-    return tuple(map(manifest_reader.without_additions, manifest_reader.if_any(name, data)))
+    return tuple(map(manifest_reader.strip_cluster_fields, manifest_reader.parse_if_manifests(name, data)))
 
 
-def single(text: str, common: Inputs, options: Options, target: Target, *, with_causes: bool = False) -> State:
+def load_state(
+    text: str, common: ValuesArguments, options: Options, target: Target, *, with_causes: bool = False
+) -> ReleaseState:
     """Load one state specified on the command line. Raise `Rejected` on errors."""
     parts, name = _split_state(text), redact_text(text)
     paths = list_files(text)
     flags = tuple(("set", part) for part in parts if _is_assignment(part))
-    inputs = Inputs((*common.files, *paths), (*common.flags, *flags))  # type: ignore[arg-type]
+    inputs = ValuesArguments((*common.files, *paths), (*common.flags, *flags))  # type: ignore[arg-type]
     first_path = paths[0] if paths else ""
-    if charts.is_named(first_path):
+    if charts.is_chart_path(first_path):
         state_inputs = inputs._replace(files=tuple(paths[1:]), flags=inputs.flags[len(common.flags) :])
         all_inputs = inputs._replace(files=(*common.files, *paths[1:]))
-        return replace(charts.state(first_path, target, state_inputs, all_inputs, with_causes=with_causes), name=name)
-    if len(paths) == 1 and (objects := _parse_manifests(files.display_name(first_path), files.read(first_path))):
+        return replace(
+            charts.load_chart_state(first_path, target, state_inputs, all_inputs, with_causes=with_causes), name=name
+        )
+    if len(paths) == 1 and (
+        objects := _parse_manifests(files.get_display_name(first_path), files.read_input(first_path))
+    ):
         running = resolve_target([inspect_manifests(objects)])
-        return State(name, "manifests", objects, target=target.with_consul_of(running))
-    alterations = baseline_file.with_baseline(inputs.files, options.alterations)
-    state = of_values(name, inputs.read(), options._replace(alterations=alterations), target)
+        return ReleaseState(name, "manifests", objects, target=target.with_consul_of(running))
+    alterations = baseline_file.add_stored_baseline(inputs.files, options.transforms)
+    state = compile_values_state(name, inputs.read(), options._replace(transforms=alterations), target)
     if all(map(os.path.isfile, inputs.files)):
         pairs = (*(("-f", file) for file in inputs.files), *((f"--{kind}", text) for kind, text in inputs.flags))
         state = replace(state, input_options=tuple(redact_text(word) for pair in pairs for word in pair))

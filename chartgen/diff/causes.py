@@ -1,7 +1,7 @@
 """Find the values, flags and patches that cause the differences between two states.
 
 Each differing value is reverted, one at a time, and the chart is rendered again. Whatever changes in that trial is
-attributed to the value. Patches and flags record the fields that they change (`State.marks`).
+attributed to the value. Patches and flags record the fields that they change (`ReleaseState.marks`).
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -12,25 +12,25 @@ from typing import Any, NamedTuple
 from chartgen import schema, values
 from chartgen.chart import Chart, install_time
 from chartgen.diff import probe_render
-from chartgen.diff.probe_render import Trial
+from chartgen.diff.probe_render import ProbeRender
 from chartgen.diff.recompile import IMAGE_FLAGS
-from chartgen.diff.state import State
-from chartgen.findings import Path
-from chartgen.impact.equivalence import KEYED
-from chartgen.impact.object_diff import Cause, Change, FieldChange, Identity, Item, fields, identity
+from chartgen.diff.state import ReleaseState
+from chartgen.findings import KeyPath
+from chartgen.impact.equivalence import LIST_ITEM_KEYS
+from chartgen.impact.object_diff import Cause, Change, FieldChange, ItemName, ObjectIdentity, diff_fields, get_identity
 from chartgen.kubernetes import kube_version
 from chartgen.render import pods
-from chartgen.render.document import Document, Mark, resolved
+from chartgen.render.document import ChangedField, Document, resolve_placeholders
 from chartgen.target import Target
 from chartgen.values import tree
-from chartgen.values.access_tracking import Section, touches
+from chartgen.values.access_tracking import Section, paths_overlap
 from chartgen.values.source import Source
 
 # more trials would take too long
 _MAX_TRIALS = 60
 _KUBE_VERSION = "--kube-version"
 # the path of a whole object, which is added or removed
-_WHOLE: Path = ()
+_WHOLE_OBJECT: KeyPath = ()
 
 
 class _TrialResults(NamedTuple):
@@ -40,12 +40,14 @@ class _TrialResults(NamedTuple):
     differ, and `documents` holds the documents of both states.
     """
 
-    effects: Mapping[Cause, Mapping[Identity, Sequence[Path]]] = {}
-    different: Sequence[Cause] = ()
-    documents: Mapping[Identity, Document] = {}
+    effects: Mapping[Cause, Mapping[ObjectIdentity, Sequence[KeyPath]]] = {}
+    changed_values: Sequence[Cause] = ()
+    documents: Mapping[ObjectIdentity, Document] = {}
 
 
-def with_causes(changes: tuple[Change, ...], old: State, new: State, target: Target) -> tuple[Change, ...]:
+def attribute_changes(
+    changes: tuple[Change, ...], old: ReleaseState, new: ReleaseState, target: Target
+) -> tuple[Change, ...]:
     """Attach the values, flags and patches that cause each change.
 
     If chartgen did not build the old state, the causes are the user's values that the new fields come from.
@@ -56,77 +58,81 @@ def with_causes(changes: tuple[Change, ...], old: State, new: State, target: Tar
     return tuple(_attach_causes(change, results, old, new) for change in changes)
 
 
-def _attach_causes(change: Change, results: _TrialResults, old: State, new: State) -> Change:
-    key = identity(change.new or change.old or {})
+def _attach_causes(change: Change, results: _TrialResults, old: ReleaseState, new: ReleaseState) -> Change:
+    key = get_identity(change.new or change.old or {})
     marks = [state.marks.get(key, ()) for state in (new, old)]
     read_paths = results.documents[key].reads if key in results.documents else ()
-    candidates = [cause for cause in results.different if any(touches(path, cause.path) for path in read_paths)]
+    candidates = [
+        cause for cause in results.changed_values if any(paths_overlap(path, cause.path) for path in read_paths)
+    ]
 
-    def find_causes(path: Path, indexed_path: Path) -> tuple[Cause, ...]:
+    def find_causes(path: KeyPath, indexed_path: KeyPath) -> tuple[Cause, ...]:
         value_causes = [cause for cause, changed in results.effects.items() if _is_affected(path, changed.get(key, ()))]
-        if not value_causes and not any(touches(mark.path, indexed_path) for mark in chain(*marks)):
+        if not value_causes and not any(paths_overlap(mark.path, indexed_path) for mark in chain(*marks)):
             # no single value causes the difference, so several may do so together
             value_causes = candidates
-        return (*value_causes, *_find_mark_causes(indexed_path, *marks, named=value_causes))
+        return (*value_causes, *_find_mark_causes(indexed_path, *marks, known_causes=value_causes))
 
     if change.what != "changed":
-        return replace(change, causes=find_causes(_WHOLE, _WHOLE))
+        return replace(change, causes=find_causes(_WHOLE_OBJECT, _WHOLE_OBJECT))
     fields = [
         replace(field, causes=find_causes(field.path, _resolve_indexes(field, change))) for field in change.fields
     ]
     return replace(change, fields=tuple(fields))
 
 
-def _is_affected(path: Path, changed: Iterable[Path]) -> bool:
+def _is_affected(path: KeyPath, changed: Iterable[KeyPath]) -> bool:
     """Return whether a field, or the whole object, is among the paths that a trial changes."""
-    return any(touches(path, other) if path and other else path == other for other in changed)
+    return any(paths_overlap(path, other) if path and other else path == other for other in changed)
 
 
 def _find_mark_causes(
-    path: Path, new: Iterable[Mark], old: Iterable[Mark], *, named: Sequence[Cause]
+    path: KeyPath, new: Iterable[ChangedField], old: Iterable[ChangedField], *, known_causes: Sequence[Cause]
 ) -> Iterable[Cause]:
     """Return the patches and flags that changed a field in the new state, or else in the old one.
 
-    Causes that are already in `named` are omitted. A patch or flag that changed the field in both states counts only if
+    Causes that are already in `known_causes` are omitted. A patch or flag that changed the field in both states counts only if
     no value causes the difference.
     """
     # only a mark without a path is about the whole object
     new, old = (
-        [mark for mark in marks if (touches(mark.path, path) if path else not mark.path)] for marks in (new, old)
+        [mark for mark in marks if (paths_overlap(mark.path, path) if path else not mark.path)] for marks in (new, old)
     )
-    excluded = {cause.set_by for cause in named}
-    if named:
-        excluded |= {mark.by for mark in new} & {mark.by for mark in old}
-    return dict.fromkeys(Cause((), mark.by, mark.span) for mark in new or old if mark.by not in excluded)
+    excluded = {cause.set_by for cause in known_causes}
+    if known_causes:
+        excluded |= {mark.changed_by for mark in new} & {mark.changed_by for mark in old}
+    return dict.fromkeys(
+        Cause((), mark.changed_by, mark.span) for mark in new or old if mark.changed_by not in excluded
+    )
 
 
-def _resolve_indexes(field: FieldChange, change: Change) -> Path:
+def _resolve_indexes(field: FieldChange, change: Change) -> KeyPath:
     """Return the path of a field with list indexes in place of item names."""
     node: Any = change.new or change.old
     path: list[str | int] = []
     for step in field.path:
-        if isinstance(step, Item) and isinstance(node, list):
-            get_name = KEYED[str(path[-1])]
+        if isinstance(step, ItemName) and isinstance(node, list):
+            get_name = LIST_ITEM_KEYS[str(path[-1])]
             step = next((index for index, item in enumerate(node) if get_name(item) == step), -1)
         path.append(step)
-        node = tree.at(node, (step,))
+        node = tree.get_value(node, (step,))
     return tuple(path)
 
 
-def _run_trials(old: State, new: State, target: Target) -> _TrialResults:
+def _run_trials(old: ReleaseState, new: ReleaseState, target: Target) -> _TrialResults:
     if new.flags is None or new.values is None:
         return _TrialResults()
-    version, old_version = (state.arguments.get(_KUBE_VERSION) for state in (new, old))
-    new_trial = probe_render.rendered(new.values, target, version)
+    version, old_version = (state.flag_arguments.get(_KUBE_VERSION) for state in (new, old))
+    new_trial = probe_render.render_probe(new.values, target, version)
     if new_trial is None:
         return _TrialResults()
-    documents: Mapping[Identity, Document] = {}
-    old_values: Mapping[str, Any] = schema.defaults()
+    documents: Mapping[ObjectIdentity, Document] = {}
+    old_values: Mapping[str, Any] = schema.load_defaults()
     if old.flags is None or old.values is None:
         old_version = version
-        paths = [*tree.leaves(values.layer(new.sources))]
+        paths = [*tree.collect_leaves(values.merge_sources(new.sources))]
     else:
-        old_trial = probe_render.rendered(old.values, target, old_version)
+        old_trial = probe_render.render_probe(old.values, target, old_version)
         if old_trial is None:
             return _TrialResults()
         documents = {**old_trial.documents, **new_trial.documents}
@@ -134,68 +140,69 @@ def _run_trials(old: State, new: State, target: Target) -> _TrialResults:
         paths = _find_changed_values(new.values, old_values)
     different = [_locate_cause(path, old, new) for path in paths]
     variants = [
-        (cause, tree.replaced(new.values, cause.path, tree.at(old_values, cause.path)), version)
+        (cause, tree.replace_value(new.values, cause.path, tree.get_value(old_values, cause.path)), version)
         for cause in (different if len(different) <= _MAX_TRIALS else ())
     ]
-    if kube_version.parsed(old_version) != kube_version.parsed(version):
+    if kube_version.parse_kube_version(old_version) != kube_version.parse_kube_version(version):
         cause = Cause((), f"{_KUBE_VERSION} {old_version or 'none'} → {version or 'none'}")
         variants.append((cause, new.values, old_version))
     effects = {
         cause: _diff_trials(new_trial, trial)
         for cause, variant, variant_version in variants
-        if (trial := probe_render.rendered(variant, target, variant_version)) is not None
+        if (trial := probe_render.render_probe(variant, target, variant_version)) is not None
     }
     return _TrialResults(effects, different, documents)
 
 
-def _find_changed_values(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[Path]:
+def _find_changed_values(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[KeyPath]:
     """Return the paths of the values that differ, splitting up `pods` because each entry affects different objects."""
-    paths = sorted(_make_view(new).changed(_make_view(old)), key=str)
+    paths = sorted(_make_view(new).find_changed_paths(_make_view(old)), key=str)
     if (pods.KEY,) in paths:
         paths.remove((pods.KEY,))
-        paths += pods.changed(new, old)
+        paths += pods.iter_changed_paths(new, old)
     return paths
 
 
 def _make_view(effective: Mapping[str, Any]) -> Section:
-    return schema.view(schema.complete(effective))
+    return schema.create_values_view(schema.fill_removed_defaults(effective))
 
 
-def _diff_trials(before: Trial, after: Trial) -> dict[Identity, Sequence[Path]]:
+def _diff_trials(before: ProbeRender, after: ProbeRender) -> dict[ObjectIdentity, Sequence[KeyPath]]:
     """Return the paths that differ in each object."""
-    changed: dict[Identity, Sequence[Path]] = {}
-    for key, documents in before.different(after).items():
+    changed: dict[ObjectIdentity, Sequence[KeyPath]] = {}
+    for key, documents in before.find_changed_documents(after).items():
         installed = [
-            resolved(document.data, trial.answer) for document, trial in zip(documents, (before, after), strict=False)
+            resolve_placeholders(document.data, trial.answer)
+            for document, trial in zip(documents, (before, after), strict=False)
         ]
-        changed[key] = [field.path for field in fields(*installed)] if len(installed) == 2 else [_WHOLE]
+        changed[key] = [field.path for field in diff_fields(*installed)] if len(installed) == 2 else [_WHOLE_OBJECT]
     return changed
 
 
-def _locate_cause(path: Path, old: State, new: State) -> Cause:
+def _locate_cause(path: KeyPath, old: ReleaseState, new: ReleaseState) -> Cause:
     """Create the cause for a value, located where the new state, or else the old one, sets it or a part of it."""
-    for sources in (_sources(new, old), _sources(old, new)):
-        origin = values.origin(path, sources)
+    for sources in (_list_sources(new, old), _list_sources(old, new)):
+        origin = values.find_origin(path, sources)
         if origin is not None:
             return Cause(path, str(origin), origin.span)
-        if spans := values.spans_of(path, sources, exact=True):
+        if spans := values.find_key_spans(path, sources, exact=True):
             is_flag = spans[0].source.startswith("--")
             return Cause(path, spans[0].source + ("" if is_flag else f":{spans[0].line}"), spans[0])
     return Cause(path, "default")
 
 
-def _sources(state: State, other: State) -> tuple[Source, ...]:
+def _list_sources(state: ReleaseState, other: ReleaseState) -> tuple[Source, ...]:
     """Return the sources of a state's values, including its image flags only if the other state's differ."""
-    if all(state.arguments.get(flag) == other.arguments.get(flag) for flag in IMAGE_FLAGS):
+    if all(state.flag_arguments.get(flag) == other.flag_arguments.get(flag) for flag in IMAGE_FLAGS):
         return state.sources
-    return (*state.sources, *state.renamed)
+    return (*state.sources, *state.image_flag_sources)
 
 
-def marks(chart: Chart, target: Target) -> dict[Identity, tuple[Mark, ...]]:
+def collect_marks(chart: Chart, target: Target) -> dict[ObjectIdentity, tuple[ChangedField, ...]]:
     """Return the fields that patches and flags changed, by object. The mark of a removed object has no path."""
     if chart.done is None:
         return {}
-    answer = install_time.named(chart.values, target.release, target.namespace)
-    document_marks = [(document, document.marks) for document in chart.documents]
-    document_marks += [(removed.document, (removed.mark,)) for removed in chart.done.gone]
-    return {probe_render.installed(document, answer): marks for document, marks in document_marks if marks}
+    answer = install_time.make_name_evaluator(chart.values, target.release, target.namespace)
+    document_marks = [(document, document.changed_fields) for document in chart.documents]
+    document_marks += [(removed.document, (removed.mark,)) for removed in chart.done.removed]
+    return {probe_render.resolve_identity(document, answer): marks for document, marks in document_marks if marks}

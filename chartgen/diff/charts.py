@@ -9,38 +9,37 @@ from typing import Any
 from chartgen import optional_deps, schema
 from chartgen.chart import frozen, install_time, metadata, reader
 from chartgen.diff import causes, recompile
-from chartgen.diff.state import State
-from chartgen.findings import Path as KeyPath
-from chartgen.findings import Rejected
+from chartgen.diff.state import ReleaseState
+from chartgen.findings import KeyPath, Rejected
 from chartgen.kubernetes import images as image_values
 from chartgen.kubernetes import manifest_reader
-from chartgen.kubernetes.accessors import mapped
+from chartgen.kubernetes.accessors import as_map
 from chartgen.schema import consul_versions
 from chartgen.secrets.redact import redact_text
-from chartgen.target import Candidate, Target, resolve_target
+from chartgen.target import Target, TargetCandidate, resolve_target
 from chartgen.transforms import Baseline, images
-from chartgen.values import layer, merging, source, tree
+from chartgen.values import merge_sources, merging, source, tree
 from chartgen.values.findings import reject
-from chartgen.values.inputs import Inputs
+from chartgen.values.inputs import ValuesArguments
 from chartgen.values.source import Source
 from chartgen.version import check_format
 
 _CHART, _VALUES, _SCHEMA = "Chart.yaml", "values.yaml", "values.schema.json"
-_NO_INPUTS = Inputs()
+_NO_INPUTS = ValuesArguments()
 # the annotation of charts that chartgen compiled
 _NAME_ANNOTATION = "chartgen/name"
 # templates of compiled charts that only validate the installation and produce no object
-_GUARDS = ("frozen.yaml", "release-name.yaml")
+_VALIDATION_TEMPLATES = ("frozen.yaml", "release-name.yaml")
 
 
-def state(
+def load_chart_state(
     path: str,
     target: Target,
-    inputs: Inputs = _NO_INPUTS,
-    all_inputs: Inputs = _NO_INPUTS,
+    inputs: ValuesArguments = _NO_INPUTS,
+    all_inputs: ValuesArguments = _NO_INPUTS,
     *,
     with_causes: bool = False,
-) -> State:
+) -> ReleaseState:
     """Load the state of the chart in a directory or archive.
 
     A compiled chart has its values baked in, so only the values in `inputs` are added. Other charts are rendered with
@@ -49,13 +48,13 @@ def state(
 
     Raise `Rejected` if the path is not a chart or Helm cannot render it.
     """
-    files = reader.files(Path(path))
+    files = reader.read_chart_files(Path(path))
     meta: Mapping[str, Any] = source.read_text(files[_CHART], f"{path}/{_CHART}").data
-    chart_state = State(path, "chart", (), chart=str(meta.get("name", "")), version=str(meta.get("version", "")))
+    chart_state = ReleaseState(path, "chart", (), chart=str(meta.get("name", "")), version=str(meta.get("version", "")))
     chart_state = replace(chart_state, target=target.with_consul_of(resolve_target([metadata.inspect_chart(meta)])))
-    annotations = mapped(meta.get("annotations"))
+    annotations = as_map(meta.get("annotations"))
     is_compiled = _NAME_ANNOTATION in annotations
-    with consul_versions.use(metadata.release_in(meta)):
+    with consul_versions.use_consul_version(metadata.get_consul_version(meta)):
         values = source.read_text(files.get(_VALUES) or b"{}", f"{path}/{_VALUES}")
         if is_compiled:
             check_format(annotations.get(metadata.CHART_FORMAT), path)
@@ -63,55 +62,55 @@ def state(
         if loaded.findings:
             raise Rejected(loaded.findings)
         if not is_compiled:
-            return replace(chart_state, objects=tuple(_render_with_helm(path, layer(loaded.sources), target)))
-        sources = (*select_install_values(target, recompile.install_values(meta)), *loaded.sources)
-        effective_values = merging.apply_defaults(layer(sources), values.data) if sources else values.data
+            return replace(chart_state, objects=tuple(_render_with_helm(path, merge_sources(loaded.sources), target)))
+        sources = (*select_install_values(target, recompile.read_install_time_keys(meta)), *loaded.sources)
+        effective_values = merging.apply_defaults(merge_sources(sources), values.data) if sources else values.data
         objects = None
         if not sources or _can_accept_values(effective_values, values.data, files, meta):
             objects = _render_compiled_chart(path, files, meta, effective_values, target)
         if objects is None:
-            objects = _render_with_helm(path, layer(sources), target)
+            objects = _render_with_helm(path, merge_sources(sources), target)
         chart_state = replace(chart_state, objects=tuple(objects), values=effective_values, sources=(values, *sources))
         rejected_keys = check_release_values(
-            target, values.data, recompile.install_values(meta), metadata.renamed_in(annotations)
+            target, values.data, recompile.read_install_time_keys(meta), metadata.parse_renamed_images(annotations)
         )
         chart_state = replace(chart_state, rejected_keys=rejected_keys)
         return _add_build_details(chart_state, path, files, meta, target) if with_causes else chart_state
 
 
-def inspect(path: str) -> Candidate:
+def inspect_chart_path(path: str) -> TargetCandidate:
     """Return the target candidate of the chart in a directory or archive. Raise `Rejected` if it is not a chart."""
-    chart_yaml = reader.files(Path(path))[_CHART]
+    chart_yaml = reader.read_chart_files(Path(path))[_CHART]
     return metadata.inspect_chart(source.read_text(chart_yaml, f"{path}/{_CHART}").data)
 
 
-def is_named(path: str) -> bool:
+def is_chart_path(path: str) -> bool:
     """Return whether a path is a directory or has the extension of a chart archive."""
     return path != "" and (Path(path).is_dir() or path.endswith((".tgz", ".tar.gz")))
 
 
-def as_it_runs(path: str, release: str | None, namespace: str | None) -> Baseline:
+def render_baseline(path: str, release: str | None, namespace: str | None) -> Baseline:
     """Render the chart in a directory or archive as the baseline of a Helm release.
 
     Raise `Rejected` as `state` does, or if the release name or namespace is missing.
     """
     if release is None or namespace is None:
-        reader.files(Path(path))
+        reader.read_chart_files(Path(path))
         reject(
             "baseline-without-release",
             f"{path} is a chart, so it has no Helm release name or namespace",
             path,
             hint="pass --release and --namespace, or use the output of `helm get manifest` instead",
         )
-    return Baseline(release, namespace, state(path, Target(release, namespace)).objects)
+    return Baseline(release, namespace, load_chart_state(path, Target(release, namespace)).objects)
 
 
 def select_install_values(target: Target, keys: Iterable[str]) -> tuple[Source, ...]:
     """Return the release's values for these install-time keys."""
     selected: dict[str, Any] = {}
     for key_path in (tuple(key.split(".")) for key in keys):
-        if tree.has(target.install_values, key_path):
-            selected = tree.replaced(selected, key_path, tree.at(target.install_values, key_path))
+        if tree.has_path(target.install_values, key_path):
+            selected = tree.replace_value(selected, key_path, tree.get_value(target.install_values, key_path))
     return (Source("the release's values", selected),) if selected else ()
 
 
@@ -128,7 +127,7 @@ def check_release_values(
 
 
 def _list_install_paths(meta: Mapping[str, Any]) -> list[tuple[str, ...]]:
-    return [tuple(name.split(".")) for name in recompile.install_values(meta)]
+    return [tuple(name.split(".")) for name in recompile.read_install_time_keys(meta)]
 
 
 def _can_accept_values(
@@ -136,7 +135,7 @@ def _can_accept_values(
 ) -> bool:
     """Return whether Helm is certain to accept the values for a compiled chart. Otherwise, Helm must validate them."""
     chart_schema = source.read_text(files.get(_SCHEMA) or b"{}", _SCHEMA).data
-    return frozen.are_accepted(values, built, _list_install_paths(meta), chart_schema)
+    return frozen.is_accepted_override(values, built, _list_install_paths(meta), chart_schema)
 
 
 def _render_compiled_chart(
@@ -153,44 +152,48 @@ def _render_compiled_chart(
     )
     objects: list[Mapping[str, Any]] = []
     for file, data in files.items():
-        if not file.startswith("templates/") or not file.endswith(".yaml") or file.endswith(_GUARDS):
+        if not file.startswith("templates/") or not file.endswith(".yaml") or file.endswith(_VALIDATION_TEMPLATES):
             continue
         text = data.decode("utf-8", errors="replace")
         rendered = render(text) if "{{" in text else text
         if rendered is None:
             return None
-        objects += manifest_reader.objects(f"{path}/{file}", rendered)
+        objects += manifest_reader.parse_manifests(f"{path}/{file}", rendered)
     return objects
 
 
 def _add_build_details(
-    state: State, path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], target: Target
-) -> State:
+    state: ReleaseState, path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], target: Target
+) -> ReleaseState:
     """Add the flags that the chart was built with, and the changes made by those flags and by its patches.
 
     Return the state unchanged if the chart cannot be recompiled.
     """
     try:
-        chart = recompile.compiled(path, files, meta)
-        marks = causes.marks(chart, target)
+        chart = recompile.recompile_chart(path, files, meta)
+        marks = causes.collect_marks(chart, target)
     except Rejected:
         return state
-    old_names = {new: old for old, new in metadata.renamed_in(meta["annotations"]).items()}
+    old_names = {new: old for old, new in metadata.parse_renamed_images(meta["annotations"]).items()}
     renamed: dict[str, list[tuple[Any, str]]] = {}
-    for use in image_values.uses(chart.values):
+    for use in image_values.find_images(chart.values):
         if use.image in old_names:
-            set_by = images.flags_between(old_names[use.image], use.image, recompile.flags_of_images(chart.flags))
+            set_by = images.format_rewrite_flags(
+                old_names[use.image], use.image, recompile.select_image_flags(chart.flags)
+            )
             renamed.setdefault(set_by, []).append((use.path, use.image))
     values, *install_sources = state.sources
     # values.yaml also contains the defaults
-    user_values = metadata.own(chart.values)
-    spans = {key_path: span for key_path, span in values.spans.items() if tree.at(user_values, key_path) is not None}
+    user_values = metadata.extract_overrides(chart.values)
+    spans = {
+        key_path: span for key_path, span in values.spans.items() if tree.get_value(user_values, key_path) is not None
+    }
     return replace(
         state,
-        values=schema.settled(merging.apply_defaults(layer(install_sources), chart.values)),
+        values=schema.normalize_values(merging.apply_defaults(merge_sources(install_sources), chart.values)),
         sources=(values._replace(data=user_values, spans=spans), *install_sources),
-        flags=recompile.flags(meta),
-        renamed=tuple(Source(set_by, {}, edits=tuple(edits)) for set_by, edits in renamed.items()),
+        flags=recompile.read_build_flags(meta),
+        image_flag_sources=tuple(Source(set_by, {}, edits=tuple(edits)) for set_by, edits in renamed.items()),
         marks=marks,
     )
 
@@ -205,7 +208,7 @@ def _render_with_helm(path: str, values: Mapping[str, Any], target: Target) -> l
             "needs-helm-engine",
             f"rendering {path}{' with these values' if values else ''} requires Helm's engine, which is not installed",
             path,
-            hint=optional_deps.install("helm").but(", or use the output of `helm template` instead"),
+            hint=optional_deps.suggest_install("helm").with_suffix(", or use the output of `helm template` instead"),
         )
     options = {"name": target.release, "namespace": target.namespace, "is_upgrade": True, "is_install": False}
     try:
@@ -217,5 +220,5 @@ def _render_with_helm(path: str, values: Mapping[str, Any], target: Target) -> l
     objects: list[Mapping[str, Any]] = []
     for file, text in [*crds, *sorted(rendered.items())]:
         if not file.endswith("NOTES.txt") and "/_" not in file:
-            objects += manifest_reader.objects(file, text)
+            objects += manifest_reader.parse_manifests(file, text)
     return objects

@@ -4,48 +4,55 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from html import escape
 
-from chartgen.diff.difference import WORDS, Difference, causes_text, counted, lines_between, summary
+from chartgen.diff.difference import (
+    CONSEQUENCE_LABELS,
+    UpgradeDiff,
+    diff_lines,
+    format_causes,
+    format_object_count,
+    summarize_diff,
+)
 from chartgen.findings import Finding
-from chartgen.impact.consequences import worst_first
+from chartgen.impact.consequences import sort_by_severity
 from chartgen.impact.effects import Impact
 from chartgen.impact.steps import Step
-from chartgen.values.user_text import block, code, plain, visible
+from chartgen.values.user_text import escape_markdown, format_code_block, format_code_span, replace_nonprintable
 
 # a comment on GitHub has at most 65,536 characters; this leaves room for a few lines around the text
-MAX_COMMENT = 64_000
+MAX_COMMENT_LENGTH = 64_000
 _MAX_PROBLEMS, _MAX_SENTENCE_LENGTH = 20, 1_500
 _CODE_SPAN = re.compile(r"`([^`]+)`")
 # findings that make a comparison less reliable
-_CAVEATS = ("no-merge-base", "no-release", "nothing-checked", "old-values-wrong")
+_CAVEAT_CODES = ("no-merge-base", "no-release", "nothing-checked", "old-values-wrong")
 
 
-def markdown(difference: Difference, *, spelling: bool = False, findings: Sequence[Finding] = ()) -> str:
+def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings: Sequence[Finding] = ()) -> str:
     """Format the differences as a table of objects, with collapsible details for each changed object.
 
     Rows and details that exceed GitHub's comment size limit are omitted, with a notice.
     """
-    result, *notes = summary(difference, spelling=spelling)
+    result, *notes = summarize_diff(difference, spelling=spelling)
     title = f"### {_escape(difference.old)} → {_escape(difference.new)}"
     head = [title, "", *list_problems(findings), f"**{result}**", *map(format_sentence, notes), ""]
-    for advice in worst_first(difference.advice):
-        label = advice.words or WORDS[advice.consequence]
+    for advice in sort_by_severity(difference.advice):
+        label = advice.label or CONSEQUENCE_LABELS[advice.consequence]
         head += [f"**Consul, {format_sentence(advice.about)}: {label}.** {format_sentence(advice.reason)}", ""]
         head += [line for number, step in enumerate(advice.steps, 1) for line in _format_step(number, step)]
         head += ["", f"<sub>{advice.source}</sub>", ""]
-    impacts = worst_first(difference.shown(spelling=spelling))
+    impacts = sort_by_severity(difference.select_visible_impacts(spelling=spelling))
     details = [_format_details(impact, spelling) for impact in impacts if impact.change.what == "changed"]
-    remaining = MAX_COMMENT - len("\n".join(head))
+    remaining = MAX_COMMENT_LENGTH - len("\n".join(head))
     omitted = []
     if impacts:
         table = [_format_row(impact) for impact in impacts]
         rows = _select_fitting(table, remaining)
         if len(rows) < len(table):
-            omitted.append(counted(len(table) - len(rows)))
+            omitted.append(format_object_count(len(table) - len(rows)))
         remaining -= len("\n".join(rows))
         head += ["| | object | impact | cause |", "|---|---|---|---|", *rows, ""]
     fitting = _select_fitting(details, remaining)
     if len(fitting) < len(details):
-        omitted.append(f"the details of {counted(len(details) - len(fitting))}")
+        omitted.append(f"the details of {format_object_count(len(details) - len(fitting))}")
     if omitted:
         fitting.append(
             f"Omitted to fit GitHub's comment size limit: {', '.join(omitted)}. "
@@ -61,11 +68,13 @@ def format_failure(findings: Sequence[Finding]) -> str:
 
 def list_problems(findings: Sequence[Finding]) -> list[str]:
     """Return the lines of a list of errors and caveats, followed by an empty line; no lines if there are none."""
-    problems = [finding for finding in findings if finding.severity == "error" or finding.code in _CAVEATS]
+    problems = [finding for finding in findings if finding.severity == "error" or finding.code in _CAVEAT_CODES]
     lines = []
     for finding in problems[:_MAX_PROBLEMS]:
         # the location of a flag is the flag with its value, which may be secret
-        location = "".join(f"{code(str(span))}: " for span in finding.spans[:1] if not span.source.startswith("--"))
+        location = "".join(
+            f"{format_code_span(str(span))}: " for span in finding.spans[:1] if not span.source.startswith("--")
+        )
         sentence = finding.message + (f"; {finding.hint}" if finding.hint else "")
         lines.append(f"- **{finding.severity}**: {location}{format_sentence(sentence)}")
     if len(problems) > _MAX_PROBLEMS:
@@ -77,7 +86,9 @@ def format_sentence(text: str) -> str:
     """Escape a sentence that may quote users' values, keeping `code spans` and disabling other markup and mentions."""
     pieces = _CODE_SPAN.split(truncate(text, _MAX_SENTENCE_LENGTH).replace("\n", " "))
     # a code span that touches the previous one would merge with it, and expose its content
-    return "".join(code(piece) if index % 2 else _escape(piece) or " " for index, piece in enumerate(pieces)).strip()
+    return "".join(
+        format_code_span(piece) if index % 2 else _escape(piece) or " " for index, piece in enumerate(pieces)
+    ).strip()
 
 
 def format_cell(text: str) -> str:
@@ -91,7 +102,7 @@ def truncate(text: str, length: int) -> str:
 
 
 def _escape(text: str) -> str:
-    escaped = plain(text.replace("\\", "\\\\").replace("&", "&amp;"))
+    escaped = escape_markdown(text.replace("\\", "\\\\").replace("&", "&amp;"))
     # a zero-width space keeps GitHub and GitLab from notifying a user
     return re.sub(r"(?<![A-Za-z0-9])@(?=\w)", "@&#8203;", escaped)
 
@@ -100,7 +111,7 @@ def _format_step(number: int, step: Step) -> Iterator[str]:
     """Yield a step as a list item, with its commands in a code block and its edits in a nested list."""
     yield f"{number}. {format_sentence(step.text)}"
     details = [
-        *(block(step.commands, "sh") if step.commands else ()),
+        *(format_code_block(step.commands, "sh") if step.commands else ()),
         *(f"- {format_sentence(str(edit))}" for edit in step.edits),
     ]
     yield from (" " * len(f"{number}. ") + line for line in details)
@@ -108,10 +119,10 @@ def _format_step(number: int, step: Step) -> Iterator[str]:
 
 def _format_row(impact: Impact) -> str:
     change = impact.change
-    field_causes = dict.fromkeys(cause for field in change.fields if field.meaning for cause in field.causes)
-    causes = _escape(causes_text(change.causes or field_causes))
+    field_causes = dict.fromkeys(cause for field in change.fields if field.changes_behavior for cause in field.causes)
+    causes = _escape(format_causes(change.causes or field_causes))
     reason = format_cell(impact.effects[0].reason)
-    outcome = f"**{WORDS[impact.consequence]}**" + (f": {reason}" if reason else "")
+    outcome = f"**{CONSEQUENCE_LABELS[impact.consequence]}**" + (f": {reason}" if reason else "")
     return f"| {change.what} | {_escape(change.title)} | {outcome} | {causes} |"
 
 
@@ -127,17 +138,17 @@ def _select_fitting(blocks: Iterable[str], remaining: int) -> list[str]:
 
 def _format_details(impact: Impact, spelling: bool) -> str:
     change = impact.change
-    title = f"<details><summary>{escape(visible(change.title))}: {WORDS[impact.consequence]}</summary>"
+    title = f"<details><summary>{escape(replace_nonprintable(change.title))}: {CONSEQUENCE_LABELS[impact.consequence]}</summary>"
     workarounds: list[str] = []
     for effect in impact.effects:
         if effect.workaround:
             workarounds.append(f"{format_sentence(effect.reason)}. Workaround: {format_sentence(effect.workaround)}.\n")
-            workarounds += [*block(effect.commands, "sh"), ""] if effect.commands else []
+            workarounds += [*format_code_block(effect.commands, "sh"), ""] if effect.commands else []
     body: list[str] = []
     for field in change.fields:
-        if spelling or field.meaning:
-            cause = causes_text(field.causes)
-            body.append(f"@@ {field.place}{f'  # {cause}' if cause else ''} @@")
-            body += lines_between(field.old, field.new)
-    lines = block(body or ["only the formatting differs"], "diff")
+        if spelling or field.changes_behavior:
+            cause = format_causes(field.causes)
+            body.append(f"@@ {field.display_path}{f'  # {cause}' if cause else ''} @@")
+            body += diff_lines(field.old, field.new)
+    lines = format_code_block(body or ["only the formatting differs"], "diff")
     return "\n".join([title, "", *workarounds, *lines, "", "</details>", ""])

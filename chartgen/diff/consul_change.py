@@ -7,9 +7,9 @@ change.
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from chartgen.diff.state import State
+from chartgen.diff.state import ReleaseState
 from chartgen.impact.object_diff import Change
-from chartgen.impact.servers import servers
+from chartgen.impact.servers import read_servers
 from chartgen.impact.steps import Advice
 from chartgen.schema import consul_versions
 from chartgen.target.inputs import find_control_plane_version, parse_consul_version
@@ -28,25 +28,29 @@ class ConsulChange(NamedTuple):
         return f"Consul {self.old} → {self.new}"
 
 
-def find_consul_change(changes: Sequence[Change], old: State, new: State) -> ConsulChange | None:
+def find_consul_change(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> ConsulChange | None:
     """Return the change of the chart's, the servers' or the control plane's Consul version, if there is one."""
     return (
         _find_chart_change(changes, old, new)
-        or _compare(_find_server_version(old), _find_server_version(new))
-        or _compare(find_control_plane_version(old.objects), find_control_plane_version(new.objects))
+        or _find_version_change(_find_server_version(old), _find_server_version(new))
+        or _find_version_change(find_control_plane_version(old.objects), find_control_plane_version(new.objects))
     )
 
 
-def check_chart_version(changes: Sequence[Change], old: State, new: State) -> Iterator[Advice]:
+def check_chart_version(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
     """Report a chart that moves to another Consul version while pinned images stay behind."""
     change = _find_chart_change(changes, old, new)
     if change is None:
         return
-    first, last = consul_versions.number(change.old), consul_versions.number(change.new)
-    stops = [name for name in consul_versions.all_releases() if first < consul_versions.number(name) < last]
+    first, last = consul_versions.parse_version_number(change.old), consul_versions.parse_version_number(change.new)
+    stops = [
+        name
+        for name in consul_versions.load_supported_versions()
+        if first < consul_versions.parse_version_number(name) < last
+    ]
     control_plane = find_control_plane_version(new.objects)
     # the advice about the servers has the upgrade path if they make the same change
-    if stops and _compare(_find_server_version(old), _find_server_version(new)) != change:
+    if stops and _find_version_change(_find_server_version(old), _find_server_version(new)) != change:
         reason = (
             f"unsupported upgrade path: {change.old} → {change.new} must go through {' and '.join(stops)}. "
             f"Build with --consul {change.old} to keep the current version, "
@@ -62,31 +66,31 @@ def check_chart_version(changes: Sequence[Change], old: State, new: State) -> It
         yield Advice("loses-data", _ABOUT, reason, (), _SOURCE, "runs the control plane of another Consul version")
 
 
-def _find_chart_change(changes: Sequence[Change], old: State, new: State) -> ConsulChange | None:
+def _find_chart_change(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> ConsulChange | None:
     # Manifests do not record their chart's Consul version, and their images may be pinned to another one.
     if "manifests" in (old.kind, new.kind) and not any(map(_is_typical_of_new_version, changes)):
         return None
-    return _compare(_get_chart_version(old), _get_chart_version(new))
+    return _find_version_change(_get_chart_version(old), _get_chart_version(new))
 
 
 def _is_typical_of_new_version(change: Change) -> bool:
     """Return whether a change affects a CRD or the control plane's command line."""
     if change.kind == "CustomResourceDefinition":
         return change.weight == "meaning"
-    has_new_command = any(field.meaning and "command" in field.path for field in change.fields)
+    has_new_command = any(field.changes_behavior and "command" in field.path for field in change.fields)
     return has_new_command and find_control_plane_version([change.new or {}]) is not None
 
 
-def _get_chart_version(state: State) -> str | None:
+def _get_chart_version(state: ReleaseState) -> str | None:
     if state.kind == "values" or (state.kind == "chart" and state.target.is_known("consul")):
         return state.target.consul
     return find_control_plane_version(state.objects) or _find_server_version(state)
 
 
-def _find_server_version(state: State) -> str | None:
-    running = servers(state.objects)
+def _find_server_version(state: ReleaseState) -> str | None:
+    running = read_servers(state.objects)
     return parse_consul_version(running.image) if running is not None else None
 
 
-def _compare(old: str | None, new: str | None) -> ConsulChange | None:
+def _find_version_change(old: str | None, new: str | None) -> ConsulChange | None:
     return ConsulChange(old, new) if old and new and old != new else None

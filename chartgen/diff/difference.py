@@ -11,17 +11,17 @@ from dataclasses import asdict, dataclass
 from itertools import chain
 from typing import Any
 
-from chartgen.diff.state import Flag
-from chartgen.findings import dotted
-from chartgen.impact.consequences import Consequence, gravest, worst_first
-from chartgen.impact.effects import HARMFUL, Bump, Impact
+from chartgen.diff.state import FlagChange
+from chartgen.findings import format_path
+from chartgen.impact.consequences import Consequence, find_worst_consequence, sort_by_severity
+from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Bump, Impact
 from chartgen.impact.object_diff import Cause, FieldChange
 from chartgen.impact.steps import Advice, Step
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.target.text import describe_placeholders
-from chartgen.transforms.images import shortened
+from chartgen.transforms.images import abbreviate_digest
 
-WORDS: Mapping[Consequence, str] = {
+CONSEQUENCE_LABELS: Mapping[Consequence, str] = {
     "refused": "rejected",
     "loses-data": "loses data",
     "restarts": "restarts pods",
@@ -29,7 +29,7 @@ WORDS: Mapping[Consequence, str] = {
     "nothing": "no effect",
 }
 # the same labels, phrased to follow "the upgrade"
-_UPGRADE: Mapping[Consequence, str] = {
+_UPGRADE_PHRASES: Mapping[Consequence, str] = {
     "refused": "will be rejected",
     "loses-data": "loses data",
     "restarts": "restarts pods",
@@ -41,7 +41,7 @@ _MAX_LINES = 60
 
 
 @dataclass(frozen=True, slots=True)
-class Difference:
+class UpgradeDiff:
     """The result of a comparison.
 
     It holds the names of both states, the impact on Kubernetes, the advice for Consul, the required chart version bump,
@@ -53,25 +53,25 @@ class Difference:
     impacts: tuple[Impact, ...]
     advice: tuple[Advice, ...]
     bump: Bump | None
-    flags: tuple[Flag, ...] = ()
+    flags: tuple[FlagChange, ...] = ()
 
     @property
     def consequence(self) -> Consequence:
-        return gravest((*self.advice, *self.impacts))
+        return find_worst_consequence((*self.advice, *self.impacts))
 
     @property
-    def harm(self) -> str:
+    def harm_reason(self) -> str:
         """The first reason why the upgrade is harmful; "" if it is not."""
-        consul_reasons = (advice.reason for advice in self.advice if advice.consequence in HARMFUL)
+        consul_reasons = (advice.reason for advice in self.advice if advice.consequence in HARMFUL_CONSEQUENCES)
         object_reasons = (
             f"{impact.change.title}: {impact.effects[0].reason}"
             for impact in self.impacts
-            if impact.consequence in HARMFUL
+            if impact.consequence in HARMFUL_CONSEQUENCES
         )
         return next(chain(consul_reasons, object_reasons), "")
 
     @property
-    def stops(self) -> tuple[str, ...]:
+    def upgrade_path(self) -> tuple[str, ...]:
         """The Consul versions to upgrade to, in order; empty if one upgrade is enough."""
         return tuple(step.consul for advice in self.advice for step in advice.steps if step.consul)
 
@@ -80,7 +80,7 @@ class Difference:
         """Whether `helm upgrade` is all that an upgrade needs."""
         return not self.advice and self.bump != "major"
 
-    def shown(self, *, spelling: bool) -> tuple[Impact, ...]:
+    def select_visible_impacts(self, *, spelling: bool) -> tuple[Impact, ...]:
         """Return the impacts to display. Harmless formatting-only changes are included only with `spelling`."""
         return tuple(
             impact
@@ -89,14 +89,14 @@ class Difference:
         )
 
 
-def summary(difference: Difference, *, spelling: bool = False) -> list[str]:
+def summarize_diff(difference: UpgradeDiff, *, spelling: bool = False) -> list[str]:
     """Summarize the result in a few lines."""
-    shown = difference.shown(spelling=spelling)
+    shown = difference.select_visible_impacts(spelling=spelling)
     has_result = shown or difference.advice
     lines = [_format_result(difference, shown) if has_result else "No differences that affect the cluster."]
     if hidden := len(difference.impacts) - len(shown):
         verb, pronoun = ("differs", "it") if hidden == 1 else ("differ", "them")
-        lines.append(f"{counted(hidden)} {verb} only in formatting; use --spelling to show {pronoun}.")
+        lines.append(f"{format_object_count(hidden)} {verb} only in formatting; use --spelling to show {pronoun}.")
     if difference.flags:
         lines.append(f"Built with different flags: {', '.join(map(_format_flag, difference.flags))}.")
     if explanation := _explain_placeholders(difference):
@@ -104,7 +104,7 @@ def summary(difference: Difference, *, spelling: bool = False) -> list[str]:
     return lines
 
 
-def _explain_placeholders(difference: Difference) -> str:
+def _explain_placeholders(difference: UpgradeDiff) -> str:
     target = difference.impacts[0].change.placeholders.target if difference.impacts else None
     steps = (step for advice in difference.advice for step in advice.steps)
     effects = (effect for impact in difference.impacts for effect in impact.effects)
@@ -114,8 +114,8 @@ def _explain_placeholders(difference: Difference) -> str:
 
 def group_version_steps(advice: Sequence[Advice]) -> Iterator[tuple[str, list[Step]]]:
     """Yield a title and the steps for each phase of the change to each Consul version."""
-    for version in dict.fromkeys(item.release for item in advice if item.release):
-        rows = [item for item in advice if item.release == version]
+    for version in dict.fromkeys(item.consul_version for item in advice if item.consul_version):
+        rows = [item for item in advice if item.consul_version == version]
         phases = {
             "before the upgrade to": [step for row in rows for step in row.before],
             "after the upgrade to": [step for row in rows for step in row.after],
@@ -124,21 +124,23 @@ def group_version_steps(advice: Sequence[Advice]) -> Iterator[tuple[str, list[St
         yield from ((f"{phase} Consul {version}", steps) for phase, steps in phases.items() if steps)
 
 
-def counted(count: int) -> str:
+def format_object_count(count: int) -> str:
     """Format a number of objects, such as "2 objects"."""
     return "1 object" if count == 1 else f"{count} objects"
 
 
-def _format_result(difference: Difference, shown: Sequence[Impact]) -> str:
+def _format_result(difference: UpgradeDiff, shown: Sequence[Impact]) -> str:
     """Format the number of changed objects, the consequence and the version bump, one sentence each."""
     counts = Counter(impact.change.what for impact in shown)
     parts = [f"{counts[what]} {what}" for what in ("changed", "added", "removed") if counts[what]]
     if parts:
         count, action = parts[0].split()
-        parts[0] = f"{counted(int(count))} {action}"
+        parts[0] = f"{format_object_count(int(count))} {action}"
     worst = difference.consequence
-    consul_labels = [advice.words or _UPGRADE[worst] for advice in difference.advice if advice.consequence == worst]
-    kubernetes_labels = [_UPGRADE[worst] for impact in difference.impacts if impact.consequence == worst]
+    consul_labels = [
+        advice.label or _UPGRADE_PHRASES[worst] for advice in difference.advice if advice.consequence == worst
+    ]
+    kubernetes_labels = [_UPGRADE_PHRASES[worst] for impact in difference.impacts if impact.consequence == worst]
     *others, last = dict.fromkeys((*consul_labels, *kubernetes_labels))
     sentences = [", ".join(parts), f"The upgrade {', '.join(others)}{' and ' if others else ''}{last}"]
     if difference.bump:
@@ -146,10 +148,10 @@ def _format_result(difference: Difference, shown: Sequence[Impact]) -> str:
     return " ".join(f"{sentence}." for sentence in sentences if sentence)
 
 
-def _format_flag(flag: Flag) -> str:
+def _format_flag(flag: FlagChange) -> str:
     if not flag.old and not flag.new:
         return f"{flag.name} {'no → yes' if flag.old is None else 'yes → no'}"
-    old, new = (" ".join(map(shortened, value.split())) if value is not None else "none" for value in flag[1:])
+    old, new = (" ".join(map(abbreviate_digest, value.split())) if value is not None else "none" for value in flag[1:])
     return f"{flag.name} {old} → {new}"
 
 
@@ -166,10 +168,10 @@ def _split_lines(value: Any) -> list[str]:
         return value.rstrip("\n").split("\n")
     if isinstance(value, list) and all(isinstance(item, str) for item in value):
         return [line for item in value for line in item.rstrip("\n").split("\n")]
-    return block_yaml(value).rstrip("\n").split("\n")
+    return format_block_yaml(value).rstrip("\n").split("\n")
 
 
-def lines_between(old: Any, new: Any) -> list[str]:
+def diff_lines(old: Any, new: Any) -> list[str]:
     """Return the lines of a unified diff, with a few lines of context and a limited length."""
     diff = difflib.unified_diff(_split_lines(old), _split_lines(new), lineterm="", n=_CONTEXT_LINES)
     # the first three lines are headings
@@ -179,14 +181,14 @@ def lines_between(old: Any, new: Any) -> list[str]:
     return lines or ["(only whitespace differs)"]
 
 
-def causes_text(causes: Iterable[Cause]) -> str:
+def format_causes(causes: Iterable[Cause]) -> str:
     """Format causes as a comma-separated list."""
     # patches and flags have no path
-    labels = (f"{dotted(cause.path)} ({cause.set_by})" if cause.path else cause.set_by for cause in causes)
+    labels = (f"{format_path(cause.path)} ({cause.set_by})" if cause.path else cause.set_by for cause in causes)
     return ", ".join(labels)
 
 
-def data(difference: Difference) -> dict[str, Any]:
+def serialize_diff(difference: UpgradeDiff) -> dict[str, Any]:
     """Serialize the differences (schema/answers/diff.schema.json), including formatting-only ones."""
     return {
         "old": difference.old,
@@ -194,7 +196,7 @@ def data(difference: Difference) -> dict[str, Any]:
         "consequence": difference.consequence,
         "bump": difference.bump,
         "changes": [_serialize_impact(impact) for impact in difference.impacts],
-        "consul": [_serialize_advice(advice) for advice in worst_first(difference.advice)],
+        "consul": [_serialize_advice(advice) for advice in sort_by_severity(difference.advice)],
         "flags": [{"flag": flag.name, "old": flag.old, "new": flag.new} for flag in difference.flags],
     }
 
@@ -216,7 +218,7 @@ def _serialize_impact(impact: Impact) -> dict[str, Any]:
         "effects": [
             {
                 "consequence": effect.consequence,
-                "path": FieldChange(effect.path, None, None).place,
+                "path": FieldChange(effect.path, None, None).display_path,
                 "reason": effect.reason,
                 "way": effect.workaround_with_commands,
                 "source": effect.source,
@@ -226,7 +228,7 @@ def _serialize_impact(impact: Impact) -> dict[str, Any]:
         "causes": _serialize_causes(change.causes),
         "fields": [
             {
-                "path": field.place,
+                "path": field.display_path,
                 "old": field.old,
                 "new": field.new,
                 "weight": field.weight,
@@ -238,4 +240,4 @@ def _serialize_impact(impact: Impact) -> dict[str, Any]:
 
 
 def _serialize_causes(causes: Iterable[Cause]) -> list[dict[str, str]]:
-    return [{"path": dotted(cause.path), "setBy": cause.set_by} for cause in causes]
+    return [{"path": format_path(cause.path), "setBy": cause.set_by} for cause in causes]

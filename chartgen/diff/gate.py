@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator, Sequence
 
 from chartgen.diff import charts
-from chartgen.diff.difference import Difference
-from chartgen.diff.state import State
+from chartgen.diff.difference import UpgradeDiff
+from chartgen.diff.state import ReleaseState
 from chartgen.findings import Finding
 from chartgen.impact.consequences import CONSEQUENCES, Consequence
 from chartgen.values import files
@@ -18,25 +18,25 @@ LENIENT_HINT = "if the official chart was installed with the old values, pass --
 _NO_CONTENT = re.compile(r"(#.*|---|\.\.\.|null|~)?")
 
 
-def has_changes(difference: Difference) -> bool:
+def has_changes(difference: UpgradeDiff) -> bool:
     """Return whether the cluster would store anything differently."""
     return any(impact.change.weight != "stored" for impact in difference.impacts)
 
 
-def reaches_level(level: str, consequence: Consequence, *, is_changed: bool) -> bool:
+def is_level_reached(level: str, consequence: Consequence, *, is_changed: bool) -> bool:
     """Return whether an upgrade with this consequence fails a level of `--fail-on`."""
     if level == "any":
-        return is_changed or reaches_level("restarts", consequence, is_changed=False)
+        return is_changed or is_level_reached("restarts", consequence, is_changed=False)
     return level != "never" and consequence in CONSEQUENCES[: LEVELS.index(level) + 1]
 
 
-def find_gaps(state: State, paths: Sequence[str]) -> Iterator[Finding]:
+def find_gaps(state: ReleaseState, paths: Sequence[str]) -> Iterator[Finding]:
     """Yield an error for each reason why a state, read from these paths, may not match the real release."""
     blank = [path for path in paths if _is_blank(path)]
     # an empty layer is common; an empty pipe, or nothing but empty files, means that a command failed
     empty = blank if blank == list(paths) else [path for path in blank if files.is_pipe(path)]
     if empty or not state.objects:
-        name = files.display_name(empty[0]) if empty else state.name
+        name = files.get_display_name(empty[0]) if empty else state.name
         hint = (
             "check the command that produced it; for the defaults, pass `{}`; for a first installation, omit --fail-on"
         )
@@ -58,8 +58,8 @@ def report_old_error(error: Finding, since: str) -> Finding:
 
 
 def _is_blank(path: str) -> bool:
-    if charts.is_named(path):
+    if charts.is_chart_path(path):
         return False
-    data = files.read(path)
-    text = data.decode(files.encoding_of(data), errors="replace").removeprefix("\ufeff")
+    data = files.read_input(path)
+    text = data.decode(files.detect_encoding(data), errors="replace").removeprefix("\ufeff")
     return all(_NO_CONTENT.fullmatch(line.strip()) for line in text.splitlines())

@@ -8,15 +8,15 @@ from functools import partial
 from typing import Any, Literal, NamedTuple
 
 from chartgen.diff import comment, gate
-from chartgen.diff.difference import WORDS, Difference
-from chartgen.diff.state import State
-from chartgen.findings import Finding, any_error, dotted
+from chartgen.diff.difference import CONSEQUENCE_LABELS, UpgradeDiff
+from chartgen.diff.state import ReleaseState
+from chartgen.findings import Finding, format_path, has_errors
 from chartgen.impact.consequences import CONSEQUENCES, Consequence
 from chartgen.secrets.redact import redact_change
 from chartgen.values import tree
-from chartgen.values.user_text import block, code, code_in_cell, plain
+from chartgen.values.user_text import escape_markdown, format_code_block, format_code_cell, format_code_span
 
-What = Literal["changed", "new", "removed", "wrong", "unknown"]
+ChartStatus = Literal["changed", "new", "removed", "wrong", "unknown"]
 _OUTCOMES = {
     "new": "new chart",
     "removed": "removed from chartgen.yaml; uninstalling it loses data",
@@ -31,17 +31,17 @@ _MAX_VALUE_LENGTH = 160
 class ChartChange(NamedTuple):
     """The change to one chart of chartgen.yaml.
 
-    `settings` are the values that differ, such as `server.replicas: 3 → 5`. `details` is the difference in the output
+    `changed_values` are the values that differ, such as `server.replicas: 3 → 5`. `details` is the difference in the output
     format. `old_name` is set if the chart replaces a removed one with the same values files.
     """
 
     name: str
-    what: What
+    what: ChartStatus
     consequence: Consequence = "nothing"
     is_changed: bool = True
     verdict: str = ""
     version: str = ""
-    settings: tuple[str, ...] = ()
+    changed_values: tuple[str, ...] = ()
     details: Any = None
     old_name: str = ""
 
@@ -53,93 +53,98 @@ class ChartChange(NamedTuple):
         return self.verdict or _OUTCOMES[self.what]
 
 
-def summarize(name: str, difference: Difference, changed_values: tuple[str, ...]) -> ChartChange:
+def summarize_chart(name: str, difference: UpgradeDiff, changed_values: tuple[str, ...]) -> ChartChange:
     """Reduce the difference of a chart to what its row needs."""
-    label, harm = WORDS[difference.consequence], difference.harm
+    label, harm = CONSEQUENCE_LABELS[difference.consequence], difference.harm_reason
     verdict, version = f"{label}: {harm}" if harm else label, difference.bump or "unchanged"
     is_changed = gate.has_changes(difference)
     return ChartChange(name, "changed", difference.consequence, is_changed, verdict, version, changed_values)
 
 
-def abbreviate(since: str) -> str:
+def abbreviate_revision(since: str) -> str:
     """Return the argument of --changed-since as a short name for the old state."""
     name = since.removesuffix("..HEAD").rstrip(".")
     return name[:12] if re.fullmatch("[0-9a-f]{40,}", name) else name
 
 
-def settings(new: State, old: State) -> tuple[str, ...]:
+def list_changed_values(new: ReleaseState, old: ReleaseState) -> tuple[str, ...]:
     """Format each value that differs, such as `server.replicas: 3 → 5`, with secrets redacted."""
     before, after = old.values or {}, new.values or {}
     to_json = partial(json.dumps, ensure_ascii=False)
     return tuple(
-        f"{dotted(path)}: {' → '.join(map(to_json, redact_change(tree.at(before, path), value, path)))}"
-        for path, value in tree.leaves(tree.different(after, before)).items()
+        f"{format_path(path)}: {' → '.join(map(to_json, redact_change(tree.get_value(before, path), value, path)))}"
+        for path, value in tree.collect_leaves(tree.diff_from_defaults(after, before)).items()
         if path
     )
 
 
-def grouped(charts: Sequence[ChartChange]) -> list[list[ChartChange]]:
+def group_charts(charts: Sequence[ChartChange]) -> list[list[ChartChange]]:
     """Group the charts that change in the same way, most severe first."""
     groups: dict[Any, list[ChartChange]] = {}
     for chart in charts:
-        groups.setdefault((chart.what, chart.outcome, chart.version, chart.settings), []).append(chart)
-    return sorted(groups.values(), key=lambda group: (_rank(group[0]), -len(group)))
+        groups.setdefault((chart.what, chart.outcome, chart.version, chart.changed_values), []).append(chart)
+    return sorted(groups.values(), key=lambda group: (_rank_by_severity(group[0]), -len(group)))
 
 
-def _rank(chart: ChartChange) -> int:
+def _rank_by_severity(chart: ChartChange) -> int:
     return {"wrong": -2, "unknown": -1}.get(chart.what, CONSEQUENCES.index(chart.consequence))
 
 
-def rows(charts: Sequence[ChartChange]) -> Iterator[tuple[str, str, str, str]]:
+def iter_table_rows(charts: Sequence[ChartChange]) -> Iterator[tuple[str, str, str, str]]:
     """Yield the chart names, outcome, changed values and version bump of each group."""
-    for group in grouped(charts):
+    for group in group_charts(charts):
         names = ", ".join(chart.name for chart in group[:_MAX_NAMES])
         more = f" and {len(group) - _MAX_NAMES} more" if len(group) > _MAX_NAMES else ""
         first = group[0]
-        others = len(first.settings) - _MAX_VALUES
-        listed = ", ".join(comment.truncate(value, _MAX_VALUE_LENGTH) for value in first.settings[:_MAX_VALUES])
+        others = len(first.changed_values) - _MAX_VALUES
+        listed = ", ".join(comment.truncate(value, _MAX_VALUE_LENGTH) for value in first.changed_values[:_MAX_VALUES])
         yield names + more, first.outcome, listed + (f" and {others} more" if others > 0 else ""), first.version
 
 
-def markdown(charts: Sequence[ChartChange], findings: Sequence[Finding], since: str) -> str:
+def format_groups_comment(charts: Sequence[ChartChange], findings: Sequence[Finding], since: str) -> str:
     """Format the table as a pull request comment, with the details of one chart per group as far as they fit."""
-    if not charts and any_error(findings):
+    if not charts and has_errors(findings):
         return comment.format_failure(findings)
     problems = "".join(f"{line}\n" for line in comment.list_problems(findings))
     if not charts:
-        return f"### No chart changes\n\n{problems}No chart has changed since {code(abbreviate(since))}.\n"
+        return f"### No chart changes\n\n{problems}No chart has changed since {format_code_span(abbreviate_revision(since))}.\n"
     count = "1 chart changed" if len(charts) == 1 else f"{len(charts)} charts changed"
     text = f"### {count}\n\n{problems}| charts | impact | changed values | version bump |\n|---|---|---|---|\n"
     command = f"chartgen diff --changed-since {shlex.quote(since)}"
-    table = [*rows(charts)]
+    table = [*iter_table_rows(charts)]
     for index, (names, outcome, cause, version) in enumerate(table):
-        cells = (plain(names), f"**{comment.format_cell(outcome)}**", code_in_cell(cause) if cause else "", version)
+        cells = (
+            escape_markdown(names),
+            f"**{comment.format_cell(outcome)}**",
+            format_code_cell(cause) if cause else "",
+            version,
+        )
         row = f"| {' | '.join(cells)} |\n"
-        if len(text) + len(row) > comment.MAX_COMMENT:
+        if len(text) + len(row) > comment.MAX_COMMENT_LENGTH:
             return text + _format_command_note(
                 f"{len(table) - index} more rows were omitted. To see all rows, run:", command
             )
         text += row
-    for first, *_ in grouped(charts):
+    for first, *_ in group_charts(charts):
         if first.details is not None:
-            details = f"\n<details><summary>{plain(first.name)}</summary>\n\n{first.details}\n</details>\n"
-            if len(text) + len(details) > comment.MAX_COMMENT:
+            details = f"\n<details><summary>{escape_markdown(first.name)}</summary>\n\n{first.details}\n</details>\n"
+            if len(text) + len(details) > comment.MAX_COMMENT_LENGTH:
                 return text + _format_command_note("For the details, run:", f"{command} --chart {first.name} -v")
             text += details
     return text
 
 
 def _format_command_note(note: str, command: str) -> str:
-    return "\n".join(["", note, "", *block([command], "sh"), ""])
+    return "\n".join(["", note, "", *format_code_block([command], "sh"), ""])
 
 
-def data(charts: Sequence[ChartChange]) -> list[dict[str, Any]]:
+def serialize_charts(charts: Sequence[ChartChange]) -> list[dict[str, Any]]:
     """Serialize the chart changes for JSON output."""
     return [
         {
             "name": chart.name,
             "what": chart.what,
-            "settings": [*chart.settings],
+            "settings": [*chart.changed_values],
             **({"difference": chart.details} if chart.details is not None else {}),
             **({"renamedFrom": chart.old_name} if chart.old_name else {}),
         }

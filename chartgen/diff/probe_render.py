@@ -10,22 +10,22 @@ from typing import Any, NamedTuple
 from chartgen import render, schema
 from chartgen.chart import install_time
 from chartgen.findings import Rejected
-from chartgen.impact.object_diff import Identity, identity
+from chartgen.impact.object_diff import ObjectIdentity, get_identity
 from chartgen.kubernetes import kube_version
-from chartgen.render.document import Answer, Document, resolved
+from chartgen.render.document import Document, ExpressionEvaluator, resolve_placeholders
 from chartgen.schema import names
 from chartgen.schema.facts import Facts
 from chartgen.target import Target
-from chartgen.values.access_tracking import SetAside
+from chartgen.values.access_tracking import InvalidValueError
 
 
-class Trial(NamedTuple):
+class ProbeRender(NamedTuple):
     """The documents rendered from a set of values, by object identity, and the resolver for their placeholders."""
 
-    documents: Mapping[Identity, Document]
-    answer: Answer
+    documents: Mapping[ObjectIdentity, Document]
+    answer: ExpressionEvaluator
 
-    def different(self, other: "Trial") -> dict[Identity, list[Document]]:
+    def find_changed_documents(self, other: "ProbeRender") -> dict[ObjectIdentity, list[Document]]:
         """Map each differing object to its documents: this trial's and the other's, or one if only one trial has it."""
         keys = self.documents.keys() | other.documents.keys()
         documents_by_key = {
@@ -34,20 +34,22 @@ class Trial(NamedTuple):
         return {key: pair for key, pair in documents_by_key.items() if len(pair) == 1 or pair[0].data != pair[1].data}
 
 
-def rendered(effective: Mapping[str, Any], target: Target, version: str | None = None, only: str = "") -> Trial | None:
+def render_probe(
+    effective: Mapping[str, Any], target: Target, version: str | None = None, only: str = ""
+) -> ProbeRender | None:
     """Render the effective values, optionally `only` some files. Return None if rendering rejects the values."""
-    view = schema.view(schema.complete(effective))
+    view = schema.create_values_view(schema.fill_removed_defaults(effective))
     try:
-        documents = render.render(view, Facts(view), only, kube_version.parsed(version)).documents
-    except (Rejected, SetAside):
+        documents = render.render(view, Facts(view), only, kube_version.parse_kube_version(version)).documents
+    except (Rejected, InvalidValueError):
         return None
-    answer = install_time.at_install(
-        effective, target.release, target.namespace, upgrade=True, chart=names.CHART, version="0.1.0"
+    answer = install_time.make_install_evaluator(
+        effective, target.release, target.namespace, upgrade=True, chart=names.CHART_NAME, version="0.1.0"
     )
-    return Trial({installed(document, answer): document for document in documents}, answer)
+    return ProbeRender({resolve_identity(document, answer): document for document in documents}, answer)
 
 
-def installed(document: Document, answer: Answer) -> Identity:
+def resolve_identity(document: Document, answer: ExpressionEvaluator) -> ObjectIdentity:
     """Return the identity that a document's object has in the Helm release."""
-    group, kind, namespace, name = identity(document.head)
-    return group, kind, resolved(namespace, answer), resolved(name, answer)
+    group, kind, namespace, name = get_identity(document.head)
+    return group, kind, resolve_placeholders(namespace, answer), resolve_placeholders(name, answer)

@@ -9,26 +9,26 @@ from collections.abc import Mapping
 from typing import Any
 
 from chartgen.diff import charts
-from chartgen.diff.state import State
-from chartgen.findings import dotted
+from chartgen.diff.state import ReleaseState
+from chartgen.findings import format_path
 from chartgen.impact.advice_table import create_advice
 from chartgen.impact.steps import Advice
 from chartgen.secrets.redact import redact
 from chartgen.values import tree
 
 
-def advise_on_rejected_values(new: State, *, is_harmful: bool) -> Advice:
+def advise_on_rejected_values(new: ReleaseState, *, is_harmful: bool) -> Advice:
     """Explain how to upgrade without the rejected values. Omit the command if the upgrade `is_harmful` anyway."""
-    keys = ", ".join(map(dotted, new.rejected_keys))
-    if is_harmful or not charts.is_named(new.name):
+    keys = ", ".join(map(format_path, new.rejected_keys))
+    if is_harmful or not charts.is_chart_path(new.name):
         return create_advice("rejected-values", keys=keys)
     target = new.target
-    install_keys = new.arguments.get("--late", "").split()
+    install_keys = new.flag_arguments.get("--late", "").split()
     kept = {
-        key: tree.at(source.data, key.split("."))
+        key: tree.get_value(source.data, key.split("."))
         for source in charts.select_install_values(target, install_keys)
         for key in install_keys
-        if tree.has(source.data, key.split("."))
+        if tree.has_path(source.data, key.split("."))
     }
     upgrade = f"helm upgrade {target.printed_release} {shlex.quote(new.name)} --namespace {target.printed_namespace}"
     if _has_secrets(kept):

@@ -9,13 +9,20 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from fnmatch import fnmatchcase
 from typing import Any
 
-from chartgen.diff.difference import WORDS, Difference, causes_text, group_version_steps, lines_between, summary
-from chartgen.impact.consequences import Effect, worst_first
-from chartgen.impact.effects import HARMFUL, Impact
+from chartgen.diff.difference import (
+    CONSEQUENCE_LABELS,
+    UpgradeDiff,
+    diff_lines,
+    format_causes,
+    group_version_steps,
+    summarize_diff,
+)
+from chartgen.impact.consequences import Effect, sort_by_severity
+from chartgen.impact.effects import HARMFUL_CONSEQUENCES, Impact
 from chartgen.impact.object_diff import Cause, Change, FieldChange
 from chartgen.impact.steps import Advice, Step
-from chartgen.report.terminal import Paint, painter
-from chartgen.values.user_text import visible
+from chartgen.report.terminal import Paint, make_painter
+from chartgen.values.user_text import replace_nonprintable
 
 # ANSI codes
 _COLORS = {"refused": "31;1", "loses-data": "31;1", "restarts": "33;1", "reloads": "36", "nothing": "2"}
@@ -28,13 +35,13 @@ _MAX_TITLE = 72
 _MAX_HARMS, _MAX_WARNINGS, _MAX_WORKLOADS = 2, 3, 3
 
 
-def text(
-    difference: Difference,
+def format_diff(
+    difference: UpgradeDiff,
     *,
     details: bool = False,
     objects: Collection[str] = (),
     spelling: bool = False,
-    colour: bool = False,
+    use_color: bool = False,
     width: int = 120,
 ) -> str:
     """Format the differences for a terminal, most severe first.
@@ -42,9 +49,9 @@ def text(
     `details` adds the changed fields and the documentation sources. `objects` are names such as `Service/consul-ui`, or
     globs, of objects whose fields are always shown.
     """
-    paint = painter(colour)
-    result, *notes = summary(difference, spelling=spelling)
-    impacts = worst_first(difference.shown(spelling=spelling))
+    paint = make_painter(use_color)
+    result, *notes = summarize_diff(difference, spelling=spelling)
+    impacts = sort_by_severity(difference.select_visible_impacts(spelling=spelling))
     detailed = [impact for impact in impacts if details or _is_selected(impact.change, objects)]
     brief = [impact for impact in impacts if impact not in detailed]
     if any(impact.change.what == "changed" for impact in brief):
@@ -53,8 +60,8 @@ def text(
         [paint(result, "1"), *_format_highlights(impacts, paint)],
         *(
             [*_format_advice(advice, paint, details)]
-            for advice in worst_first(difference.advice)
-            if details or not advice.release
+            for advice in sort_by_severity(difference.advice)
+            if details or not advice.consul_version
         ),
         *([] if details else _format_version_steps(difference.advice, paint)),
         [*_format_rows(brief, paint)],
@@ -72,7 +79,7 @@ def _is_selected(change: Change, names: Collection[str]) -> bool:
 
 def _format_highlights(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
     """Yield the harmful changes with their workarounds, the effects that need an operator, and the pod restarts."""
-    harmful = [impact for impact in impacts if impact.consequence in HARMFUL]
+    harmful = [impact for impact in impacts if impact.consequence in HARMFUL_CONSEQUENCES]
     for impact in harmful[:_MAX_HARMS]:
         yield f"  {paint('!', _COLORS[impact.consequence])} {impact.change.title}: {impact.effects[0].reason}"
         yield from _format_workaround(impact.effects[0], "    ", paint)
@@ -101,9 +108,9 @@ def _format_highlights(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]
 
 
 def _format_advice(advice: Advice, paint: Paint, details: bool) -> Iterator[str]:
-    label = paint(advice.words or WORDS[advice.consequence], _COLORS[advice.consequence])
+    label = paint(advice.label or CONSEQUENCE_LABELS[advice.consequence], _COLORS[advice.consequence])
     yield f"{paint(advice.about, '1')}: {label}"
-    yield f"  {visible(advice.reason)}"
+    yield f"  {replace_nonprintable(advice.reason)}"
     for number, step in enumerate(advice.steps, 1):
         yield from _format_step(step, "    ", f"{number}.", paint)
     if details:
@@ -117,28 +124,28 @@ def _format_version_steps(advice: Sequence[Advice], paint: Paint) -> Iterator[li
 
 def _format_step(step: Step, indent: str, marker: str, paint: Paint) -> Iterator[str]:
     """Yield a step's text, then each command and each edit on its own line."""
-    yield f"{indent}{paint(marker, '36')} {visible(step.text)}"
+    yield f"{indent}{paint(marker, '36')} {replace_nonprintable(step.text)}"
     inner = " " * (len(indent) + len(marker) + 3)
-    yield from (f"{inner}{visible(command)}" for command in step.commands)
-    yield from (f"{inner}- {visible(str(edit))}" for edit in step.edits)
+    yield from (f"{inner}{replace_nonprintable(command)}" for command in step.commands)
+    yield from (f"{inner}- {replace_nonprintable(str(edit))}" for edit in step.edits)
 
 
 def _format_workaround(effect: Effect, indent: str, paint: Paint) -> Iterator[str]:
     if effect.workaround:
         yield f"{indent}{paint('workaround:', '36')} {effect.workaround}{':' if effect.commands else ''}"
-        yield from (f"{indent}  {visible(command)}" for command in effect.commands)
+        yield from (f"{indent}  {replace_nonprintable(command)}" for command in effect.commands)
 
 
 def _format_rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
     titles = [f"{_SIGNS[impact.change.what]} {impact.change.title}" for impact in impacts]
     width = min(max(map(len, titles), default=0), _MAX_TITLE)
-    label_width = max(map(len, WORDS.values()))
+    label_width = max(map(len, CONSEQUENCE_LABELS.values()))
     for impact, title in zip(impacts, titles, strict=True):
         change = impact.change
-        fields = [field for field in change.fields if field.meaning]
-        label = paint(f"{WORDS[impact.consequence]:<{label_width}}", _COLORS[impact.consequence])
+        fields = [field for field in change.fields if field.changes_behavior]
+        label = paint(f"{CONSEQUENCE_LABELS[impact.consequence]:<{label_width}}", _COLORS[impact.consequence])
         inline_field = ""
-        if len(fields) == 1 and _is_short(fields[0]) and len(fields[0].place) < _MAX_INLINE:
+        if len(fields) == 1 and _is_short(fields[0]) and len(fields[0].display_path) < _MAX_INLINE:
             inline_field = f"  {_format_field(fields[0], paint)}"
         causes = change.causes or dict.fromkeys(cause for field in fields for cause in field.causes)
         padded_title = paint(f"{title:<{width}}", _SIGN_COLORS[change.what])
@@ -147,7 +154,7 @@ def _format_rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
 
 def _format_causes(causes: Iterable[Cause], paint: Paint) -> str:
     """Format the causes of a difference as an end-of-line comment."""
-    text = causes_text(causes)
+    text = format_causes(causes)
     return paint(f"  # {text}", "2") if text else ""
 
 
@@ -155,14 +162,14 @@ def _format_object(impact: Impact, spelling: bool, paint: Paint, width: int) -> 
     change = impact.change
     title = paint(f"{_SIGNS[change.what]} {change.title}", _SIGN_COLORS[change.what] + ";1")
     namespace = f" in {change.namespace}" if change.namespace else ""
-    label = paint(WORDS[impact.consequence], _COLORS[impact.consequence])
+    label = paint(CONSEQUENCE_LABELS[impact.consequence], _COLORS[impact.consequence])
     yield f"{title}{namespace}: {label}{_format_causes(change.causes, paint)}"
     for effect in impact.effects:
         if effect.reason:
-            mark = "!" if effect.consequence in HARMFUL else "→"
+            mark = "!" if effect.consequence in HARMFUL_CONSEQUENCES else "→"
             yield f"    {paint(mark, _COLORS[effect.consequence])} {effect.reason}"
             yield from _format_workaround(effect, "      ", paint)
-    shown = [changed for changed in change.fields if spelling or changed.meaning]
+    shown = [changed for changed in change.fields if spelling or changed.changes_behavior]
     if change.what == "changed" and not shown:
         fields = [str(changed.path[-1]) for changed in change.fields if changed.weight == "spelling"]
         is_checksum = all("checksum" in field for field in fields)
@@ -173,8 +180,8 @@ def _format_object(impact: Impact, spelling: bool, paint: Paint, width: int) -> 
         if _is_short(changed):
             yield f"    {_format_field(changed, paint)}{suffix}"
             continue
-        yield f"    {changed.place}:{suffix}"
-        for line in map(visible, lines_between(changed.old, changed.new)):
+        yield f"    {changed.display_path}:{suffix}"
+        for line in map(replace_nonprintable, diff_lines(changed.old, changed.new)):
             shown_line = line if len(line) <= width - 6 else line[: width - 7] + "…"
             yield "      " + paint(shown_line, {"+": "32", "-": "31"}.get(line[:1], "2"))
 
@@ -182,10 +189,10 @@ def _format_object(impact: Impact, spelling: bool, paint: Paint, width: int) -> 
 def _format_field(field: FieldChange, paint: Paint) -> str:
     """Format a field with short values, such as `spec.replicas: 3 → 5`."""
     old, new = (
-        paint("none", "2") if value is None else paint(visible(_format_inline(value)), color)
+        paint("none", "2") if value is None else paint(replace_nonprintable(_format_inline(value)), color)
         for value, color in ((field.old, "31"), (field.new, "32"))
     )
-    return f"{field.place}: {old} → {new}"
+    return f"{field.display_path}: {old} → {new}"
 
 
 def _is_short(field: FieldChange) -> bool:

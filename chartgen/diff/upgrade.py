@@ -9,14 +9,14 @@ from typing import Any
 
 from chartgen import bundle, schema
 from chartgen.chart import Chart
-from chartgen.diff import compared_objects, flags_apart
+from chartgen.diff import compare_objects, diff_build_flags
+from chartgen.diff.advice_details import complete_advice
 from chartgen.diff.consul_change import check_chart_version, find_consul_change
-from chartgen.diff.difference import Difference
+from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.release_values import advise_on_rejected_values
-from chartgen.diff.runbook_links import complete_advice
-from chartgen.diff.state import State
-from chartgen.impact.consul import advice
-from chartgen.impact.effects import bump, impacts
+from chartgen.diff.state import ReleaseState
+from chartgen.impact.consul import advise_on_changes
+from chartgen.impact.effects import choose_bump, predict_impacts
 from chartgen.impact.object_diff import Change
 from chartgen.impact.steps import Advice, Step, parse_step
 from chartgen.render import context, environment
@@ -29,55 +29,61 @@ from chartgen.transforms import Baseline
 from chartgen.values import tree
 
 # the evidence for a row of the table, by its code
-_BASIS = {"D": "Consul documentation", "C": "the official chart", "I": "inferred, not tested on a cluster"}
+_EVIDENCE_LABELS = {"D": "Consul documentation", "C": "the official chart", "I": "inferred, not tested on a cluster"}
 
 
-def decided(changes: Sequence[Change], old: State, new: State) -> Difference:
+def assess_upgrade(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> UpgradeDiff:
     """Assess the upgrade between two states that differ by `changes`."""
     consul_change = find_consul_change(changes, old, new)
     consul_advice = complete_advice(
-        (*check_chart_version(changes, old, new), *advice(changes)), old, new, consul_change
+        (*check_chart_version(changes, old, new), *advise_on_changes(changes)), old, new, consul_change
     )
     all_advice = (*consul_advice, *_advise_on_versions(old, new))
-    version_bump = "major" if consul_change else bump(changes)
-    difference = Difference(old.name, new.name, impacts(changes), all_advice, version_bump, flags_apart(old, new))
+    version_bump = "major" if consul_change else choose_bump(changes)
+    difference = UpgradeDiff(
+        old.name, new.name, predict_impacts(changes), all_advice, version_bump, diff_build_flags(old, new)
+    )
     if not new.rejected_keys:
         return difference
-    rejection = advise_on_rejected_values(new, is_harmful=bool(difference.harm))
+    rejection = advise_on_rejected_values(new, is_harmful=bool(difference.harm_reason))
     return replace(difference, advice=(rejection, *all_advice), bump="major")
 
 
-def from_baseline(baseline: Baseline, chart: Chart) -> Difference:
+def assess_baseline_upgrade(baseline: Baseline, chart: Chart) -> UpgradeDiff:
     """Assess the upgrade from a baseline to a chart."""
     target = Target(baseline.release, baseline.namespace)
     objects = tuple(data for _, data in chart.objects(target.release, target.namespace, upgrade=True))
-    old = State(baseline.release, "manifests", baseline.objects)
-    new = State(chart.name, "values", objects, chart.values, target=target.with_consul_of(chart.target))
-    return decided(compared_objects(old, new, target), old, new)
+    old = ReleaseState(baseline.release, "manifests", baseline.objects)
+    new = ReleaseState(chart.name, "values", objects, chart.values, target=target.with_consul_of(chart.target))
+    return assess_upgrade(compare_objects(old, new, target), old, new)
 
 
-def _advise_on_versions(old: State, new: State) -> Iterator[Advice]:
+def _advise_on_versions(old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
     """Yield what to do for each Consul version that an upgrade reaches, or that a rollback leaves."""
     versions = [find_consul_version(state.objects) for state in (old, new)]
     if versions[0] is None or versions[1] is None:
         return
-    first, last = consul_versions.number(versions[0]), consul_versions.number(versions[1])
+    first, last = consul_versions.parse_version_number(versions[0]), consul_versions.parse_version_number(versions[1])
     # manifests and other tools' charts have no values, so the other state's values describe the installation
     older, newer = (old, new) if first < last else (new, old)
     values = older.values if newer.values is None else newer.values
-    for version, table in bundle.table("upgrades").items():
-        if values is not None and min(first, last) < consul_versions.number(version) <= max(first, last):
+    for version, table in bundle.load_table("upgrades").items():
+        if values is not None and min(first, last) < consul_versions.parse_version_number(version) <= max(first, last):
             for row in _select_rows(version, table["rows"], values):
                 if first < last or "rollback" in row:
                     yield _create_advice(version, row, is_upgrade=first < last)
 
 
 def _select_rows(version: str, rows: Iterable[Mapping[str, Any]], values: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    with consul_versions.use(version):
-        view = schema.view(schema.complete(values))
-        image = tree.at(values, ("server", "image")) or tree.at(values, ("global", "image"))
-        variables = {**context.variables(view, Facts(view)), "enterprise": is_enterprise(str(image))}
-        return [row for row in rows if environment.shared().compile_expression(row.get("when", "true"))(**variables)]
+    with consul_versions.use_consul_version(version):
+        view = schema.create_values_view(schema.fill_removed_defaults(values))
+        image = tree.get_value(values, ("server", "image")) or tree.get_value(values, ("global", "image"))
+        variables = {**context.build_context(view, Facts(view)), "enterprise": is_enterprise(str(image))}
+        return [
+            row
+            for row in rows
+            if environment.get_shared_environment().compile_expression(row.get("when", "true"))(**variables)
+        ]
 
 
 def _create_advice(version: str, row: Mapping[str, Any], *, is_upgrade: bool) -> Advice:
@@ -91,6 +97,6 @@ def _create_advice(version: str, row: Mapping[str, Any], *, is_upgrade: bool) ->
         *(replace(step, text=f"After the upgrade: {step.text}") for step in after),
         *(replace(step, text=f"Before a rollback: {step.text}") for step in rollback),
     )
-    source = f"upgrade to Consul {version}, {_BASIS[row['source'][0]]}"
+    source = f"upgrade to Consul {version}, {_EVIDENCE_LABELS[row['source'][0]]}"
     consequence = row.get("consequence", "restarts")
     return Advice(consequence, f"Consul {version}", row["what"], steps, source, "", version, before, after, rollback)

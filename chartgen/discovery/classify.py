@@ -7,16 +7,16 @@ language server.
 import re
 from collections.abc import Iterator, Mapping
 from functools import cache
-from pathlib import Path as File
+from pathlib import Path
 from typing import Any, Literal, NamedTuple
 
 from chartgen import bundle, schema
-from chartgen.findings import Path, Rejected, dotted
+from chartgen.findings import KeyPath, Rejected, format_path
 from chartgen.schema import consul_versions, nodes, removed, suggest
 from chartgen.values import source, tree
 
 # what many charts and files have in common (`schema/_other_charts.yaml`)
-_TABLE = bundle.table("other_charts")
+_OTHER_CHARTS = bundle.load_table("other_charts")
 # the sections of a minimal Consul values file; other charts have them too, but usually along with more sections
 _MAIN_SECTIONS = frozenset(("global", "server", "client", "ui", "dns"))
 # other charts that have several of those sections
@@ -27,7 +27,7 @@ _CONSUL_MARKERS = ("consul-values.schema.json", "chartgen-consul-values.json", "
 _MAX_LISTED_KEYS = 3
 
 
-class Owner(NamedTuple):
+class FileClassification(NamedTuple):
     """The classification of a file, and the reason for it.
 
     - `ours`: certainly Consul values. Only these files are modified.
@@ -35,40 +35,40 @@ class Owner(NamedTuple):
     - `other`: another chart's values.
     - `none`: not a values file.
 
-    `below` lists the keys under which a parent chart nests the values. It is empty if they are at the top level.
+    `subchart_keys` lists the keys under which a parent chart nests the values. It is empty if they are at the top level.
     """
 
     verdict: Literal["ours", "uncertain", "other", "none"]
     reason: str = ""
-    below: tuple[str, ...] = ()
+    subchart_keys: tuple[str, ...] = ()
 
 
 # a file such as `server: {replicas: 3}`: neighboring files may decide it
-SHARED_SETTINGS = Owner("uncertain", "other charts use the same keys")
+ONLY_SHARED_KEYS = FileClassification("uncertain", "other charts use the same keys")
 
 
-class Keys(NamedTuple):
+class KeyEvidence(NamedTuple):
     """The keys of a file, grouped by what they indicate. Descendants of a listed key are omitted.
 
     `distinctive` keys are unique to the Consul chart, `shared` keys are common to many charts, and `foreign` keys
     are not in the Consul chart.
     """
 
-    distinctive: tuple[Path, ...] = ()
-    shared: tuple[Path, ...] = ()
-    foreign: tuple[Path, ...] = ()
+    distinctive: tuple[KeyPath, ...] = ()
+    shared: tuple[KeyPath, ...] = ()
+    foreign: tuple[KeyPath, ...] = ()
 
 
-def of_file(
-    file: File,
+def classify_file(
+    file: Path,
     data: Mapping[str, Any],
-    top: File | None = None,
+    top: Path | None = None,
     *,
     text: str = "",
     listed: bool = False,
     chosen: bool = False,
-) -> Owner:
-    """Classify a file. `data` holds its values, or the `outline` of a file that cannot be parsed.
+) -> FileClassification:
+    """Classify a file. `data` holds its values, or the `recover_key_outline` of a file that cannot be parsed.
 
     `top` is the directory being searched; file and directory names below it may identify the chart. Without `top`, the
     user specified or opened the file, so less evidence is required. `chosen` means that a hook passed the file: the
@@ -76,96 +76,98 @@ def of_file(
     lists the file.
     """
     chosen = chosen or top is None
-    if file.name in _TABLE["files"] or file.name.endswith(".schema.json"):
-        return Owner("none", "another program's file")
-    if reason := no_values(data):
-        return Owner("none", reason)
+    if file.name in _OTHER_CHARTS["files"] or file.name.endswith(".schema.json"):
+        return FileClassification("none", "another program's file")
+    if reason := explain_not_values(data):
+        return FileClassification("none", reason)
     if isinstance(data.get("sops"), Mapping):
-        return Owner("uncertain", "encrypted with SOPS")
-    chart = Chart.beside(file)
+        return FileClassification("uncertain", "encrypted with SOPS")
+    chart = LocalChart.find_for_file(file)
     if chart.dependencies:
         subchart_keys = tuple(key for key in chart.dependencies if _is_consul_subchart(data.get(key)))
-        other_owner = Owner("other", "a parent chart's values with no Consul section")
-        return Owner("ours", below=subchart_keys) if subchart_keys else other_owner
-    if is_default(file):
-        return Owner("other", "a chart's default values, which its templates need")
+        other_owner = FileClassification("other", "a parent chart's values with no Consul section")
+        return FileClassification("ours", subchart_keys=subchart_keys) if subchart_keys else other_owner
+    if is_chart_defaults_file(file):
+        return FileClassification("other", "a chart's default values, which its templates need")
     if listed or any(marker in text for marker in _CONSUL_MARKERS):
-        return Owner("ours")
+        return FileClassification("ours")
     if chart.has_templates:
         # a copy of Consul's chart, or a chart whose own values may be called `consul`
-        owner = of_data(data, chart.name, chosen=chosen)
-        return Owner("other", f"values for the {chart.name} chart") if owner.below else owner
-    return of_data(data, _named(file, top) if top is not None else "", chosen=chosen)
+        owner = classify_values(data, chart.name, chosen=chosen)
+        return FileClassification("other", f"values for the {chart.name} chart") if owner.subchart_keys else owner
+    return classify_values(data, _infer_chart_name(file, top) if top is not None else "", chosen=chosen)
 
 
-def no_values(data: Mapping[str, Any]) -> str:
+def explain_not_values(data: Mapping[str, Any]) -> str:
     """Return why the data cannot be any chart's values, or "" if it can."""
     if not data:
         return "empty"
     return f"a Kubernetes object ({data['kind']})" if "apiVersion" in data and "kind" in data else ""
 
 
-def is_default(file: File) -> bool:
+def is_chart_defaults_file(file: Path) -> bool:
     """Return whether a file is a chart's own values.yaml, which holds template defaults rather than user values."""
-    chart = Chart.beside(file)
+    chart = LocalChart.find_for_file(file)
     return chart.has_templates and not chart.dependencies and file.name == "values.yaml"
 
 
-def of_data(data: Mapping[str, Any], chart_name: str = "", *, chosen: bool = False) -> Owner:
+def classify_values(data: Mapping[str, Any], chart_name: str = "", *, chosen: bool = False) -> FileClassification:
     """Classify parsed values.
 
     `chart_name` is the part of the file's path that identifies a chart, or "" if there is none. `chosen` means that
     the user specified the file, so a single unknown key counts as a typo.
     """
-    classified = keys(data)
+    classified = collect_key_evidence(data)
     subchart_keys = tuple(key for key in data if (key,) in classified.foreign and _is_consul_subchart(data[key], key))
     # a parent chart's `global` is for all its dependencies
     if subchart_keys and {path[0] for path in classified.distinctive} <= {"global"}:
-        return Owner("ours", below=subchart_keys)
+        return FileClassification("ours", subchart_keys=subchart_keys)
     # shared keys count as evidence if the file or directory name mentions Consul
     evidence = len(classified.distinctive) + (len(classified.shared) if "consul" in chart_name else 0)
     # no other chart has a section such as connectInject
     if any(len(path) == 1 for path in classified.distinctive) or evidence >= max(1, len(classified.foreign)):
-        return Owner("ours")
-    foreign = ", ".join(map(dotted, classified.foreign[:_MAX_LISTED_KEYS])) + ", …" * (
+        return FileClassification("ours")
+    foreign = ", ".join(map(format_path, classified.foreign[:_MAX_LISTED_KEYS])) + ", …" * (
         len(classified.foreign) > _MAX_LISTED_KEYS
     )
     if not classified.distinctive and not classified.shared:
-        return Owner("other", "none of its keys are in the Consul chart")
+        return FileClassification("other", "none of its keys are in the Consul chart")
     if classified.distinctive:
-        return Owner("uncertain", f"the Consul chart has {dotted(classified.distinctive[0])}, but not {foreign}")
+        return FileClassification(
+            "uncertain", f"the Consul chart has {format_path(classified.distinctive[0])}, but not {foreign}"
+        )
     if len(classified.foreign) > chosen:
-        return Owner("other", f"the Consul chart does not have {foreign}")
+        return FileClassification("other", f"the Consul chart does not have {foreign}")
     if not chart_name and {path[0] for path in classified.shared} <= _MAIN_SECTIONS:
-        return Owner("ours")
-    return SHARED_SETTINGS
+        return FileClassification("ours")
+    return ONLY_SHARED_KEYS
 
 
-def is_plausible(file: File, data: Mapping[str, Any], top: File) -> bool:
+def is_likely_consul_file(file: Path, data: Mapping[str, Any], top: Path) -> bool:
     """Return whether an uncertain file below `top` is likely enough to be Consul's to check, though not to modify."""
-    classified = keys(data)
+    classified = collect_key_evidence(data)
     matching = (*classified.distinctive, *classified.shared)
     fits = len(matching) >= len(classified.foreign) and any(path[0] in _MAIN_SECTIONS for path in matching)
     return fits and "sops" not in data and not has_other_chart_nearby(file, top)
 
 
-def has_other_chart_nearby(file: File, top: File) -> bool:
+def has_other_chart_nearby(file: Path, top: Path) -> bool:
     """Return whether the path of a file below `top`, or the values.yaml beside it, points to another chart."""
     path, start = file.resolve(), top.resolve().parent
     parts = path.relative_to(start).parts if path.is_relative_to(start) else path.parts
-    if not set(re.split(r"[^a-z]+", "/".join(parts).lower())).isdisjoint(_TABLE["names"]):
+    if not set(re.split(r"[^a-z]+", "/".join(parts).lower())).isdisjoint(_OTHER_CHARTS["names"]):
         return True
     base = file.parent / "values.yaml"
-    return file != base and base.is_file() and of_file(base, _read(base), top).verdict == "other"
+    return file != base and base.is_file() and classify_file(base, _read_yaml_or_empty(base), top).verdict == "other"
 
 
-def _named(file: File, top: File) -> str:
+def _infer_chart_name(file: Path, top: Path) -> str:
     """Return the nearest file or directory name up to `top` that identifies a chart, or "" if there is none."""
     name = file.name.partition(".")[0]
     if name.startswith("values") and name != "values" and (file.parent / "values.yaml").is_file():
         # by Helm convention, values-staging.yaml is merged over the values.yaml beside it
         base = file.parent / "values.yaml"
-        return "consul" if of_file(base, _read(base), top) == Owner("ours") else name
+        return "consul" if classify_file(base, _read_yaml_or_empty(base), top) == FileClassification("ours") else name
     path = file.resolve()
     directories = (
         path.parent.relative_to(top.resolve()).parts if path.is_relative_to(top.resolve()) else path.parts[:-1]
@@ -174,27 +176,29 @@ def _named(file: File, top: File) -> str:
         # consul/values-dc2.yaml: the rest of the name is that of a cluster
         return "consul"
     for part in (name, *reversed(directories)):
-        if set(re.split(r"[^a-z]+", part.lower())) - {*_TABLE["neutral_words"]} - {""}:
+        if set(re.split(r"[^a-z]+", part.lower())) - {*_OTHER_CHARTS["neutral_words"]} - {""}:
             return part.lower()
     return next((chart for chart in ("consul", *_SIMILAR_CHARTS) if chart in top.resolve().name.lower()), "")
 
 
 def _is_consul_subchart(values: Any, key_name: str = "consul") -> bool:
     """Return whether the values under a key of a parent chart are Consul values."""
-    if not isinstance(values, Mapping) or not any(isinstance(values.get(key), Mapping) for key in schema.sections()):
+    if not isinstance(values, Mapping) or not any(
+        isinstance(values.get(key), Mapping) for key in schema.load_sections()
+    ):
         # many programs have a section `consul` with the address of a server
         return False
-    classified = keys(part(values))
+    classified = collect_key_evidence(strip_enabled_key(values))
     evidence = len(classified.distinctive) + (len(classified.shared) if "consul" in key_name.lower() else 0)
     return evidence >= max(1, len(classified.foreign))
 
 
-def part(values: Mapping[str, Any]) -> dict[str, Any]:
+def strip_enabled_key(values: Mapping[str, Any]) -> dict[str, Any]:
     """Return a subchart's values without `enabled`, which parent charts usually use as the dependency's condition."""
     return {key: value for key, value in values.items() if key != "enabled"}
 
 
-class Chart(NamedTuple):
+class LocalChart(NamedTuple):
     """A chart on disk: its name, whether it has templates, and the values keys of its Consul dependencies."""
 
     name: str = ""
@@ -202,13 +206,13 @@ class Chart(NamedTuple):
     dependencies: tuple[str, ...] = ()
 
     @classmethod
-    def beside(cls, file: File) -> "Chart":
+    def find_for_file(cls, file: Path) -> "LocalChart":
         """Return the chart in a file's directory, following symlinks."""
         directory = file.resolve().parent
         if not (directory / "Chart.yaml").is_file():
             return cls()
         # before Helm 3, the dependencies had a file of their own
-        metadata, requirements = (_read(directory / name) for name in ("Chart.yaml", "requirements.yaml"))
+        metadata, requirements = (_read_yaml_or_empty(directory / name) for name in ("Chart.yaml", "requirements.yaml"))
         dependencies = [*_filter_maps(metadata.get("dependencies")), *_filter_maps(requirements.get("dependencies"))]
         named_consul = [dependency for dependency in dependencies if dependency.get("name") == "consul"]
         official = [dependency for dependency in named_consul if "bitnami" not in str(dependency.get("repository"))]
@@ -219,7 +223,7 @@ class Chart(NamedTuple):
         return cls(str(metadata.get("name", "")), (directory / "templates").is_dir(), keys)
 
 
-def _read(file: File) -> Mapping[str, Any]:
+def _read_yaml_or_empty(file: Path) -> Mapping[str, Any]:
     try:
         return dict(source.read_file(str(file)).data) if file.is_file() else {}
     except Rejected:
@@ -230,44 +234,48 @@ def _filter_maps(value: Any) -> list[Mapping[str, Any]]:
     return [item for item in value if isinstance(item, Mapping)] if isinstance(value, list) else []
 
 
-def keys(data: Mapping[str, Any]) -> Keys:
+def collect_key_evidence(data: Mapping[str, Any]) -> KeyEvidence:
     """Group the keys of values by how strongly they indicate the Consul chart."""
-    paths_by_kind: dict[str, list[Path]] = {name: [] for name in Keys._fields}
-    for path, kind in _kinds(data, ()):
+    paths_by_kind: dict[str, list[KeyPath]] = {name: [] for name in KeyEvidence._fields}
+    for path, kind in _classify_keys(data, ()):
         paths_by_kind[kind].append(path)
-    return Keys(*map(tuple, paths_by_kind.values()))
+    return KeyEvidence(*map(tuple, paths_by_kind.values()))
 
 
-def _kinds(data: Mapping[str, Any], path: Path) -> Iterator[tuple[Path, str]]:
+def _classify_keys(data: Mapping[str, Any], path: KeyPath) -> Iterator[tuple[KeyPath, str]]:
     for key, value in data.items():
         key_path = (*path, key)
         if not path and key.startswith("x-"):
             continue
         first, dot, rest = key.partition(".")
-        if dot and nodes.at((*path, first)) is not None:
+        if dot and nodes.find_node((*path, first)) is not None:
             # a dotted key, as in --set, is classified like the nested keys
-            yield from _kinds({first: {rest: value}}, path)
-        elif nodes.at(key_path) is None and removed.removed(key_path) is None:
+            yield from _classify_keys({first: {rest: value}}, path)
+        elif nodes.find_node(key_path) is None and removed.find_removal(key_path) is None:
             # a very short key is similar to too many names
-            similar_key = suggest.closest(key, [*nodes.keywords(path).get("properties", ())]) if len(key) > 2 else ""
+            similar_key = (
+                suggest.find_closest(key, [*nodes.get_keywords(path).get("properties", ())]) if len(key) > 2 else ""
+            )
             # a key from another section or Consul version is weak evidence
             kind = (
                 "shared"
-                if similar_key in _TABLE["shared"] or key in _collect_distinctive_keys()
+                if similar_key in _OTHER_CHARTS["shared"] or key in _collect_distinctive_keys()
                 else "distinctive"
                 if similar_key
                 else "foreign"
             )
             yield key_path, kind
-        elif key not in _TABLE["shared"]:
+        elif key not in _OTHER_CHARTS["shared"]:
             yield key_path, "distinctive"
-        elif isinstance(value, Mapping) and tree.at(schema.sections(), key_path) is not None:
-            yield from _kinds(value, key_path)
+        elif isinstance(value, Mapping) and tree.get_value(schema.load_sections(), key_path) is not None:
+            yield from _classify_keys(value, key_path)
         else:
             is_map = isinstance(value, Mapping)
             yield (
                 key_path,
-                "foreign" if is_map and "object" not in nodes.keywords(key_path).get("type", "object") else "shared",
+                "foreign"
+                if is_map and "object" not in nodes.get_keywords(key_path).get("type", "object")
+                else "shared",
             )
 
 
@@ -275,13 +283,13 @@ def _kinds(data: Mapping[str, Any], path: Path) -> Iterator[tuple[Path, str]]:
 def _collect_distinctive_keys() -> frozenset[str]:
     """Return the key names that are unique to the Consul chart, across all Consul versions."""
     names: set[str] = set()
-    for release in consul_versions.all_releases():
-        with consul_versions.use(release):
-            names.update(str(key) for path in schema.leaves() for key in path)
-    return frozenset(names - {*_TABLE["shared"]})
+    for release in consul_versions.load_supported_versions():
+        with consul_versions.use_consul_version(release):
+            names.update(str(key) for path in schema.index_defaults() for key in path)
+    return frozenset(names - {*_OTHER_CHARTS["shared"]})
 
 
-def outline(text: str) -> dict[str, Any]:
+def recover_key_outline(text: str) -> dict[str, Any]:
     """Recover the key structure of invalid YAML from its indentation. All leaf values are None."""
     root: dict[str, Any] = {}
     ancestors: list[tuple[int, dict[str, Any], str]] = []

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
-from chartgen.findings import Finding, Path, Span
+from chartgen.findings import Finding, KeyPath, Span
 from chartgen.values.source import Source
 
 Tool = Literal["terraform", "flux", "argocd", "helmfile", "kustomize", "umbrella", "vendored"]
@@ -12,7 +12,7 @@ Tool = Literal["terraform", "flux", "argocd", "helmfile", "kustomize", "umbrella
 class Unknown(NamedTuple):
     """A value that the repository does not determine, and why. The path `()` is a whole source, which may set any key."""
 
-    path: Path
+    path: KeyPath
     span: Span
     reason: str
 

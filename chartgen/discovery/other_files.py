@@ -8,19 +8,21 @@ from typing import Any
 from chartgen import bundle, schema
 from chartgen.discovery import classify, gitops_sources
 from chartgen.findings import Finding, running_command
-from chartgen.findings.hints import run
+from chartgen.findings.hints import suggest_command
 from chartgen.schema import removed
 from chartgen.values.source import Source
 
 # the keys of other charts and files (`schema/_other_charts.yaml`)
-_TABLE = bundle.table("other_charts")
+_OTHER_CHARTS = bundle.load_table("other_charts")
 # keys that every chart has
-_COMMON = frozenset(("global", "nameOverride", "fullnameOverride"))
+_UNIVERSAL_KEYS = frozenset(("global", "nameOverride", "fullnameOverride"))
 # these commands read no chartgen.yaml and take no patches
 _EDITING_COMMANDS = ("fix", "migrate", "tidy")
 
 
-def summarized(findings: Sequence[Finding], user: Mapping[str, Any], sources: Sequence[Source] = ()) -> list[Finding]:
+def summarize_wrong_file(
+    findings: Sequence[Finding], user: Mapping[str, Any], sources: Sequence[Source] = ()
+) -> list[Finding]:
     """Replace schema findings that share a root cause with a finding about that cause.
 
     For example, the values may belong to another chart or to a parent chart. Commands in hints include the file name if
@@ -29,9 +31,9 @@ def summarized(findings: Sequence[Finding], user: Mapping[str, Any], sources: Se
     files = [source.name for source in sources if not source.name.startswith(("--", "<"))]
     name = files[0] if len(files) == 1 else "FILE"
     file = shlex.quote(name)
-    if (wrong_file := _find_kustomization(user, name) or _find_non_values_file(user, name)) is not None:
+    if (wrong_file := _detect_kustomization(user, name) or _detect_non_values_file(user, name)) is not None:
         return [wrong_file]
-    if subchart_keys := classify.of_data(user).below:
+    if subchart_keys := classify.classify_values(user).subchart_keys:
         # in a file, the other keys belong to other charts; flags are all for this one
         other_findings = [
             finding for finding in findings if not files and finding.path and finding.path[0] not in subchart_keys
@@ -43,20 +45,20 @@ def summarized(findings: Sequence[Finding], user: Mapping[str, Any], sources: Se
     unknown_keys = [
         str(finding.path[0]) for finding in findings if finding.code == "unknown-key" and len(finding.path) == 1
     ]
-    consul_keys = [key for key in user if key in _get_consul_keys() or removed.removed((key,))]
+    consul_keys = [key for key in user if key in _get_consul_keys() or removed.find_removal((key,))]
     for key in unknown_keys:
         section = user[key] if isinstance(user[key], Mapping) else {}
-        known_keys = [name for name in section if name in _get_consul_keys() | _COMMON]
+        known_keys = [name for name in section if name in _get_consul_keys() | _UNIVERSAL_KEYS]
         chart = _identify_chart([name for name in section if name not in known_keys], known_keys)
         if chart and not consul_keys and "consul" in key.lower():
             return [_report_other_chart(*chart, prefix=(key,))]
     chart = _identify_chart(unknown_keys, consul_keys)
-    if chart is None and len(unknown_keys) > 2 and classify.of_data(user, chosen=True).verdict == "other":
+    if chart is None and len(unknown_keys) > 2 and classify.classify_values(user, chosen=True).verdict == "other":
         chart = ("another chart", unknown_keys)
     return [_report_other_chart(*chart)] if chart else list(findings)
 
 
-def _find_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
+def _detect_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
     """Return the finding for a kustomization that was passed as a values file."""
     if not user or user.keys() & _get_consul_keys() or not gitops_sources.is_kustomization(user, name):
         return None
@@ -66,38 +68,43 @@ def _find_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
     return Finding(code, "this is a kustomization, not a values file", path=path, hint=hint)
 
 
-def _find_non_values_file(user: Mapping[str, Any], name: str) -> Finding | None:
+def _detect_non_values_file(user: Mapping[str, Any], name: str) -> Finding | None:
     """Return the finding for another program's file, a Kubernetes object, or SOPS-encrypted values."""
     file = shlex.quote(name)
     kind = str(user.get("kind", ""))
     if kind and "apiVersion" in user:
-        message, hint = f"this is a Kubernetes object ({kind}), not a values file", gitops_sources.hint(user, file)
+        message, hint = (
+            f"this is a Kubernetes object ({kind}), not a values file",
+            gitops_sources.suggest_installer_values(user, file),
+        )
         return Finding("object-as-values", message, path=("kind",), found=kind, hint=hint)
     if isinstance(user.get("sops"), Mapping) and "mac" in user["sops"]:
         message, expected = "the values are encrypted with SOPS", "decrypted values"
-        hint = running_command.piped(f"sops --decrypt {file}", file, "decrypt the values first: ")
+        hint = running_command.suggest_pipe(f"sops --decrypt {file}", file, "decrypt the values first: ")
         return Finding("encrypted-values", message, path=("sops",), expected=expected, hint=hint)
-    for key, row in _TABLE["contents"].items():
-        if key in user and not user.keys() & schema.defaults().keys():
+    for key, row in _OTHER_CHARTS["contents"].items():
+        if key in user and not user.keys() & schema.load_defaults().keys():
             message, hint = f"this is {row['description']}, not a values file", row["hint"]
             if not hint:
-                hint = gitops_sources.helmfile_hint(user, file)
-            elif (command := running_command.name()) in _EDITING_COMMANDS:
+                hint = gitops_sources.suggest_helmfile_values(user, file)
+            elif (command := running_command.get_command_name()) in _EDITING_COMMANDS:
                 directory = shlex.quote(PurePath(name).parent.as_posix())
-                hint = run(f"chartgen {command} {directory}", "pass values files or their directory: ")
+                hint = suggest_command(f"chartgen {command} {directory}", "pass values files or their directory: ")
             return Finding("file-without-values", message, path=(key,), hint=hint)
     return None
 
 
 def _get_consul_keys() -> set[str]:
-    return set(schema.defaults()) - _COMMON
+    return set(schema.load_defaults()) - _UNIVERSAL_KEYS
 
 
 def _identify_chart(unknown_keys: Sequence[str], consul_keys: Sequence[str]) -> tuple[str, list[str]] | None:
     """Return the chart that the unknown keys belong to and the matching keys, or None if that is unclear."""
-    keys_by_chart = {chart: [key for key in unknown_keys if key in keys] for chart, keys in _TABLE["charts"].items()}
+    keys_by_chart = {
+        chart: [key for key in unknown_keys if key in keys] for chart, keys in _OTHER_CHARTS["charts"].items()
+    }
     chart = max(keys_by_chart, key=lambda chart: len(keys_by_chart[chart]))
-    keys = keys_by_chart[chart] + [key for key in unknown_keys if key in _TABLE["common"]]
+    keys = keys_by_chart[chart] + [key for key in unknown_keys if key in _OTHER_CHARTS["common"]]
     if len(keys) <= max(1, len(consul_keys)):
         return None
     return (chart if keys_by_chart[chart] else "another chart", keys)
@@ -113,17 +120,17 @@ def _report_parent_chart(key: str, values: Mapping[str, Any], parent_global: Any
     if "enabled" in values:
         # `enabled` is the parent chart's condition for the dependency
         yq_expression = f"{yq_expression} | del(.enabled)"
-    if inherited := known_globals(parent_global):
+    if inherited := filter_known_globals(parent_global):
         # Helm passes globals to subcharts, and the parent's take precedence
         yq_expression = (
             f'({yq_expression}) * {{"global": {{{", ".join(f"{name}: .global.{name}" for name in inherited)}}}}}'
         )
     message, found = f"the values are nested under {key}, as in a parent chart", ", ".join([*values][:6])
-    hint = running_command.piped(f"yq {shlex.quote(yq_expression)} {file}", file, "pass only that section: ")
+    hint = running_command.suggest_pipe(f"yq {shlex.quote(yq_expression)} {file}", file, "pass only that section: ")
     return Finding("values-of-a-parent-chart", message, path=(key,), found=f"{found} under {key}", hint=hint)
 
 
-def known_globals(parent_global: Any) -> dict[str, Any]:
+def filter_known_globals(parent_global: Any) -> dict[str, Any]:
     """Return the entries of a parent chart's `global` that the Consul chart also reads."""
     global_values = parent_global if isinstance(parent_global, Mapping) else {}
-    return {key: value for key, value in global_values.items() if key in schema.defaults()["global"]}
+    return {key: value for key, value in global_values.items() if key in schema.load_defaults()["global"]}

@@ -1,40 +1,40 @@
 """Extraction of Consul values from a parent chart's values, where they are nested under a key such as `consul`."""
 
 from collections.abc import Mapping, Sequence
-from pathlib import Path as File
+from pathlib import Path
 from typing import Any, TypeVar
 
 from chartgen import schema, values
 from chartgen.discovery import classify, other_files
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.values import tree
-from chartgen.values.inputs import Read
-from chartgen.values.source import Edit, Source
+from chartgen.values.inputs import LoadedValues
+from chartgen.values.source import Assignment, Source
 
 T = TypeVar("T")
 
 
-def separated(loaded: Read) -> list[Read]:
+def split_by_subchart(loaded: LoadedValues) -> list[LoadedValues]:
     """Split a parent chart's values into one set per Consul subchart, preserving source locations.
 
     Other values are returned unchanged. Helm passes the parent's `global` to subcharts, so it is included and takes
     precedence.
     """
-    subchart_keys = keys(loaded.sources)
+    subchart_keys = find_subchart_keys(loaded.sources)
     return [
         loaded._replace(sources=_extract_subchart_sources(loaded.sources, key, subchart_keys)) for key in subchart_keys
     ] or [loaded]
 
 
-def keys(sources: Sequence[Source]) -> tuple[str, ...]:
+def find_subchart_keys(sources: Sequence[Source]) -> tuple[str, ...]:
     """Return the keys under which the Consul values are nested, or () if any file has them at the top level."""
     subchart_keys: dict[str, None] = {}
     for source in sources:
         if source.edits or not source.data:
             continue
-        if source.data.keys() <= schema.shape()["properties"].keys():
+        if source.data.keys() <= schema.load_validation_schema()["properties"].keys():
             return ()
-        source_keys = classify.of_file(File(source.name), source.data).below
+        source_keys = classify.classify_file(Path(source.name), source.data).subchart_keys
         if not source_keys:
             return ()
         subchart_keys |= dict.fromkeys(source_keys)
@@ -46,13 +46,13 @@ def _extract_subchart_sources(sources: Sequence[Source], key: str, all_keys: Seq
     subchart_sources = [_extract_subchart_source(source, key, other_keys) for source in sources]
     return (
         *subchart_sources,
-        *(_extract_subchart_source(source, "global", None) for source in sources if has_global(source.data)),
+        *(_extract_subchart_source(source, "global", None) for source in sources if has_consul_globals(source.data)),
     )
 
 
-def has_global(data: Mapping[str, Any]) -> bool:
+def has_consul_globals(data: Mapping[str, Any]) -> bool:
     """Return whether a parent chart's `global` has values that the Consul chart reads."""
-    return bool(other_files.known_globals(data.get("global")))
+    return bool(other_files.filter_known_globals(data.get("global")))
 
 
 def _extract_subchart_source(source: Source, key: str, other_keys: Sequence[str] | None) -> Source:
@@ -63,23 +63,23 @@ def _extract_subchart_source(source: Source, key: str, other_keys: Sequence[str]
     """
     old_prefix, section = (key,), source.data.get(key)
     new_prefix = old_prefix if key == "global" else ()
-    data = classify.part(section) if isinstance(section, Mapping) else {}
+    data = classify.strip_enabled_key(section) if isinstance(section, Mapping) else {}
     if new_prefix:
-        data = {"global": other_files.known_globals(section)}
+        data = {"global": other_files.filter_known_globals(section)}
 
-    def rebase_paths(locations: Mapping[Path, T]) -> dict[Path, T]:
+    def rebase_paths(locations: Mapping[KeyPath, T]) -> dict[KeyPath, T]:
         relocated = {
             (*new_prefix, *path[1:]): location for path, location in locations.items() if path[:1] == old_prefix
         }
         return {
             path: location
             for path, location in relocated.items()
-            if path == new_prefix or tree.has(data, path[: len(new_prefix) + 1])
+            if path == new_prefix or tree.has_path(data, path[: len(new_prefix) + 1])
         }
 
     spans, value_spans = rebase_paths(source.spans), rebase_paths(source.value_spans)
     own_lines = {span.line for span in (*spans.values(), *value_spans.values())}
-    other_lines = {line for other in other_keys or () for _, line in values.lines_of((other,), [source])}
+    other_lines = {line for other in other_keys or () for _, line in values.find_source_lines((other,), [source])}
     return source._replace(
         data=data,
         spans=spans,
@@ -94,14 +94,14 @@ def _extract_subchart_source(source: Source, key: str, other_keys: Sequence[str]
     )
 
 
-def _rebase_edits(edits: Sequence[Edit], old_prefix: Path, new_prefix: Path) -> tuple[Edit, ...]:
+def _rebase_edits(edits: Sequence[Assignment], old_prefix: KeyPath, new_prefix: KeyPath) -> tuple[Assignment, ...]:
     """Return a flag's assignments under `old_prefix`, moved to `new_prefix`."""
-    rebased: list[Edit] = []
+    rebased: list[Assignment] = []
     for path, value in edits:
         if path == (*old_prefix, "enabled"):
             continue
         if path == old_prefix and isinstance(value, Mapping):
-            rebased += [((*new_prefix, key), item) for key, item in classify.part(value).items()]
+            rebased += [((*new_prefix, key), item) for key, item in classify.strip_enabled_key(value).items()]
         elif path[:1] == old_prefix and len(path) > 1:
             rebased.append(((*new_prefix, *path[1:]), value))
     return tuple(rebased)

@@ -7,20 +7,20 @@ from dataclasses import dataclass
 from typing import Any
 
 from chartgen import schema
-from chartgen.findings import Path
-from chartgen.schema.describe import enum_words
-from chartgen.schema.nodes import resolved
+from chartgen.findings import KeyPath
+from chartgen.schema.describe import list_display_options
+from chartgen.schema.nodes import resolve_refs
 
 
 @dataclass(frozen=True, slots=True)
-class Setting:
+class KeySchema:
     """A key's dotted name, path, resolved schema and default.
 
     For a key inside list items, `path` is the path of the list.
     """
 
     name: str
-    path: Path
+    path: KeyPath
     schema: Mapping[str, Any]
     default: Any
 
@@ -28,51 +28,51 @@ class Setting:
     def keys(self) -> Mapping[str, Any]:
         """The schemas of the nested keys or, for a list, of its items' keys."""
         items = self.schema.get("items")
-        inner = resolved(items) if isinstance(items, dict) else self.schema
+        inner = resolve_refs(items) if isinstance(items, dict) else self.schema
         properties: Mapping[str, Any] = inner.get("properties", {})
         return properties
 
 
-def setting_named(name: str) -> Setting | None:
+def find_key_by_name(name: str) -> KeySchema | None:
     """Look up a key by a name such as `server.replicas` or `ingressGateways.gateways[].name`; None if unknown."""
-    return _look_up(segments(name))
+    return _look_up(split_key_name(name))
 
 
-def setting_at(path: Path) -> Setting | None:
+def find_key_by_path(path: KeyPath) -> KeySchema | None:
     """Look up the key at a values path; None if it is unknown."""
     return _look_up(["[]" if isinstance(key, int) else key for key in path])
 
 
-def _look_up(keys: Iterable[str]) -> Setting | None:
+def _look_up(keys: Iterable[str]) -> KeySchema | None:
     """Follow keys through the schema. A list's `[]` is optional: `gateways.name` means `gateways[].name`."""
-    node: Mapping[str, Any] = resolved(schema.document())
-    default: Any = schema.defaults()
-    path: Path = ()
+    node: Mapping[str, Any] = resolve_refs(schema.load_full_schema())
+    default: Any = schema.load_defaults()
+    path: KeyPath = ()
     name, in_list = "", False
     for key in keys:
         items = node.get("items")
         if isinstance(items, dict) and key not in node.get("properties", {}):
-            node, default, name, in_list = resolved(items), None, f"{name}[]", True
+            node, default, name, in_list = resolve_refs(items), None, f"{name}[]", True
             if key == "[]":
                 continue
         entry = node.get("properties", {}).get(key, node.get("additionalProperties"))
         if key == "[]" or not isinstance(entry, dict):
             return None
-        node = resolved(entry)
+        node = resolve_refs(entry)
         default = default.get(key) if isinstance(default, Mapping) else None
         name = f"{name}.{key}" if name else key
         path = path if in_list else (*path, key)
-    return Setting(name, path, node, default) if path else None
+    return KeySchema(name, path, node, default) if path else None
 
 
-def segments(name: str) -> list[str]:
+def split_key_name(name: str) -> list[str]:
     """Split a name into keys, dropping list indexes: `a.b[0].c` becomes `a`, `b`, `[]`, `c`."""
     return re.sub(r"\.?\[\d*\]", ".[]", name).split(".")
 
 
-def accepted_words(setting: Setting) -> list[str]:
+def list_accepted_values(setting: KeySchema) -> list[str]:
     """Return the allowed values of an enum or boolean key, or an empty list for any other."""
     if "enum" in setting.schema:
-        words = enum_words(setting.schema["enum"])
+        words = list_display_options(setting.schema["enum"])
         return [word if isinstance(word, str) else json.dumps(word) for word in words]
     return ["true", "false"] if setting.schema.get("type") in ("boolean", ["boolean", "null"]) else []

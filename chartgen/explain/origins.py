@@ -8,27 +8,27 @@ from typing import Any
 
 from chartgen import schema, values
 from chartgen.chart import install_time
-from chartgen.compiler.checks import Checked
+from chartgen.compiler.checks import CheckResult
 from chartgen.diff import probe_render
 from chartgen.explain import affected_objects
-from chartgen.findings import Finding, Path, Rejected, dotted
+from chartgen.findings import Finding, KeyPath, Rejected, format_path
 from chartgen.manifests import origin
-from chartgen.render.document import Document, resolved
+from chartgen.render.document import Document, resolve_placeholders
 from chartgen.secrets.redact import redact
 from chartgen.values import tree
-from chartgen.values.access_tracking import touches
+from chartgen.values.access_tracking import paths_overlap
 from chartgen.values.placeholders import Expression
-from chartgen.values.user_text import visible
+from chartgen.values.user_text import replace_nonprintable
 
 # an object reference in kubectl's notation: StatefulSet/consul-server
-OBJECT = re.compile(r"([A-Za-z]+)/([a-zA-Z0-9.-]+)")
+OBJECT_REFERENCE = re.compile(r"([A-Za-z]+)/([a-zA-Z0-9.-]+)")
 
 
 @dataclass(frozen=True, slots=True)
-class Origins:
+class ObjectTrace:
     """The (path, value, origin) of each value behind an object or one of its fields.
 
-    For an object, `values` holds the non-default values that its template reads, and `defaults` counts the others. For
+    For an object, `values` holds the non-default values that its template reads, and `default_count` counts the others. For
     a field, `values` holds those that affect it. `altered` holds (path, value, patch or flag) for each field that a
     patch or flag changed.
     """
@@ -36,12 +36,12 @@ class Origins:
     name: str
     file: str
     field: str
-    values: tuple[tuple[Path, Any, str], ...]
-    defaults: int = 0
-    altered: tuple[tuple[Path, Any, str], ...] = ()
+    values: tuple[tuple[KeyPath, Any, str], ...]
+    default_count: int = 0
+    transformed: tuple[tuple[KeyPath, Any, str], ...] = ()
 
 
-def origins(query: str, field: str, checked: Checked) -> Origins:
+def trace_object(query: str, field: str, checked: CheckResult) -> ObjectTrace:
     """Trace an object such as `StatefulSet/consul-server`, or one of its fields such as `spec.replicas`.
 
     Raise `Rejected` if the values have errors, or if the object or field does not exist.
@@ -49,69 +49,78 @@ def origins(query: str, field: str, checked: Checked) -> Origins:
     chart, effective = checked.chart, checked.merged.effective
     if chart is None:
         raise Rejected(checked.findings)
-    removed = {removal.document: removal.mark for removal in chart.done.gone} if chart.done is not None else {}
-    document = _named(query, (*chart.documents, *removed), effective)
-    marks = (removed[document],) if document in removed else document.marks
-    redacted = redact(resolved(document.data, _format_expression))
-    altered = tuple((mark.path, tree.at(redacted, mark.path), mark.by) for mark in marks)
+    removed = {removal.document: removal.mark for removal in chart.done.removed} if chart.done is not None else {}
+    document = _find_document(query, (*chart.documents, *removed), effective)
+    marks = (removed[document],) if document in removed else document.changed_fields
+    redacted = redact(resolve_placeholders(document.data, _format_expression))
+    altered = tuple((mark.path, tree.get_value(redacted, mark.path), mark.changed_by) for mark in marks)
     name, file = _format_title(document, effective), f"templates/{document.template}"
     if not field:
         rows = [_trace_value(path, checked) for path in sorted(document.reads)]
         overridden = tuple(row for row in rows if row[2] != "default")
-        return Origins(name, file, "", overridden, len(rows) - len(overridden), altered)
+        return ObjectTrace(name, file, "", overridden, len(rows) - len(overridden), altered)
     # `spec.containers[0].image`
     steps = re.findall(r"([^.\[\]]+)|\[(\d+)\]", field)
     path = tuple(int(number) if number else name for name, number in steps)
-    value = tree.at(document.data, path)
+    value = tree.get_value(document.data, path)
     if value is None:
         raise Rejected([_report_unknown_field(field, document, path)])
-    if document.written:
-        span = origin.written_at(document.written, path)
-        written = (path, tree.at(redacted, path), f"{span.source}:{span.line}")
-        return Origins(name, file, field, (), altered=(written,))
-    altered = tuple(mark for mark in altered if touches(mark[0], path))
+    if document.field_spans:
+        span = origin.locate_field(document.field_spans, path)
+        written = (path, tree.get_value(redacted, path), f"{span.source}:{span.line}")
+        return ObjectTrace(name, file, field, (), transformed=(written,))
+    altered = tuple(mark for mark in altered if paths_overlap(mark[0], path))
     affecting = tuple(_trace_value(read, checked) for read in _find_affecting_values(document, path, effective))
-    return Origins(name, file, field, affecting, altered=altered)
+    return ObjectTrace(name, file, field, affecting, transformed=altered)
 
 
 def _format_expression(expression: Expression) -> str:
     return "{{ " + expression.text + " }}"
 
 
-def text(traced: Origins) -> str:
+def format_trace(traced: ObjectTrace) -> str:
     """Format origins as a table."""
-    origins = (*traced.values, *traced.altered)
-    rows = [tuple(map(visible, (dotted(path), _abbreviate(value), set_by))) for path, value, set_by in origins]
+    origins = (*traced.values, *traced.transformed)
+    rows = [
+        tuple(map(replace_nonprintable, (format_path(path), _abbreviate(value), set_by)))
+        for path, value, set_by in origins
+    ]
     path_width, value_width = (max((len(row[column]) for row in rows), default=0) for column in (0, 1))
     lines = [f"{traced.name}  {traced.file}" + (f"  {traced.field}" if traced.field else ""), ""]
     lines += [f"  {path:<{path_width}}  {value:<{value_width}}  {set_by}" for path, value, set_by in rows]
     if traced.field and not rows:
         lines.append("  no value affects this field")
-    elif not traced.field and (traced.defaults or not rows):
-        lines.append(f"  {'and ' if rows else ''}{traced.defaults} default values")
+    elif not traced.field and (traced.default_count or not rows):
+        lines.append(f"  {'and ' if rows else ''}{traced.default_count} default values")
     return "\n".join(lines) + "\n"
 
 
-def data(traced: Origins) -> dict[str, Any]:
+def serialize_trace(traced: ObjectTrace) -> dict[str, Any]:
     """Convert origins to data in the shape of schema/answers/explain.schema.json."""
     return {
         "kind": "object",
         "object": traced.name,
         "file": traced.file,
         "field": traced.field,
-        "values": [{"path": dotted(path), "value": value, "setBy": set_by} for path, value, set_by in traced.values],
-        "defaults": traced.defaults,
-        "altered": [{"path": dotted(path), "value": value, "by": set_by} for path, value, set_by in traced.altered],
+        "values": [
+            {"path": format_path(path), "value": value, "setBy": set_by} for path, value, set_by in traced.values
+        ],
+        "defaults": traced.default_count,
+        "altered": [
+            {"path": format_path(path), "value": value, "by": set_by} for path, value, set_by in traced.transformed
+        ],
     }
 
 
 def _format_title(document: Document, effective: Mapping[str, Any]) -> str:
     """Return an object's kind and name, such as Service/RELEASE-consul-dns."""
-    names = install_time.named(effective, affected_objects.TARGET.release, affected_objects.TARGET.namespace)
-    return f"{document.kind}/{resolved(document.name, names)}"
+    names = install_time.make_name_evaluator(
+        effective, affected_objects.PLACEHOLDER_TARGET.release, affected_objects.PLACEHOLDER_TARGET.namespace
+    )
+    return f"{document.kind}/{resolve_placeholders(document.name, names)}"
 
 
-def _named(query: str, documents: Sequence[Document], effective: Mapping[str, Any]) -> Document:
+def _find_document(query: str, documents: Sequence[Document], effective: Mapping[str, Any]) -> Document:
     """Return the object for a `Kind/name` query, in which the release prefix is optional."""
     kind, _, name = query.partition("/")
     same_kind = [document for document in documents if document.kind.lower() == kind.lower()]
@@ -126,45 +135,52 @@ def _named(query: str, documents: Sequence[Document], effective: Mapping[str, An
     raise Rejected([Finding("unknown-object", message, found=query, hint=hint)])
 
 
-def _report_unknown_field(field: str, document: Document, path: Path) -> Finding:
+def _report_unknown_field(field: str, document: Document, path: KeyPath) -> Finding:
     """Return the finding for an unknown field, with a hint about the content of its nearest parent."""
-    parent: Path = next(
-        (ancestor for ancestor in tree.upwards(path[:-1]) if tree.at(document.data, ancestor) is not None), ()
+    parent: KeyPath = next(
+        (
+            ancestor
+            for ancestor in tree.iter_ancestors(path[:-1])
+            if tree.get_value(document.data, ancestor) is not None
+        ),
+        (),
     )
-    content = tree.at(document.data, parent)
+    content = tree.get_value(document.data, parent)
     keys = ", ".join(content) if isinstance(content, dict) else ""
     if isinstance(content, list):
         keys = f"{len(content)} items"
-    hint = f"{dotted(parent) or 'it'} has {keys}" if keys else ""
+    hint = f"{format_path(parent) or 'it'} has {keys}" if keys else ""
     return Finding("unknown-field", f"the {document.kind} has no field {field}", found=field, hint=hint)
 
 
-def _find_affecting_values(document: Document, path: Path, effective: Mapping[str, Any]) -> Iterator[Path]:
+def _find_affecting_values(document: Document, path: KeyPath, effective: Mapping[str, Any]) -> Iterator[KeyPath]:
     """Yield the paths of the values that, when changed, alter the field or remove the object."""
-    before = probe_render.rendered(effective, affected_objects.TARGET, only=document.template)
+    before = probe_render.render_probe(effective, affected_objects.PLACEHOLDER_TARGET, only=document.template)
     if before is None:
         return
-    key = probe_render.installed(document, before.answer)
+    key = probe_render.resolve_identity(document, before.answer)
     for read in sorted(document.reads):
-        for alternative in affected_objects.others(effective, read):
-            after = probe_render.rendered(
-                tree.replaced(effective, read, alternative), affected_objects.TARGET, only=document.template
+        for alternative in affected_objects.iter_alternative_values(effective, read):
+            after = probe_render.render_probe(
+                tree.replace_value(effective, read, alternative),
+                affected_objects.PLACEHOLDER_TARGET,
+                only=document.template,
             )
             # if the template still renders other objects, the value only renamed this one
-            versions = before.different(after).get(key, ()) if after is not None else ()
+            versions = before.find_changed_documents(after).get(key, ()) if after is not None else ()
             if (versions and after is not None and not after.documents) or (
-                len(versions) == 2 and tree.at(versions[0].data, path) != tree.at(versions[1].data, path)
+                len(versions) == 2 and tree.get_value(versions[0].data, path) != tree.get_value(versions[1].data, path)
             ):
                 yield read
                 break
 
 
-def _trace_value(path: Path, checked: Checked) -> tuple[Path, Any, str]:
+def _trace_value(path: KeyPath, checked: CheckResult) -> tuple[KeyPath, Any, str]:
     """Return (path, redacted value, origin). A partly overridden default takes the origin of an override."""
-    value, sources = tree.at(checked.merged.effective, path), checked.merged.sources
-    set_by = values.set_by(path, sources)
-    if set_by == "default" and value != tree.at(schema.defaults(), path):
-        for span in values.spans_of(path, sources, exact=True):
+    value, sources = tree.get_value(checked.merged.effective, path), checked.merged.sources
+    set_by = values.describe_origin(path, sources)
+    if set_by == "default" and value != tree.get_value(schema.load_defaults(), path):
+        for span in values.find_key_spans(path, sources, exact=True):
             set_by = f"{span.source}:{span.line}"
     return path, redact(value, path), set_by
 

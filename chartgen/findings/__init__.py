@@ -6,26 +6,26 @@ from itertools import islice
 from typing import Any, Literal, NamedTuple, TypeVar, get_args
 
 from chartgen.findings.hints import Hint
-from chartgen.findings.kinds import KINDS, About, Kind, Severity, Weight, severity
-from chartgen.findings.paths import Path, dotted, shortened
+from chartgen.findings.kinds import KINDS, About, FindingKind, Severity, Weight, get_severity
+from chartgen.findings.paths import KeyPath, format_path, truncate_text
 
 __all__ = [
     "MAX_FINDINGS",
     "Finding",
     "Fix",
     "Hint",
-    "Path",
+    "KeyPath",
     "Rejected",
     "Severity",
     "Span",
     "Weight",
-    "any_error",
-    "bounded",
-    "dotted",
-    "in_mode",
-    "remembered",
-    "shortened",
-    "single",
+    "apply_mode",
+    "flatten_findings",
+    "format_path",
+    "has_errors",
+    "limit_findings",
+    "read_cached",
+    "truncate_text",
 ]
 
 T = TypeVar("T")
@@ -56,7 +56,7 @@ class Fix(NamedTuple):
     """
 
     action: Literal["rename", "move", "replace", "remove", "become"]
-    path: Path
+    path: KeyPath
     to: Any = None
 
 
@@ -70,7 +70,7 @@ class Finding:
     code: str
     message: str
     weight: Weight = _FROM_KIND
-    path: Path = ()
+    path: KeyPath = ()
     spans: tuple[Span, ...] = ()
     found: str = ""
     expected: str = _FROM_KIND
@@ -78,7 +78,7 @@ class Finding:
     # an edit that resolves the finding
     fix: Fix | None = None
     # the key path that the user most likely intended
-    meant: Path = ()
+    meant: KeyPath = ()
     # whether `severity` is that of lenient mode
     lenient: bool = False
     # findings that are reported together as this one; their fixes are its fixes
@@ -94,13 +94,13 @@ class Finding:
                 object.__setattr__(self, name, getattr(self.kind, name))
 
     @property
-    def kind(self) -> Kind:
+    def kind(self) -> FindingKind:
         """The code's entry in `KINDS`, or a default kind for the codes of rules and of other programs."""
-        return KINDS.get(self.code) or Kind(self.code)
+        return KINDS.get(self.code) or FindingKind(self.code)
 
     @property
     def severity(self) -> Severity:
-        return severity(self.weight, lenient=self.lenient)
+        return get_severity(self.weight, lenient=self.lenient)
 
     @property
     def about(self) -> About:
@@ -108,31 +108,31 @@ class Finding:
         return self.kind.about
 
 
-def in_mode(findings: Iterable[Finding], *, strict: bool) -> tuple[Finding, ...]:
+def apply_mode(findings: Iterable[Finding], *, strict: bool) -> tuple[Finding, ...]:
     """Return the findings with their severities for strict or lenient mode."""
     if strict:
         return tuple(findings)
-    return tuple(replace(finding, lenient=True, parts=in_mode(finding.parts, strict=False)) for finding in findings)
+    return tuple(replace(finding, lenient=True, parts=apply_mode(finding.parts, strict=False)) for finding in findings)
 
 
-def single(findings: Iterable[Finding]) -> Iterator[Finding]:
+def flatten_findings(findings: Iterable[Finding]) -> Iterator[Finding]:
     """Yield the findings, replacing each grouped finding with its parts."""
     for finding in findings:
-        yield from single(finding.parts) if finding.parts else (finding,)
+        yield from flatten_findings(finding.parts) if finding.parts else (finding,)
 
 
-def any_error(findings: Iterable[Finding]) -> bool:
+def has_errors(findings: Iterable[Finding]) -> bool:
     """Return whether any finding is an error."""
     return any(finding.severity == "error" for finding in findings)
 
 
-def bounded(findings: Iterable[Finding], most: int = MAX_FINDINGS) -> list[Finding]:
-    """Return the first `most` findings, followed by `too-many-findings` if there are more. Consume the input lazily."""
-    kept = list(islice(findings, most + 1))
-    if len(kept) > most:
+def limit_findings(findings: Iterable[Finding], limit: int = MAX_FINDINGS) -> list[Finding]:
+    """Return the first `limit` findings, followed by `too-many-findings` if there are more. Consume the input lazily."""
+    kept = list(islice(findings, limit + 1))
+    if len(kept) > limit:
         kept[-1] = Finding(
             "too-many-findings",
-            f"there are more than {most} findings; only the first {most} are shown",
+            f"there are more than {limit} findings; only the first {limit} are shown",
             min((finding.weight for finding in kept), key=get_args(Weight).index),
         )
     return kept
@@ -149,7 +149,7 @@ class Rejected(Exception):
         return "; ".join(f"{finding.code}: {finding.message}" for finding in self.diagnostics[:5])
 
 
-def remembered(cache: dict[str, T | Rejected], key: str, read: Callable[[], T]) -> T:
+def read_cached(cache: dict[str, T | Rejected], key: str, read: Callable[[], T]) -> T:
     """Call `read` once per key and cache the result. A `Rejected` is also cached, and raised on every call."""
     if key not in cache:
         try:

@@ -3,7 +3,7 @@
 import re
 from dataclasses import replace
 
-from chartgen.findings import Finding, dotted
+from chartgen.findings import Finding, format_path
 from chartgen.findings.hints import Edit, Hint
 
 # keys that a running cluster must keep, or can change only in several steps
@@ -40,7 +40,7 @@ def add_caveats(finding: Finding) -> Finding:
     # a finding about `pods` is for a user who already relies on it
     if _PODS_KEY.search(hint) and finding.path[:1] != ("pods",):
         hint = _append_sentence(hint, "The official chart ignores `pods`")
-    if keys := [dotted(edit.path) for edits in hint.ways for edit in edits if _is_disruptive(edit)]:
+    if keys := [format_path(edit.path) for edits in hint.alternatives for edit in edits if _is_disruptive(edit)]:
         hint = warn_of_disruption(hint, keys[0])
     return finding if hint == finding.hint else replace(finding, hint=hint)
 
@@ -51,11 +51,11 @@ def warn_of_disruption(hint: Hint, key: str) -> Hint:
 
 
 def _is_disruptive(edit: Edit) -> bool:
-    key = dotted(edit.path)
+    key = format_path(edit.path)
     return key in _DISRUPTIVE_KEYS or (key in _DISRUPTIVE_WHEN_DISABLED and edit.value is False)
 
 
 def _append_sentence(hint: Hint, sentence: str) -> Hint:
     # a multiline hint ends with a command, which must stay on its own line
     separator = "\n" if "\n" in hint else " " if hint.endswith((".", "?")) else ". "
-    return hint.but(f"{separator}{sentence}")
+    return hint.with_suffix(f"{separator}{sentence}")

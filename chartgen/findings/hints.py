@@ -13,7 +13,7 @@ from functools import reduce
 from operator import and_
 from typing import Any, Final, NamedTuple
 
-from chartgen.findings.paths import Path, dotted
+from chartgen.findings.paths import KeyPath, format_path
 
 # the value of an edit that removes a key
 REMOVED: Final = "\0removed"
@@ -25,16 +25,16 @@ class Edit(NamedTuple):
     If `is_example` is true, the user must choose the value, and the hint's text omits it.
     """
 
-    path: Path
+    path: KeyPath
     value: Any
     is_example: bool = False
 
     def __str__(self) -> str:
         """Format the edit without its verb."""
         if self.value == REMOVED or self.is_example:
-            return dotted(self.path)
+            return format_path(self.path)
         value = self.value if isinstance(self.value, str) and self.value else json.dumps(self.value, ensure_ascii=False)
-        return f"{dotted(self.path)}: {value}"
+        return f"{format_path(self.path)}: {value}"
 
     @property
     def verb(self) -> str:
@@ -48,7 +48,7 @@ class Hint(str):
     plain-text hint has neither. The text is `verb` followed by `rest`; a hint with custom wording has no `verb`.
     """
 
-    ways: tuple[tuple[Edit, ...], ...]
+    alternatives: tuple[tuple[Edit, ...], ...]
     command: str
     verb: str
     rest: str
@@ -57,21 +57,21 @@ class Hint(str):
         cls, rest: str = "", ways: Iterable[tuple[Edit, ...]] = (), command: str = "", verb: str = ""
     ) -> "Hint":
         hint = super().__new__(cls, f"{verb} {rest}" if verb else rest)
-        hint.ways, hint.command, hint.verb, hint.rest = tuple(ways), command, verb, rest
+        hint.alternatives, hint.command, hint.verb, hint.rest = tuple(ways), command, verb, rest
         return hint
 
     def __or__(self, other: "Hint") -> "Hint":
         """Combine two hints as alternatives."""
-        return self._join(", or ", other, (*self.ways, *other.ways))
+        return self._join(", or ", other, (*self.alternatives, *other.alternatives))
 
     def __and__(self, other: "Hint") -> "Hint":
         """Combine two hints that must both be applied. Each must have exactly one alternative."""
-        (first,), (second,) = self.ways, other.ways
+        (first,), (second,) = self.alternatives, other.alternatives
         return self._join(" and ", other, [(*first, *second)])
 
     def _join(self, conjunction: str, other: "Hint", ways: Iterable[tuple[Edit, ...]]) -> "Hint":
         """Join two hints with a conjunction, without repeating the verb of the last edit."""
-        has_same_verb = bool(self.ways) and other.verb == self.ways[-1][-1].verb
+        has_same_verb = bool(self.alternatives) and other.verb == self.alternatives[-1][-1].verb
         return Hint(
             f"{self.rest}{conjunction}{other.rest if has_same_verb else other}",
             ways,
@@ -79,47 +79,47 @@ class Hint(str):
             self.verb,
         )
 
-    def in_words(self, text: str) -> "Hint":
+    def with_text(self, text: str) -> "Hint":
         """Return the same hint with custom wording."""
-        return Hint(text, self.ways, self.command)
+        return Hint(text, self.alternatives, self.command)
 
-    def but(self, text: str) -> "Hint":
+    def with_suffix(self, text: str) -> "Hint":
         """Return the same hint with text appended, such as a reason."""
-        return Hint(f"{self.rest}{text}", self.ways, self.command, self.verb)
+        return Hint(f"{self.rest}{text}", self.alternatives, self.command, self.verb)
 
 
-def set_to(path: str | Path, value: Any) -> Hint:
+def set_to(path: str | KeyPath, value: Any) -> Hint:
     """Return a hint to set a key to `value`."""
     return _make_edit_hint(Edit(_parse_path(path), value))
 
 
-def turn_on(*paths: str) -> Hint:
+def enable(*paths: str) -> Hint:
     """Return a hint to set all of these keys to true."""
     return Hint(f"{' and '.join(paths)}: true", [tuple(Edit(_parse_path(path), True) for path in paths)], verb="set")
 
 
-def choose(path: str | Path, example: Any) -> Hint:
+def set_to_choice(path: str | KeyPath, example: Any) -> Hint:
     """Return a hint to set a key to a value of the user's choice, such as `example`."""
     return _make_edit_hint(Edit(_parse_path(path), example, is_example=True))
 
 
-def remove(*paths: str | Path) -> Hint:
+def remove(*paths: str | KeyPath) -> Hint:
     """Return a hint to remove keys, so that their defaults apply."""
     edits = tuple(Edit(_parse_path(path), REMOVED) for path in paths)
     return Hint(" and ".join(map(str, edits)), [edits], verb="remove")
 
 
-def together(first: Hint, *others: Hint) -> Hint:
+def combine_hints(first: Hint, *others: Hint) -> Hint:
     """Combine hints that must all be applied. Each must have exactly one alternative."""
     return reduce(and_, others, first)
 
 
-def run(command: str, before: str = "") -> Hint:
-    """Return a hint to run a command. `before` is a prefix, such as `to correct it, run `."""
-    return Hint(f"{before}`{command}`", command=command)
+def suggest_command(command: str, prefix: str = "") -> Hint:
+    """Return a hint to run a command. `prefix` is a prefix, such as `to correct it, run `."""
+    return Hint(f"{prefix}`{command}`", command=command)
 
 
-def on_files(command: str, sources: Iterable[str]) -> str:
+def format_file_command(command: str, sources: Iterable[str]) -> str:
     """Format a `chartgen` command for the sources that are files, skipping flags and standard input."""
     # other sources look like "--set a=b" or "<stdin>"
     files = [name for name in dict.fromkeys(sources) if not name.startswith(("--", "<"))]
@@ -130,5 +130,5 @@ def _make_edit_hint(edit: Edit) -> Hint:
     return Hint(str(edit), [(edit,)], verb=edit.verb)
 
 
-def _parse_path(path: str | Path) -> Path:
+def _parse_path(path: str | KeyPath) -> KeyPath:
     return tuple(path.split(".")) if isinstance(path, str) else path

@@ -6,7 +6,7 @@ from typing import Literal, NamedTuple
 from chartgen import bundle
 
 Severity = Literal["error", "warning", "note"]
-# The severity class of a finding; `severity` maps it to a severity for each mode.
+# The severity class of a finding; `get_severity` maps it to a severity for each mode.
 # refused: neither chartgen nor the official chart accepts it.
 # harmful: the official chart accepts it, but the installation does not work.
 # unwise: the installation works, but not as the user expects.
@@ -26,11 +26,11 @@ About = Literal[
 ]
 
 
-_STRICT: dict[str, Severity] = {"refused": "error", "harmful": "error", "unwise": "warning", "note": "note"}
-_LENIENT: dict[str, Severity] = {**_STRICT, "harmful": "warning"}
+_STRICT_SEVERITIES: dict[str, Severity] = {"refused": "error", "harmful": "error", "unwise": "warning", "note": "note"}
+_LENIENT_SEVERITIES: dict[str, Severity] = {**_STRICT_SEVERITIES, "harmful": "warning"}
 
 
-class Kind(NamedTuple):
+class FindingKind(NamedTuple):
     """A kind of finding: its code, default weight, subject and a short explanation.
 
     `expected` and `hint` are the defaults for findings that do not specify their own.
@@ -44,13 +44,15 @@ class Kind(NamedTuple):
     hint: str = ""
 
 
-def severity(weight: Weight, *, lenient: bool = False) -> Severity:
+def get_severity(weight: Weight, *, lenient: bool = False) -> Severity:
     """Return the severity for a weight in strict or lenient mode."""
-    return (_LENIENT if lenient else _STRICT)[weight]
+    return (_LENIENT_SEVERITIES if lenient else _STRICT_SEVERITIES)[weight]
 
 
-# the findings in `schema/_findings.yaml`, by code; rules describe themselves (`chartgen.rules.kinds`)
-KINDS: Mapping[str, Kind] = {code: Kind(code, **row) for code, row in bundle.table("findings").items()}
+# the findings in `schema/_findings.yaml`, by code; rules describe themselves (`chartgen.rules.list_finding_kinds`)
+KINDS: Mapping[str, FindingKind] = {
+    code: FindingKind(code, **row) for code, row in bundle.load_table("findings").items()
+}
 
 # maps codes from older versions of chartgen to their replacements
 OLD_CODES = {"late-not-built": "install-value-decides"}

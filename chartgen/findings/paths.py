@@ -1,14 +1,14 @@
 """Key paths and their dotted notation."""
 
-Path = tuple[str | int, ...]
+KeyPath = tuple[str | int, ...]
 
 
-def dotted(path: Path) -> str:
+def format_path(path: KeyPath) -> str:
     """Format a key path: `("server", "ports", 0)` becomes `server.ports[0]`. Very long keys are truncated."""
     text = ""
     for part in path:
         if isinstance(part, str):
-            part = shortened(part)
+            part = truncate_text(part)
         if isinstance(part, int):
             text += f"[{part}]"
         elif "." in part or not part:
@@ -18,6 +18,6 @@ def dotted(path: Path) -> str:
     return text
 
 
-def shortened(text: str, most: int = 400) -> str:
-    """Truncate a string to `most` characters, ending with an ellipsis if it was longer."""
-    return text if len(text) <= most else text[: most - 1] + "…"
+def truncate_text(text: str, limit: int = 400) -> str:
+    """Truncate a string to `limit` characters, ending with an ellipsis if it was longer."""
+    return text if len(text) <= limit else text[: limit - 1] + "…"

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-from chartgen.findings.hints import Hint, run
+from chartgen.findings.hints import Hint, suggest_command
 
 _command: ContextVar[str] = ContextVar("command", default="build")
 # the arguments for reading standard input, for commands where they are not `-f -`
@@ -12,7 +12,7 @@ _STDIN_ARGUMENTS = {"fix": "-", "migrate": "-", "tidy": "-", "explain": "KEY -f 
 
 
 @contextmanager
-def use(command: str) -> Iterator[None]:
+def use_command(command: str) -> Iterator[None]:
     """Set the current command for the duration of the block."""
     token = _command.set(command)
     try:
@@ -21,17 +21,19 @@ def use(command: str) -> Iterator[None]:
         _command.reset(token)
 
 
-def name() -> str:
+def get_command_name() -> str:
     """Return the name of the current command, or `build` if there is none."""
     return _command.get()
 
 
-def piped(producer: str, file: str = "the file", before: str = "") -> Hint:
+def suggest_pipe(producer: str, file: str = "the file", prefix: str = "") -> Hint:
     """Return a hint to rerun the current command on the output of `producer`, as in `yq … | chartgen build -f -`.
 
-    `file` describes the file that the output replaces, and `before` is a prefix for the hint.
+    `file` describes the file that the output replaces, and `prefix` is a prefix for the hint.
     """
-    if name() == "diff":
+    if get_command_name() == "diff":
         # diff takes two states, and the file may be either one
-        return Hint(f"{before}instead of {file}, pass `<({producer})`")
-    return run(f"{producer} | chartgen {name()} {_STDIN_ARGUMENTS.get(name(), '-f -')}", before)
+        return Hint(f"{prefix}instead of {file}, pass `<({producer})`")
+    return suggest_command(
+        f"{producer} | chartgen {get_command_name()} {_STDIN_ARGUMENTS.get(get_command_name(), '-f -')}", prefix
+    )

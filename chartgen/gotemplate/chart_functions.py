@@ -1,6 +1,6 @@
 """The Helm functions that compiled charts call for install-time values, in addition to those in `functions`.
 
-Each function handles the arguments that it implements exactly as Helm does. For any others it raises `CannotEvaluate`.
+Each function handles the arguments that it implements exactly as Helm does. For any others it raises `NotEvaluableError`.
 """
 
 import hashlib
@@ -11,11 +11,11 @@ from typing import Any
 
 from chartgen.findings import Rejected
 from chartgen.gotemplate import functions
-from chartgen.gotemplate.errors import CannotEvaluate
-from chartgen.gotemplate.values import as_go, shown
+from chartgen.gotemplate.errors import NotEvaluableError
+from chartgen.gotemplate.values import convert_to_go, format_go_scalar
 from chartgen.values import source
 
-_KINDS: dict[str, type] = {"invalid": type(None), "map": dict, "slice": list, "string": str}
+_TYPES_BY_KIND: dict[str, type] = {"invalid": type(None), "map": dict, "slice": list, "string": str}
 _MAX_COUNT = 10_000
 # The patterns in `_install-values.tpl` mean the same in Go and Python. Users' patterns may not, and may take
 # exponential time here.
@@ -31,7 +31,7 @@ _KNOWN_PATTERNS = {
 }
 
 
-def call(name: str, arguments: Sequence[Any], at: int) -> Any:
+def call_chart_function(name: str, arguments: Sequence[Any], at: int) -> Any:
     """Call a Helm function; `at` is the offset of the call in its template."""
     match name, arguments:
         case "int", [value]:
@@ -44,8 +44,8 @@ def call(name: str, arguments: Sequence[Any], at: int) -> Any:
             return int(_to_int(left) / _to_int(right))
         case "until", [int(count)] if 0 <= count <= _MAX_COUNT:
             return [*range(count)]
-        case "kindIs", [str(kind), value] if kind in _KINDS:
-            return isinstance(value, _KINDS[kind])
+        case "kindIs", [str(kind), value] if kind in _TYPES_BY_KIND:
+            return isinstance(value, _TYPES_BY_KIND[kind])
         case "append", [list(items), item]:
             return [*items, item]
         case "concat", [list(first), list(second)]:
@@ -53,9 +53,9 @@ def call(name: str, arguments: Sequence[Any], at: int) -> Any:
         case "first", [list(items)]:
             return items[0] if items else None
         case "join", [str(separator), list() | None as items]:
-            return separator.join(shown(item) for item in items or () if item is not None)
+            return separator.join(format_go_scalar(item) for item in items or () if item is not None)
         case "dig", [str(key), default, dict(entries)]:
-            return functions.entry(entries, key, default)
+            return functions.get_map_entry(entries, key, default)
         case "set", [dict(entries), str(key), value]:
             entries[key] = value
             return entries
@@ -82,7 +82,7 @@ def call(name: str, arguments: Sequence[Any], at: int) -> Any:
             return re.search(_KNOWN_PATTERNS[pattern], text) is not None
         case "regexReplaceAll", [str(pattern), str(text), str(replacement)] if pattern in _KNOWN_PATTERNS:
             return re.sub(_KNOWN_PATTERNS[pattern], lambda match: _expand_groups(replacement, match), text)
-    return functions.call(name, arguments, at)
+    return functions.call_function(name, arguments, at)
 
 
 def _to_int(value: Any) -> int:
@@ -90,7 +90,7 @@ def _to_int(value: Any) -> int:
         return int(value or 0)
     if isinstance(value, str) and re.fullmatch(r"0|-?[1-9][0-9]{0,17}", value):
         return int(value)
-    raise CannotEvaluate("an unusual integer")
+    raise NotEvaluableError("an unusual integer")
 
 
 def _parse_json(text: str) -> dict[str, Any]:
@@ -99,7 +99,7 @@ def _parse_json(text: str) -> dict[str, Any]:
     except ValueError:
         data = None
     if not isinstance(data, dict):
-        raise CannotEvaluate("a string that is not a JSON object")
+        raise NotEvaluableError("a string that is not a JSON object")
     return data
 
 
@@ -107,12 +107,12 @@ def _parse_yaml(text: str, expected_type: type) -> Any:
     try:
         data = source.read_text(text, "text", any_shape=True).data
     except Rejected:
-        raise CannotEvaluate("invalid or unusual YAML") from None
+        raise NotEvaluableError("invalid or unusual YAML") from None
     if data is None:
         return expected_type()
     if not isinstance(data, expected_type):
-        raise CannotEvaluate("YAML of another type")
-    return as_go(data, in_list=True)
+        raise NotEvaluableError("YAML of another type")
+    return convert_to_go(data, in_list=True)
 
 
 def _expand_groups(replacement: str, match: re.Match[str]) -> str:

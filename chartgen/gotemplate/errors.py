@@ -1,7 +1,7 @@
 """Exceptions for templates that cannot be parsed or evaluated."""
 
 
-class Malformed(ValueError):
+class GoTemplateSyntaxError(ValueError):
     """A syntax error at offset `at` of a template.
 
     `unknown_function` is the name of the undefined function, if that caused the error.
@@ -12,7 +12,7 @@ class Malformed(ValueError):
         self.at, self.unknown_function = at, unknown_function
 
 
-class HelmFails(ValueError):
+class HelmExecutionError(ValueError):
     """An error that Helm would raise when it executes the template at offset `at`."""
 
     def __init__(self, message: str, at: int) -> None:
@@ -20,5 +20,5 @@ class HelmFails(ValueError):
         self.at = at
 
 
-class CannotEvaluate(ValueError):
+class NotEvaluableError(ValueError):
     """A result that is only known at install time, or that needs a Go feature that chartgen does not implement."""

@@ -2,7 +2,7 @@
 
 Values are fixed at compile time, so most templates can be evaluated. Install-time data can be passed as placeholders,
 which only functions that do not inspect their strings accept. Other uses of placeholders, loops, variables and `define`
-blocks raise `CannotEvaluate`, which leaves the template to Helm.
+blocks raise `NotEvaluableError`, which leaves the template to Helm.
 """
 
 from collections.abc import Mapping, Sequence
@@ -11,14 +11,14 @@ from typing import Any, NamedTuple
 
 from chartgen.gotemplate import functions
 from chartgen.gotemplate import nodes as go
-from chartgen.gotemplate.errors import CannotEvaluate, HelmFails
-from chartgen.gotemplate.values import NO_VALUE, PartialMap, as_go, shown
+from chartgen.gotemplate.errors import HelmExecutionError, NotEvaluableError
+from chartgen.gotemplate.values import NO_VALUE, PartialMap, convert_to_go, format_go_scalar
 
 # the maps that Helm passes to every template
-ROOT = frozenset(("Values", "Release", "Chart", "Capabilities", "Files", "Template", "Subcharts"))
+BUILTIN_OBJECTS = frozenset(("Values", "Release", "Chart", "Capabilities", "Files", "Template", "Subcharts"))
 # entries of these maps, and methods of their Go types, that chartgen does not have
-_ONLY_IN_HELM: Mapping[tuple[str, ...], frozenset[str]] = {
-    (): ROOT,
+_HELM_ONLY_FIELDS: Mapping[tuple[str, ...], frozenset[str]] = {
+    (): BUILTIN_OBJECTS,
     ("Values",): frozenset(("AsMap", "Encode", "PathValue", "Table", "YAML")),
     ("Release",): frozenset(("IsUpgrade", "IsInstall", "Revision")),
     ("Chart",): frozenset(
@@ -28,7 +28,7 @@ _ONLY_IN_HELM: Mapping[tuple[str, ...], frozenset[str]] = {
 }  # fmt: skip
 
 
-class HelmData(NamedTuple):
+class HelmContext(NamedTuple):
     """The known part of Helm's template context, and the output of the chart's named templates.
 
     `values` may contain null for a default that the user removed.
@@ -37,10 +37,10 @@ class HelmData(NamedTuple):
     values: Mapping[str, Any]
     release: Mapping[str, Any]
     chart: Mapping[str, Any]
-    named: Mapping[str, str]
+    named_templates: Mapping[str, str]
 
 
-class Piece(NamedTuple):
+class OutputFragment(NamedTuple):
     """A fragment of output, with the template offset of the text or action that produced it."""
 
     text: str
@@ -54,34 +54,34 @@ class Expansion(NamedTuple):
     `missing` lists the unset paths that the template prints, with their offsets.
     """
 
-    pieces: tuple[Piece, ...]
+    pieces: tuple[OutputFragment, ...]
     missing: tuple[tuple[tuple[str, ...], int], ...]
 
     @property
     def text(self) -> str:
         return "".join(piece.text for piece in self.pieces)
 
-    def origin(self, offset: int) -> int:
+    def find_source_offset(self, offset: int) -> int:
         """Map an offset in the output to the template offset that produced it."""
         for piece in self.pieces:
             if offset < len(piece.text):
                 return piece.at + (offset if piece.is_literal else 0)
             offset -= len(piece.text)
-        last = self.pieces[-1] if self.pieces else Piece("", 0, False)
+        last = self.pieces[-1] if self.pieces else OutputFragment("", 0, False)
         return last.at + (len(last.text) if last.is_literal else 0)
 
 
-def expand(template: go.Template, data: HelmData) -> Expansion:
-    """Evaluate a template. Raise `HelmFails` where Helm would fail, or `CannotEvaluate` if only Helm can tell."""
+def expand_template(template: go.ParsedTemplate, data: HelmContext) -> Expansion:
+    """Evaluate a template. Raise `HelmExecutionError` where Helm would fail, or `NotEvaluableError` if only Helm can tell."""
     if template.defined:
-        raise CannotEvaluate("a template that defines templates")
+        raise NotEvaluableError("a template that defines templates")
     root = make_root(data)
-    evaluator = Evaluator(data.named, root)
+    evaluator = Evaluator(data.named_templates, root)
     evaluator.evaluate_nodes(template.nodes, root)
     return Expansion(tuple(piece for piece in evaluator.pieces if piece.text), tuple(evaluator.missing))
 
 
-def make_root(data: HelmData) -> PartialMap:
+def make_root(data: HelmContext) -> PartialMap:
     """Return the map that Helm passes to a template as `.` and `$`."""
     return PartialMap(Values=data.values, Release=PartialMap(data.release), Chart=PartialMap(data.chart))
 
@@ -90,39 +90,39 @@ def make_root(data: HelmData) -> PartialMap:
 class Evaluator:
     """The state of one evaluation, including its output so far."""
 
-    named: Mapping[str, str]
+    named_templates: Mapping[str, str]
     root: Mapping[str, Any]
-    pieces: list[Piece] = field(default_factory=list)
+    pieces: list[OutputFragment] = field(default_factory=list)
     missing: list[tuple[tuple[str, ...], int]] = field(default_factory=list)
 
     def evaluate_nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
         """Evaluate nodes and append their output to `pieces`."""
         for node in nodes:
             match node:
-                case go.Text():
+                case go.TextNode():
                     if NO_VALUE in node.text:
-                        raise CannotEvaluate(f"Helm removes {NO_VALUE}")
-                    self.pieces.append(Piece(node.text, node.at, is_literal=True))
-                case go.Action():
+                        raise NotEvaluableError(f"Helm removes {NO_VALUE}")
+                    self.pieces.append(OutputFragment(node.text, node.at, is_literal=True))
+                case go.ActionNode():
                     self._evaluate_action(node, dot)
-                case go.Branch():
+                case go.BranchNode():
                     self._evaluate_branch(node, dot)
-                case go.Jump():
-                    raise CannotEvaluate("break or continue")
-                case go.Include():
-                    self.pieces.append(Piece(self._get_named_output(node.name), node.at, is_literal=False))
+                case go.JumpNode():
+                    raise NotEvaluableError("break or continue")
+                case go.IncludeNode():
+                    self.pieces.append(OutputFragment(self._get_named_output(node.name), node.at, is_literal=False))
 
-    def _evaluate_action(self, node: go.Action, dot: Any) -> None:
+    def _evaluate_action(self, node: go.ActionNode, dot: Any) -> None:
         missing_count = len(self.missing)
         value = self._evaluate_pipeline(node.pipeline, dot)
-        text = "" if value is None else shown(value).replace(NO_VALUE, "")
+        text = "" if value is None else format_go_scalar(value).replace(NO_VALUE, "")
         if text:
             del self.missing[missing_count:]
-        self.pieces.append(Piece(text, node.at, is_literal=False))
+        self.pieces.append(OutputFragment(text, node.at, is_literal=False))
 
-    def _evaluate_branch(self, node: go.Branch, dot: Any) -> None:
+    def _evaluate_branch(self, node: go.BranchNode, dot: Any) -> None:
         if node.keyword == "range":
-            raise CannotEvaluate("a loop")
+            raise NotEvaluableError("a loop")
         missing_count = len(self.missing)
         value = self._evaluate_pipeline(node.pipeline, dot)
         # a condition is not printed, so it may be unset
@@ -130,17 +130,17 @@ class Evaluator:
         if value:
             self.evaluate_nodes(node.body, value if node.keyword == "with" else dot)
         else:
-            self.evaluate_nodes(node.otherwise, dot)
+            self.evaluate_nodes(node.else_body, dot)
 
     def _get_named_output(self, name: str) -> str:
         """Return the output of one of the chart's named templates."""
-        if name not in self.named:
-            raise CannotEvaluate(f"the template {name}")
-        return self.named[name]
+        if name not in self.named_templates:
+            raise NotEvaluableError(f"the template {name}")
+        return self.named_templates[name]
 
-    def _evaluate_pipeline(self, pipeline: go.Pipeline, dot: Any) -> Any:
+    def _evaluate_pipeline(self, pipeline: go.PipelineNode, dot: Any) -> Any:
         if pipeline.variables:
-            raise CannotEvaluate("a variable")
+            raise NotEvaluableError("a variable")
         piped: tuple[Any, ...] = ()
         for command in pipeline.commands:
             piped = (self._evaluate_command(command, dot, piped),)
@@ -149,33 +149,37 @@ class Evaluator:
     def _evaluate_command(self, command: tuple[go.Operand, ...], dot: Any, piped: tuple[Any, ...]) -> Any:
         """Evaluate a command. `piped` holds the result of the command before the `|`, if there is one."""
         first, *rest = command
-        if isinstance(first, go.Call):
+        if isinstance(first, go.CallNode):
             return self._evaluate_call(first, rest, dot, piped)
         if rest or piped:
-            if isinstance(first, go.Fields):
+            if isinstance(first, go.FieldNode):
                 # a method of one of Helm's objects, such as .Files.Get, takes arguments: this raises CannotEvaluate
                 self._evaluate_operand(first, dot)
-            raise HelmFails("cannot pass arguments to a non-function", (rest[0] if rest else first).at)
-        if isinstance(first, go.Literal) and first.value is None:
-            raise HelmFails("nil is not a command", first.at)
+            raise HelmExecutionError("cannot pass arguments to a non-function", (rest[0] if rest else first).at)
+        if isinstance(first, go.LiteralNode) and first.value is None:
+            raise HelmExecutionError("nil is not a command", first.at)
         return self._evaluate_operand(first, dot)
 
-    def _evaluate_call(self, call: go.Call, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]) -> Any:
+    def _evaluate_call(
+        self, call: go.CallNode, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]
+    ) -> Any:
         if call.name in ("and", "or"):
             return self._evaluate_and_or(call, operands, dot, piped)
         return self._call_function(call, [*(self._evaluate_operand(operand, dot) for operand in operands), *piped])
 
-    def _call_function(self, call: go.Call, arguments: Sequence[Any]) -> Any:
+    def _call_function(self, call: go.CallNode, arguments: Sequence[Any]) -> Any:
         if call.name == "include" and len(arguments) == 2:
             if not isinstance(arguments[0], str):
-                raise HelmFails("the first argument of include must be a template name", call.at)
+                raise HelmExecutionError("the first argument of include must be a template name", call.at)
             return self._get_named_output(arguments[0])
-        return functions.call(call.name, arguments, call.at)
+        return functions.call_function(call.name, arguments, call.at)
 
-    def _evaluate_and_or(self, call: go.Call, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]) -> Any:
+    def _evaluate_and_or(
+        self, call: go.CallNode, operands: Sequence[go.Operand], dot: Any, piped: tuple[Any, ...]
+    ) -> Any:
         """Evaluate `and` or `or` with short-circuiting, and return the deciding operand."""
         if not operands and not piped:
-            raise HelmFails(f"{call.name} requires an argument", call.at)
+            raise HelmExecutionError(f"{call.name} requires an argument", call.at)
         value: Any = None
         for operand in operands:
             value = self._evaluate_operand(operand, dot)
@@ -185,44 +189,44 @@ class Evaluator:
 
     def _evaluate_operand(self, operand: go.Operand, dot: Any) -> Any:
         match operand:
-            case go.Literal():
+            case go.LiteralNode():
                 return operand.value
-            case go.Dot():
+            case go.DotNode():
                 return dot
-            case go.Variable():
+            case go.VariableNode():
                 # declarations are not supported, so this is `$`
                 return self.root
-            case go.Pipeline():
+            case go.PipelineNode():
                 return self._evaluate_pipeline(operand, dot)
-            case go.Call():
+            case go.CallNode():
                 return self._evaluate_call(operand, (), dot, ())
-            case go.Fields():
+            case go.FieldNode():
                 return self._evaluate_fields(self._evaluate_operand(operand.receiver, dot), operand)
 
-    def _evaluate_fields(self, value: Any, operand: go.Fields) -> Any:
+    def _evaluate_fields(self, value: Any, operand: go.FieldNode) -> Any:
         """Evaluate a field chain such as `.a.b` on a value."""
         if value is self.root:
             return self._evaluate_root_fields(operand)
         for name in operand.names:
-            value = functions.entry(value, name)
+            value = functions.get_map_entry(value, name)
         return value
 
-    def _evaluate_root_fields(self, operand: go.Fields) -> Any:
+    def _evaluate_root_fields(self, operand: go.FieldNode) -> Any:
         """Evaluate a field chain on the root, such as `.Values.a`, and record it in `missing` if it is unset."""
         value: Any = self.root
         for depth, name in enumerate(operand.names):
             parent_path = operand.names[:depth]
-            if value is None and parent_path[0] not in ROOT:
-                raise HelmFails(f".{parent_path[0]} is not a Helm built-in object", operand.at)
+            if value is None and parent_path[0] not in BUILTIN_OBJECTS:
+                raise HelmExecutionError(f".{parent_path[0]} is not a Helm built-in object", operand.at)
             if not isinstance(value, Mapping):
                 state = "not set" if value is None else "not a map"
-                raise HelmFails(f"cannot read {name} because .{'.'.join(parent_path)} is {state}", operand.at)
+                raise HelmExecutionError(f"cannot read {name} because .{'.'.join(parent_path)} is {state}", operand.at)
             value = value.get(name)
             if value is None:
-                if name in _ONLY_IN_HELM.get(parent_path, ()):
-                    raise CannotEvaluate(f".{'.'.join((*parent_path, name))} is only known at install time")
+                if name in _HELM_ONLY_FIELDS.get(parent_path, ()):
+                    raise NotEvaluableError(f".{'.'.join((*parent_path, name))} is only known at install time")
                 self.missing.append((operand.names[: depth + 1], operand.at))
         return self._convert_value(value) if operand.names[0] == "Values" else value
 
     def _convert_value(self, value: Any) -> Any:
-        return as_go(value)
+        return convert_to_go(value)

@@ -6,11 +6,11 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from chartgen import bundle
-from chartgen.gotemplate.errors import CannotEvaluate, HelmFails
-from chartgen.gotemplate.literals import quoted
-from chartgen.gotemplate.values import has_incomplete_keys, is_incomplete, shown
+from chartgen.gotemplate.errors import HelmExecutionError, NotEvaluableError
+from chartgen.gotemplate.literals import format_string_literal
+from chartgen.gotemplate.values import format_go_scalar, has_incomplete_keys, is_incomplete
 
-FUNCTION_NAMES = frozenset(bundle.table("helm_functions"))
+FUNCTION_NAMES = frozenset(bundle.load_table("helm_functions"))
 # the longest string that a function may create
 _MAX_STRING_LENGTH = 10_000_000
 
@@ -19,26 +19,26 @@ class _AbortError(Exception):
     """An error with which `fail` or `required` aborts the installation."""
 
 
-def call(name: str, arguments: Sequence[Any], at: int) -> Any:
-    """Call a template function. Raise `HelmFails` for `fail` and `required`, or `CannotEvaluate` to defer to Helm."""
+def call_function(name: str, arguments: Sequence[Any], at: int) -> Any:
+    """Call a template function. Raise `HelmExecutionError` for `fail` and `required`, or `NotEvaluableError` to defer to Helm."""
     if name in _STRING_FUNCTIONS and not all(
         isinstance(argument, str) and argument.isascii() for argument in arguments
     ):
-        raise CannotEvaluate(f"{name} with a non-ASCII, non-string or install-time argument")
+        raise NotEvaluableError(f"{name} with a non-ASCII, non-string or install-time argument")
     function = _STRING_FUNCTIONS.get(name) or _GENERAL_FUNCTIONS.get(name)
     if function is None:
-        raise CannotEvaluate(f"{name} is not implemented")
+        raise NotEvaluableError(f"{name} is not implemented")
     try:
         return function(*arguments)
     except _AbortError as error:
-        raise HelmFails(f"{name} will abort the install: {error}", at) from None
+        raise HelmExecutionError(f"{name} will abort the install: {error}", at) from None
     except TypeError:
-        raise CannotEvaluate(f"{name} with these arguments") from None
+        raise NotEvaluableError(f"{name} with these arguments") from None
 
 
 def _require_value(message: str, value: Any) -> Any:
     if not isinstance(message, str):
-        raise CannotEvaluate("a message that is not a string")
+        raise NotEvaluableError("a message that is not a string")
     if value is None or value == "":
         raise _AbortError(message)
     return value
@@ -46,67 +46,67 @@ def _require_value(message: str, value: Any) -> Any:
 
 def replace(old: str, new: str, text: str) -> str:
     if len(text) * (1 + len(new)) > _MAX_STRING_LENGTH:
-        raise CannotEvaluate("the result is too long")
+        raise NotEvaluableError("the result is too long")
     return text.replace(old, new)
 
 
-def _print(*values: Any) -> str:
+def _format_print(*values: Any) -> str:
     output = ""
     for position, value in enumerate(values):
         # Go separates two values if neither is a string
         if position and not isinstance(value, str) and not isinstance(values[position - 1], str):
             output += " "
-        output += shown(value)
+        output += format_go_scalar(value)
     return output
 
 
-def _printf(pattern: str, *values: Any) -> str:
+def _format_printf(pattern: str, *values: Any) -> str:
     verbs, remaining = re.findall("%.?", pattern), list(values)
     if is_incomplete(pattern) or len(verbs) != len(values):
-        raise CannotEvaluate("printf with a placeholder in its format, or with the wrong number of arguments")
+        raise NotEvaluableError("printf with a placeholder in its format, or with the wrong number of arguments")
 
     def format_verb(match: re.Match[str]) -> str:
         value = remaining.pop(0)
         if match[0] == "%v" or (match[0] == "%s" and isinstance(value, str)):
-            return shown(value)
+            return format_go_scalar(value)
         if match[0] == "%d" and type(value) is int:
             return str(value)
         if match[0] == "%q" and isinstance(value, str):
-            return quoted(value)
-        raise CannotEvaluate(f"{match[0]} of this value")
+            return format_string_literal(value)
+        raise NotEvaluableError(f"{match[0]} of this value")
 
     return re.sub("%.?", format_verb, pattern)
 
 
 def _truncate(length: int, text: str) -> str:
     if type(length) is not int or length < 0 or not isinstance(text, str) or not text.isascii():
-        raise CannotEvaluate("trunc with a negative length, or with a non-ASCII or install-time string")
+        raise NotEvaluableError("trunc with a negative length, or with a non-ASCII or install-time string")
     return text[:length]
 
 
 def _indent_on_new_line(spaces: int, text: str) -> str:
     if type(spaces) is not int or not 0 <= spaces <= 100 or not isinstance(text, str):
-        raise CannotEvaluate("an unusual indentation")
+        raise NotEvaluableError("an unusual indentation")
     return ("\n" + text).replace("\n", "\n" + " " * spaces)
 
 
 def _choose_value(if_true: Any, if_false: Any, condition: Any) -> Any:
     if not isinstance(condition, bool):
-        raise CannotEvaluate("a condition that is neither true nor false")
+        raise NotEvaluableError("a condition that is neither true nor false")
     return if_true if condition else if_false
 
 
 def _is_equal(left: Any, right: Any) -> bool:
     # Go cannot compare numbers from values (float64) with integer literals in templates
     if type(left) is not type(right) or not isinstance(left, (bool, str)) or is_incomplete([left, right]):
-        raise CannotEvaluate("a comparison of values other than known strings or booleans")
+        raise NotEvaluableError("a comparison of values other than known strings or booleans")
     return bool(left == right)
 
 
-def entry(mapping: Any, key: Any, default: Any = None) -> Any:
-    """Look up a key in a map, falling back to `default`. Raise `CannotEvaluate` unless the keys are fully known."""
+def get_map_entry(mapping: Any, key: Any, default: Any = None) -> Any:
+    """Look up a key in a map, falling back to `default`. Raise `NotEvaluableError` unless the keys are fully known."""
     if not isinstance(mapping, dict) or not isinstance(key, str) or has_incomplete_keys(mapping) or is_incomplete(key):
-        raise CannotEvaluate("the key is only known at install time")
+        raise NotEvaluableError("the key is only known at install time")
     return mapping.get(key, default)
 
 
@@ -114,18 +114,18 @@ def _get_nested(value: Any, *keys: Any) -> Any:
     """Implement `index`: `index .Values.list 0 "name"` is the name of the first item."""
     for key in keys:
         if not isinstance(value, list):
-            value = entry(value, key)
+            value = get_map_entry(value, key)
         elif type(key) is int and 0 <= key < len(value):
             value = value[key]
         else:
-            raise CannotEvaluate("an invalid list index")
+            raise NotEvaluableError("an invalid list index")
     return value
 
 
 def _build_dict(*keys_and_values: Any) -> dict[str, Any]:
     """Implement `dict`: `dict "a" 1` is `{a: 1}`."""
     if len(keys_and_values) % 2 or not all(isinstance(key, str) for key in keys_and_values[::2]):
-        raise CannotEvaluate("dict with a missing value or a non-string key")
+        raise NotEvaluableError("dict with a missing value or a non-string key")
     return dict(zip(keys_and_values[::2], keys_and_values[1::2], strict=True))
 
 
@@ -140,12 +140,12 @@ def _convert_integral_floats(value: Any) -> Any:
     """Convert integral floats to integers recursively, because Go's JSON encoder writes 3.0 as 3."""
     if isinstance(value, dict):
         if has_incomplete_keys(value):
-            raise CannotEvaluate("the key order is only known at install time")
+            raise NotEvaluableError("the key order is only known at install time")
         return {key: _convert_integral_floats(item) for key, item in value.items()}
     if isinstance(value, list):
         return [*map(_convert_integral_floats, value)]
     if isinstance(value, float) and "e" in str(value):
-        raise CannotEvaluate("a number with an exponent")
+        raise NotEvaluableError("a number with an exponent")
     return int(value) if isinstance(value, float) and value.is_integer() else value
 
 
@@ -168,16 +168,18 @@ _GENERAL_FUNCTIONS: Mapping[str, Callable[..., Any]] = {
     "empty": lambda value: not value,
     "eq": _is_equal,
     "fail": lambda message: _require_value(message, None),
-    "get": lambda mapping, key: entry(mapping, key, ""),
+    "get": lambda mapping, key: get_map_entry(mapping, key, ""),
     "indent": lambda spaces, text: _indent_on_new_line(spaces, text)[1:],
     "index": _get_nested,
     "list": lambda *values: list(values),
     "ne": lambda left, right: not _is_equal(left, right),
     "nindent": _indent_on_new_line,
     "not": lambda value: not value,
-    "print": _print,
-    "printf": _printf,
-    "quote": lambda *values: " ".join(quoted(shown(value)) for value in values if value is not None),
+    "print": _format_print,
+    "printf": _format_printf,
+    "quote": lambda *values: " ".join(
+        format_string_literal(format_go_scalar(value)) for value in values if value is not None
+    ),
     "required": _require_value,
     "ternary": _choose_value,
     "toJson": format_json,

@@ -14,10 +14,10 @@ from typing import Any
 
 from chartgen.gotemplate import chart_functions
 from chartgen.gotemplate import nodes as go
-from chartgen.gotemplate.errors import CannotEvaluate, HelmFails, Malformed
-from chartgen.gotemplate.evaluate import Evaluator, HelmData, Piece, make_root
-from chartgen.gotemplate.parser import parse
-from chartgen.gotemplate.values import as_go, has_incomplete_keys
+from chartgen.gotemplate.errors import GoTemplateSyntaxError, HelmExecutionError, NotEvaluableError
+from chartgen.gotemplate.evaluate import Evaluator, HelmContext, OutputFragment, make_root
+from chartgen.gotemplate.parser import parse_template
+from chartgen.gotemplate.values import convert_to_go, has_incomplete_keys
 
 # A template that exceeds these limits is left to Helm.
 _MAX_DEPTH = 30
@@ -25,25 +25,25 @@ _MAX_STEPS = 200_000
 _MAX_LENGTH = 10_000_000
 
 
-def render(text: str, data: HelmData, helpers: tuple[str, ...]) -> str | None:
+def render_chart_template(text: str, data: HelmContext, helpers: tuple[str, ...]) -> str | None:
     """Render a template; return None if only Helm can evaluate it, or if Helm fails.
 
     `helpers` are the contents of the chart's `.tpl` files.
     """
     root = make_root(data)
     try:
-        return _Execution(data.named, root, defined=_parse_helpers(helpers)).render_text(text, root)
-    except (CannotEvaluate, HelmFails, Malformed):
+        return _ChartInterpreter(data.named_templates, root, defined=_parse_helpers(helpers)).render_text(text, root)
+    except (NotEvaluableError, HelmExecutionError, GoTemplateSyntaxError):
         return None
 
 
 @lru_cache(8)
 def _parse_helpers(helpers: tuple[str, ...]) -> Mapping[str, Sequence[go.Node]]:
-    return {name: body for text in helpers for name, body in parse(text).defined.items()}
+    return {name: body for text in helpers for name, body in parse_template(text).defined.items()}
 
 
 @dataclass(slots=True)
-class _Execution(Evaluator):
+class _ChartInterpreter(Evaluator):
     """The state of rendering one template."""
 
     defined: Mapping[str, Sequence[go.Node]] = field(default_factory=dict)
@@ -53,15 +53,15 @@ class _Execution(Evaluator):
     length: int = 0
 
     def render_text(self, text: str, dot: Any) -> str:
-        template = parse(text)
+        template = parse_template(text)
         if template.defined:
-            raise CannotEvaluate("a template that defines templates")
+            raise NotEvaluableError("a template that defines templates")
         return self._render_nodes(template.nodes, dot)
 
     def _render_nodes(self, nodes: Sequence[go.Node], dot: Any) -> str:
         """Render a template with its own output and variables."""
         if self.depth >= _MAX_DEPTH:
-            raise CannotEvaluate("deeply nested templates")
+            raise NotEvaluableError("deeply nested templates")
         outer = self.pieces, self.variables
         self.pieces, self.variables = [], ChainMap({"$": dot})
         self.depth += 1
@@ -72,17 +72,17 @@ class _Execution(Evaluator):
         return text
 
     def _include(self, name: str, dot: Any) -> str:
-        if name in self.defined and name not in self.named:
+        if name in self.defined and name not in self.named_templates:
             return self._render_nodes(self.defined[name], dot)
         return self._get_named_output(name)
 
     def evaluate_nodes(self, nodes: Sequence[go.Node], dot: Any) -> None:
         self._count_work(steps=1 + len(nodes))
         for node in nodes:
-            if isinstance(node, go.Include):
+            if isinstance(node, go.IncludeNode):
                 argument = self._evaluate_pipeline(node.pipeline, dot) if node.pipeline else None
-                self.pieces.append(Piece(self._include(node.name, argument), node.at, is_literal=False))
-            elif isinstance(node, go.Action) and node.pipeline.variables:
+                self.pieces.append(OutputFragment(self._include(node.name, argument), node.at, is_literal=False))
+            elif isinstance(node, go.ActionNode) and node.pipeline.variables:
                 self._assign(node.pipeline, self._evaluate_pipeline(node.pipeline, dot))
             else:
                 Evaluator.evaluate_nodes(self, (node,), dot)
@@ -92,11 +92,11 @@ class _Execution(Evaluator):
         self.steps += steps
         self.length += length
         if self.steps > _MAX_STEPS or self.length > _MAX_LENGTH:
-            raise CannotEvaluate("the step or output limit is exceeded")
+            raise NotEvaluableError("the step or output limit is exceeded")
 
-    def _evaluate_branch(self, node: go.Branch, dot: Any) -> None:
+    def _evaluate_branch(self, node: go.BranchNode, dot: Any) -> None:
         value = self._evaluate_pipeline(node.pipeline, dot)
-        if node.keyword == "range" and (items := _list_items(value)):
+        if node.keyword == "range" and (items := _list_range_items(value)):
             for key, item in items:
                 with self._enter_scope():
                     self._assign(node.pipeline, key, item)
@@ -105,7 +105,7 @@ class _Execution(Evaluator):
         with self._enter_scope():
             self._assign(node.pipeline, value, value)
             self.evaluate_nodes(
-                node.body if value else node.otherwise, value if value and node.keyword == "with" else dot
+                node.body if value else node.else_body, value if value and node.keyword == "with" else dot
             )
 
     @contextmanager
@@ -114,41 +114,41 @@ class _Execution(Evaluator):
         yield
         self.variables = self.variables.parents
 
-    def _assign(self, pipeline: go.Pipeline, *values: Any) -> None:
+    def _assign(self, pipeline: go.PipelineNode, *values: Any) -> None:
         """Assign the trailing values to the pipeline's variables, so that `range $item` ignores the key."""
         for name, value in zip(reversed(pipeline.variables), reversed(values), strict=False):
             scopes = (scope for scope in self.variables.maps if not pipeline.is_assignment or name in scope)
             next(scopes, self.variables)[name] = value
 
-    def _evaluate_pipeline(self, pipeline: go.Pipeline, dot: Any) -> Any:
+    def _evaluate_pipeline(self, pipeline: go.PipelineNode, dot: Any) -> Any:
         return Evaluator._evaluate_pipeline(self, pipeline._replace(variables=()), dot)
 
     def _evaluate_operand(self, operand: go.Operand, dot: Any) -> Any:
-        if isinstance(operand, go.Variable) and operand.name in self.variables:
+        if isinstance(operand, go.VariableNode) and operand.name in self.variables:
             return self.variables[operand.name]
-        if isinstance(operand, go.Variable) or (isinstance(operand, go.Pipeline) and operand.variables):
-            raise CannotEvaluate("a variable in parentheses")
+        if isinstance(operand, go.VariableNode) or (isinstance(operand, go.PipelineNode) and operand.variables):
+            raise NotEvaluableError("a variable in parentheses")
         return Evaluator._evaluate_operand(self, operand, dot)
 
     def _convert_value(self, value: Any) -> Any:
         # these values are already merged, and Helm keeps a null that removes no default
-        return as_go(value, in_list=True)
+        return convert_to_go(value, in_list=True)
 
-    def _call_function(self, call: go.Call, arguments: Sequence[Any]) -> Any:
+    def _call_function(self, call: go.CallNode, arguments: Sequence[Any]) -> Any:
         match call.name, arguments:
             case "include", [str(name), dot]:
                 return self._include(name, dot)
             case "tpl", [str(text), dot]:
                 return self.render_text(text, dot)
-        result = chart_functions.call(call.name, arguments, call.at)
+        result = chart_functions.call_chart_function(call.name, arguments, call.at)
         self._count_work(length=len(result) if isinstance(result, (str, list)) else 0)
         return result
 
 
-def _list_items(value: Any) -> list[tuple[Any, Any]]:
+def _list_range_items(value: Any) -> list[tuple[Any, Any]]:
     """Return the keys and items that `range` visits, in Go's order."""
     if isinstance(value, dict) and not has_incomplete_keys(value):
         return sorted(value.items())
     if isinstance(value, list) or value is None:
         return [*enumerate(value or ())]
-    raise CannotEvaluate("a loop over something other than a list or a map")
+    raise NotEvaluableError("a loop over something other than a list or a map")

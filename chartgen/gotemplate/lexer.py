@@ -4,7 +4,7 @@ import re
 from collections.abc import Generator, Iterator
 from typing import NamedTuple
 
-from chartgen.gotemplate.errors import Malformed
+from chartgen.gotemplate.errors import GoTemplateSyntaxError
 
 # white space for trim markers and in actions
 _SPACE = " \t\r\n"
@@ -28,7 +28,7 @@ _TOKEN = re.compile(
 """,
     re.VERBOSE,
 )
-_AFTER_WORD = _SPACE + ".,|:)("
+_WORD_TERMINATORS = _SPACE + ".,|:)("
 
 
 class Token(NamedTuple):
@@ -44,34 +44,34 @@ class Token(NamedTuple):
     after_space: bool = False
 
 
-def split(text: str) -> Iterator[Token]:
-    """Yield the tokens of a template. Raise `Malformed` for an invalid token or an unclosed construct."""
+def tokenize(text: str) -> Iterator[Token]:
+    """Yield the tokens of a template. Raise `GoTemplateSyntaxError` for an invalid token or an unclosed construct."""
     position, trims_after = 0, False
     while (start := text.find("{{", position)) >= 0:
         body_start = start + 2
         trims_before = text[body_start : body_start + 1] == "-" and text[body_start + 1 : body_start + 2] in tuple(
             _SPACE
         )
-        yield from _text(text, position, start, trims_after, trims_before)
+        yield from _lex_text(text, position, start, trims_after, trims_before)
         if trims_before:
             body_start += 2
         if text.startswith("/*", body_start):
             close = text.find("*/", body_start + 2)
             if close < 0:
-                raise Malformed("unclosed comment", start)
+                raise GoTemplateSyntaxError("unclosed comment", start)
             end = _find_action_end(text, close + 2)
             if end is None:
-                raise Malformed("}} must directly follow the */ of a comment", start)
+                raise GoTemplateSyntaxError("}} must directly follow the */ of a comment", start)
         else:
             yield Token("begin", start)
-            end = yield from _action(text, start, body_start)
+            end = yield from _lex_action(text, start, body_start)
             yield Token("end", start, "}}")
         position, trims_after = end
-    yield from _text(text, position, len(text), trims_after, False)
+    yield from _lex_text(text, position, len(text), trims_after, False)
     yield Token("", len(text))
 
 
-def _text(text: str, start: int, end: int, trim_start: bool, trim_end: bool) -> Iterator[Token]:
+def _lex_text(text: str, start: int, end: int, trim_start: bool, trim_end: bool) -> Iterator[Token]:
     part = text[start:end]
     if trim_start:
         part = part.lstrip(_SPACE)
@@ -82,20 +82,20 @@ def _text(text: str, start: int, end: int, trim_start: bool, trim_end: bool) -> 
         yield Token("text", start, part)
 
 
-def _action(text: str, start: int, position: int) -> Generator[Token, None, tuple[int, bool]]:
+def _lex_action(text: str, start: int, position: int) -> Generator[Token, None, tuple[int, bool]]:
     """Yield the tokens of an action, and return its end as `_find_action_end` does."""
     depth, after_space = 0, False
     while (end := _find_action_end(text, position)) is None:
-        token = _token(text, start, position)
+        token = _lex_token(text, start, position)
         position += len(token.text)
         depth += (token.kind == "open") - (token.kind == "close")
         if depth < 0:
-            raise Malformed("unmatched closing parenthesis", token.at)
+            raise GoTemplateSyntaxError("unmatched closing parenthesis", token.at)
         if token.kind != "space":
             yield token._replace(after_space=after_space)
         after_space = token.kind == "space"
     if depth:
-        raise Malformed("unclosed parenthesis", start)
+        raise GoTemplateSyntaxError("unclosed parenthesis", start)
     return end
 
 
@@ -108,12 +108,12 @@ def _find_action_end(text: str, at: int) -> tuple[int, bool] | None:
     return None
 
 
-def _token(text: str, start: int, at: int) -> Token:
+def _lex_token(text: str, start: int, at: int) -> Token:
     match = _TOKEN.match(text, at)
     if match is None:
         if at >= len(text):
-            raise Malformed("unclosed action: missing }}", start)
-        raise Malformed(f"{text[at]!r} is not allowed in an action", at)
+            raise GoTemplateSyntaxError("unclosed action: missing }}", start)
+        raise GoTemplateSyntaxError(f"{text[at]!r} is not allowed in an action", at)
     token = Token(str(match.lastgroup), at, match[0])
     end = match.end()
     if token.kind == "space" and len(token.text) > 1 and text.startswith("-}}", end):
@@ -121,8 +121,8 @@ def _token(text: str, start: int, at: int) -> Token:
         return Token("space", at, token.text[:-1])
     if token.kind in ("variable", "field", "word"):
         following = text[end : end + 1]
-        if following and following not in _AFTER_WORD and not text.startswith("}}", end):
-            raise Malformed(f"{following} cannot follow {token.text}", end)
+        if following and following not in _WORD_TERMINATORS and not text.startswith("}}", end):
+            raise GoTemplateSyntaxError(f"{following} cannot follow {token.text}", end)
     if token.kind == "other" and token.text in "\"'`":
-        raise Malformed("unterminated quoted string", at)
+        raise GoTemplateSyntaxError("unterminated quoted string", at)
     return token

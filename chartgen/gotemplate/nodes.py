@@ -5,49 +5,49 @@ from itertools import takewhile
 from typing import Any, NamedTuple
 
 
-class Text(NamedTuple):
+class TextNode(NamedTuple):
     """Text between actions. Trim markers are applied, comments removed."""
 
     at: int
     text: str
 
 
-class Literal(NamedTuple):
+class LiteralNode(NamedTuple):
     """A string, number, boolean or nil (None)."""
 
     at: int
     value: str | int | float | bool | None
 
 
-class Dot(NamedTuple):
+class DotNode(NamedTuple):
     """`.`, the current value."""
 
     at: int
 
 
-class Variable(NamedTuple):
+class VariableNode(NamedTuple):
     """`$name`, or `$` for the value that the template was called with."""
 
     at: int
     name: str
 
 
-class Call(NamedTuple):
+class CallNode(NamedTuple):
     """The name of a function. Its arguments are the other operands of the command."""
 
     at: int
     name: str
 
 
-class Fields(NamedTuple):
-    """A field chain such as `.a.b` on the operand `receiver`, which is `Dot` for a bare `.a.b`."""
+class FieldNode(NamedTuple):
+    """A field chain such as `.a.b` on the operand `receiver`, which is `DotNode` for a bare `.a.b`."""
 
     at: int
     receiver: "Operand"
     names: tuple[str, ...]
 
 
-class Pipeline(NamedTuple):
+class PipelineNode(NamedTuple):
     """Commands separated by `|`, and the variables that get the result: with `=` if `is_assignment`, else with `:=`."""
 
     at: int
@@ -56,78 +56,78 @@ class Pipeline(NamedTuple):
     is_assignment: bool = False
 
 
-Operand = Literal | Dot | Variable | Call | Fields | Pipeline
+Operand = LiteralNode | DotNode | VariableNode | CallNode | FieldNode | PipelineNode
 
 
-class Action(NamedTuple):
+class ActionNode(NamedTuple):
     """`{{ pipeline }}`."""
 
     at: int
-    pipeline: Pipeline
+    pipeline: PipelineNode
 
 
-class Branch(NamedTuple):
+class BranchNode(NamedTuple):
     """`if`, `with` or `range`."""
 
     at: int
     keyword: str
-    pipeline: Pipeline
+    pipeline: PipelineNode
     body: tuple["Node", ...]
-    otherwise: tuple["Node", ...]
+    else_body: tuple["Node", ...]
 
 
-class Include(NamedTuple):
+class IncludeNode(NamedTuple):
     """A `template` or `block` action, which calls a named template with the pipeline's value."""
 
     at: int
     name: str
-    pipeline: Pipeline | None
+    pipeline: PipelineNode | None
 
 
-class Jump(NamedTuple):
+class JumpNode(NamedTuple):
     """`break` or `continue`."""
 
     at: int
 
 
-Node = Text | Action | Branch | Include | Jump
+Node = TextNode | ActionNode | BranchNode | IncludeNode | JumpNode
 
 
-class Template(NamedTuple):
+class ParsedTemplate(NamedTuple):
     """A parsed template and the named templates that it defines."""
 
     nodes: tuple[Node, ...]
     defined: Mapping[str, tuple[Node, ...]]
 
-    def commands(self) -> Iterator[tuple[Operand, ...]]:
+    def iter_commands(self) -> Iterator[tuple[Operand, ...]]:
         """Yield all commands, including those in parentheses and in defined templates."""
         for nodes in (self.nodes, *self.defined.values()):
             for node in _walk_nodes(nodes):
-                if isinstance(node, (Action, Branch, Include)) and node.pipeline:
+                if isinstance(node, (ActionNode, BranchNode, IncludeNode)) and node.pipeline:
                     yield from _walk_commands(node.pipeline)
 
-    def includes(self) -> Iterator[tuple[str, int]]:
+    def iter_includes(self) -> Iterator[tuple[str, int]]:
         """Yield the name and offset of each template that is called by a literal name."""
         for nodes in (self.nodes, *self.defined.values()):
             for node in _walk_nodes(nodes):
-                if isinstance(node, Include):
+                if isinstance(node, IncludeNode):
                     yield node.name, node.at
-        for command in self.commands():
+        for command in self.iter_commands():
             match command:
-                case (Call(name="include"), Literal(value=str(name), at=at), *_):
+                case (CallNode(name="include"), LiteralNode(value=str(name), at=at), *_):
                     yield name, at
 
-    def value_paths(self) -> Iterator[tuple[str, ...]]:
+    def iter_value_paths(self) -> Iterator[tuple[str, ...]]:
         """Yield each path below `.Values` that the template references, even in branches that are not executed."""
-        for command in self.commands():
+        for command in self.iter_commands():
             for operand in command:
                 match operand:
-                    case Fields(receiver=Dot() | Variable(), names=("Values", _, *_)):
+                    case FieldNode(receiver=DotNode() | VariableNode(), names=("Values", _, *_)):
                         yield operand.names[1:]
             match command:
                 case (
-                    Call(name="get" | "hasKey" | "index"),
-                    Fields(receiver=Dot() | Variable(), names=("Values", *above)),
+                    CallNode(name="get" | "hasKey" | "index"),
+                    FieldNode(receiver=DotNode() | VariableNode(), names=("Values", *above)),
                     *keys,
                 ):
                     literals: list[Any] = [getattr(key, "value", None) for key in keys]
@@ -137,15 +137,15 @@ class Template(NamedTuple):
 def _walk_nodes(nodes: Sequence[Node]) -> Iterator[Node]:
     for node in nodes:
         yield node
-        if isinstance(node, Branch):
+        if isinstance(node, BranchNode):
             yield from _walk_nodes(node.body)
-            yield from _walk_nodes(node.otherwise)
+            yield from _walk_nodes(node.else_body)
 
 
-def _walk_commands(pipeline: Pipeline) -> Iterator[tuple[Operand, ...]]:
+def _walk_commands(pipeline: PipelineNode) -> Iterator[tuple[Operand, ...]]:
     for command in pipeline.commands:
         yield command
         for operand in command:
-            inner = operand.receiver if isinstance(operand, Fields) else operand
-            if isinstance(inner, Pipeline):
+            inner = operand.receiver if isinstance(operand, FieldNode) else operand
+            if isinstance(inner, PipelineNode):
                 yield from _walk_commands(inner)

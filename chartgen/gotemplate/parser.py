@@ -5,10 +5,10 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 from chartgen.gotemplate import nodes as go
-from chartgen.gotemplate.errors import Malformed
+from chartgen.gotemplate.errors import GoTemplateSyntaxError
 from chartgen.gotemplate.functions import FUNCTION_NAMES
-from chartgen.gotemplate.lexer import Token, split
-from chartgen.gotemplate.literals import character, number, unquoted
+from chartgen.gotemplate.lexer import Token, tokenize
+from chartgen.gotemplate.literals import parse_char_literal, parse_number_literal, parse_string_literal
 
 # no chart needs more levels, and Python's stack is limited
 _MAX_DEPTH = 60
@@ -16,17 +16,17 @@ _KEYWORDS = frozenset(["block", "break", "continue", "define", "else", "end", "i
 _CONSTANTS = {"true": True, "false": False, "nil": None}
 
 
-def parse(text: str) -> go.Template:
-    """Parse a template into a syntax tree. Raise `Malformed` if Go would reject it."""
-    parser = _Parser(list(split(text)))
+def parse_template(text: str) -> go.ParsedTemplate:
+    """Parse a template into a syntax tree. Raise `GoTemplateSyntaxError` if Go would reject it."""
+    parser = _TemplateParser(list(tokenize(text)))
     nodes, keyword, at = parser.parse_nodes()
     if keyword:
-        raise Malformed(f"unexpected {keyword} without a matching if, range, with, block or define", at)
-    return go.Template(nodes, parser.defined)
+        raise GoTemplateSyntaxError(f"unexpected {keyword} without a matching if, range, with, block or define", at)
+    return go.ParsedTemplate(nodes, parser.defined)
 
 
 @dataclass(slots=True)
-class _Parser:
+class _TemplateParser:
     """A recursive descent parser over a template's tokens. `variables` holds the names in scope."""
 
     tokens: Sequence[Token]
@@ -52,7 +52,7 @@ class _Parser:
         nodes: list[go.Node] = []
         while (token := self.consume()).kind:
             if token.kind == "text":
-                nodes.append(go.Text(token.at, token.text))
+                nodes.append(go.TextNode(token.at, token.text))
                 continue
             keyword = self.parse_keyword()
             if keyword == "end" or (keyword == "else" and self.next_token.text not in ("if", "with")):
@@ -67,21 +67,21 @@ class _Parser:
         with self.enter_block(at):
             nodes, keyword, end = self.parse_nodes()
         if not keyword:
-            raise Malformed("unclosed block: missing {{ end }}", at)
+            raise GoTemplateSyntaxError("unclosed block: missing {{ end }}", at)
         return nodes, keyword, end
 
     def parse_last_body(self, at: int) -> tuple[go.Node, ...]:
         """Parse nodes up to an `end`; reject an `else`."""
         nodes, keyword, end = self.parse_body(at)
         if keyword == "else":
-            raise Malformed("unexpected else", end)
+            raise GoTemplateSyntaxError("unexpected else", end)
         return nodes
 
     @contextmanager
     def enter_block(self, at: int) -> Iterator[None]:
         self.depth += 1
         if self.depth > _MAX_DEPTH:
-            raise Malformed(f"blocks are nested more than {_MAX_DEPTH} levels deep", at)
+            raise GoTemplateSyntaxError(f"blocks are nested more than {_MAX_DEPTH} levels deep", at)
         yield
         self.depth -= 1
 
@@ -90,29 +90,29 @@ class _Parser:
         return self.consume().text if self.next_token.kind == "word" and self.next_token.text in _KEYWORDS else ""
 
     def expect_end(self, keyword: str) -> None:
-        """Consume the end of an action. Raise `Malformed` if anything else follows the keyword."""
+        """Consume the end of an action. Raise `GoTemplateSyntaxError` if anything else follows the keyword."""
         token = self.consume()
         if token.kind != "end":
-            raise Malformed(f"{token.text} cannot follow {keyword}", token.at)
+            raise GoTemplateSyntaxError(f"{token.text} cannot follow {keyword}", token.at)
 
     def parse_action(self, keyword: str, at: int) -> go.Node:
         """Parse the rest of the action at `at`, after its keyword, and any block that it opens."""
         match keyword:
             case "":
-                return go.Action(at, self.parse_pipeline())
+                return go.ActionNode(at, self.parse_pipeline())
             case "if" | "range" | "with":
                 return self.parse_branch(keyword, at)
             case "break" | "continue":
                 self.expect_end(keyword)
                 if not self.range_depth:
-                    raise Malformed(f"{keyword} is only allowed in a range", at)
-                return go.Jump(at)
+                    raise GoTemplateSyntaxError(f"{keyword} is only allowed in a range", at)
+                return go.JumpNode(at)
             case "define" if self.depth:
-                raise Malformed("define is not allowed in another block", at)
+                raise GoTemplateSyntaxError("define is not allowed in another block", at)
         token = self.consume()
         if token.kind not in ("string", "raw"):
-            raise Malformed(f"{keyword} requires a quoted name", token.at)
-        name = unquoted(token.text, token.at)
+            raise GoTemplateSyntaxError(f"{keyword} requires a quoted name", token.at)
+        name = parse_string_literal(token.text, token.at)
         pipeline = None
         if keyword == "define" or (keyword == "template" and self.next_token.kind == "end"):
             self.expect_end(keyword)
@@ -124,9 +124,9 @@ class _Parser:
             range_depth, self.range_depth = self.range_depth, 0
             self.defined[name] = self.parse_last_body(at)
             self.variables, self.range_depth = variables, range_depth
-        return go.Text(at, "") if keyword == "define" else go.Include(at, name, pipeline)
+        return go.TextNode(at, "") if keyword == "define" else go.IncludeNode(at, name, pipeline)
 
-    def parse_branch(self, keyword: str, at: int) -> go.Branch:
+    def parse_branch(self, keyword: str, at: int) -> go.BranchNode:
         outer_variable_count = len(self.variables)
         pipeline = self.parse_pipeline(keyword)
         self.range_depth += keyword == "range"
@@ -135,18 +135,18 @@ class _Parser:
         otherwise: tuple[go.Node, ...] = ()
         if following := self.parse_keyword() if end == "else" else "":
             if following != keyword:
-                raise Malformed(f"else {following} cannot follow {keyword}", end_at)
+                raise GoTemplateSyntaxError(f"else {following} cannot follow {keyword}", end_at)
             # one `end` closes both blocks
             with self.enter_block(end_at):
                 otherwise = (self.parse_branch(following, end_at),)
         elif end == "else":
             otherwise = self.parse_last_body(at)
         del self.variables[outer_variable_count:]
-        return go.Branch(at, keyword, pipeline, body, otherwise)
+        return go.BranchNode(at, keyword, pipeline, body, otherwise)
 
     # Pipelines
 
-    def parse_pipeline(self, keyword: str = "") -> go.Pipeline:
+    def parse_pipeline(self, keyword: str = "") -> go.PipelineNode:
         """Parse a pipeline and consume the `}}` or `)` that ends it."""
         start = self.next_token.at
         variables = self.parse_declaration(keyword)
@@ -156,11 +156,11 @@ class _Parser:
             commands.append(self.parse_command())
         self.position += 1
         if not commands:
-            raise Malformed(f"missing value for {keyword}" if keyword else "missing value", start)
+            raise GoTemplateSyntaxError(f"missing value for {keyword}" if keyword else "missing value", start)
         for command in commands[1:]:
-            if isinstance(command[0], (go.Literal, go.Dot)):
-                raise Malformed("only a function can follow |", command[0].at)
-        return go.Pipeline(start, tuple(commands), variables, is_assignment)
+            if isinstance(command[0], (go.LiteralNode, go.DotNode)):
+                raise GoTemplateSyntaxError("only a function can follow |", command[0].at)
+        return go.PipelineNode(start, tuple(commands), variables, is_assignment)
 
     def parse_declaration(self, keyword: str) -> tuple[str, ...]:
         """Parse an optional `$x :=`, `$x =` or `$i, $x :=`, and return the variable names."""
@@ -175,10 +175,10 @@ class _Parser:
             if following.text != ",":
                 break
             if keyword != "range" or names:
-                raise Malformed("too many variables", following.at)
+                raise GoTemplateSyntaxError("too many variables", following.at)
             names.append(name)
         if names:
-            raise Malformed("range variables must be declared as $key, $value :=", self.tokens[start].at)
+            raise GoTemplateSyntaxError("range variables must be declared as $key, $value :=", self.tokens[start].at)
         self.position = start
         return ()
 
@@ -188,9 +188,9 @@ class _Parser:
         while self.next_token.kind not in ("pipe", "close", "end"):
             operands.append(self.parse_operand())
             if not self.next_token.after_space and self.next_token.kind not in ("pipe", "close", "end"):
-                raise Malformed(f"unexpected {self.next_token.text}", self.next_token.at)
+                raise GoTemplateSyntaxError(f"unexpected {self.next_token.text}", self.next_token.at)
         if not operands:
-            raise Malformed("missing value", self.next_token.at)
+            raise GoTemplateSyntaxError("missing value", self.next_token.at)
         self.position += self.next_token.kind == "pipe"
         return tuple(operands)
 
@@ -202,39 +202,39 @@ class _Parser:
             names.append(self.consume().text[1:])
         if not names:
             return operand
-        if isinstance(operand, (go.Literal, go.Dot)):
-            raise Malformed(f".{names[0]} cannot follow {token.text}", token.at)
-        if isinstance(operand, go.Fields):
-            return go.Fields(operand.at, operand.receiver, (*operand.names, *names))
-        return go.Fields(token.at, operand, tuple(names))
+        if isinstance(operand, (go.LiteralNode, go.DotNode)):
+            raise GoTemplateSyntaxError(f".{names[0]} cannot follow {token.text}", token.at)
+        if isinstance(operand, go.FieldNode):
+            return go.FieldNode(operand.at, operand.receiver, (*operand.names, *names))
+        return go.FieldNode(token.at, operand, tuple(names))
 
     def parse_term(self, token: Token) -> go.Operand:
         match token.kind:
             case "string" | "raw":
-                return go.Literal(token.at, unquoted(token.text, token.at))
+                return go.LiteralNode(token.at, parse_string_literal(token.text, token.at))
             case "char":
-                return go.Literal(token.at, character(token.text, token.at))
+                return go.LiteralNode(token.at, parse_char_literal(token.text, token.at))
             case "number":
-                return go.Literal(token.at, number(token.text, token.at))
+                return go.LiteralNode(token.at, parse_number_literal(token.text, token.at))
             case "dot":
-                return go.Dot(token.at)
+                return go.DotNode(token.at)
             case "field":
-                return go.Fields(token.at, go.Dot(token.at), (token.text[1:],))
+                return go.FieldNode(token.at, go.DotNode(token.at), (token.text[1:],))
             case "variable" if token.text in self.variables:
-                return go.Variable(token.at, token.text)
+                return go.VariableNode(token.at, token.text)
             case "variable":
-                raise Malformed(f"undefined variable {token.text}", token.at)
+                raise GoTemplateSyntaxError(f"undefined variable {token.text}", token.at)
             case "open":
                 self.paren_depth += 1
                 if self.paren_depth > _MAX_DEPTH:
-                    raise Malformed(f"parentheses are nested more than {_MAX_DEPTH} levels deep", token.at)
+                    raise GoTemplateSyntaxError(f"parentheses are nested more than {_MAX_DEPTH} levels deep", token.at)
                 pipeline = self.parse_pipeline()
                 self.paren_depth -= 1
                 return pipeline
             case "word" if token.text in _CONSTANTS:
-                return go.Literal(token.at, _CONSTANTS[token.text])
+                return go.LiteralNode(token.at, _CONSTANTS[token.text])
             case "word" if token.text in FUNCTION_NAMES:
-                return go.Call(token.at, token.text)
+                return go.CallNode(token.at, token.text)
             case "word" if token.text not in _KEYWORDS:
-                raise Malformed(f"unknown function {token.text}", token.at, token.text)
-        raise Malformed(f"unexpected {token.text}", token.at)
+                raise GoTemplateSyntaxError(f"unknown function {token.text}", token.at, token.text)
+        raise GoTemplateSyntaxError(f"unexpected {token.text}", token.at)

@@ -3,9 +3,9 @@
 from collections.abc import Mapping
 from typing import Any
 
-from chartgen.gotemplate.errors import CannotEvaluate
-from chartgen.values.helm_scalar import go_text
-from chartgen.values.placeholders import OPEN
+from chartgen.gotemplate.errors import NotEvaluableError
+from chartgen.values.helm_scalar import format_go_value
+from chartgen.values.placeholders import PLACEHOLDER_START
 
 # what Go prints for a missing value. Helm removes it from the result.
 NO_VALUE = "<no value>"
@@ -15,19 +15,19 @@ class PartialMap(dict[str, Any]):
     """A built-in Helm map, such as `.Release`, of which chartgen knows only some entries."""
 
 
-def as_go(value: Any, *, in_list: bool = False) -> Any:
+def convert_to_go(value: Any, *, in_list: bool = False) -> Any:
     """Convert values to what a template sees: numbers become floats, and null entries outside lists are dropped."""
     if isinstance(value, Mapping):
-        return {key: as_go(item, in_list=in_list) for key, item in value.items() if in_list or item is not None}
+        return {key: convert_to_go(item, in_list=in_list) for key, item in value.items() if in_list or item is not None}
     if isinstance(value, list):
-        return [as_go(item, in_list=True) for item in value]
+        return [convert_to_go(item, in_list=True) for item in value]
     return float(value) if isinstance(value, int) and not isinstance(value, bool) else value
 
 
 def is_incomplete(value: Any) -> bool:
     """Return whether a value contains a placeholder or a `PartialMap`."""
     if isinstance(value, str):
-        return OPEN in value
+        return PLACEHOLDER_START in value
     if isinstance(value, dict):
         return has_incomplete_keys(value) or any(map(is_incomplete, value.values()))
     return isinstance(value, list) and any(map(is_incomplete, value))
@@ -38,10 +38,10 @@ def has_incomplete_keys(value: Mapping[str, Any]) -> bool:
     return isinstance(value, PartialMap) or any(map(is_incomplete, value))
 
 
-def shown(value: Any) -> str:
-    """Format a scalar as Go's %v does. Raise `CannotEvaluate` for a list or map."""
+def format_go_scalar(value: Any) -> str:
+    """Format a scalar as Go's %v does. Raise `NotEvaluableError` for a list or map."""
     if isinstance(value, (list, dict)):
-        raise CannotEvaluate("printing a list or map")
+        raise NotEvaluableError("printing a list or map")
     if value is None:
         return "<nil>"
-    return str(value) if type(value) is int else go_text(value)
+    return str(value) if type(value) is int else format_go_value(value)

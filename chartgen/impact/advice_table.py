@@ -16,7 +16,7 @@ _SAVE_SNAPSHOT = "sh -c 'consul snapshot save /tmp/backup.snap >&2 && cat /tmp/b
 
 def create_advice(name: str, running: Servers | None = None, /, **variables: object) -> Advice:
     """Create advice from the named row, with commands for the running servers and `variables` for each `$name`."""
-    row = bundle.table("consul_changes")["advice"][name]
+    row = bundle.load_table("consul_changes")["advice"][name]
     reason = Template(row["reason"]).substitute(variables)
     steps = create_steps(row["steps"], running, **variables)
     advice = Advice(row["consequence"], row["about"], reason, steps, row["source"], row.get("label", ""))
@@ -32,7 +32,7 @@ def create_steps(rows: Iterable[Any], running: Servers | None, /, **variables: o
 
 def can_use_runbook(name: str, features: frozenset[str]) -> bool:
     """Return whether a runbook supports an installation with these features."""
-    return features.isdisjoint(bundle.table("consul_changes")["runbook_exclusions"][name])
+    return features.isdisjoint(bundle.load_table("consul_changes")["runbook_exclusions"][name])
 
 
 def _select_rows(rows: Iterable[Any], features: frozenset[str]) -> Iterator[Any]:
@@ -54,7 +54,7 @@ def _describe_servers(running: Servers) -> dict[str, object]:
         on_server += f" {_TOKEN}"
     return {
         "statefulset": name,
-        "pvc": shlex.quote(placeholders.format_name(running.claims)),
+        "pvc": shlex.quote(placeholders.format_name(running.pvc_prefix)),
         "in_namespace": in_namespace,
         "server_address": f"{name}.{placeholders.format_namespace(running.namespace)}.svc",
         "ordinals": " ".join(map(str, reversed(range(running.replicas)))),

@@ -11,10 +11,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from chartgen import bundle
-from chartgen.impact.normalize import parts, stored
+from chartgen.impact.normalize import list_child_maps, normalize_object
 from chartgen.impact.servers import Objects, find_main_container, find_vault_secret, find_workload, list_config_files
-from chartgen.kubernetes.accessors import part
-from chartgen.kubernetes.pod_template import pod_spec
+from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.pod_template import get_pod_spec
 
 FlatOptions = dict[str, Any]
 _Option = tuple[str, Any]
@@ -42,16 +42,16 @@ def read_component_options(objects: Objects) -> dict[str, FlatOptions]:
     components = {}
     for role, kind in _AGENTS.items():
         if (workload := find_workload(objects, kind, role)) is not None:
-            components[role] = _merge_agent_options(_iter_agent_options(stored(workload), objects))
+            components[role] = _merge_agent_options(_iter_agent_options(normalize_object(workload), objects))
     for role, (kind, component, subcommand) in _CONTROL_PLANE.items():
         if (workload := find_workload(objects, kind, component)) is not None:
-            components[role] = _read_control_plane_options(stored(workload), subcommand)
+            components[role] = _read_control_plane_options(normalize_object(workload), subcommand)
     return components
 
 
 def _merge_agent_options(options: Iterator[_Option]) -> FlatOptions:
     """Merge options as Consul does: lists are concatenated, and otherwise the last value wins."""
-    table = bundle.table("component_options")
+    table = bundle.load_table("component_options")
     merged: FlatOptions = dict(table["defaults"])
     for key, value in options:
         name = table["aliases"].get(key, key)
@@ -63,7 +63,7 @@ def _merge_agent_options(options: Iterator[_Option]) -> FlatOptions:
 
 
 def _iter_agent_options(workload: Mapping[str, Any], objects: Objects) -> Iterator[_Option]:
-    pod = pod_spec(workload)
+    pod = get_pod_spec(workload)
     container = find_main_container(pod)
     for _, configuration in list_config_files(pod, objects):
         yield from _flatten(configuration)
@@ -80,29 +80,29 @@ def _iter_agent_options(workload: Mapping[str, Any], objects: Objects) -> Iterat
             else:
                 yield name, value
     yield from ((f"vault.{file}", find_vault_secret(workload, file)) for file in _VAULT_FILES)
-    for volume in parts(pod, "volumes"):
+    for volume in list_child_maps(pod, "volumes"):
         if volume.get("name") in ("consul-ca-cert", "consul-server-cert"):
-            yield f"volumes.{volume['name']}", part(volume, "secret").get("secretName")
+            yield f"volumes.{volume['name']}", get_map(volume, "secret").get("secretName")
     yield "host_network", pod.get("hostNetwork")
 
 
 def _read_control_plane_options(workload: Mapping[str, Any], subcommand: str) -> FlatOptions:
     """Return the environment variables, and the sorted arguments of each flag."""
-    container: Mapping[str, Any] = next(iter(parts(pod_spec(workload), "containers")), {})
+    container: Mapping[str, Any] = next(iter(list_child_maps(get_pod_spec(workload), "containers")), {})
     options: FlatOptions = {**_read_environment(container)}
     for flag, argument in sorted(_parse_flags(container, subcommand)):
         options.setdefault(f"-{flag}", []).append(argument)
     options["vault.serverca.crt"] = find_vault_secret(workload, "serverca.crt") or None
-    for volume in parts(pod_spec(workload), "volumes"):
+    for volume in list_child_maps(get_pod_spec(workload), "volumes"):
         if volume.get("name") == "consul-ca-cert":
-            options["volumes.consul-ca-cert"] = part(volume, "secret").get("secretName")
+            options["volumes.consul-ca-cert"] = get_map(volume, "secret").get("secretName")
     return options
 
 
 def _read_environment(container: Mapping[str, Any]) -> dict[str, str]:
     return {
         str(variable.get("name")): str(variable.get("value") or json.dumps(variable.get("valueFrom"), sort_keys=True))
-        for variable in parts(container, "env")
+        for variable in list_child_maps(container, "env")
     }
 
 

@@ -6,7 +6,7 @@ from string import Template
 from typing import Any, Literal, Protocol, TypeVar
 
 from chartgen import bundle
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.impact.object_diff import Change
 
 Consequence = Literal["refused", "loses-data", "restarts", "reloads", "nothing"]
@@ -25,7 +25,7 @@ class Effect:
     reason: str
     workaround: str = ""
     source: str = ""
-    path: Path = ()
+    path: KeyPath = ()
     commands: tuple[str, ...] = ()
     needs_operator: bool = False
 
@@ -36,19 +36,19 @@ class Effect:
         return f"{self.workaround}: {commands}" if commands else self.workaround
 
 
-def effect(name: str, change: Change, path: Path = (), **variables: object) -> Effect:
+def create_effect(name: str, change: Change, path: KeyPath = (), **variables: object) -> Effect:
     """Create the named effect from `schema/_effects.yaml`, substituting `variables` into its messages."""
-    return of_row(bundle.table("effects")["effects"][name], change, path, **variables)
+    return create_effect_from_row(bundle.load_table("effects")["effects"][name], change, path, **variables)
 
 
-def of_row(row: Mapping[str, Any], change: Change, path: Path = (), **variables: object) -> Effect:
+def create_effect_from_row(row: Mapping[str, Any], change: Change, path: KeyPath = (), **variables: object) -> Effect:
     """Create an effect from a row of `schema/_effects.yaml`, substituting `variables` into its messages."""
     variables = {
         "kind": change.kind,
         "title": change.title,
-        "delete": change.kubectl("delete"),
-        "orphan": change.kubectl("delete", "--cascade=orphan"),
-        "keep": change.kubectl("annotate", "helm.sh/resource-policy=keep"),
+        "delete": change.format_kubectl("delete"),
+        "orphan": change.format_kubectl("delete", "--cascade=orphan"),
+        "keep": change.format_kubectl("annotate", "helm.sh/resource-policy=keep"),
         **variables,
     }
     reason, workaround, source = (
@@ -65,14 +65,14 @@ class _HasConsequence(Protocol):
     def consequence(self) -> Consequence: ...
 
 
-Rated = TypeVar("Rated", bound=_HasConsequence)
+RatedT = TypeVar("RatedT", bound=_HasConsequence)
 
 
-def worst_first(items: Iterable[Rated]) -> list[Rated]:
+def sort_by_severity(items: Iterable[RatedT]) -> list[RatedT]:
     """Sort effects, impacts or advice by consequence, most severe first."""
     return sorted(items, key=lambda item: CONSEQUENCES.index(item.consequence))
 
 
-def gravest(items: Iterable[_HasConsequence]) -> Consequence:
+def find_worst_consequence(items: Iterable[_HasConsequence]) -> Consequence:
     """Return the most severe consequence, or "nothing" if there are no items."""
     return min((item.consequence for item in items), key=CONSEQUENCES.index, default="nothing")

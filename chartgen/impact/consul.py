@@ -10,31 +10,31 @@ from dataclasses import replace
 from chartgen import bundle
 from chartgen.impact.advice_table import create_advice
 from chartgen.impact.migrations import check_acls, check_gossip, check_tls
-from chartgen.impact.object_diff import Change, identity
+from chartgen.impact.object_diff import Change, get_identity
 from chartgen.impact.option_changes import check_options
-from chartgen.impact.servers import NAMESPACE_FLAGS, Objects, Servers, namespace_flags, servers
+from chartgen.impact.servers import NAMESPACE_FLAGS, Objects, Servers, read_namespace_flags, read_servers
 from chartgen.impact.steps import Advice
 from chartgen.impact.upgrade_path import check_version
-from chartgen.kubernetes.accessors import part
-from chartgen.kubernetes.formats import amount
+from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.formats import parse_quantity
 
 # with fewer servers, none can be replaced without losing quorum
-_FAULT_TOLERANT = 3
+_MIN_FAULT_TOLERANT_SERVERS = 3
 
 
-def advice(changes: Sequence[Change]) -> tuple[Advice, ...]:
+def advise_on_changes(changes: Sequence[Change]) -> tuple[Advice, ...]:
     """Return advice on how the changes affect Consul, unsorted."""
     if all(change.weight == "stored" for change in changes):
         return ()
     old, new = _collect_objects(changes)
-    running = servers(old)
+    running = read_servers(old)
     if running is not None:
         namespace = running.namespace or next((change.namespace for change in changes if change.namespace), "NAMESPACE")
         running = running._replace(namespace=namespace, placeholders=changes[0].placeholders)
-    new_servers = servers(new)
+    new_servers = read_servers(new)
     all_advice = [
         *(_check_servers(running, new_servers) if running is not None else ()),
-        *_check_namespaces(namespace_flags(old), namespace_flags(new)),
+        *_check_namespaces(read_namespace_flags(old), read_namespace_flags(new)),
     ]
     # servers that are removed or renamed take their options with them
     if running is None or (new_servers is not None and new_servers.name == running.name):
@@ -45,8 +45,8 @@ def advice(changes: Sequence[Change]) -> tuple[Advice, ...]:
 def _collect_objects(changes: Sequence[Change]) -> tuple[Objects, Objects]:
     """Return all old and all new objects. Unchanged objects are in both lists."""
     new = list(changes[0].new_objects)
-    old_by_identity = {identity(change.new): change.old for change in changes if change.new is not None}
-    old = [old_by_identity.get(identity(data), data) for data in new]
+    old_by_identity = {get_identity(change.new): change.old for change in changes if change.new is not None}
+    old = [old_by_identity.get(get_identity(data), data) for data in new]
     removed = [change.old for change in changes if change.what == "removed"]
     return [data for data in (*old, *removed) if data is not None], new
 
@@ -121,7 +121,7 @@ def _check_bootstrap_expect(old: Servers, new: Servers) -> Iterator[Advice]:
 
 
 def _check_storage(old: Servers, new: Servers) -> Iterator[Advice]:
-    old_size, new_size = amount(old.storage) or 0, amount(new.storage) or 0
+    old_size, new_size = parse_quantity(old.storage) or 0, parse_quantity(new.storage) or 0
     if old.storage_class != new.storage_class:
         problem = "the storage class of a PVC is immutable"
     elif 0 < new_size < old_size:
@@ -130,9 +130,9 @@ def _check_storage(old: Servers, new: Servers) -> Iterator[Advice]:
         if 0 < old_size < new_size:
             yield create_advice("storage-grows", old, old=old.storage, new=new.storage)
         return
-    if old.replicas >= _FAULT_TOLERANT:
+    if old.replicas >= _MIN_FAULT_TOLERANT_SERVERS:
         yield create_advice("replace-volumes", old, problem=problem, last=old.replicas - 1)
-    elif new.replicas >= _FAULT_TOLERANT:
+    elif new.replicas >= _MIN_FAULT_TOLERANT_SERVERS:
         yield create_advice("replace-volumes-after-scaling", old, problem=problem, new=new.replicas)
     else:
         yield create_advice("replace-volumes-of-few-servers", old, problem=problem)
@@ -151,8 +151,8 @@ def _check_namespaces(old: Mapping[str, str] | None, new: Mapping[str, str] | No
 
 def _check_migration_jobs(new: Objects) -> Iterator[Advice]:
     """Report the hooks that rewrite users' objects. They run in every upgrade, whether or not they have changed."""
-    jobs = [str(part(data, "metadata").get("name")) for data in new if data.get("kind") == "Job"]
-    for suffix in bundle.table("consul_changes")["migration_jobs"]:
+    jobs = [str(get_map(data, "metadata").get("name")) for data in new if data.get("kind") == "Job"]
+    for suffix in bundle.load_table("consul_changes")["migration_jobs"]:
         yield from (create_advice(suffix, job=job) for job in jobs if job.endswith(f"-{suffix}"))
 
 

@@ -10,19 +10,32 @@ from difflib import get_close_matches
 from typing import Any, Literal
 
 from chartgen.impact import consul, immutable
-from chartgen.impact.consequences import CONSEQUENCES, Consequence, Effect, effect, gravest, worst_first
-from chartgen.impact.normalize import parts
+from chartgen.impact.consequences import (
+    CONSEQUENCES,
+    Consequence,
+    Effect,
+    create_effect,
+    find_worst_consequence,
+    sort_by_severity,
+)
+from chartgen.impact.normalize import list_child_maps
 from chartgen.impact.object_diff import Change
-from chartgen.impact.workloads import CONFIGURATION, WORKLOADS, WorkloadIndex, effect_of_configuration, effects_on_pods
-from chartgen.kubernetes.accessors import part
+from chartgen.impact.workloads import (
+    CONFIG_REFERENCE_FIELDS,
+    WORKLOADS,
+    WorkloadIndex,
+    predict_config_effect,
+    predict_workload_effects,
+)
+from chartgen.kubernetes.accessors import get_map
 
 Bump = Literal["major", "minor", "patch"]
 # consequences that no upgrade should have
-HARMFUL = ("refused", "loses-data")
+HARMFUL_CONSEQUENCES = ("refused", "loses-data")
 # kinds whose objects contain data, which is deleted with them
-_WITH_DATA = ("CustomResourceDefinition", "PersistentVolumeClaim", "Namespace")
+_KINDS_WITH_DATA = ("CustomResourceDefinition", "PersistentVolumeClaim", "Namespace")
 # by default, Helm deletes a hook before it creates the next one
-_BEFORE_CREATION = "before-hook-creation"
+_DEFAULT_DELETE_POLICY = "before-hook-creation"
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,19 +55,19 @@ class Impact:
         return "; ".join(effect.reason for effect in self.effects if effect.reason)
 
 
-def impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
+def predict_impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
     """Pair each change with its effects."""
     index = WorkloadIndex(changes)
-    sorted_effects = ((change, worst_first(_find_effects(change, changes, index))) for change in changes)
+    sorted_effects = ((change, sort_by_severity(_find_effects(change, changes, index))) for change in changes)
     return tuple(Impact(change, tuple(effects) or (Effect("nothing", ""),)) for change, effects in sorted_effects)
 
 
-def consequence(changes: Sequence[Change]) -> Consequence:
+def predict_consequence(changes: Sequence[Change]) -> Consequence:
     """Return the most severe consequence for Kubernetes and Consul, or "nothing" if there are no changes."""
-    return gravest((*consul.advice(changes), *impacts(changes)))
+    return find_worst_consequence((*consul.advise_on_changes(changes), *predict_impacts(changes)))
 
 
-def bump(changes: Sequence[Change]) -> Bump | None:
+def choose_bump(changes: Sequence[Change]) -> Bump | None:
     """Return which part of a chart's version has to increase.
 
     - major: the upgrade is rejected or harmful, needs an operator, or cannot be rolled back
@@ -69,8 +82,8 @@ def bump(changes: Sequence[Change]) -> Bump | None:
     return "patch" if any(change.weight != "stored" for change in changes) else None
 
 
-def reason(changes: Sequence[Change]) -> str:
-    """Return why `bump` chooses major or minor, in a few words; empty for a patch."""
+def explain_bump(changes: Sequence[Change]) -> str:
+    """Return why `choose_bump` chooses major or minor, in a few words; empty for a patch."""
     counts = Counter(change.what for change in changes)
     objects = " and ".join(f"{what} ({counts[what]})" for what in ("added", "removed") if counts[what])
     return _explain_major(changes) or (objects and f"objects {objects}")
@@ -80,13 +93,13 @@ def _explain_major(changes: Sequence[Change]) -> str:
     """Return the most severe reason why an upgrade is unsafe to apply and roll back unattended, or "" if it is safe."""
     reasons = [
         (effect.consequence, f"{impact.change.title}: {effect.reason}")
-        for impact in impacts(changes)
+        for impact in predict_impacts(changes)
         for effect in impact.effects
-        if effect.consequence in HARMFUL or effect.needs_operator
+        if effect.consequence in HARMFUL_CONSEQUENCES or effect.needs_operator
     ]
     reasons += [
-        (advice.consequence, f"{advice.about}: {advice.words or advice.reason}")
-        for advice in consul.advice(changes)
+        (advice.consequence, f"{advice.about}: {advice.label or advice.reason}")
+        for advice in consul.advise_on_changes(changes)
         if advice.consequence != "nothing"
     ]
     return next((text for severity in CONSEQUENCES for consequence, text in reasons if consequence == severity), "")
@@ -98,14 +111,14 @@ def _find_effects(change: Change, changes: Sequence[Change], index: WorkloadInde
         yield Effect("nothing", "will be created; running objects are not affected")
         yield from _find_lossy_rollback(change, changes)
     elif change.what == "removed":
-        yield _removed(change, changes)
+        yield _predict_removal_effect(change, changes)
     elif change.weight == "stored":
         yield Effect("nothing", "the API server will store an identical object")
     elif is_hook(change.old) or is_hook(change.new):
         yield _predict_hook_effect(change)
     elif change.kind == "Job" and _has_hook(change, "cleanup"):
-        yield effect("job-runs-again" if _has_hook(change, "removal") else "job-may-run-again", change)
-    elif rejections := immutable.refused(change):
+        yield create_effect("job-runs-again" if _has_hook(change, "removal") else "job-may-run-again", change)
+    elif rejections := immutable.find_rejected_updates(change):
         yield from rejections
     else:
         yield from _find_accepted_effects(change, index)
@@ -114,9 +127,9 @@ def _find_effects(change: Change, changes: Sequence[Change], index: WorkloadInde
 
 def _find_lossy_rollback(added: Change, changes: Sequence[Change]) -> Iterator[Effect]:
     """Yield an effect if a rollback would lose data by deleting an added object. A first install has no rollback."""
-    removal = _removed(replace(added, what="removed", old=added.new, new=None), ())
+    removal = _predict_removal_effect(replace(added, what="removed", old=added.new, new=None), ())
     if removal.consequence == "loses-data" and not _is_first_installation(changes):
-        yield effect("rollback-loses-data", added, reason=removal.reason)
+        yield create_effect("rollback-loses-data", added, reason=removal.reason)
 
 
 def _is_first_installation(changes: Sequence[Change]) -> bool:
@@ -130,9 +143,9 @@ def _is_first_installation(changes: Sequence[Change]) -> bool:
 def _find_accepted_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
     """Yield the effects of a change that the API server accepts."""
     if change.kind in WORKLOADS:
-        yield from effects_on_pods(change, index)
-    elif change.kind in CONFIGURATION:
-        yield effect_of_configuration(change, index)
+        yield from predict_workload_effects(change, index)
+    elif change.kind in CONFIG_REFERENCE_FIELDS:
+        yield predict_config_effect(change, index)
     else:
         yield from _find_update_effects(change)
 
@@ -140,20 +153,20 @@ def _find_accepted_effects(change: Change, index: WorkloadIndex) -> Iterator[Eff
 def _find_update_effects(change: Change) -> Iterator[Effect]:
     """Yield the effects of updating an object that is neither a workload nor a ConfigMap or Secret."""
     if change.kind == "CustomResourceDefinition":
-        versions = [parts(part(data, "spec"), "versions") for data in (change.old, change.new)]
+        versions = [list_child_maps(get_map(data, "spec"), "versions") for data in (change.old, change.new)]
         old, new = ({str(entry.get("name")) for entry in entries if entry.get("served")} for entries in versions)
         for version in sorted(old - new):
-            yield effect("version-not-served", change, ("spec", "versions"), version=version)
+            yield create_effect("version-not-served", change, ("spec", "versions"), version=version)
     if _is_cluster_endpoint(change) and not _list_endpoints(change.old) <= _list_endpoints(change.new):
-        yield effect("endpoint-changed", change, ("spec",))
+        yield create_effect("endpoint-changed", change, ("spec",))
     takes_effect = False
     for field in change.fields:
         if field.weight == "stored":
             continue
-        if not immutable.keeps(change, field):
+        if not immutable.is_old_value_kept(change, field):
             takes_effect = True
             continue
-        yield effect("service-keeps", change, field.path, field=field.path[-1], old=field.old)
+        yield create_effect("service-keeps", change, field.path, field=field.path[-1], old=field.old)
     if takes_effect:
         formatting_note = "" if change.weight == "meaning" else "; only the formatting differs"
         yield Effect("reloads", f"will take effect immediately{formatting_note}")
@@ -161,42 +174,51 @@ def _find_update_effects(change: Change) -> Iterator[Effect]:
 
 def _is_cluster_endpoint(change: Change) -> bool:
     """Return whether an object is a Service through which other agents or datacenters reach this cluster."""
-    component = part(part(change.old, "metadata"), "labels").get("component")
+    component = get_map(get_map(change.old, "metadata"), "labels").get("component")
     return change.kind == "Service" and component in ("server", "mesh-gateway")
 
 
 def _list_endpoints(service: Mapping[str, Any] | None) -> set[tuple[str, str]]:
     """Return the type, the ports and the explicit node ports of a Service."""
-    spec = part(service, "spec")
-    ports = {(key, str(port[key])) for port in parts(spec, "ports") for key in ("port", "nodePort") if port.get(key)}
+    spec = get_map(service, "spec")
+    ports = {
+        (key, str(port[key]))
+        for port in list_child_maps(spec, "ports")
+        for key in ("port", "nodePort")
+        if port.get(key)
+    }
     return {("type", str(spec.get("type") or "ClusterIP")), *ports}
 
 
-def _removed(change: Change, changes: Sequence[Change]) -> Effect:
+def _predict_removal_effect(change: Change, changes: Sequence[Change]) -> Effect:
     """Return the effect of removing an object."""
-    if part(part(change.old, "metadata"), "annotations").get("helm.sh/resource-policy") == "keep":
-        return effect("removed-kept", change)
+    if get_map(get_map(change.old, "metadata"), "annotations").get("helm.sh/resource-policy") == "keep":
+        return create_effect("removed-kept", change)
     if is_hook(change.old):
-        return effect("removed-hook", change)
-    spec = part(change.old, "spec")
-    if change.kind in _WITH_DATA:
-        return effect(f"removed-{change.kind}", change, objects=part(spec, "names").get("plural", "objects"))
+        return create_effect("removed-hook", change)
+    spec = get_map(change.old, "spec")
+    if change.kind in _KINDS_WITH_DATA:
+        return create_effect(f"removed-{change.kind}", change, objects=get_map(spec, "names").get("plural", "objects"))
     successor = _find_successor(change, changes) if change.kind in WORKLOADS else ""
     if change.kind == "StatefulSet" and spec.get("volumeClaimTemplates"):
-        if part(spec, "persistentVolumeClaimRetentionPolicy").get("whenDeleted") == "Delete":
-            return effect("volumes-deleted", change)
+        if get_map(spec, "persistentVolumeClaimRetentionPolicy").get("whenDeleted") == "Delete":
+            return create_effect("volumes-deleted", change)
         successor_note = f", and {successor} will start with empty volumes" if successor else ""
-        return effect("volumes-unused", change, successor_note=successor_note)
+        return create_effect("volumes-unused", change, successor_note=successor_note)
     if change.kind in WORKLOADS:
         return Effect("restarts", f"its pods will stop, and {successor or 'nothing'} will replace them")
-    return effect("endpoint-removed", change) if _is_cluster_endpoint(change) else Effect("reloads", "will be deleted")
+    return (
+        create_effect("endpoint-removed", change)
+        if _is_cluster_endpoint(change)
+        else Effect("reloads", "will be deleted")
+    )
 
 
 def _find_successor(removed: Change, changes: Sequence[Change]) -> str:
     """Return the title of the added workload that replaces a removed workload under a new name, if any."""
 
     def get_component(data: Mapping[str, Any] | None) -> Any:
-        return part(part(data, "metadata"), "labels").get("component")
+        return get_map(get_map(data, "metadata"), "labels").get("component")
 
     candidates = [
         change
@@ -210,34 +232,34 @@ def _find_successor(removed: Change, changes: Sequence[Change]) -> str:
 
 
 def is_hook(data: Mapping[str, Any] | None) -> bool:
-    return bool(part(part(data, "metadata"), "annotations").get("helm.sh/hook"))
+    return bool(get_map(get_map(data, "metadata"), "annotations").get("helm.sh/hook"))
 
 
 def _get_delete_policies(data: Mapping[str, Any] | None) -> set[str]:
     """Return the deletion policies of a hook."""
-    policies = part(part(data, "metadata"), "annotations").get("helm.sh/hook-delete-policy")
-    return {policy.strip() for policy in str(policies).split(",")} if policies else {_BEFORE_CREATION}
+    policies = get_map(get_map(data, "metadata"), "annotations").get("helm.sh/hook-delete-policy")
+    return {policy.strip() for policy in str(policies).split(",")} if policies else {_DEFAULT_DELETE_POLICY}
 
 
 def _predict_hook_effect(change: Change) -> Effect:
     """Return the effect on an object that is a hook before the upgrade, after it, or both."""
-    is_deleted_first = _BEFORE_CREATION in _get_delete_policies(change.new)
+    is_deleted_first = _DEFAULT_DELETE_POLICY in _get_delete_policies(change.new)
     if is_hook(change.old) and is_hook(change.new):
         is_pvc = change.kind == "PersistentVolumeClaim" and is_deleted_first
-        return effect("pvc-hook-recreated" if is_pvc else "hook-recreated", change)
+        return create_effect("pvc-hook-recreated" if is_pvc else "hook-recreated", change)
     if is_hook(change.new):
-        return effect("becomes-hook" if is_deleted_first else "becomes-lasting-hook", change)
+        return create_effect("becomes-hook" if is_deleted_first else "becomes-lasting-hook", change)
     if "hook-succeeded" in _get_delete_policies(change.old):
-        return effect("was-deleted", change)
+        return create_effect("was-deleted", change)
     if change.kind == "Job":
-        return effect("was-job", change)
-    release = part(part(change.new, "metadata"), "labels").get("release", "RELEASE")
+        return create_effect("was-job", change)
+    release = get_map(get_map(change.new, "metadata"), "labels").get("release", "RELEASE")
     namespace = change.namespace or "NAMESPACE"
     if (target := change.placeholders.target) is not None:
         release, namespace = target.printed_release, target.printed_namespace
     owner = f"meta.helm.sh/release-name={release} meta.helm.sh/release-namespace={namespace}"
-    label = change.kubectl("label", "app.kubernetes.io/managed-by=Helm")
-    return effect("was-hook", change, annotate=change.kubectl("annotate", owner), label=label)
+    label = change.format_kubectl("label", "app.kubernetes.io/managed-by=Helm")
+    return create_effect("was-hook", change, annotate=change.format_kubectl("annotate", owner), label=label)
 
 
 def _has_hook(change: Change, suffix: str) -> bool:
@@ -246,4 +268,4 @@ def _has_hook(change: Change, suffix: str) -> bool:
     A `cleanup` hook deletes the Job after the upgrade, and a `removal` hook deletes it before.
     """
     hooks = (data for data in change.new_objects if data.get("kind") == "Job" and is_hook(data))
-    return any(part(hook, "metadata").get("name") == f"{change.name}-{suffix}" for hook in hooks)
+    return any(get_map(hook, "metadata").get("name") == f"{change.name}-{suffix}" for hook in hooks)

@@ -7,28 +7,28 @@ from typing import Any
 
 import yaml12
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.impact import shell_equivalence
-from chartgen.impact.normalize import FIELDS
+from chartgen.impact.normalize import FIELD_GROUPS
 from chartgen.kubernetes import image_name
-from chartgen.kubernetes.accessors import part
-from chartgen.kubernetes.formats import amount
+from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.formats import parse_quantity
 
 _QUANTITY_MAPS = (("capacity",), ("hard",), ("limits",), ("requests",))
-_QUANTITY = frozenset(("divisor", "sizeLimit", "storage"))
+_QUANTITY_FIELDS = frozenset(("divisor", "sizeLimit", "storage"))
 # labels that name the tool and the version of the chart; selectors do not use them
 _TOOL_LABELS = frozenset(("app.kubernetes.io/managed-by", "app.kubernetes.io/version", "helm.sh/chart"))
 # annotations with such a name contain the digest of a ConfigMap or Secret
 _CHECKSUM = re.compile(r"checksum|config-hash", re.IGNORECASE)
-_SCRIPT_FOLLOWS = re.compile(r"-[a-z]*c[a-z]*")
+_SHELL_COMMAND_FLAG = re.compile(r"-[a-z]*c[a-z]*")
 # an action of a Go template, and the quoted strings in it
-_ACTION = re.compile(r"\{\{.*?\}\}", re.DOTALL)
+_TEMPLATE_ACTION = re.compile(r"\{\{.*?\}\}", re.DOTALL)
 _QUOTED = re.compile(r'("(?:[^"\\]|\\.)*"|`[^`]*`)')
 _REFERENCE = re.compile(r"\$\(([^)]+)\)")
-Key = Callable[[Mapping[str, Any]], str]
+KeyFunction = Callable[[Mapping[str, Any]], str]
 
 
-def _make_key_function(*names: str) -> Key:
+def _make_key_function(*names: str) -> KeyFunction:
     def key(item: Mapping[str, Any]) -> str:
         return "/".join(str(item.get(name, "")) for name in names)
 
@@ -41,7 +41,7 @@ def _get_port_key(item: Mapping[str, Any]) -> str:
 
 
 # lists whose items have names, with the function that returns the name of an item
-KEYED: Mapping[str, Key] = {
+LIST_ITEM_KEYS: Mapping[str, KeyFunction] = {
     "additionalPrinterColumns": _make_key_function("name"),
     "containers": _make_key_function("name"),
     "env": _make_key_function("name"),
@@ -50,26 +50,26 @@ KEYED: Mapping[str, Key] = {
     "paths": _make_key_function("path", "pathType"),
     "ports": _get_port_key,
     "versions": _make_key_function("name"),
-    "volumeClaimTemplates": lambda item: str(part(item, "metadata").get("name", "")),
+    "volumeClaimTemplates": lambda item: str(get_map(item, "metadata").get("name", "")),
     "volumeDevices": _make_key_function("devicePath"),
     "volumeMounts": _make_key_function("mountPath"),
     "volumes": _make_key_function("name"),
     "webhooks": _make_key_function("name"),
 }
 # lists of KEYED whose order matters
-_ORDERED = frozenset(("additionalPrinterColumns", "containers", "initContainers", "webhooks"))
+_ORDERED_LISTS = frozenset(("additionalPrinterColumns", "containers", "initContainers", "webhooks"))
 
 
-def is_set(kind: str, field: str) -> bool:
+def is_unordered_list(kind: str, field: str) -> bool:
     """Return whether the order of a list without named items is irrelevant."""
-    return field in FIELDS["sets"] or field in FIELDS["sets_of"].get(kind, ())
+    return field in FIELD_GROUPS["sets"] or field in FIELD_GROUPS["sets_of"].get(kind, ())
 
 
-def same_in_order(field: str, old: list[Any], new: list[Any]) -> bool:
+def is_reordering_harmless(field: str, old: list[Any], new: list[Any]) -> bool:
     """Return whether two lists of the same named items are equivalent despite their different order."""
     if field == "env":
         return _find_references(old) == _find_references(new)
-    return field not in _ORDERED
+    return field not in _ORDERED_LISTS
 
 
 def _find_references(variables: list[Any]) -> dict[str, list[str]]:
@@ -84,15 +84,15 @@ def _find_references(variables: list[Any]) -> dict[str, list[str]]:
     return references
 
 
-def is_same_amount(path: Path, old: Any, new: Any) -> bool:
+def is_same_quantity(path: KeyPath, old: Any, new: Any) -> bool:
     """Return whether a field holds a quantity and both values are equal quantities."""
-    if not path or not (path[-1] in _QUANTITY or path[-2:-1] in _QUANTITY_MAPS):
+    if not path or not (path[-1] in _QUANTITY_FIELDS or path[-2:-1] in _QUANTITY_MAPS):
         return False
-    old_quantity, new_quantity = amount(old), amount(new)
+    old_quantity, new_quantity = parse_quantity(old), parse_quantity(new)
     return old_quantity is not None and old_quantity == new_quantity
 
 
-def is_same_text(kind: str, path: Path, old: Any, new: Any) -> bool:
+def is_equivalent_string(kind: str, path: KeyPath, old: Any, new: Any) -> bool:
     """Return whether two different strings in a field have the same effect."""
     field = str(path[-1]) if path else ""
     parent = str(path[-2]) if len(path) > 1 else ""
@@ -106,21 +106,21 @@ def is_same_text(kind: str, path: Path, old: Any, new: Any) -> bool:
     if not (isinstance(old, str) and isinstance(new, str)):
         return False
     # a network's configuration is JSON in a string field
-    holds_data = parent in FIELDS["free_maps"] or (kind, field) == ("NetworkAttachmentDefinition", "config")
+    holds_data = parent in FIELD_GROUPS["free_maps"] or (kind, field) == ("NetworkAttachmentDefinition", "config")
     return holds_data and _has_same_data(field, old, new)
 
 
-def same_command(field: str, old: list[Any], new: list[Any]) -> bool:
+def is_same_command(field: str, old: list[Any], new: list[Any]) -> bool:
     """Return whether two commands, or two argument lists, are equivalent."""
-    return bool(_command(field, old) == _command(field, new))
+    return bool(_normalize_command(field, old) == _normalize_command(field, new))
 
 
-def same_arguments(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
+def has_same_arguments(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
     """Return whether two containers start their programs with equivalent arguments."""
     if not isinstance(old.get("args"), list) or not isinstance(new.get("args"), list):
         return False
     old_argv, new_argv = ([_get_program(side), *side["args"]] for side in (old, new))
-    return same_command("command", old_argv, new_argv) or same_command("args", old_argv, new_argv)
+    return is_same_command("command", old_argv, new_argv) or is_same_command("args", old_argv, new_argv)
 
 
 def _get_program(container: Mapping[str, Any]) -> str:
@@ -128,20 +128,20 @@ def _get_program(container: Mapping[str, Any]) -> str:
     command = container.get("command")
     if isinstance(command, list):
         return str(command[0]) if len(command) == 1 else " ".join(map(str, command))
-    return image_name.short(str(container.get("image", "")))
+    return image_name.get_short_name(str(container.get("image", "")))
 
 
-def _command(field: str, words: list[Any]) -> Any:
+def _normalize_command(field: str, words: list[Any]) -> Any:
     """Normalize a command or argument list for comparison: parse its scripts, or sort the flags of a plain command."""
     parts: list[Any] = []
     is_plain = True
     for index, word in enumerate(words):
         text = str(word)
-        is_script = "\n" in text.strip() or (index > 0 and _SCRIPT_FOLLOWS.fullmatch(str(words[index - 1])))
+        is_script = "\n" in text.strip() or (index > 0 and _SHELL_COMMAND_FLAG.fullmatch(str(words[index - 1])))
         is_plain = is_plain and not is_script
-        parts.append(shell_equivalence.commands_of(text) if is_script else text)
+        parts.append(shell_equivalence.parse_script(text) if is_script else text)
     if is_plain and field == "command":
-        return shell_equivalence.flags_sorted(parts)
+        return shell_equivalence.sort_flags(parts)
     return tuple(parts)
 
 
@@ -150,9 +150,9 @@ def _has_same_data(name: str, old: str, new: str) -> bool:
     if old.strip() == new.strip() and "\n" in old.strip():
         return True
     if name.startswith("vault.hashicorp.com/") and "{{" in old:
-        return _ACTION.sub(_collapse_whitespace, old) == _ACTION.sub(_collapse_whitespace, new)
+        return _TEMPLATE_ACTION.sub(_collapse_whitespace, old) == _TEMPLATE_ACTION.sub(_collapse_whitespace, new)
     if name.endswith(".sh"):
-        return shell_equivalence.commands_of(old) == shell_equivalence.commands_of(new)
+        return shell_equivalence.parse_script(old) == shell_equivalence.parse_script(new)
     is_json = old.lstrip()[:1] in ("{", "[")
     if not is_json and not name.endswith((".yaml", ".yml")):
         return False

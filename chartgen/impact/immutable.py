@@ -8,19 +8,19 @@ from dataclasses import replace
 from typing import Any
 
 from chartgen import bundle
-from chartgen.findings import Path
-from chartgen.impact.consequences import Effect, effect, of_row
-from chartgen.impact.normalize import FIELDS, parts, stored
+from chartgen.findings import KeyPath
+from chartgen.impact.consequences import Effect, create_effect, create_effect_from_row
+from chartgen.impact.normalize import FIELD_GROUPS, list_child_maps, normalize_object
 from chartgen.impact.object_diff import Change, FieldChange
-from chartgen.kubernetes.accessors import mapped, part
-from chartgen.kubernetes.formats import amount
+from chartgen.kubernetes.accessors import as_map, get_map
+from chartgen.kubernetes.formats import parse_quantity
 from chartgen.values import tree
-from chartgen.values.access_tracking import touches
+from chartgen.values.access_tracking import paths_overlap
 
 
-def refused(change: Change) -> list[Effect]:
+def find_rejected_updates(change: Change) -> list[Effect]:
     """Return an effect for each part of a change that the API server rejects."""
-    rejections: dict[tuple[str, Path], Effect] = {}
+    rejections: dict[tuple[str, KeyPath], Effect] = {}
     for rejection in _find_rejections(change):
         # report a list once, and not for each of its items
         rejections.setdefault((rejection.reason, rejection.path[:2]), rejection)
@@ -29,33 +29,35 @@ def refused(change: Change) -> list[Effect]:
 
 def find_rejected_rollbacks(change: Change) -> list[Effect]:
     """Return the parts of a change that the API server accepts now, but rejects in the opposite direction."""
-    fields = tuple(replace(field, old=field.new, new=field.old) for field in change.fields if not keeps(change, field))
-    rejected = refused(replace(change, old=change.new, new=change.old, fields=fields))
+    fields = tuple(
+        replace(field, old=field.new, new=field.old) for field in change.fields if not is_old_value_kept(change, field)
+    )
+    rejected = find_rejected_updates(replace(change, old=change.new, new=change.old, fields=fields))
     paths = [field.path for field in fields]
     return [
-        effect("rollback-rejected", change, reverse.path, reason=reverse.reason)
+        create_effect("rollback-rejected", change, reverse.path, reason=reverse.reason)
         for reverse in rejected
-        if any(touches(path, reverse.path) for path in paths)
+        if any(paths_overlap(path, reverse.path) for path in paths)
     ]
 
 
 def _find_rejections(change: Change) -> Iterator[Effect]:
-    for row in bundle.table("effects")["immutable"]:
+    for row in bundle.load_table("effects")["immutable"]:
         for field in row["fields"] if change.kind in row["kinds"] else ():
             for changed in _select_changed_fields(change, *field.split(".")):
-                yield of_row(row, change, changed.path, field=field.removeprefix("spec."))
+                yield create_effect_from_row(row, change, changed.path, field=field.removeprefix("spec."))
     if change.kind in _CHECKS:
         yield from _CHECKS[change.kind](change)
 
 
 def _select_changed_fields(change: Change, *path: str) -> Iterator[FieldChange]:
     """Yield the fields at, above or below a path that the API server would store differently."""
-    return (field for field in change.fields if field.weight != "stored" and touches(field.path, path))
+    return (field for field in change.fields if field.weight != "stored" and paths_overlap(field.path, path))
 
 
 def _normalize_specs(change: Change) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
     """Return the old and the new spec as the API server stores them."""
-    return part(stored(mapped(change.old)), "spec"), part(stored(mapped(change.new)), "spec")
+    return get_map(normalize_object(as_map(change.old)), "spec"), get_map(normalize_object(as_map(change.new)), "spec")
 
 
 def _check_stateful_set(change: Change) -> Iterator[Effect]:
@@ -63,32 +65,36 @@ def _check_stateful_set(change: Change) -> Iterator[Effect]:
     for changed in _select_changed_fields(change, "spec"):
         field = str(changed.path[1]) if len(changed.path) > 1 else ""
         if field == "volumeClaimTemplates":
-            yield effect(_classify_template_change(change, changed), change, changed.path)
-        elif field not in FIELDS["changeable_in_stateful_set"]:
-            yield effect("stateful-set", change, changed.path, field=field)
+            yield create_effect(_classify_template_change(change, changed), change, changed.path)
+        elif field not in FIELD_GROUPS["changeable_in_stateful_set"]:
+            yield create_effect("stateful-set", change, changed.path, field=field)
 
 
 def _classify_template_change(change: Change, changed: FieldChange) -> str:
     """Return the name of the effect of a changed field in a volume claim template."""
-    is_server = part(part(change.old, "metadata"), "labels").get("component") == "server"
+    is_server = get_map(get_map(change.old, "metadata"), "labels").get("component") == "server"
     if is_server and changed.path[-1] in ("storage", "storageClassName"):
         return "server-storage"
     if changed.path[-1] != "storage":
         return "pvc-templates"
-    return "pvc-template-grows" if (amount(changed.old) or 0) < (amount(changed.new) or 0) else "pvc-template-shrinks"
+    return (
+        "pvc-template-grows"
+        if (parse_quantity(changed.old) or 0) < (parse_quantity(changed.new) or 0)
+        else "pvc-template-shrinks"
+    )
 
 
 def _check_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
     """Reject leaving RollingUpdate if defaults that the API server filled in would conflict with the new strategy."""
-    old, new = (part(spec, field) for spec in _normalize_specs(change))
+    old, new = (get_map(spec, field) for spec in _normalize_specs(change))
     if old.get("type") != "RollingUpdate" or new.get("type") == "RollingUpdate":
         return
-    rolling_update = part(part(part(change.old, "spec"), field), "rollingUpdate")
+    rolling_update = get_map(get_map(get_map(change.old, "spec"), field), "rollingUpdate")
     if not set(defaulted) <= rolling_update.keys():
         strategy = new.get("type")
         patch = f'{{"spec":{{"{field}":{{"type":"{strategy}","rollingUpdate":null}}}}}}'
-        command = change.kubectl("patch", f"--type merge --patch '{patch}'")
-        yield effect("strategy", change, ("spec", field), strategy=strategy, patch=command)
+        command = change.format_kubectl("patch", f"--type merge --patch '{patch}'")
+        yield create_effect("strategy", change, ("spec", field), strategy=strategy, patch=command)
 
 
 def _check_pod(change: Change) -> Iterator[Effect]:
@@ -98,14 +104,14 @@ def _check_pod(change: Change) -> Iterator[Effect]:
             toleration in (changed.new or ()) for toleration in changed.old or ()
         )
         if changed.path[-1] != "image" and changed.path[1:] != ("activeDeadlineSeconds",) and not only_adds:
-            yield effect("pod", change, changed.path)
+            yield create_effect("pod", change, changed.path)
 
 
 def _check_service(change: Change) -> Iterator[Effect]:
     old, new = _normalize_specs(change)
     types = old.get("type"), new.get("type")
     has_address = "ExternalName" not in types
-    first_families = [tree.at(spec, ("ipFamilies", 0)) for spec in (old, new)]
+    first_families = [tree.get_value(spec, ("ipFamilies", 0)) for spec in (old, new)]
     ports = [spec.get("healthCheckNodePort") for spec in (old, new)]
     classes = [spec.get("loadBalancerClass") for spec in (old, new)]
     changes_address = new.get("clusterIP") not in (None, old.get("clusterIP"))
@@ -118,7 +124,7 @@ def _check_service(change: Change) -> Iterator[Effect]:
         ("healthCheckNodePort", "the health check port of a Service", _is_replaced(*ports)),
     ):
         if is_rejected:
-            yield effect("service", change, ("spec", field), subject=subject)
+            yield create_effect("service", change, ("spec", field), subject=subject)
 
 
 def _is_replaced(old: Any, new: Any) -> bool:
@@ -126,7 +132,7 @@ def _is_replaced(old: Any, new: Any) -> bool:
     return bool(old and new and old != new)
 
 
-def keeps(change: Change, changed: FieldChange) -> bool:
+def is_old_value_kept(change: Change, changed: FieldChange) -> bool:
     """Return whether the API server silently keeps the old value of a field that the new object omits."""
     if change.kind != "Service" or changed.new is not None or len(changed.path) < 2:
         return False
@@ -139,7 +145,7 @@ def keeps(change: Change, changed: FieldChange) -> bool:
 def _check_pvc(change: Change) -> Iterator[Effect]:
     for changed in _select_changed_fields(change, "spec"):
         is_size = changed.path[-1] == "storage"
-        old, new = amount(changed.old), amount(changed.new)
+        old, new = parse_quantity(changed.old), parse_quantity(changed.new)
         if (
             changed.path[1:] == ("volumeAttributesClassName",)
             # a class may be set if there was none
@@ -148,34 +154,34 @@ def _check_pvc(change: Change) -> Iterator[Effect]:
             or (is_size and old is not None and new is not None and old < new)
         ):
             continue
-        yield effect("pvc-shrinks" if is_size else "pvc", change, changed.path)
+        yield create_effect("pvc-shrinks" if is_size else "pvc", change, changed.path)
 
 
-def _data(change: Change) -> Iterator[Effect]:
+def _check_immutable_data(change: Change) -> Iterator[Effect]:
     """Reject changes to a ConfigMap or Secret that is marked as immutable."""
-    if mapped(change.old).get("immutable") is not True:
+    if as_map(change.old).get("immutable") is not True:
         return
-    is_partition = part(part(change.old, "metadata"), "labels").get("component") == "partition-init"
+    is_partition = get_map(get_map(change.old, "metadata"), "labels").get("component") == "partition-init"
     for changed in _select_changed_fields(change):
         if changed.path[0] in ("data", "binaryData", "immutable", "stringData"):
-            yield effect("partition" if is_partition else "immutable-data", change, changed.path)
+            yield create_effect("partition" if is_partition else "immutable-data", change, changed.path)
 
 
 def _check_crd(change: Change) -> Iterator[Effect]:
     """Reject the removal of a CRD's storage version."""
-    old, new = (parts(spec, "versions") for spec in _normalize_specs(change))
+    old, new = (list_child_maps(spec, "versions") for spec in _normalize_specs(change))
     storage_versions = {str(version.get("name")) for version in old if version.get("storage")}
     for version in sorted(storage_versions - {str(version.get("name")) for version in new}):
-        yield effect("version-of-stored-objects", change, ("spec", "versions"), version=version)
+        yield create_effect("version-of-stored-objects", change, ("spec", "versions"), version=version)
 
 
 _CHECKS: Mapping[str, Callable[[Change], Iterator[Effect]]] = {
-    "ConfigMap": _data,
+    "ConfigMap": _check_immutable_data,
     "CustomResourceDefinition": _check_crd,
     "Deployment": lambda change: _check_strategy(change, "strategy", ("maxSurge", "maxUnavailable")),
     "PersistentVolumeClaim": _check_pvc,
     "Pod": _check_pod,
-    "Secret": _data,
+    "Secret": _check_immutable_data,
     "Service": _check_service,
     "StatefulSet": _check_stateful_set,
 }

@@ -12,7 +12,7 @@ from chartgen import bundle
 from chartgen.impact.advice_table import can_use_runbook, create_advice, create_steps
 from chartgen.impact.servers import Agents, Servers
 from chartgen.impact.steps import Advice, Step, ValueEdit
-from chartgen.kubernetes.accessors import part
+from chartgen.kubernetes.accessors import get_map
 from chartgen.values import tree
 
 
@@ -43,7 +43,7 @@ def check_gossip(old: Servers, new: Servers) -> Iterator[Advice]:
 def check_tls(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a change of the TLS level or of the CA."""
     yield from _check_encryption("tls", old, new, _read_tls)
-    if old.authority and new.authority and old.authority != new.authority:
+    if old.ca_source and new.ca_source and old.ca_source != new.ca_source:
         yield create_advice("certificate-authority", old)
 
 
@@ -67,7 +67,7 @@ def _read_gossip(agents: Agents, _: Servers) -> Encryption:
 
 
 def _read_tls(agents: Agents, servers: Servers) -> Encryption:
-    has_ca = bool(agents.rpc_tls.get("ca_file") or part(agents.configuration, "auto_encrypt"))
+    has_ca = bool(agents.rpc_tls.get("ca_file") or get_map(agents.configuration, "auto_encrypt"))
     encrypts = has_ca and bool(agents.rpc_tls.get("verify_outgoing"))
     # only servers accept RPC connections, so a client agent that uses TLS is as strict as they are
     incoming = servers.agents[0].rpc_tls
@@ -77,7 +77,7 @@ def _read_tls(agents: Agents, servers: Servers) -> Encryption:
 
 def _read_acl_level(servers: Servers) -> int:
     """Return 0 without ACLs, 1 if the default policy is `allow`, and 2 if it is `deny`."""
-    acl = part(servers.configuration, "acl")
+    acl = get_map(servers.configuration, "acl")
     if not acl.get("enabled"):
         return 0
     return 1 if acl.get("default_policy", "allow") == "allow" else 2
@@ -111,7 +111,7 @@ class _Migration:
     """The steps from the running level of a feature to the requested one."""
 
     def __init__(self, name: str, old: Servers, new: Servers) -> None:
-        self.row: Mapping[str, Any] = bundle.table("consul_changes")["migrations"][name]
+        self.row: Mapping[str, Any] = bundle.load_table("consul_changes")["migrations"][name]
         self.old, self.new = old, new
         # the extraConfig of each kind of agent, as the steps so far leave it
         self.configs = {agents.role: agents.extra_config for agents in old.agents if agents.role in self.row["agents"]}
@@ -157,10 +157,10 @@ class _Migration:
             for when in ("before", "after")
         )
         text = moves[0]["text"] if len(moves) == 1 else "Upgrade with these changes:"
-        edits = (*(self._copy_switch() if 0 in (start, end) else ()), *self._reach_level(end, is_last=is_last))
+        edits = (*(self._copy_enabling_values() if 0 in (start, end) else ()), *self._reach_level(end, is_last=is_last))
         return (*before, Step(text, edits=edits), *after)
 
-    def _copy_switch(self) -> Iterator[ValueEdit]:
+    def _copy_enabling_values(self) -> Iterator[ValueEdit]:
         """Yield the edits that enable or disable the feature in the way that the new values do."""
         yield from (ValueEdit("copy", key) for key in self.row["enabling_values"])
         for (role, config), option in product(self.configs.items(), self.row["enabling_options"]):
@@ -180,7 +180,7 @@ class _Migration:
             else:
                 value = intermediate[level - 1]["options"].get(option)
             if value != _get_option(self.configs[role], option):
-                self.configs[role] = tree.replaced(self.configs[role], tuple(option.split(".")), value)
+                self.configs[role] = tree.replace_value(self.configs[role], tuple(option.split(".")), value)
                 yield ValueEdit("remove" if value is None else "set", f"{role}.extraConfig.{option}", value)
 
     def _get_new_config(self, role: str) -> Mapping[str, Any]:
@@ -189,4 +189,4 @@ class _Migration:
 
 
 def _get_option(config: Mapping[str, Any], option: str) -> Any:
-    return tree.at(config, option.split("."))
+    return tree.get_value(config, option.split("."))

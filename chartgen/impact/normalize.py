@@ -11,10 +11,10 @@ from chartgen import bundle
 from chartgen.kubernetes import image_name, merge_keys
 
 # kinds and fields, grouped by shared behavior (`schema/_fields.yaml`)
-FIELDS: Mapping[str, Any] = bundle.table("fields")
+FIELD_GROUPS: Mapping[str, Any] = bundle.load_table("fields")
 
 
-def stored(data: Mapping[str, Any]) -> dict[str, Any]:
+def normalize_object(data: Mapping[str, Any]) -> dict[str, Any]:
     """Return a copy of the object in the form that the API server stores.
 
     Custom resources lose only their nulls, because their defaults are in their CRDs.
@@ -25,11 +25,11 @@ def stored(data: Mapping[str, Any]) -> dict[str, Any]:
     is_built_in = merge_keys.is_built_in(version) or version.startswith(("extensions/", "security.openshift.io/"))
     # empty nodes are significant in the schema of a CRD
     copy = _prune_empty(data, drop_empty=is_built_in and kind != "CustomResourceDefinition")
-    if kind in FIELDS["cluster_wide"] and isinstance(copy.get("metadata"), dict):
+    if kind in FIELD_GROUPS["cluster_wide"] and isinstance(copy.get("metadata"), dict):
         copy["metadata"].pop("namespace", None)
-    _apply_defaults(copy, bundle.table("api_server_defaults").get(kind, {}))
-    if kind in _DEPENDENT:
-        _DEPENDENT[kind](copy)
+    _apply_defaults(copy, bundle.load_table("api_server_defaults").get(kind, {}))
+    if kind in _NORMALIZERS:
+        _NORMALIZERS[kind](copy)
     return copy
 
 
@@ -41,7 +41,7 @@ def _prune_empty(node: Mapping[str, Any], *, drop_empty: bool, free_keys: bool =
             if drop_empty and key in ("annotations", "labels"):
                 # the API server stores a null annotation or label as an empty string
                 item = {name: "" if text is None else text for name, text in item.items()}
-            item = _prune_empty(item, drop_empty=drop_empty, free_keys=key in FIELDS["free_maps"])
+            item = _prune_empty(item, drop_empty=drop_empty, free_keys=key in FIELD_GROUPS["free_maps"])
         elif isinstance(item, list):
             item = [
                 _prune_empty(entry, drop_empty=drop_empty) if isinstance(entry, Mapping) else entry for entry in item
@@ -58,8 +58,8 @@ def _is_same_as_missing(key: str, item: Any, *, free_keys: bool) -> bool:
     if free_keys or item:
         return False
     if isinstance(item, dict):
-        return key in FIELDS["free_maps"] or key in FIELDS["empty_is_absent"]
-    return key in FIELDS["zero_is_absent"] or (item == "" and key not in FIELDS["empty_text_counts"])
+        return key in FIELD_GROUPS["free_maps"] or key in FIELD_GROUPS["empty_is_absent"]
+    return key in FIELD_GROUPS["zero_is_absent"] or (item == "" and key not in FIELD_GROUPS["empty_text_counts"])
 
 
 def _ensure_map(node: dict[str, Any], key: str) -> dict[str, Any]:
@@ -68,7 +68,7 @@ def _ensure_map(node: dict[str, Any], key: str) -> dict[str, Any]:
     return child if isinstance(child, dict) else {}
 
 
-def parts(node: Any, key: str) -> list[Any]:
+def list_child_maps(node: Any, key: str) -> list[Any]:
     """Return the maps in the list at `key`, or an empty list if there is no such list."""
     entries = node.get(key) if isinstance(node, Mapping) else None
     return [entry for entry in entries if isinstance(entry, Mapping)] if isinstance(entries, list) else []
@@ -82,7 +82,7 @@ def _apply_defaults(node: dict[str, Any], defaults: Mapping[str, Any]) -> None:
             if node.get(field) == value:
                 _apply_defaults(node, default)
         elif key.endswith("[]"):
-            for item in parts(node, key[:-2]):
+            for item in list_child_maps(node, key[:-2]):
                 _apply_defaults(item, default)
         elif key.endswith("?"):
             if isinstance(node.get(key[:-1]), dict):
@@ -98,9 +98,9 @@ def _normalize_pod_spec(spec: dict[str, Any]) -> None:
     if "serviceAccount" in spec:
         spec.setdefault("serviceAccountName", spec.pop("serviceAccount"))
     for kind in ("containers", "initContainers", "ephemeralContainers"):
-        for container in parts(spec, kind):
+        for container in list_child_maps(spec, kind):
             container.setdefault("imagePullPolicy", _infer_pull_policy(container.get("image", "")))
-    for volume in parts(spec, "volumes"):
+    for volume in list_child_maps(spec, "volumes"):
         if set(volume) <= {"name"}:
             volume["emptyDir"] = {}
         if isinstance(volume.get("image"), dict):
@@ -108,7 +108,7 @@ def _normalize_pod_spec(spec: dict[str, Any]) -> None:
 
 
 def _infer_pull_policy(image: Any) -> str:
-    is_latest = "@" not in str(image) and image_name.tag(str(image)) in ("", "latest")
+    is_latest = "@" not in str(image) and image_name.get_tag(str(image)) in ("", "latest")
     return "Always" if is_latest else "IfNotPresent"
 
 
@@ -132,7 +132,7 @@ def _normalize_service(data: dict[str, Any]) -> None:
         spec.pop("sessionAffinityConfig", None)
     if spec.get("type") != "ExternalName":
         spec.setdefault("internalTrafficPolicy", "Cluster")
-        for port in parts(spec, "ports"):
+        for port in list_child_maps(spec, "ports"):
             port.setdefault("targetPort", port.get("port"))
 
 
@@ -162,7 +162,7 @@ def _normalize_network_policy(data: dict[str, Any]) -> None:
     spec.setdefault("policyTypes", ["Ingress", *(["Egress"] if "egress" in spec else [])])
 
 
-_DEPENDENT: Mapping[str, Callable[[dict[str, Any]], None]] = {
+_NORMALIZERS: Mapping[str, Callable[[dict[str, Any]], None]] = {
     "CustomResourceDefinition": _normalize_crd,
     "DaemonSet": _normalize_workload,
     "Deployment": _normalize_workload,

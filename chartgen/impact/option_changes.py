@@ -67,7 +67,7 @@ def _get_retry_join(options: FlatOptions) -> list[str]:
 
 
 def _list_rules() -> list[Mapping[str, Any]]:
-    return list(bundle.table("component_options")["rules"])
+    return list(bundle.load_table("component_options")["rules"])
 
 
 def _find_rule(role: str, option: str) -> Mapping[str, Any]:

@@ -5,9 +5,9 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from chartgen.impact.normalize import parts
-from chartgen.kubernetes.accessors import mapped, part
-from chartgen.kubernetes.pod_template import pod_spec
+from chartgen.impact.normalize import list_child_maps
+from chartgen.kubernetes.accessors import as_map, get_map
+from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.schema import consul_versions
 from chartgen.target.inputs import parse_consul_version
 from chartgen.target.placeholders import Placeholders
@@ -38,14 +38,14 @@ class Agents(NamedTuple):
     @property
     def rpc_tls(self) -> Mapping[str, Any]:
         """The TLS options for RPC between agents. Before Consul 1.12, they were outside `tls`."""
-        tls = part(self.configuration, "tls")
-        return {**self.configuration, **part(tls, "defaults"), **part(tls, "internal_rpc")}
+        tls = get_map(self.configuration, "tls")
+        return {**self.configuration, **get_map(tls, "defaults"), **get_map(tls, "internal_rpc")}
 
 
 class Servers(NamedTuple):
     """The Consul servers of a Helm release. `agents` holds the servers, followed by the client agents if there are any.
 
-    `claims` is the name of their PVCs without the ordinal. `features` are the facts about the installation that
+    `pvc_prefix` is the name of their PVCs without the ordinal. `features` are the facts about the installation that
     determine which steps and runbooks apply.
     """
 
@@ -53,10 +53,10 @@ class Servers(NamedTuple):
     namespace: str
     replicas: int
     image: str
-    authority: str
+    ca_source: str
     storage: str
     storage_class: str
-    claims: str
+    pvc_prefix: str
     agents: tuple[Agents, ...]
     features: frozenset[str]
     placeholders: Placeholders = Placeholders()
@@ -71,7 +71,7 @@ class Servers(NamedTuple):
         return self.replicas <= 1 and self.features.isdisjoint({"clients", "federation"})
 
 
-def servers(objects: Objects) -> Servers | None:
+def read_servers(objects: Objects) -> Servers | None:
     """Return the Consul servers among the objects, or None if there are none."""
     workloads = {
         "server": find_workload(objects, "StatefulSet", "server"),
@@ -80,10 +80,10 @@ def servers(objects: Objects) -> Servers | None:
     data = workloads["server"]
     if data is None:
         return None
-    spec, pod = part(data, "spec"), pod_spec(data)
-    pvc_template: Mapping[str, Any] = next(iter(parts(spec, "volumeClaimTemplates")), {})
-    name = str(part(data, "metadata").get("name"))
-    volumes = [volume for volume in parts(pod, "volumes") if volume.get("name") == "consul-ca-cert"]
+    spec, pod = get_map(data, "spec"), get_pod_spec(data)
+    pvc_template: Mapping[str, Any] = next(iter(list_child_maps(spec, "volumeClaimTemplates")), {})
+    name = str(get_map(data, "metadata").get("name"))
+    volumes = [volume for volume in list_child_maps(pod, "volumes") if volume.get("name") == "consul-ca-cert"]
     authority = (volumes[0].get("secret") or volumes[0].get("emptyDir")) if volumes else ""
     authority = authority or find_vault_secret(data, "serverca.crt")
     replicas = spec.get("replicas")
@@ -92,44 +92,47 @@ def servers(objects: Objects) -> Servers | None:
     )
     return Servers(
         name=name,
-        namespace=str(part(data, "metadata").get("namespace") or ""),
+        namespace=str(get_map(data, "metadata").get("namespace") or ""),
         replicas=replicas if isinstance(replicas, int) else 1,
         image=str(find_main_container(pod).get("image", "")),
-        authority=json.dumps(authority, sort_keys=True) if authority else "",
-        storage=str(tree.at(pvc_template, ("spec", "resources", "requests", "storage")) or ""),
-        storage_class=str(part(pvc_template, "spec").get("storageClassName") or ""),
-        claims=f"{part(pvc_template, 'metadata').get('name')}-{name}",
+        ca_source=json.dumps(authority, sort_keys=True) if authority else "",
+        storage=str(tree.get_value(pvc_template, ("spec", "resources", "requests", "storage")) or ""),
+        storage_class=str(get_map(pvc_template, "spec").get("storageClassName") or ""),
+        pvc_prefix=f"{get_map(pvc_template, 'metadata').get('name')}-{name}",
         agents=agents,
         features=_find_features(data, agents, objects),
     )
 
 
 def _find_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], objects: Objects) -> frozenset[str]:
-    pod, configuration = pod_spec(statefulset), agents[0].configuration
-    annotations = mapped(tree.at(statefulset, ("spec", "template", "metadata", "annotations")))
-    secrets = {str(volume.get("name")): part(volume, "secret").get("secretName") for volume in parts(pod, "volumes")}
+    pod, configuration = get_pod_spec(statefulset), agents[0].configuration
+    annotations = as_map(tree.get_value(statefulset, ("spec", "template", "metadata", "annotations")))
+    secrets = {
+        str(volume.get("name")): get_map(volume, "secret").get("secretName")
+        for volume in list_child_maps(pod, "volumes")
+    }
     version = parse_consul_version(str(find_main_container(pod).get("image", "")))
     features = {
-        "acls": part(configuration, "acl").get("enabled"),
+        "acls": get_map(configuration, "acl").get("enabled"),
         "clients": len(agents) > 1,
-        "federation": part(configuration, "connect").get("enable_mesh_gateway_wan_federation"),
+        "federation": get_map(configuration, "connect").get("enable_mesh_gateway_wan_federation"),
         "inline-gossip-key": configuration.get("encrypt"),
         "mesh": find_workload(objects, "Deployment", "connect-injector"),
         # chartgen builds no charts for it
-        "other-version": version and consul_versions.of_version(version) is None,
+        "other-version": version and consul_versions.find_minor_version(version) is None,
         "own-server-certificate": secrets.get("consul-server-cert")
-        not in (None, f"{part(statefulset, 'metadata').get('name')}-cert"),
+        not in (None, f"{get_map(statefulset, 'metadata').get('name')}-cert"),
         "vault": "vault.hashicorp.com/agent-inject" in annotations,
     }
     return frozenset(name for name, is_present in features.items() if is_present)
 
 
-def namespace_flags(objects: Objects) -> dict[str, str] | None:
+def read_namespace_flags(objects: Objects) -> dict[str, str] | None:
     """Return the injector's namespace and partition flags, or None if there is no injector."""
     data = find_workload(objects, "Deployment", "connect-injector")
     if data is None:
         return None
-    containers = parts(pod_spec(data), "containers")
+    containers = list_child_maps(get_pod_spec(data), "containers")
     text = json.dumps([[container.get("command"), container.get("args")] for container in containers])
     flags = dict(_FLAG.findall(text.replace("\\n", "\n")))
     return {name: flags[name].strip('",') for name in NAMESPACE_FLAGS if name in flags}
@@ -138,19 +141,21 @@ def namespace_flags(objects: Objects) -> dict[str, str] | None:
 def find_workload(objects: Objects, kind: str, component: str) -> Mapping[str, Any] | None:
     """Return the first object with this kind and `component` label."""
     for data in objects:
-        if data.get("kind") == kind and part(part(data, "metadata"), "labels").get("component") == component:
+        if data.get("kind") == kind and get_map(get_map(data, "metadata"), "labels").get("component") == component:
             return data
     return None
 
 
 def find_main_container(pod: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the container that runs Consul, or an empty map."""
-    return next((container for container in parts(pod, "containers") if "consul" in str(container.get("name"))), {})
+    return next(
+        (container for container in list_child_maps(pod, "containers") if "consul" in str(container.get("name"))), {}
+    )
 
 
 def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Agents:
     """Read the configuration of a workload's agents: files in ConfigMaps, overridden by command-line options."""
-    pod = pod_spec(workload)
+    pod = get_pod_spec(workload)
     agent = find_main_container(pod)
     configuration: dict[str, Any] = {}
     extra_config: Mapping[str, Any] = {}
@@ -159,10 +164,10 @@ def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Ag
         if file == "extra-from-values.json":
             extra_config = options
     for key, value in _HCL.findall(" ".join(map(str, agent.get("command") or ()))):
-        configuration = tree.replaced(
+        configuration = tree.replace_value(
             configuration, tuple(key.split(" { ")), value.strip('"') if value[0] == '"' else value == "true"
         )
-    variable = next((entry for entry in parts(agent, "env") if entry.get("name") == "GOSSIP_KEY"), None)
+    variable = next((entry for entry in list_child_maps(agent, "env") if entry.get("name") == "GOSSIP_KEY"), None)
     key = configuration.get("encrypt") or (json.dumps(variable, sort_keys=True) if variable else "")
     return Agents(role, configuration, extra_config, str(key or find_vault_secret(workload, "gossip.txt")))
 
@@ -170,8 +175,12 @@ def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Ag
 def list_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tuple[str, Mapping[str, Any]]]:
     """Yield the name and content of each JSON file in a pod's ConfigMaps, in the order in which Consul reads them."""
     config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
-    files_by_config_map = {str(part(data, "metadata").get("name")): part(data, "data") for data in config_maps}
-    names = [str(part(volume, "configMap").get("name")) for volume in parts(pod, "volumes") if "configMap" in volume]
+    files_by_config_map = {str(get_map(data, "metadata").get("name")): get_map(data, "data") for data in config_maps}
+    names = [
+        str(get_map(volume, "configMap").get("name"))
+        for volume in list_child_maps(pod, "volumes")
+        if "configMap" in volume
+    ]
     # Consul reads the users' extra configuration last; the snapshot agent is a separate program
     for name in sorted(names, key=lambda name: "extra" in name):
         if not name.endswith("-snapshot-agent-config"):
@@ -181,7 +190,7 @@ def list_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tupl
 
 def find_vault_secret(workload: Mapping[str, Any], file: str) -> str:
     """Return the path and key of the Vault secret that a workload's pods get as `file`, or "" if there is none."""
-    annotations = mapped(tree.at(workload, ("spec", "template", "metadata", "annotations")))
+    annotations = as_map(tree.get_value(workload, ("spec", "template", "metadata", "annotations")))
     path, template = (
         str(annotations.get(f"vault.hashicorp.com/agent-inject-{kind}-{file}", "")) for kind in ("secret", "template")
     )
@@ -190,6 +199,6 @@ def find_vault_secret(workload: Mapping[str, Any], file: str) -> str:
 
 def _parse_json_object(text: Any) -> Mapping[str, Any]:
     try:
-        return mapped(json.loads(text))
+        return as_map(json.loads(text))
     except (TypeError, ValueError):
         return {}

@@ -10,12 +10,12 @@ from itertools import pairwise
 Command = tuple[str, ...]
 
 # programs that use Go's flag packages, so their flags may be in any order
-_FLAGGED = (
+_GO_FLAG_PROGRAMS = (
     "consul", "consul-k8s-control-plane", "consul-dataplane", "privileged-consul-dataplane", "consul-k8s-cli", "envoy",
     "vault",
 )  # fmt: skip
 # wrappers that run the next word as a program, including the entry point of Consul's image
-_STARTERS = ("exec", "docker-entrypoint.sh")
+_WRAPPERS = ("exec", "docker-entrypoint.sh")
 _VARIABLE = re.compile(r'("?)\$\{(\w+)\}\1')
 _ASSIGNMENT = re.compile(r"([A-Za-z_]\w*)=(.*)", re.DOTALL)
 _NUMBER = re.compile(r"[0-9]+|\$\(\([^()]*\)\)")
@@ -23,7 +23,7 @@ _NUMBER = re.compile(r"[0-9]+|\$\(\([^()]*\)\)")
 _ECHO = re.compile(r"echo (?:\\[^$`]|[^\\$`<>])*(?:>& 2)?", re.DOTALL)
 
 
-def commands_of(text: str) -> tuple[Command, ...] | str:
+def parse_script(text: str) -> tuple[Command, ...] | str:
     """Parse a script into commands, dropping what `echo` prints. Return the string itself if it cannot be parsed.
 
     `echo "Starting"; exec consul agent -server -bind="$IP"  # a comment` becomes
@@ -41,20 +41,20 @@ def commands_of(text: str) -> tuple[Command, ...] | str:
             words.append(token)
             continue
         only_prints = is_output_logged and token == "\n" and _ECHO.fullmatch(" ".join(words))
-        commands += [("echo",) if only_prints else flags_sorted(words), (token,)]
+        commands += [("echo",) if only_prints else sort_flags(words), (token,)]
         words = []
     return tuple(command for command in commands if command not in ((), ("\n",)))
 
 
-def flags_sorted(words: Sequence[str]) -> Command:
+def sort_flags(words: Sequence[str]) -> Command:
     """Return a command line with its flags sorted, if their order is irrelevant."""
     # `NAME=value exec /bin/consul agent` runs consul
     names = (word.rpartition("/")[2] for word in words if not _ASSIGNMENT.match(word))
-    program = next((name for name in names if name not in _STARTERS), "")
+    program = next((name for name in names if name not in _WRAPPERS), "")
     first_flag = next((index for index, word in enumerate(words) if word.startswith("-")), len(words))
     flags = words[first_flag:]
     # a flag with a separate value cannot be distinguished from an argument
-    if program not in _FLAGGED or not all(flag.startswith("-") for flag in flags):
+    if program not in _GO_FLAG_PROGRAMS or not all(flag.startswith("-") for flag in flags):
         return tuple(words)
     return (*words[:first_flag], *sorted(flags, key=lambda flag: flag.partition("=")[0].lstrip("-")))
 

@@ -29,7 +29,7 @@ class ValueEdit:
         if self.action == "remove":
             return f"remove {option} from {config}" if option else f"remove {self.key} if it is set"
         if option:
-            return f"merge {json.dumps(tree.replaced({}, tuple(option.split('.')), self.value))} into {config}"
+            return f"merge {json.dumps(tree.replace_value({}, tuple(option.split('.')), self.value))} into {config}"
         return f"set {self.key}: {json.dumps(self.value)}"
 
 
@@ -56,7 +56,7 @@ class Step:
 class Advice:
     """What an upgrade does to Consul: the subject, the reason, the steps, and the documentation (`source`).
 
-    `words` overrides the default label of the consequence. Advice about a Consul version has that version in `release`,
+    `label` overrides the default label of the consequence. Advice about a Consul version has that version in `consul_version`,
     and its steps grouped by phase: `before` the upgrade, `after` it, and before a `rollback`.
     """
 
@@ -65,8 +65,8 @@ class Advice:
     reason: str
     steps: tuple[Step, ...]
     source: str
-    words: str = ""
-    release: str = ""
+    label: str = ""
+    consul_version: str = ""
     before: tuple[Step, ...] = ()
     after: tuple[Step, ...] = ()
     rollback: tuple[Step, ...] = ()

@@ -28,7 +28,7 @@ def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a downgrade, a change of edition, or an upgrade that skips a required version."""
     first, last = _parse_version(old.image), _parse_version(new.image)
     enterprise = is_enterprise(new.image)
-    if is_enterprise(old.image) and not enterprise and image_name.short(new.image) == "consul":
+    if is_enterprise(old.image) and not enterprise and image_name.get_short_name(new.image) == "consul":
         yield create_advice("community-edition", old)
     if not first or not last:
         return
@@ -46,7 +46,7 @@ def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
 def _classify_downgrade(first: Version, last: Version) -> str:
     if first[:2] == last[:2]:
         return "patch-downgrade"
-    documented = bundle.table("upgrades").get(_format_minor(first), {}).get("rolls_back_to")
+    documented = bundle.load_table("upgrades").get(_format_minor(first), {}).get("rolls_back_to")
     return "rollback" if documented == _format_minor(last) else "downgrade"
 
 
@@ -65,7 +65,7 @@ def _find_stops(first: Version, last: Version, *, enterprise: bool) -> list[str]
 
 def _create_step(stop: str) -> Step:
     later = " or a later patch" if stop.count(".") == 2 else ""
-    if version := consul_versions.of_version(stop):
+    if version := consul_versions.find_minor_version(stop):
         chart = f"a chart built with --consul {version}"
     else:
         chart = "the official chart for that version"
@@ -73,7 +73,7 @@ def _create_step(stop: str) -> Step:
 
 
 def _parse_version(image: str) -> Version:
-    match = _VERSION.match(image_name.tag(image))
+    match = _VERSION.match(image_name.get_tag(image))
     if match is None:
         return ()
     # a tag without a patch number stands for the newest patch

@@ -6,11 +6,11 @@ from functools import cached_property
 from itertools import product
 from typing import Any, NamedTuple
 
-from chartgen.impact.consequences import Effect, effect
-from chartgen.impact.normalize import parts, stored
+from chartgen.impact.consequences import Effect, create_effect
+from chartgen.impact.normalize import list_child_maps, normalize_object
 from chartgen.impact.object_diff import Change
-from chartgen.kubernetes.accessors import mapped, part
-from chartgen.kubernetes.pod_template import pod_spec
+from chartgen.kubernetes.accessors import as_map, get_map
+from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.values import tree
 
 # the kinds whose controllers replace pods in an upgrade, each with its documentation
@@ -20,7 +20,7 @@ WORKLOADS = {
     "StatefulSet": "Kubernetes: StatefulSets, “Update strategies”",
 }
 # the kinds with configuration for pods, each with the fields of a pod that refer to them
-CONFIGURATION = {
+CONFIG_REFERENCE_FIELDS = {
     "ConfigMap": ("configMap", "configMapRef", "configMapKeyRef"),
     "Secret": ("secret", "secretRef", "secretKeyRef"),
 }
@@ -28,14 +28,14 @@ _REPLICAS = ("spec", "replicas")
 _RETENTION = "persistentVolumeClaimRetentionPolicy"
 
 
-def replaces_pods(change: Change) -> bool:
+def is_pod_template_changed(change: Change) -> bool:
     """Return whether a change modifies a workload's pod template, so that Kubernetes replaces its pods."""
     return change.kind in WORKLOADS and any(
         field.weight != "stored" and field.path[:2] == ("spec", "template") for field in change.fields
     )
 
 
-class Reader(NamedTuple):
+class ConfigConsumer(NamedTuple):
     """A workload that reads a ConfigMap or Secret.
 
     `sees_updates` is true for a mounted volume, which Kubernetes updates. Environment variables and `subPath` mounts
@@ -56,15 +56,15 @@ class WorkloadIndex:
     @cached_property
     def restarted(self) -> set[str]:
         """The titles of the workloads whose pod templates change."""
-        return {change.title for change in self._changes if replaces_pods(change)}
+        return {change.title for change in self._changes if is_pod_template_changed(change)}
 
     @cached_property
-    def readers(self) -> Mapping[str, Sequence[Reader]]:
+    def consumers(self) -> Mapping[str, Sequence[ConfigConsumer]]:
         """The workloads that read each ConfigMap or Secret, by its title."""
         readers = defaultdict(list)
         for workload in (data for data in self._new_objects if data.get("kind") in WORKLOADS):
             for title, sees_updates in _find_configuration(workload).items():
-                readers[title].append(Reader(_format_title(workload), sees_updates))
+                readers[title].append(ConfigConsumer(_format_title(workload), sees_updates))
         return readers
 
     @cached_property
@@ -72,8 +72,8 @@ class WorkloadIndex:
         """The titles of the changed ConfigMaps and Secrets that each workload reads, by its title."""
         titles = defaultdict(list)
         for change in self._changes:
-            if change.kind in CONFIGURATION and change.weight == "meaning":
-                for reader in self.readers.get(change.title, ()):
+            if change.kind in CONFIG_REFERENCE_FIELDS and change.weight == "meaning":
+                for reader in self.consumers.get(change.title, ()):
                     titles[reader.title].append(change.title)
         return titles
 
@@ -85,14 +85,14 @@ class WorkloadIndex:
     @cached_property
     def removed_autoscalers(self) -> Mapping[str, str]:
         """The title of each workload's HorizontalPodAutoscaler, if the upgrade removes it."""
-        return _index_autoscalers(mapped(change.old) for change in self._changes if change.what == "removed")
+        return _index_autoscalers(as_map(change.old) for change in self._changes if change.what == "removed")
 
 
-def effects_on_pods(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
+def predict_workload_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
     """Yield the effects of a changed workload."""
     autoscaler = "" if _has_replicas(change.new) else index.autoscalers.get(change.title, "")
     scaling = _predict_scaling(change, index, autoscaler)
-    if replaces_pods(change):
+    if is_pod_template_changed(change):
         yield _predict_pod_replacement(change, index, has_autoscaler=autoscaler != "")
     elif released := _describe_released_rollout(change):
         yield Effect("restarts", released, source=WORKLOADS[change.kind], path=("spec",))
@@ -105,10 +105,10 @@ def effects_on_pods(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
 
 def _find_retention_effects(change: Change) -> Iterator[Effect]:
     """Yield an effect for each event on which a StatefulSet will now delete its PVCs."""
-    old, new = (part(part(data, "spec"), _RETENTION) for data in (change.old, change.new))
+    old, new = (get_map(get_map(data, "spec"), _RETENTION) for data in (change.old, change.new))
     for event, name in (("whenDeleted", "pvcs-deleted-on-uninstall"), ("whenScaled", "pvcs-deleted-on-scale-down")):
         if new.get(event) == "Delete" and old.get(event) != "Delete":
-            yield effect(name, change, ("spec", _RETENTION, event))
+            yield create_effect(name, change, ("spec", _RETENTION, event))
 
 
 def _describe_released_rollout(change: Change) -> str:
@@ -116,7 +116,7 @@ def _describe_released_rollout(change: Change) -> str:
 
     An earlier upgrade may have changed the pod template, so these pods restart even if this upgrade does not.
     """
-    old, new = (part(stored(mapped(data)), "spec") for data in (change.old, change.new))
+    old, new = (get_map(normalize_object(as_map(data)), "spec") for data in (change.old, change.new))
     if change.kind != "StatefulSet":
         is_released = _is_rollout_held(old) and not _is_rollout_held(new)
         return "the rollout will resume and replace pods that still run an older revision" if is_released else ""
@@ -131,12 +131,12 @@ def _describe_released_rollout(change: Change) -> str:
 
 
 def _is_rollout_held(spec: Mapping[str, Any]) -> bool:
-    return spec.get("paused") is True or part(spec, "updateStrategy").get("type") == "OnDelete"
+    return spec.get("paused") is True or get_map(spec, "updateStrategy").get("type") == "OnDelete"
 
 
 def _list_ordinals(spec: Mapping[str, Any]) -> range:
     """Return the ordinals of a StatefulSet's pods."""
-    start, replicas = _coerce_int(part(spec, "ordinals").get("start")), _coerce_int(spec.get("replicas"))
+    start, replicas = _coerce_int(get_map(spec, "ordinals").get("start")), _coerce_int(spec.get("replicas"))
     return range(start, start + replicas)
 
 
@@ -145,7 +145,7 @@ def _list_held_ordinals(spec: Mapping[str, Any]) -> range:
     ordinals = _list_ordinals(spec)
     if _is_rollout_held(spec):
         return ordinals
-    partition = _coerce_int(part(part(spec, "updateStrategy"), "rollingUpdate").get("partition"))
+    partition = _coerce_int(get_map(get_map(spec, "updateStrategy"), "rollingUpdate").get("partition"))
     return range(ordinals.start, min(ordinals.stop, partition))
 
 
@@ -154,7 +154,7 @@ def _coerce_int(value: Any) -> int:
 
 
 def _predict_pod_replacement(change: Change, index: WorkloadIndex, *, has_autoscaler: bool) -> Effect:
-    old, spec = (part(stored(mapped(data)), "spec") for data in (change.old, change.new))
+    old, spec = (get_map(normalize_object(as_map(data)), "spec") for data in (change.old, change.new))
     counts = [count for side in (old, spec) if isinstance(count := side.get("replicas"), int) and count]
     if has_autoscaler:
         # without `replicas` in the chart, the number of pods is known only in the cluster
@@ -167,7 +167,7 @@ def _predict_pod_replacement(change: Change, index: WorkloadIndex, *, has_autosc
     if configuration:
         reason += f"; the new pods will read the changed {', '.join(configuration)}"
     is_needed = configuration or any(
-        field.meaning and field.path[:2] == ("spec", "template") for field in change.fields
+        field.changes_behavior and field.path[:2] == ("spec", "template") for field in change.fields
     )
     workaround = "" if is_needed else "keep the current formatting; the new pods would behave identically"
     return Effect("restarts", reason, workaround, WORKLOADS[change.kind], ("spec", "template"))
@@ -175,8 +175,8 @@ def _predict_pod_replacement(change: Change, index: WorkloadIndex, *, has_autosc
 
 def _describe_rollout(kind: str, name: str, spec: Mapping[str, Any]) -> str:
     """Describe in which order a workload's controller replaces its pods, and how many at a time."""
-    strategy = part(spec, "strategy" if kind == "Deployment" else "updateStrategy")
-    rolling, replicas = part(strategy, "rollingUpdate"), spec.get("replicas")
+    strategy = get_map(spec, "strategy" if kind == "Deployment" else "updateStrategy")
+    rolling, replicas = get_map(strategy, "rollingUpdate"), spec.get("replicas")
     max_unavailable, max_surge = rolling.get("maxUnavailable"), rolling.get("maxSurge")
     if strategy.get("type") == "OnDelete":
         return "pods will be replaced only when you delete them (OnDelete)"
@@ -188,9 +188,11 @@ def _describe_rollout(kind: str, name: str, spec: Mapping[str, Any]) -> str:
         if strategy.get("type") == "Recreate":
             pods = "pods" if replicas is None else f"{replicas} pods"
             return f"all {pods} will stop before the new pods start (Recreate)"
-        return f"rolling update of {_pods(replicas)} (maxUnavailable {max_unavailable}, maxSurge {max_surge})"
+        return (
+            f"rolling update of {_format_pod_count(replicas)} (maxUnavailable {max_unavailable}, maxSurge {max_surge})"
+        )
     partition = rolling.get("partition") or 0
-    first = part(spec, "ordinals").get("start") or 0
+    first = get_map(spec, "ordinals").get("start") or 0
     if not isinstance(replicas, int) or not isinstance(partition, int):
         return "rolling update of its pods, one at a time in reverse ordinal order"
     last, lowest = first + replicas - 1, max(partition, first)
@@ -203,7 +205,7 @@ def _describe_rollout(kind: str, name: str, spec: Mapping[str, Any]) -> str:
     return f"rolling update of {last - lowest + 1} pods, from {name}-{last} to {name}-{lowest}, {pace}{others}"
 
 
-def _pods(count: Any) -> str:
+def _format_pod_count(count: Any) -> str:
     """Format a number of pods; None stands for an unknown number."""
     return "the pods" if count is None else "1 pod" if count == 1 else f"{count} pods"
 
@@ -213,31 +215,31 @@ def _predict_scaling(change: Change, index: WorkloadIndex, autoscaler: str) -> E
 
     `autoscaler` is the title of the HorizontalPodAutoscaler that controls the new number, if there is one.
     """
-    old_replicas = part(change.old, "spec").get("replicas")
+    old_replicas = get_map(change.old, "spec").get("replicas")
     if autoscaler and isinstance(old_replicas, int):
         name = "autoscaled" if old_replicas < 2 else "autoscaled-from-one"
-        return effect(name, change, _REPLICAS, autoscaler=autoscaler, count=old_replicas)
-    spec = part(stored(mapped(change.new)), "spec")
-    old, new = part(stored(mapped(change.old)), "spec").get("replicas"), spec.get("replicas")
+        return create_effect(name, change, _REPLICAS, autoscaler=autoscaler, count=old_replicas)
+    spec = get_map(normalize_object(as_map(change.new)), "spec")
+    old, new = get_map(normalize_object(as_map(change.old)), "spec").get("replicas"), spec.get("replicas")
     if not _has_replicas(change.old) and change.title in index.removed_autoscalers:
         return Effect("reloads", f"the replica count will be set to {new}", path=_REPLICAS)
     if not isinstance(old, int) or not isinstance(new, int) or old == new:
         return None
     if new > old or change.kind != "StatefulSet":
         action = "added" if new > old else "removed"
-        others = "" if replaces_pods(change) else "; the other pods will keep running"
-        return Effect("reloads", f"{_pods(abs(new - old))} will be {action}{others}", path=_REPLICAS)
+        others = "" if is_pod_template_changed(change) else "; the other pods will keep running"
+        return Effect("reloads", f"{_format_pod_count(abs(new - old))} will be {action}{others}", path=_REPLICAS)
     name = change.name
     stopping = (
         f"pod {name}-{new} will stop" if old - new == 1 else f"{old - new} pods will stop, {name}-{old - 1} first"
     )
-    if part(spec, _RETENTION).get("whenScaled") != "Delete":
+    if get_map(spec, _RETENTION).get("whenScaled") != "Delete":
         return Effect("reloads", f"{stopping}; the PVCs will be retained", path=_REPLICAS)
-    return effect("scale-down-deletes-pvcs", change, _REPLICAS, stopping=stopping)
+    return create_effect("scale-down-deletes-pvcs", change, _REPLICAS, stopping=stopping)
 
 
 def _has_replicas(workload: Mapping[str, Any] | None) -> bool:
-    return part(workload, "spec").get("replicas") is not None
+    return get_map(workload, "spec").get("replicas") is not None
 
 
 def _index_autoscalers(objects: Iterable[Mapping[str, Any]]) -> dict[str, str]:
@@ -245,21 +247,21 @@ def _index_autoscalers(objects: Iterable[Mapping[str, Any]]) -> dict[str, str]:
     autoscalers: dict[str, str] = {}
     for data in objects:
         if data.get("kind") == "HorizontalPodAutoscaler":
-            target = part(part(data, "spec"), "scaleTargetRef")
+            target = get_map(get_map(data, "spec"), "scaleTargetRef")
             autoscalers.setdefault(f"{target.get('kind')}/{target.get('name')}", _format_title(data))
     return autoscalers
 
 
 def _format_title(data: Mapping[str, Any]) -> str:
-    return f"{data['kind']}/{part(data, 'metadata').get('name')}"
+    return f"{data['kind']}/{get_map(data, 'metadata').get('name')}"
 
 
-def effect_of_configuration(change: Change, index: WorkloadIndex) -> Effect:
+def predict_config_effect(change: Change, index: WorkloadIndex) -> Effect:
     """Describe when the workloads read the new data of a changed ConfigMap or Secret."""
     source = "Kubernetes: ConfigMaps, “Mounted ConfigMaps are updated automatically”"
     if change.weight == "spelling":
         return Effect("reloads", "the data is the same; only the formatting differs", source=source)
-    readers, restarted = index.readers.get(change.title, ()), index.restarted
+    readers, restarted = index.consumers.get(change.title, ()), index.restarted
     mounted = [reader.title for reader in readers if reader.sees_updates]
     at_start = [reader.title for reader in readers if not reader.sees_updates]
     restarting = [title for title in (*mounted, *at_start) if title in restarted]
@@ -275,23 +277,25 @@ def effect_of_configuration(change: Change, index: WorkloadIndex) -> Effect:
 
 def _find_configuration(workload: Mapping[str, Any]) -> dict[str, bool]:
     """Map the title of each ConfigMap and Secret that a workload reads to whether running pods see its updates."""
-    spec = pod_spec(workload)
-    containers = [*parts(spec, "containers"), *parts(spec, "initContainers")]
-    mounts = [mount for container in containers for mount in parts(container, "volumeMounts")]
+    spec = get_pod_spec(workload)
+    containers = [*list_child_maps(spec, "containers"), *list_child_maps(spec, "initContainers")]
+    mounts = [mount for container in containers for mount in list_child_maps(container, "volumeMounts")]
     variables = [[container.get("env"), container.get("envFrom")] for container in containers]
-    sees_updates = {f"{kind}/{name}": False for kind in CONFIGURATION for name in referred(variables, kind)}
-    volumes = {str(volume.get("name")): volume for volume in parts(spec, "volumes")}
-    for mount, kind in product(mounts, CONFIGURATION):
-        for name in referred(volumes.get(str(mount.get("name"))), kind):
+    sees_updates = {
+        f"{kind}/{name}": False for kind in CONFIG_REFERENCE_FIELDS for name in find_referenced_names(variables, kind)
+    }
+    volumes = {str(volume.get("name")): volume for volume in list_child_maps(spec, "volumes")}
+    for mount, kind in product(mounts, CONFIG_REFERENCE_FIELDS):
+        for name in find_referenced_names(volumes.get(str(mount.get("name"))), kind):
             title = f"{kind}/{name}"
             sees_updates[title] = sees_updates.get(title, False) or not mount.get("subPath")
     return sees_updates
 
 
-def referred(node: Any, kind: str) -> set[str]:
+def find_referenced_names(node: Any, kind: str) -> set[str]:
     """Return the names of the ConfigMaps or Secrets (`kind`) that a part of a pod spec refers to."""
     return {
         str(reference.get("name") or reference.get("secretName"))
         for path, reference in tree.walk(node)
-        if path and path[-1] in CONFIGURATION[kind] and isinstance(reference, Mapping)
+        if path and path[-1] in CONFIG_REFERENCE_FIELDS[kind] and isinstance(reference, Mapping)
     }

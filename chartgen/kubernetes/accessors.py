@@ -3,23 +3,23 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 
 
-def items(node: Any, *keys: str) -> Iterator[tuple[Path, Any]]:
+def iter_list_items(node: Any, *keys: str) -> Iterator[tuple[KeyPath, Any]]:
     """Yield (path, item) for each item of the list at `keys`; yield nothing if there is no list."""
     for key in keys:
-        node = mapped(node).get(key)
+        node = as_map(node).get(key)
     if isinstance(node, list):
         for index, item in enumerate(node):
             yield (*keys, index), item
 
 
-def mapped(node: Any) -> Mapping[str, Any]:
+def as_map(node: Any) -> Mapping[str, Any]:
     """Return the node if it is a map, otherwise an empty map."""
     return node if isinstance(node, dict) else {}
 
 
-def part(node: Any, key: str) -> Mapping[str, Any]:
+def get_map(node: Any, key: str) -> Mapping[str, Any]:
     """Return the map at `key`, or an empty map."""
-    return mapped(mapped(node).get(key))
+    return as_map(as_map(node).get(key))

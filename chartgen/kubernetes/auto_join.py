@@ -14,12 +14,12 @@ _ENTRY = re.compile(f" *{_WORD} *= *{_WORD}(?!=)")
 _OPTIONS = ("retry_join", "retry_join_wan")
 
 
-class Unreadable(ValueError):
+class AutoJoinSyntaxError(ValueError):
     """An auto-join string that the agent cannot parse. The message starts at the offending entry."""
 
 
-def entries(text: str) -> dict[str, str]:
-    """Parse an auto-join string as the agent does; return {} for a plain address. Raise `Unreadable` if invalid."""
+def parse_auto_join(text: str) -> dict[str, str]:
+    """Parse an auto-join string as the agent does; return {} for a plain address. Raise `AutoJoinSyntaxError` if invalid."""
     # the agent looks for this substring at any position
     if "provider=" not in text:
         return {}
@@ -28,7 +28,7 @@ def entries(text: str) -> dict[str, str]:
     while position < len(text):
         entry = _ENTRY.match(text, position)
         if entry is None or _unquote(entry[1]) in pairs:
-            raise Unreadable(text[position:].strip())
+            raise AutoJoinSyntaxError(text[position:].strip())
         pairs[_unquote(entry[1])] = _unquote(entry[2])
         position = entry.end()
     return pairs
@@ -38,7 +38,7 @@ def _unquote(word: str) -> str:
     return re.sub(r"\\(.)", r"\1", word[1:-1]) if word.startswith('"') else word
 
 
-def texts(config: Any) -> Iterator[tuple[tuple[str, int], str]]:
+def iter_join_strings(config: Any) -> Iterator[tuple[tuple[str, int], str]]:
     """Yield ((option, index), string) for each join string in an agent configuration."""
     for option in _OPTIONS if isinstance(config, Mapping) else ():
         for position, text in enumerate(_list_strings(config.get(option))):
@@ -47,9 +47,9 @@ def texts(config: Any) -> Iterator[tuple[tuple[str, int], str]]:
 
 def has_wan_pod_discovery(config: Any) -> bool:
     """Return whether an agent configuration finds the servers of other datacenters with `provider=k8s`."""
-    for (option, _), text in texts(config):
-        with suppress(Unreadable):
-            if option == "retry_join_wan" and entries(text).get("provider") == "k8s":
+    for (option, _), text in iter_join_strings(config):
+        with suppress(AutoJoinSyntaxError):
+            if option == "retry_join_wan" and parse_auto_join(text).get("provider") == "k8s":
                 return True
     return False
 
@@ -60,23 +60,23 @@ def _list_strings(value: Any) -> list[str]:
     return [item for item in items if isinstance(item, str)]
 
 
-def searched_namespace(pairs: Mapping[str, str]) -> str:
+def get_search_namespace(pairs: Mapping[str, str]) -> str:
     """Return the namespace in which a parsed auto-join string searches for pods; "" for other providers."""
     return (pairs.get("namespace") or "default") if pairs.get("provider") == "k8s" else ""
 
 
-def searched_namespaces(join: Any, config: Any) -> list[str]:
+def list_search_namespaces(join: Any, config: Any) -> list[str]:
     """Return the namespaces in which agents list pods using their own service account.
 
     `join` holds the join addresses and `config` the extra agent configuration. Strings that specify a kubeconfig are
     skipped, because they use other credentials.
     """
     namespaces: dict[str, None] = {}
-    for text in (*_list_strings(join), *(text for _, text in texts(config))):
-        with suppress(Unreadable):
-            pairs = entries(text)
-            namespace = searched_namespace(pairs)
-            is_valid = formats.unknown(namespace) or formats.dns_label(namespace) is None
+    for text in (*_list_strings(join), *(text for _, text in iter_join_strings(config))):
+        with suppress(AutoJoinSyntaxError):
+            pairs = parse_auto_join(text)
+            namespace = get_search_namespace(pairs)
+            is_valid = formats.has_placeholder(namespace) or formats.dns_label(namespace) is None
             if namespace and not pairs.get("kubeconfig") and is_valid:
                 namespaces[namespace] = None
     return list(namespaces)

@@ -4,13 +4,13 @@ import base64
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Literal, NamedTuple
 
-from chartgen.findings import Path
-from chartgen.kubernetes.accessors import items, mapped, part
-from chartgen.kubernetes.formats import amount, unknown
+from chartgen.findings import KeyPath
+from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
+from chartgen.kubernetes.formats import has_placeholder, parse_quantity
 
 Node = Mapping[str, Any]
 # the size limit of ConfigMaps and Secrets, in bytes
-MAX_DATA = 1024 * 1024
+MAX_DATA_BYTES = 1024 * 1024
 _RESOURCES = ("cpu", "memory", "ephemeral-storage")
 _EXTERNAL_TYPES = ("NodePort", "LoadBalancer")
 _CONTAINERS = ("containers", "initContainers")
@@ -19,16 +19,16 @@ _CONTAINERS = ("containers", "initContainers")
 class ObjectFinding(NamedTuple):
     """A validation error in an object: its path, the problem, and what is expected there.
 
-    With a code other than `refused-by-kubernetes`, the API server silently drops the field. `compares` is true if the
+    With a code other than `refused-by-kubernetes`, the API server silently drops the field. `is_cross_field` is true if the
     error involves several fields, so another value may be the wrong one. `is_malformed` is true if a field has the
     wrong type or a required field is missing, so other checks cannot read the object.
     """
 
-    path: Path
+    path: KeyPath
     message: str
     expected: str = ""
     code: Literal["refused-by-kubernetes", "dropped-by-kubernetes", "no-such-field"] = "refused-by-kubernetes"
-    compares: bool = False
+    is_cross_field: bool = False
     is_malformed: bool = False
 
 
@@ -42,22 +42,22 @@ def _list_set_fields(node: Node, names: Collection[str]) -> list[str]:
 
 def _check_workload(spec: Node, *policies: str) -> Iterator[ObjectFinding]:
     """Validate a workload's volume mounts, selector and restart policy, which must be one of `policies`."""
-    template = part(spec, "template")
-    claims = {part(claim, "metadata").get("name") for _, claim in items(spec, "volumeClaimTemplates")}
-    volumes = claims | {mapped(volume).get("name") for _, volume in items(template, "spec", "volumes")}
+    template = get_map(spec, "template")
+    claims = {get_map(claim, "metadata").get("name") for _, claim in iter_list_items(spec, "volumeClaimTemplates")}
+    volumes = claims | {as_map(volume).get("name") for _, volume in iter_list_items(template, "spec", "volumes")}
     for group in _CONTAINERS:
-        for path, container in items(template, "spec", group):
-            for mount_path, mount in items(container, "volumeMounts"):
-                name = mapped(mount).get("name")
-                if name not in volumes and not unknown(name):
+        for path, container in iter_list_items(template, "spec", group):
+            for mount_path, mount in iter_list_items(container, "volumeMounts"):
+                name = as_map(mount).get("name")
+                if name not in volumes and not has_placeholder(name):
                     name_path = ("template", *path, *mount_path, "name")
                     yield ObjectFinding(name_path, f"volume {name} is not defined in the pod", "the name of a volume")
-    labels = part(part(template, "metadata"), "labels")
-    for key, value in part(part(spec, "selector"), "matchLabels").items():
+    labels = get_map(get_map(template, "metadata"), "labels")
+    for key, value in get_map(get_map(spec, "selector"), "matchLabels").items():
         if labels.get(key) != value:
             message = f"the pod template's label {key} does not match the selector"
             yield ObjectFinding(("template", "metadata", "labels", key), message, "the same value as in the selector")
-    policy = part(template, "spec").get("restartPolicy") or "Always"
+    policy = get_map(template, "spec").get("restartPolicy") or "Always"
     if policy not in policies:
         path = ("template", "spec", "restartPolicy")
         yield ObjectFinding(path, f"unsupported restartPolicy {policy}", " or ".join(policies))
@@ -75,7 +75,7 @@ def check_job(spec: Node) -> Iterator[ObjectFinding]:
 
 def check_update_strategy(strategy: Node) -> Iterator[ObjectFinding]:
     """Validate the update strategy of a Deployment or DaemonSet."""
-    rolling, kind = part(strategy, "rollingUpdate"), strategy.get("type")
+    rolling, kind = get_map(strategy, "rollingUpdate"), strategy.get("type")
     if kind == "Recreate" and rolling:
         expected = "type: RollingUpdate, or rollingUpdate: null"
         yield ObjectFinding(("rollingUpdate",), "rollingUpdate is not allowed with the Recreate strategy", expected)
@@ -88,7 +88,7 @@ def check_update_strategy(strategy: Node) -> Iterator[ObjectFinding]:
 def check_daemon_set_strategy(strategy: Node) -> Iterator[ObjectFinding]:
     """Validate a DaemonSetUpdateStrategy."""
     yield from check_update_strategy(strategy)
-    rolling = part(strategy, "rollingUpdate")
+    rolling = get_map(strategy, "rollingUpdate")
     if rolling.get("maxSurge") not in (0, "0%", None) and rolling.get("maxUnavailable", 1) not in (0, "0%"):
         message = "a DaemonSet cannot have both a nonzero maxSurge and a nonzero maxUnavailable"
         expected = "maxUnavailable: 0, or no maxSurge"
@@ -117,13 +117,13 @@ def check_pod(spec: Node) -> Iterator[ObjectFinding]:
     names: set[Any] = set()
     used_ports: set[tuple[Any, ...]] = set()
     for group in _CONTAINERS:
-        for path, container in items(spec, group):
-            name = mapped(container).get("name")
+        for path, container in iter_list_items(spec, group):
+            name = as_map(container).get("name")
             if name in names:
                 yield ObjectFinding((*path, "name"), f"duplicate container name {name}", "a different name")
             names.add(name)
-            for port_path, port in items(container, "ports"):
-                host_port, host_port_path = mapped(port).get("hostPort"), (*path, *port_path, "hostPort")
+            for port_path, port in iter_list_items(container, "ports"):
+                host_port, host_port_path = as_map(port).get("hostPort"), (*path, *port_path, "hostPort")
                 if not host_port:
                     continue
                 if spec.get("hostNetwork") and host_port != port.get("containerPort"):
@@ -146,7 +146,7 @@ def check_volume(node: Node) -> Iterator[ObjectFinding]:
 def check_container(node: Node) -> Iterator[ObjectFinding]:
     """Validate the liveness and startup probes of a Container."""
     for kind in ("livenessProbe", "startupProbe"):
-        if part(node, kind).get("successThreshold") not in (None, 0, 1):
+        if get_map(node, kind).get("successThreshold") not in (None, 0, 1):
             yield ObjectFinding((kind, "successThreshold"), f"successThreshold must be 1 for a {kind}", "1")
 
 
@@ -161,7 +161,7 @@ def check_handler(node: Node) -> Iterator[ObjectFinding]:
 
 def check_env_var(node: Node) -> Iterator[ObjectFinding]:
     """Validate an EnvVar."""
-    if node.get("value") and part(node, "valueFrom"):
+    if node.get("value") and get_map(node, "valueFrom"):
         yield ObjectFinding(("valueFrom",), "value and valueFrom are mutually exclusive", "only one of them")
 
 
@@ -174,16 +174,16 @@ def check_env_source(node: Node) -> Iterator[ObjectFinding]:
 
 def check_resources(node: Node) -> Iterator[ObjectFinding]:
     """Validate the resource requests and limits of a container or volume."""
-    limits, requests = part(node, "limits"), part(node, "requests")
+    limits, requests = get_map(node, "limits"), get_map(node, "requests")
     for kind, quantities in (("limits", limits), ("requests", requests)):
         for name, quantity in quantities.items():
-            size = amount(quantity)
-            if quantity is not None and not unknown(quantity) and (size is None or size < 0):
+            size = parse_quantity(quantity)
+            if quantity is not None and not has_placeholder(quantity) and (size is None or size < 0):
                 yield ObjectFinding(
                     (kind, name), f"{quantity} is not a valid quantity", "a quantity such as 500m or 256Mi"
                 )
     for name, quantity in requests.items():
-        requested, limit = amount(quantity), amount(limits.get(name))
+        requested, limit = parse_quantity(quantity), parse_quantity(limits.get(name))
         is_device = "/" in str(name) and "kubernetes.io/" not in str(name)
         if is_device and quantity is not None and limits.get(name) is None:
             message = f"{name} requires a limit equal to its request"
@@ -196,7 +196,7 @@ def check_resources(node: Node) -> Iterator[ObjectFinding]:
 def check_pvc_resources(node: Node) -> Iterator[ObjectFinding]:
     """Validate the resources of a PVC, whose storage request must not be zero."""
     yield from check_resources(node)
-    if amount(part(node, "requests").get("storage")) == 0:
+    if parse_quantity(get_map(node, "requests").get("storage")) == 0:
         yield ObjectFinding(
             ("requests", "storage"), "the storage request must be greater than zero", "a quantity such as 10Gi"
         )
@@ -208,8 +208,13 @@ def check_container_resources(node: Node) -> Iterator[ObjectFinding]:
     if node.get("claims"):
         yield ObjectFinding(("claims",), "the pod has no resource claims", "no claims")
     for kind in ("limits", "requests"):
-        for name in part(node, kind):
-            if not unknown(name) and "/" not in str(name) and name not in _RESOURCES and "hugepages-" not in str(name):
+        for name in get_map(node, kind):
+            if (
+                not has_placeholder(name)
+                and "/" not in str(name)
+                and name not in _RESOURCES
+                and "hugepages-" not in str(name)
+            ):
                 expected = f"one of {', '.join(_RESOURCES)}, or example.com/device"
                 yield ObjectFinding((kind, name), f"unknown container resource {name}", expected)
 
@@ -238,11 +243,11 @@ def check_security_profile(node: Node) -> Iterator[ObjectFinding]:
 def check_toleration(node: Node) -> Iterator[ObjectFinding]:
     """Validate a Toleration."""
     operator = node.get("operator")
-    if not node.get("key") and operator != "Exists" and not unknown(operator):
+    if not node.get("key") and operator != "Exists" and not has_placeholder(operator):
         message = "a toleration without a key must use the Exists operator"
         yield ObjectFinding(("operator",), message, "operator: Exists, or a key")
     effect = node.get("effect")
-    if node.get("tolerationSeconds") is not None and effect != "NoExecute" and not unknown(effect):
+    if node.get("tolerationSeconds") is not None and effect != "NoExecute" and not has_placeholder(effect):
         message = "tolerationSeconds requires the NoExecute effect"
         yield ObjectFinding(("tolerationSeconds",), message, "effect: NoExecute")
     if operator == "Exists" and node.get("value"):
@@ -261,7 +266,11 @@ def check_selector_requirement(node: Node) -> Iterator[ObjectFinding]:
 def check_topology_spread(node: Node) -> Iterator[ObjectFinding]:
     """Validate a TopologySpreadConstraint."""
     when_unsatisfiable = node.get("whenUnsatisfiable")
-    if node.get("minDomains") is not None and when_unsatisfiable != "DoNotSchedule" and not unknown(when_unsatisfiable):
+    if (
+        node.get("minDomains") is not None
+        and when_unsatisfiable != "DoNotSchedule"
+        and not has_placeholder(when_unsatisfiable)
+    ):
         message = "minDomains requires whenUnsatisfiable: DoNotSchedule"
         yield ObjectFinding(("minDomains",), message, "no minDomains")
 
@@ -272,7 +281,7 @@ def check_topology_spread(node: Node) -> Iterator[ObjectFinding]:
 def check_service(spec: Node) -> Iterator[ObjectFinding]:
     """Validate the fields of a ServiceSpec that depend on its type."""
     kind, policy, ports = spec.get("type") or "ClusterIP", spec.get("externalTrafficPolicy"), spec.get("ports") or []
-    if unknown(kind):
+    if has_placeholder(kind):
         return
     if policy and kind not in _EXTERNAL_TYPES and not spec.get("externalIPs"):
         message = f"externalTrafficPolicy is not allowed with Service type {kind}"
@@ -290,11 +299,11 @@ def check_service(spec: Node) -> Iterator[ObjectFinding]:
         yield ObjectFinding(("clusterIP",), message, "an IP address, or no clusterIP")
     if not ports and spec.get("clusterIP") != "None":
         yield ObjectFinding(("ports",), "the Service has no ports", "at least one port")
-    for path, port in items(spec, "ports"):
-        if not mapped(port).get("name") and len(ports) > 1:
+    for path, port in iter_list_items(spec, "ports"):
+        if not as_map(port).get("name") and len(ports) > 1:
             message = "each port of a multiport Service requires a name"
             yield ObjectFinding((*path, "name"), message, "a name")
-        if mapped(port).get("nodePort") and kind == "ClusterIP":
+        if as_map(port).get("nodePort") and kind == "ClusterIP":
             message = "nodePort is not allowed for a ClusterIP Service"
             yield ObjectFinding((*path, "nodePort"), message, "type NodePort or LoadBalancer")
 
@@ -321,18 +330,20 @@ def check_config_data(data: Node) -> Iterator[ObjectFinding]:
     entries = {
         (group, key): text
         for group in ("data", "binaryData", "stringData")
-        for key, text in part(data, group).items()
+        for key, text in get_map(data, group).items()
         if isinstance(text, str)
     }
     for path, text in entries.items():
         is_encoded = path[0] == "binaryData" or (path[0] == "data" and data.get("kind") == "Secret")
-        if is_encoded and not unknown(text) and not _is_base64(text):
+        if is_encoded and not has_placeholder(text) and not _is_base64(text):
             message = f"the value of {path[1]} is not valid base64"
             yield ObjectFinding(path, message, "base64, or plain text under stringData")
     size = sum(len(text.encode(errors="replace")) for text in entries.values())
-    if size > MAX_DATA:
+    if size > MAX_DATA_BYTES:
         largest = max(entries, key=lambda path: len(entries[path]))
-        yield ObjectFinding(largest, f"the data is too large ({size} bytes)", f"at most {MAX_DATA} bytes in total")
+        yield ObjectFinding(
+            largest, f"the data is too large ({size} bytes)", f"at most {MAX_DATA_BYTES} bytes in total"
+        )
 
 
 def _is_base64(text: str) -> bool:

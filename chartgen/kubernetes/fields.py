@@ -10,15 +10,15 @@ from functools import cache
 from typing import Any
 
 from chartgen import bundle
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.kubernetes import types
 from chartgen.kubernetes.cross_field import ObjectFinding
-from chartgen.kubernetes.formats import Format, unknown
-from chartgen.kubernetes.kube_version import MAINTAINED
-from chartgen.kubernetes.merge_keys import GROUPS, is_built_in
-from chartgen.kubernetes.types import CHOICES, NUMBERS, Type
+from chartgen.kubernetes.formats import FormatCheck, has_placeholder
+from chartgen.kubernetes.kube_version import OLDEST_MAINTAINED
+from chartgen.kubernetes.merge_keys import BUILT_IN_GROUPS, is_built_in
+from chartgen.kubernetes.types import CHOICES, NUMBERS, TypeConstraints
 from chartgen.schema import suggest
-from chartgen.values.placeholders import expressions, is_entries
+from chartgen.values.placeholders import decode_placeholders, is_entries_placeholder
 
 Version = tuple[int, int]
 # for each scalar type: the accepted Python types, and its description in messages
@@ -31,11 +31,11 @@ _SCALARS: Mapping[str, tuple[tuple[type, ...], str]] = {
 
 
 @cache
-def kinds() -> Mapping[str, tuple[str, ...]]:
+def list_built_in_kinds() -> Mapping[str, tuple[str, ...]]:
     """Return the kinds in each stable built-in API version, such as `batch/v1`."""
     kinds_by_version: dict[str, tuple[str, ...]] = {}
-    groups = {group.partition(".")[0] or "core": group for group in GROUPS}
-    for name, fields in bundle.table("kubernetes_fields").items():
+    groups = {group.partition(".")[0] or "core": group for group in BUILT_IN_GROUPS}
+    for name, fields in bundle.load_table("kubernetes_fields").items():
         group, version, kind = name.split(".")
         if group in groups and "apiVersion" in fields and "metadata" in fields:
             api_version = f"{groups[group]}/{version}".lstrip("/")
@@ -43,24 +43,26 @@ def kinds() -> Mapping[str, tuple[str, ...]]:
     return kinds_by_version
 
 
-def findings(data: Mapping[str, Any], version: Version | None = None) -> Iterator[ObjectFinding]:
+def validate_object(data: Mapping[str, Any], version: Version | None = None) -> Iterator[ObjectFinding]:
     """Validate the fields of an object. `version` defaults to the oldest maintained Kubernetes version."""
     api_version = str(data.get("apiVersion"))
     group, _, number = api_version.rpartition("/")
     # `rbac.v1.Role` for rbac.authorization.k8s.io/v1
     type_name = f"{group.partition('.')[0] or 'core'}.{number}.{data.get('kind')}"
-    if is_built_in(api_version) and type_name in bundle.table("kubernetes_fields"):
-        return _check_value(data, type_name, (), version or MAINTAINED)
-    return _check_value(data.get("metadata"), "meta.v1.ObjectMeta", ("metadata",), version or MAINTAINED)
+    if is_built_in(api_version) and type_name in bundle.load_table("kubernetes_fields"):
+        return _check_value(data, type_name, (), version or OLDEST_MAINTAINED)
+    return _check_value(data.get("metadata"), "meta.v1.ObjectMeta", ("metadata",), version or OLDEST_MAINTAINED)
 
 
-def _check_value(node: Any, type_name: str, path: Path, version: Version) -> Iterator[ObjectFinding]:
+def _check_value(node: Any, type_name: str, path: KeyPath, version: Version) -> Iterator[ObjectFinding]:
     """Validate a value against a type from the field table, such as `[core.v1.Container]` for a list."""
     if node is None or not type_name:
         return
     # Helm replaces some placeholders with a map or list, and all others with a string
-    if unknown(node) and (
-        type_name in _SCALARS or is_entries(node) or any(expression.plain for expression in expressions(node))
+    if has_placeholder(node) and (
+        type_name in _SCALARS
+        or is_entries_placeholder(node)
+        or any(expression.plain for expression in decode_placeholders(node))
     ):
         return
     python_types, expected = _SCALARS.get(type_name) or (
@@ -76,7 +78,7 @@ def _check_value(node: Any, type_name: str, path: Path, version: Version) -> Ite
                 yield ObjectFinding((*path, index), f"{path[-1]} contains a null item", "a map", is_malformed=True)
             yield from _check_value(item, type_name[1:-1], (*path, index), version)
     elif isinstance(node, dict):
-        fields = bundle.table("kubernetes_fields").get(type_name)
+        fields = bundle.load_table("kubernetes_fields").get(type_name)
         if fields is not None:
             yield from _check_map(node, fields, type_name.rpartition(".")[2], path, version)
             return
@@ -86,9 +88,9 @@ def _check_value(node: Any, type_name: str, path: Path, version: Version) -> Ite
 
 
 def _check_map(
-    node: dict[str, Any], fields: Mapping[str, str], name: str, path: Path, version: Version
+    node: dict[str, Any], fields: Mapping[str, str], name: str, path: KeyPath, version: Version
 ) -> Iterator[ObjectFinding]:
-    constraints = types.named(name)
+    constraints = types.get_constraints(name)
     for key in constraints.required:
         if node.get(key) in (None, "", [], {}):
             yield ObjectFinding(
@@ -100,27 +102,29 @@ def _check_map(
             if not isinstance(value, str) or fields[key] != "string":
                 yield from _check_value(value, fields[key], (*path, key), version)
             yield from _check_field(key, value, constraints, (*path, key), version)
-        elif not unknown(key):
-            suggestion = suggest.closest(str(key), [*fields])
+        elif not has_placeholder(key):
+            suggestion = suggest.find_closest(str(key), [*fields])
             if path:
                 yield ObjectFinding((*path, key), f"unknown field {key}", suggestion, code="no-such-field")
             else:
                 # probably a patch whose fields are not nested under `spec`
                 yield ObjectFinding((key,), f"{key} is not a top-level field", suggestion or f"spec.{key}")
     for finding in constraints.cross_field_check(node):
-        yield finding._replace(path=(*path, *finding.path), compares=constraints.compares)
+        yield finding._replace(path=(*path, *finding.path), is_cross_field=constraints.compares)
     for keys in constraints.unique:
         yield from _check_duplicates(node.get(keys[0]), keys[1:], (*path, keys[0]))
 
 
-def _check_field(key: str, value: Any, constraints: Type, path: Path, version: Version) -> Iterator[ObjectFinding]:
+def _check_field(
+    key: str, value: Any, constraints: TypeConstraints, path: KeyPath, version: Version
+) -> Iterator[ObjectFinding]:
     """Validate a field's value against its enum, range, format and minimum Kubernetes version."""
     if isinstance(value, str):
         choices = constraints.choices.get(key) or CHOICES.get(key)
-        if choices and value and value not in choices and not unknown(value):
+        if choices and value and value not in choices and not has_placeholder(value):
             yield ObjectFinding(path, f"unsupported {key}: {value}", f"one of {', '.join(choices)}")
     elif isinstance(value, dict):
-        key_format, value_format = types.formats_of_entries(key)
+        key_format, value_format = types.get_entry_formats(key)
         for name, text in value.items() if key_format or value_format else ():
             yield from _check_format(name, key_format, (*path, name))
             yield from _check_format(text, value_format, (*path, name))
@@ -140,9 +144,9 @@ def _check_field(key: str, value: Any, constraints: Type, path: Path, version: V
         yield ObjectFinding(path, message, f"no {key}", code="dropped-by-kubernetes")
 
 
-def _check_format(value: Any, check: Format | None, path: Path) -> Iterator[ObjectFinding]:
+def _check_format(value: Any, check: FormatCheck | None, path: KeyPath) -> Iterator[ObjectFinding]:
     """Validate the format of a string, or of each string in a list. An empty string counts as unset."""
-    if check is None or unknown(value):
+    if check is None or has_placeholder(value):
         return
     if isinstance(value, list):
         for index, item in enumerate(value):
@@ -151,7 +155,7 @@ def _check_format(value: Any, check: Format | None, path: Path) -> Iterator[Obje
         yield ObjectFinding(path, f"invalid value: {value}", expected)
 
 
-def _check_duplicates(node: Any, keys: Sequence[str], path: Path) -> Iterator[ObjectFinding]:
+def _check_duplicates(node: Any, keys: Sequence[str], path: KeyPath) -> Iterator[ObjectFinding]:
     """Report list entries that have the same `keys` as an earlier entry.
 
     Server-side apply, which Helm 4 uses, rejects duplicates. Other ways of creating an object silently keep only one.
@@ -160,11 +164,11 @@ def _check_duplicates(node: Any, keys: Sequence[str], path: Path) -> Iterator[Ob
     for index, entry in enumerate(node if isinstance(node, list) else ()):
         fields = entry if isinstance(entry, dict) else {}
         values = tuple(fields.get(key) or ("TCP" if key == "protocol" else None) for key in keys)
-        if not all(isinstance(value, (str, int)) and not unknown(value) for value in values):
+        if not all(isinstance(value, (str, int)) and not has_placeholder(value) for value in values):
             continue
         if values in seen:
             # `port` for containerPort
             word = re.findall("[A-Z]?[a-z]+", keys[0])[-1].lower()
             message = f"duplicate {word} {values[0]}"
-            yield ObjectFinding((*path, index, keys[0]), message, f"a unique {word}", compares=True)
+            yield ObjectFinding((*path, index, keys[0]), message, f"a unique {word}", is_cross_field=True)
         seen.add(values)

@@ -1,7 +1,7 @@
 """Validate the formats of names, labels, quantities and addresses.
 
-A `Format` returns None for a valid string, and otherwise describes what Kubernetes expects. Do not pass it a string for
-which `unknown` is true.
+A `FormatCheck` returns None for a valid string, and otherwise describes what Kubernetes expects. Do not pass it a string for
+which `has_placeholder` is true.
 """
 
 import ipaddress
@@ -12,11 +12,11 @@ from contextlib import suppress
 from decimal import Decimal
 from typing import Any
 
-from chartgen.values.placeholders import OPEN
+from chartgen.values.placeholders import PLACEHOLDER_START
 
-Format = Callable[[str], "str | None"]
+FormatCheck = Callable[[str], "str | None"]
 
-LABEL_LENGTH, SUBDOMAIN_LENGTH = 63, 253
+MAX_LABEL_LENGTH, MAX_SUBDOMAIN_LENGTH = 63, 253
 # stands in for template actions in a string (a Unicode private-use character)
 _ACTION = "\ue000"
 _LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
@@ -28,12 +28,12 @@ _FACTORS = {
 }
 
 
-def unknown(value: Any) -> bool:
+def has_placeholder(value: Any) -> bool:
     """Return whether a value is a string with a placeholder or template action, so its final form is unknown."""
-    return isinstance(value, str) and (OPEN in value or _ACTION in value)
+    return isinstance(value, str) and (PLACEHOLDER_START in value or _ACTION in value)
 
 
-def _make_format(pattern: str, expected: str, max_length: float = math.inf) -> Format:
+def _make_format(pattern: str, expected: str, max_length: float = math.inf) -> FormatCheck:
     """Return a format that accepts strings of at most `max_length` characters that match a pattern."""
     return lambda text: None if re.fullmatch(pattern, text) and len(text) <= max_length else expected
 
@@ -42,25 +42,25 @@ def _make_format(pattern: str, expected: str, max_length: float = math.inf) -> F
 dns_label = _make_format(
     _LABEL,
     "at most 63 lowercase letters, digits and hyphens, with a letter or digit at both ends",
-    LABEL_LENGTH,
+    MAX_LABEL_LENGTH,
 )
 # a DNS label that starts with a letter (RFC 1035), such as the name of a Service before Kubernetes 1.36
 service_name = _make_format(
     r"[a-z]([-a-z0-9]*[a-z0-9])?",
     "at most 63 lowercase letters, digits and hyphens, starting with a letter",
-    LABEL_LENGTH,
+    MAX_LABEL_LENGTH,
 )
 # DNS labels separated by dots, such as the names of most objects
 dns_subdomain = _make_format(
     rf"{_LABEL}(\.{_LABEL})*",
     "at most 253 lowercase letters, digits, hyphens and dots, with a letter or digit at both ends of each part",
-    SUBDOMAIN_LENGTH,
+    MAX_SUBDOMAIN_LENGTH,
 )
 # the value of a label, which may be empty
 label_value = _make_format(
     f"({_NAME_PART})?",
     'at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends',
-    LABEL_LENGTH,
+    MAX_LABEL_LENGTH,
 )
 # the name of an environment variable in Kubernetes 1.32 and later
 env_var_name = _make_format("[ -<>-~]+", 'printable ASCII without "="')
@@ -68,7 +68,7 @@ env_var_name = _make_format("[ -<>-~]+", 'printable ASCII without "="')
 config_key = _make_format(
     r"(?!\.\.|\.\Z)[-._a-zA-Z0-9]+",
     'letters, digits, "-", "_" and ".", not starting with ".."',
-    SUBDOMAIN_LENGTH,
+    MAX_SUBDOMAIN_LENGTH,
 )
 # the name of a container's port (RFC 6335)
 port_name = _make_format(
@@ -82,7 +82,7 @@ header_name = _make_format("[-A-Za-z0-9]+", 'letters, digits and "-"')
 sysctl_name = _make_format(
     r"([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?",
     "a name such as net.core.somaxconn",
-    SUBDOMAIN_LENGTH,
+    MAX_SUBDOMAIN_LENGTH,
 )
 
 
@@ -106,7 +106,7 @@ def check_qualified_name(text: str) -> str | None:
     domain, slash, name = text.rpartition("/")
     if slash and (dns_subdomain(domain) or "/" in domain):
         return "a key such as team or example.com/team"
-    if not re.fullmatch(_NAME_PART, name) or len(name) > LABEL_LENGTH:
+    if not re.fullmatch(_NAME_PART, name) or len(name) > MAX_LABEL_LENGTH:
         return "a key such as team or example.com/team, at most 63 characters after the slash"
     return None
 
@@ -158,7 +158,7 @@ def check_cidr(text: str) -> str | None:
     return "a CIDR block such as 10.0.0.0/8"
 
 
-def amount(quantity: Any) -> float | None:
+def parse_quantity(quantity: Any) -> float | None:
     """Parse a Kubernetes quantity into a number of cores or bytes; return None if it is invalid."""
     match = None if isinstance(quantity, bool) else re.fullmatch(_QUANTITY, str(quantity))
     if match is None:

@@ -26,7 +26,7 @@ _MOVING_TAGS = frozenset(
 )  # fmt: skip
 
 
-class Reference(NamedTuple):
+class ImageReference(NamedTuple):
     """An image reference as written; missing parts are ""."""
 
     registry: str
@@ -35,7 +35,7 @@ class Reference(NamedTuple):
     digest: str
 
     @property
-    def full(self) -> tuple[str, str]:
+    def qualified_name(self) -> tuple[str, str]:
         """The (registry, repository) pair, with Docker's defaults for missing parts."""
         registry = self.registry or DOCKER_HUB
         if registry in (DOCKER_HUB, "index.docker.io"):
@@ -44,7 +44,7 @@ class Reference(NamedTuple):
         return registry, self.repository
 
     @property
-    def floating(self) -> bool:
+    def is_floating(self) -> bool:
         """Whether the reference can move to another image: it has no digest, and no tag or one such as `latest`."""
         if self.digest:
             return False
@@ -56,12 +56,12 @@ class Reference(NamedTuple):
         return name + (f":{self.tag}" if self.tag else "") + (f"@{self.digest}" if self.digest else "")
 
 
-def short(image: str) -> str:
+def get_short_name(image: str) -> str:
     """Return the last segment of an image's repository, such as `consul`. The image may contain placeholders."""
     return _get_last_segment(image).partition(":")[0]
 
 
-def tag(image: str) -> str:
+def get_tag(image: str) -> str:
     """Return an image's tag, or "" if it has none. The image may contain placeholders."""
     return _get_last_segment(image).partition(":")[2]
 
@@ -70,13 +70,13 @@ def _get_last_segment(image: str) -> str:
     return image.partition("@")[0].rpartition("/")[2]
 
 
-def name_at(text: str, start: int) -> str:
+def match_reference_at(text: str, start: int) -> str:
     """Return the image reference that begins at `start` in a longer string, or "" if there is none."""
     match = _REFERENCE.match(text, start)
     return match[0] if match is not None else ""
 
 
-def reference(image: str) -> Reference | None:
+def parse_reference(image: str) -> ImageReference | None:
     """Parse an image reference; return None if it is invalid."""
     match = _REFERENCE.fullmatch(image) if len(image) <= _MAX_LENGTH else None
     if match is None:
@@ -86,4 +86,4 @@ def reference(image: str) -> Reference | None:
     is_host = "." in registry or ":" in registry or registry == "localhost" or registry.lower() != registry
     if registry and not is_host:
         registry, repository = "", f"{registry}/{repository}"
-    return Reference(registry, repository, tag, digest)
+    return ImageReference(registry, repository, tag, digest)

@@ -8,13 +8,13 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from chartgen.findings import Path, dotted
-from chartgen.kubernetes.image_name import name_at, reference
+from chartgen.findings import KeyPath, format_path
+from chartgen.kubernetes.image_name import match_reference_at, parse_reference
 from chartgen.values import tree
-from chartgen.values.placeholders import CLOSE, OPEN
+from chartgen.values.placeholders import PLACEHOLDER_END, PLACEHOLDER_START
 
 # the pod spec lists whose items have images: the noun for an item, and the path of its image
-_POD_LISTS: Mapping[str, tuple[str, Path]] = {
+_POD_LISTS: Mapping[str, tuple[str, KeyPath]] = {
     "containers": ("container", ("image",)),
     "initContainers": ("init container", ("image",)),
     "ephemeralContainers": ("ephemeral container", ("image",)),
@@ -28,51 +28,51 @@ _FLAG = r"--?[a-z0-9-]*image"
 # the patterns before and after an embedded image, as in `-consul-image=NAME`, `"image": "NAME"` and `image: NAME`
 _EMBEDDED_PATTERNS = (
     # a placeholder after the name would belong to it
-    (rf"(?<![^\s'\"=])({_FLAG})(?:=|\s+)['\"]?", rf"(?![{OPEN}{CLOSE}\w/:@])"),
+    (rf"(?<![^\s'\"=])({_FLAG})(?:=|\s+)['\"]?", rf"(?![{PLACEHOLDER_START}{PLACEHOLDER_END}\w/:@])"),
     (rf"\"({_FIELD})\"\s*:\s*\"", '"'),
     (rf"^[\s-]*({_FIELD})[ \t]*:[ \t]+['\"]?", r"['\"]?[ \t]*(?:#.*)?$"),
 )
 
 
-class Use(NamedTuple):
+class ImageOccurrence(NamedTuple):
     """An occurrence of an image in an object: the path of the string, and the image's offsets within it.
 
     `by` describes the location, such as `container consul` or `flag -consul-image`.
     """
 
     image: str
-    path: Path
+    path: KeyPath
     start: int
     end: int
-    by: str
+    location: str
 
 
-def uses(data: Mapping[str, Any]) -> Iterator[Use]:
+def find_images(data: Mapping[str, Any]) -> Iterator[ImageOccurrence]:
     """Yield every image in an object, in order. CRDs are skipped, because their images are only examples."""
     if data.get("kind") != "CustomResourceDefinition":
         yield from _find_in_data(data, ())
 
 
-def texts(data: Any, rename: Callable[[Use], str]) -> dict[Path, str]:
+def rewrite_image_strings(data: Any, rename: Callable[[ImageOccurrence], str]) -> dict[KeyPath, str]:
     """Rename each image with `rename`; return the strings that changed, by path."""
-    changed: dict[Path, str] = {}
+    changed: dict[KeyPath, str] = {}
     # replace from the end, so that earlier offsets in a string stay valid
-    for use in sorted(uses(data), key=lambda use: use.start, reverse=True):
+    for use in sorted(find_images(data), key=lambda use: use.start, reverse=True):
         name = rename(use)
         if name != use.image:
-            text = changed[use.path] if use.path in changed else tree.at(data, use.path)
+            text = changed[use.path] if use.path in changed else tree.get_value(data, use.path)
             changed[use.path] = text[: use.start] + name + text[use.end :]
     return changed
 
 
-def replaced(data: Any, rename: Callable[[Use], str]) -> Any:
+def replace_images(data: Any, rename: Callable[[ImageOccurrence], str]) -> Any:
     """Return `data` with each image renamed by `rename`. Unchanged subtrees are shared with the original."""
-    for path, text in texts(data, rename).items():
-        data = tree.replaced(data, path, text)
+    for path, text in rewrite_image_strings(data, rename).items():
+        data = tree.replace_value(data, path, text)
     return data
 
 
-def _find_in_data(data: Any, path: Path) -> Iterator[Use]:
+def _find_in_data(data: Any, path: KeyPath) -> Iterator[ImageOccurrence]:
     """Yield the images in a map or list."""
     if isinstance(data, dict):
         for key, item in data.items():
@@ -88,30 +88,32 @@ def _find_in_data(data: Any, path: Path) -> Iterator[Use]:
             if not isinstance(item, str):
                 yield from _find_in_data(item, (*path, index))
             # a flag and its value may be two items
-            elif isinstance(previous, str) and re.fullmatch(_FLAG, previous) and reference(item) is not None:
-                yield _make_use(item, (*path, index), f"flag {previous}")
+            elif isinstance(previous, str) and re.fullmatch(_FLAG, previous) and parse_reference(item) is not None:
+                yield _make_occurrence(item, (*path, index), f"flag {previous}")
             else:
                 yield from _find_in_string(item, (*path, index))
             previous = item
 
 
-def _find_in_pod_list(items: Iterable[Any], path: Path, kind: str, image_path: Path) -> Iterator[Use]:
+def _find_in_pod_list(items: Iterable[Any], path: KeyPath, kind: str, image_path: KeyPath) -> Iterator[ImageOccurrence]:
     """Yield the images in the containers or volumes of a pod."""
     for index, item in enumerate(items):
-        image = tree.at(item, image_path)
+        image = tree.get_value(item, image_path)
         if isinstance(image, str) and image:
-            yield _make_use(image, (*path, index, *image_path), f"{kind} {item.get('name', index)}")
+            yield _make_occurrence(image, (*path, index, *image_path), f"{kind} {item.get('name', index)}")
             item = {key: value for key, value in item.items() if key != "image"}
         yield from _find_in_data(item, (*path, index))
 
 
-def _find_in_entry(entries: Mapping[str, Any], key: Any, text: str, parent_path: Path) -> Iterator[Use]:
+def _find_in_entry(entries: Mapping[str, Any], key: Any, text: str, parent_path: KeyPath) -> Iterator[ImageOccurrence]:
     """Yield the images in a string value of a map."""
     path = (*parent_path, key)
     if key == "value" and _is_image_variable(entries):
-        yield _make_use(text, path, f"variable {entries['name']}")
+        yield _make_occurrence(text, path, f"variable {entries['name']}")
     elif _KEY.fullmatch(str(key)) and _is_likely_image(str(key), text):
-        yield _make_use(text, path, f"annotation {key}" if "annotations" in parent_path else f"field {dotted(path)}")
+        yield _make_occurrence(
+            text, path, f"annotation {key}" if "annotations" in parent_path else f"field {format_path(path)}"
+        )
     else:
         yield from _find_in_string(text, path)
 
@@ -119,30 +121,30 @@ def _find_in_entry(entries: Mapping[str, Any], key: Any, text: str, parent_path:
 def _is_image_variable(entries: Mapping[str, Any]) -> bool:
     """Return whether a map is an EnvVar that holds an image, such as `{name: ENVOY_IMAGE, value: envoy:1.30}`."""
     is_named = re.fullmatch(r"(?:[A-Z0-9_]+_)?IMAGE", str(entries.get("name"))) is not None
-    return is_named and reference(str(entries["value"])) is not None
+    return is_named and parse_reference(str(entries["value"])) is not None
 
 
 def _is_likely_image(key: str, text: str) -> bool:
-    bare = text.replace(OPEN, "").replace(CLOSE, "")
+    bare = text.replace(PLACEHOLDER_START, "").replace(PLACEHOLDER_END, "")
     # a single word is an image only under the key `image`
-    return reference(bare) is not None and (key == "image" or re.search(r"[/:]", text) is not None)
+    return parse_reference(bare) is not None and (key == "image" or re.search(r"[/:]", text) is not None)
 
 
-def _make_use(text: str, path: Path, by: str) -> Use:
-    """Return a `Use` for an image that spans the whole string."""
-    return Use(text, path, 0, len(text), by)
+def _make_occurrence(text: str, path: KeyPath, by: str) -> ImageOccurrence:
+    """Return a `ImageOccurrence` for an image that spans the whole string."""
+    return ImageOccurrence(text, path, 0, len(text), by)
 
 
-def _find_in_string(text: str, path: Path) -> Iterator[Use]:
+def _find_in_string(text: str, path: KeyPath) -> Iterator[ImageOccurrence]:
     """Yield the images in flags, JSON and YAML embedded in a string."""
     if "image" not in text and "Image" not in text:
         return
-    embedded: list[Use] = []
+    embedded: list[ImageOccurrence] = []
     for before, after in _EMBEDDED_PATTERNS:
         for match in re.finditer(before, text, re.ASCII | re.MULTILINE):
             start = match.end()
-            end = start + len(name_at(text, start))
+            end = start + len(match_reference_at(text, start))
             if end > start and re.compile(after, re.ASCII | re.MULTILINE).match(text, end):
-                by = f"flag {match[1]}" if match[1].startswith("-") else f"{match[1]} in {dotted(path)}"
-                embedded.append(Use(text[start:end], path, start, end, by))
+                by = f"flag {match[1]}" if match[1].startswith("-") else f"{match[1]} in {format_path(path)}"
+                embedded.append(ImageOccurrence(text[start:end], path, start, end, by))
     yield from sorted(embedded, key=lambda use: use.start)

@@ -6,14 +6,14 @@ from chartgen.findings import Finding, Rejected
 
 OLDEST = (1, 22)
 # the oldest maintained minor version (kubernetes.io/releases); by default, objects target it and later versions
-MAINTAINED = (1, 35)
+OLDEST_MAINTAINED = (1, 35)
 # the newest known version; a chart built for it is assumed to work on later versions
 NEWEST = (1, 38)
 # the newest version with strict schemas and a tested API server
 NEWEST_TESTED = (1, 37)
 
 
-def parsed(text: str | None) -> tuple[int, int] | None:
+def parse_kube_version(text: str | None) -> tuple[int, int] | None:
     """Parse a version such as `1.30`, `v1.30.4` or `1.30.4-gke.1` into (major, minor); pass None through.
 
     Raise `Rejected` if the string is not a version.
@@ -27,9 +27,9 @@ def parsed(text: str | None) -> tuple[int, int] | None:
     return int(match[1]), int(match[2])
 
 
-def findings(text: str | None) -> list[Finding]:
+def check_kube_version(text: str | None) -> list[Finding]:
     """Return a finding if the Kubernetes version is too old for the objects or newer than any known version."""
-    version = parsed(text)
+    version = parse_kube_version(text)
     if version is None or OLDEST <= version <= NEWEST:
         return []
     if version < OLDEST:

@@ -5,11 +5,11 @@ from collections.abc import Iterator, Mapping
 from itertools import islice
 from typing import Any
 
-from chartgen.findings import Finding, Rejected, Span, any_error
-from chartgen.kubernetes.accessors import part
-from chartgen.values.files import encoding_of
+from chartgen.findings import Finding, Rejected, Span, has_errors
+from chartgen.kubernetes.accessors import get_map
+from chartgen.values.files import detect_encoding
 from chartgen.values.findings import reject
-from chartgen.values.yaml_reader import Reader
+from chartgen.values.yaml_reader import YamlReader
 from chartgen.values.yaml_text import YamlText
 
 # Limits for a whole file. The largest Consul release has about 150 objects and 30,000 values.
@@ -31,13 +31,13 @@ _ADDED_ANNOTATIONS = (
 _ADDED_TO_SERVICES = ("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort")
 
 
-def if_any(name: str, data: bytes) -> list[Mapping[str, Any]]:
-    """Parse a file with `objects` if it looks like manifests; otherwise return an empty list."""
-    text = data.decode(encoding_of(data), errors="replace").removeprefix("\ufeff")
-    return objects(name, text) if _is_likely_manifest(text) else []
+def parse_if_manifests(name: str, data: bytes) -> list[Mapping[str, Any]]:
+    """Parse a file with `parse_manifests` if it looks like manifests; otherwise return an empty list."""
+    text = data.decode(detect_encoding(data), errors="replace").removeprefix("\ufeff")
+    return parse_manifests(name, text) if _is_likely_manifest(text) else []
 
 
-def objects(name: str, text: str) -> list[Mapping[str, Any]]:
+def parse_manifests(name: str, text: str) -> list[Mapping[str, Any]]:
     """Parse manifests as Helm does, expanding Lists. Raise `Rejected` on invalid or oversized input."""
     documents = [*islice(_split_documents(text), MAX_OBJECTS + 1)]
     if len(documents) > MAX_OBJECTS:
@@ -55,10 +55,10 @@ def objects(name: str, text: str) -> list[Mapping[str, Any]]:
 
 def _parse_document(name: str, text: str, line_offset: int, max_values: int) -> tuple[Any, int]:
     """Parse one YAML document; return its data and its number of values."""
-    reader = Reader(YamlText(text, name), max_nodes=max_values, ignored_codes=_ACCEPTED_BY_HELM)
+    reader = YamlReader(YamlText(text, name), max_nodes=max_values, ignored_codes=_ACCEPTED_BY_HELM)
     try:
         data = reader.read()
-        if any_error(reader.findings):
+        if has_errors(reader.findings):
             raise Rejected(reader.findings)
     except Rejected as rejected:
         if rejected.diagnostics[0].code == "too-many-values":
@@ -102,28 +102,30 @@ def _flatten_lists(name: str, data: Any) -> Iterator[Mapping[str, Any]]:
         for object_ in data["items"]:
             yield from _flatten_lists(name, object_)
         return
-    if not isinstance(data, Mapping) or not data.get("kind") or not part(data, "metadata").get("name"):
+    if not isinstance(data, Mapping) or not data.get("kind") or not get_map(data, "metadata").get("name"):
         message = "the manifests contain a document that is not a Kubernetes object"
         reject("no-object", message, name)
     yield data
 
 
-def without_additions_if_live(data: Mapping[str, Any]) -> Mapping[str, Any]:
+def strip_cluster_fields_if_live(data: Mapping[str, Any]) -> Mapping[str, Any]:
     """Strip cluster-added fields from a live object; return any other object unchanged."""
-    return without_additions(data) if _is_live(data) else data
+    return strip_cluster_fields(data) if _is_live(data) else data
 
 
 def _is_live(data: Mapping[str, Any]) -> bool:
     """Return whether an object was read from a cluster."""
-    return not part(data, "metadata").keys().isdisjoint(("uid", "resourceVersion"))
+    return not get_map(data, "metadata").keys().isdisjoint(("uid", "resourceVersion"))
 
 
-def without_additions(data: Mapping[str, Any]) -> Mapping[str, Any]:
+def strip_cluster_fields(data: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return an object from `kubectl get -o yaml` without the fields that the cluster added."""
-    metadata = part(data, "metadata")
+    metadata = get_map(data, "metadata")
     helm_label = ("app.kubernetes.io/managed-by", "Helm")
-    labels = dict(label for label in part(metadata, "labels").items() if label != helm_label)
-    annotations = {key: value for key, value in part(metadata, "annotations").items() if key not in _ADDED_ANNOTATIONS}
+    labels = dict(label for label in get_map(metadata, "labels").items() if label != helm_label)
+    annotations = {
+        key: value for key, value in get_map(metadata, "annotations").items() if key not in _ADDED_ANNOTATIONS
+    }
     kept = {key: value for key, value in metadata.items() if key not in _ADDED_METADATA}
     for key, remaining in (("labels", labels), ("annotations", annotations)):
         kept.pop(key, None)
@@ -133,7 +135,7 @@ def without_additions(data: Mapping[str, Any]) -> Mapping[str, Any]:
     if _is_live(data) and data.get("kind") == "Service":
         stripped["spec"] = {
             key: value
-            for key, value in part(data, "spec").items()
+            for key, value in get_map(data, "spec").items()
             if key not in _ADDED_TO_SERVICES or (key, value) == ("clusterIP", "None")
         }
     return stripped

@@ -7,23 +7,23 @@ compares this table with the newest Kubernetes.
 from collections.abc import Mapping, Sequence
 
 from chartgen import bundle
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 
 # the merge key of each list, by field name
-_MERGE_KEYS: Mapping[str, str] = bundle.table("kubernetes_types")["merge_keys"]
+_MERGE_KEYS: Mapping[str, str] = bundle.load_table("kubernetes_types")["merge_keys"]
 _CONTAINERS = ("containers", "initContainers", "ephemeralContainers")
 # lists of scalars that a patch adds to instead of replacing
-_JOINED = (("metadata", "finalizers"),)
+_MERGED_SCALAR_LISTS = (("metadata", "finalizers"),)
 # the built-in API groups; a patch replaces lists in custom resources
-GROUPS: Sequence[str] = bundle.table("kubernetes_types")["groups"]
+BUILT_IN_GROUPS: Sequence[str] = bundle.load_table("kubernetes_types")["groups"]
 
 
 def is_built_in(api_version: str) -> bool:
     """Return whether an API version is built in. The API server does not merge lists in custom resources."""
-    return (api_version.rpartition("/")[0] if "/" in api_version else "") in GROUPS
+    return (api_version.rpartition("/")[0] if "/" in api_version else "") in BUILT_IN_GROUPS
 
 
-def key(kind: str, path: Path) -> str | None:
+def find_merge_key(kind: str, path: KeyPath) -> str | None:
     """Return the merge key of the list at a path, or None if it has none."""
     field = path[-1]
     if field == "ports":
@@ -36,11 +36,11 @@ def key(kind: str, path: Path) -> str | None:
     return _MERGE_KEYS.get(str(field))
 
 
-def is_joined(path: Path) -> bool:
+def is_merged_scalar_list(path: KeyPath) -> bool:
     """Return whether a patch adds its items to the list of scalars at a path."""
-    return path[-2:] in _JOINED
+    return path[-2:] in _MERGED_SCALAR_LISTS
 
 
-def is_replaced(kind: str, path: Path) -> bool:
+def is_replaced(kind: str, path: KeyPath) -> bool:
     """Return whether a patch replaces the map at a path instead of merging it."""
     return kind == "PodDisruptionBudget" and path == ("spec", "selector")

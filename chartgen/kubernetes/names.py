@@ -8,15 +8,22 @@ on its pods, so both are limited to 63 characters. A StatefulSet appends an 11-c
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from chartgen.kubernetes.accessors import part
-from chartgen.kubernetes.formats import LABEL_LENGTH, SUBDOMAIN_LENGTH, Format, dns_label, dns_subdomain, service_name
+from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.formats import (
+    MAX_LABEL_LENGTH,
+    MAX_SUBDOMAIN_LENGTH,
+    FormatCheck,
+    dns_label,
+    dns_subdomain,
+    service_name,
+)
 
 _HASH_LENGTH = len("-5dfb647fd4")
 _MAX_LENGTHS = {
-    "Service": LABEL_LENGTH,
-    "Job": LABEL_LENGTH,
-    "Pod": LABEL_LENGTH,
-    "StatefulSet": LABEL_LENGTH - _HASH_LENGTH,
+    "Service": MAX_LABEL_LENGTH,
+    "Job": MAX_LABEL_LENGTH,
+    "Pod": MAX_LABEL_LENGTH,
+    "StatefulSet": MAX_LABEL_LENGTH - _HASH_LENGTH,
 }
 _WITHOUT_DOTS = ("Service", "StatefulSet")
 # the first version in which names of Services may start with a digit (RelaxedServiceNameValidation)
@@ -25,17 +32,17 @@ _RELAXED_NAMES = (1, 36)
 _ANY_CHARACTERS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
 
 
-def lengths(data: Mapping[str, Any]) -> Iterator[tuple[str, int]]:
+def iter_length_limits(data: Mapping[str, Any]) -> Iterator[tuple[str, int]]:
     """Yield (string, maximum length) for an object's name, its label values and those of its pod template."""
-    name = str(part(data, "metadata").get("name"))
-    yield name, _MAX_LENGTHS.get(str(data.get("kind")), SUBDOMAIN_LENGTH)
-    for owner in (data, part(part(data, "spec"), "template")):
-        for value in part(part(owner, "metadata"), "labels").values():
+    name = str(get_map(data, "metadata").get("name"))
+    yield name, _MAX_LENGTHS.get(str(data.get("kind")), MAX_SUBDOMAIN_LENGTH)
+    for owner in (data, get_map(get_map(data, "spec"), "template")):
+        for value in get_map(get_map(owner, "metadata"), "labels").values():
             if isinstance(value, str):
-                yield value, LABEL_LENGTH
+                yield value, MAX_LABEL_LENGTH
 
 
-def name_format(data: Mapping[str, Any], version: tuple[int, int]) -> Format | None:
+def get_name_format(data: Mapping[str, Any], version: tuple[int, int]) -> FormatCheck | None:
     """Return the format of an object's name in a Kubernetes version; None if nearly any character is allowed."""
     kind = str(data.get("kind"))
     if kind in _ANY_CHARACTERS:

@@ -3,20 +3,20 @@
 from collections.abc import Mapping
 from typing import Any
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.values import tree
 
 
-def template_path(data: Mapping[str, Any]) -> Path | None:
+def find_template_path(data: Mapping[str, Any]) -> KeyPath | None:
     """Return the path of an object's pod template: () for a Pod, None if the object creates no pods."""
     if data.get("kind") == "Pod":
         return ()
     path = ("spec", "jobTemplate", "spec", "template") if data.get("kind") == "CronJob" else ("spec", "template")
-    return path if isinstance(tree.at(data, (*path, "spec", "containers")), list) else None
+    return path if isinstance(tree.get_value(data, (*path, "spec", "containers")), list) else None
 
 
-def pod_spec(data: Mapping[str, Any]) -> Mapping[str, Any]:
+def get_pod_spec(data: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the PodSpec of an object, or an empty map if it creates no pods."""
-    path = template_path(data)
-    spec = tree.at(data, (*path, "spec")) if path is not None else None
+    path = find_template_path(data)
+    spec = tree.get_value(data, (*path, "spec")) if path is not None else None
     return spec if isinstance(spec, Mapping) else {}

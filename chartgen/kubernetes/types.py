@@ -10,19 +10,19 @@ from typing import Any, NamedTuple
 from chartgen import bundle
 from chartgen.kubernetes import cross_field, formats
 from chartgen.kubernetes.cross_field import ObjectFinding
-from chartgen.kubernetes.formats import Format
+from chartgen.kubernetes.formats import FormatCheck
 
-_TABLE = bundle.table("kubernetes_types")
+_TABLE = bundle.load_table("kubernetes_types")
 # ranges and enums that apply to a field name in every type
 NUMBERS: Mapping[str, Sequence[int]] = _TABLE["numbers"]
 CHOICES: Mapping[str, Sequence[str]] = _TABLE["choices"]
 
 
-class Type(NamedTuple):
+class TypeConstraints(NamedTuple):
     """The API server's constraints on the fields of one Kubernetes type."""
 
     required: Sequence[str] = ()
-    formats: Mapping[str, Format] = {}
+    formats: Mapping[str, FormatCheck] = {}
     numbers: Mapping[str, Sequence[int]] = {}
     choices: Mapping[str, Sequence[str]] = {}
     unique: Sequence[Sequence[str]] = ()
@@ -33,7 +33,7 @@ class Type(NamedTuple):
 
 
 @cache
-def named(name: str) -> Type:
+def get_constraints(name: str) -> TypeConstraints:
     """Return the constraints of a type, such as `Container`."""
     row = _TABLE["types"].get(name, {})
     functions: dict[str, Any] = {
@@ -41,11 +41,11 @@ def named(name: str) -> Type:
     }
     if "cross_field_check" in row:
         functions["cross_field_check"] = getattr(cross_field, row["cross_field_check"])
-    return Type(**{**row, **functions})
+    return TypeConstraints(**{**row, **functions})
 
 
 @cache
-def formats_of_entries(field: str) -> tuple[Format | None, Format | None]:
+def get_entry_formats(field: str) -> tuple[FormatCheck | None, FormatCheck | None]:
     """Return the key and value formats of a map with user-defined keys; None accepts any string."""
     keys, values = (getattr(formats, name) if name else None for name in _TABLE["user_keys"].get(field, (None, None)))
     return keys, values

@@ -9,10 +9,10 @@ from typing import Any
 
 from lsprotocol import types as lsp
 
-from chartgen.findings import Finding, Fix, Rejected, Span, shortened
+from chartgen.findings import Finding, Fix, Rejected, Span, truncate_text
 from chartgen.lsp import diagnostics
-from chartgen.lsp.analysis import Analysis
-from chartgen.lsp.text import Text
+from chartgen.lsp.analysis import DocumentAnalysis
+from chartgen.lsp.text import DocumentText
 from chartgen.rewrite import fix, safety
 
 FIX_ALL = "source.fixAll.chartgen"
@@ -23,10 +23,12 @@ _IGNORE_COMMENT = re.compile(r"(#\s*chartgen:\s*ignore\[)([^\]]*)\]")
 # findings about the ignore comments themselves
 _IGNORE_COMMENT_CODES = frozenset(("ignore-unused", "bad-ignore"))
 
-Analyse = Callable[[str], Analysis]
+Analyzer = Callable[[str], DocumentAnalysis]
 
 
-def offered(analysis: Analysis, selection: lsp.Range, only: Sequence[str], analyze: Analyse) -> list[lsp.CodeAction]:
+def list_code_actions(
+    analysis: DocumentAnalysis, selection: lsp.Range, only: Sequence[str], analyze: Analyzer
+) -> list[lsp.CodeAction]:
     """Return the code actions for the findings in a range, plus fix-all. `analyze` checks an edited text."""
     actions: list[lsp.CodeAction] = []
     analyze = cache(analyze)
@@ -36,7 +38,7 @@ def offered(analysis: Analysis, selection: lsp.Range, only: Sequence[str], analy
             if any(_is_in_range(analysis, span, selection) for span in spans):
                 actions += _make_fix_actions(analysis, finding)
                 actions += _make_ignore_action(analysis, finding, analyze)
-    if _is_requested(FIX_ALL, only) and (edit := fixed_all(analysis, analyze)) is not None:
+    if _is_requested(FIX_ALL, only) and (edit := make_fix_all_edit(analysis, analyze)) is not None:
         actions.append(lsp.CodeAction("Apply all safe fixes", kind=FIX_ALL, edit=edit))
     return actions
 
@@ -45,67 +47,67 @@ def _is_requested(kind: str, only: Sequence[str]) -> bool:
     return not only or any(kind == requested or kind.startswith(f"{requested}.") for requested in only)
 
 
-def _is_in_range(analysis: Analysis, span: Span, selection: lsp.Range) -> bool:
-    if span.source != analysis.where.name or not span.line:
+def _is_in_range(analysis: DocumentAnalysis, span: Span, selection: lsp.Range) -> bool:
+    if span.source != analysis.project.name or not span.line:
         return False
     # the whole line counts, wherever the cursor is in it
-    line = analysis.text.of_span(span).start.line
+    line = analysis.text.convert_span(span).start.line
     return selection.start.line <= line <= selection.end.line
 
 
-def _make_fix_actions(analysis: Analysis, finding: Finding) -> Iterator[lsp.CodeAction]:
+def _make_fix_actions(analysis: DocumentAnalysis, finding: Finding) -> Iterator[lsp.CodeAction]:
     """Yield an action for each fix of a finding. An unsafe fix states its risk and is never preferred."""
     fixes = fix.list_fixes([finding])
     for candidate in fixes:
-        new_text = fix.apply(analysis.reading.text, [candidate])
+        new_text = fix.apply_fixes(analysis.parsed.text, [candidate])
         if edit := _make_workspace_edit(analysis, new_text):
             description, risk = fix.describe_fix(candidate), _find_risk(analysis, new_text)
             title = description[0].upper() + description[1:]
-            title += f" (unsafe for a running release: {shortened(risk, _MAX_RISK_LENGTH)})" if risk else ""
+            title += f" (unsafe for a running release: {truncate_text(risk, _MAX_RISK_LENGTH)})" if risk else ""
             yield _make_quick_fix(title, edit, analysis, finding, is_preferred=len(fixes) == 1 and not risk)
 
 
-def _find_risk(analysis: Analysis, new_text: str) -> str:
+def _find_risk(analysis: DocumentAnalysis, new_text: str) -> str:
     """Return why an edit of the document is unsafe for a running release, or "" if it is safe."""
     if analysis.release is None:
         return ""
     try:
-        return fix.find_risk(analysis.reading.text, new_text, [analysis.release])
+        return fix.find_risk(analysis.parsed.text, new_text, [analysis.release])
     except Rejected:
         return "its effect cannot be determined because the file cannot be parsed"
 
 
 def _make_quick_fix(
-    title: str, edit: lsp.WorkspaceEdit, analysis: Analysis, finding: Finding, **details: Any
+    title: str, edit: lsp.WorkspaceEdit, analysis: DocumentAnalysis, finding: Finding, **details: Any
 ) -> lsp.CodeAction:
-    related = [diagnostic for diagnostic in diagnostics.shown(analysis) if diagnostic.code == finding.code]
+    related = [diagnostic for diagnostic in diagnostics.list_diagnostics(analysis) if diagnostic.code == finding.code]
     kind = lsp.CodeActionKind.QuickFix
     return lsp.CodeAction(title, kind=kind, diagnostics=related or None, edit=edit, **details)
 
 
-def _make_workspace_edit(analysis: Analysis, new_text: str) -> lsp.WorkspaceEdit | None:
+def _make_workspace_edit(analysis: DocumentAnalysis, new_text: str) -> lsp.WorkspaceEdit | None:
     """Return the edit that turns a document's readable text into `new_text`.
 
     Return None if nothing changes, or if the edit overlaps unreadable lines, which are blank in the readable text.
     """
-    readable = Text(analysis.reading.text, analysis.text.codec)
-    readable_lines, document_lines = readable.lines(), analysis.text.lines()
+    readable = DocumentText(analysis.parsed.text, analysis.text.codec)
+    readable_lines, document_lines = readable.split_lines(), analysis.text.split_lines()
     changes = []
     for start, stop, replacement in _compute_minimal_edits(readable.text, new_text):
-        edit_range = readable.range(start, stop)
-        lines = slice(edit_range.start.line, readable.position(max(stop - 1, start)).line + 1)
+        edit_range = readable.to_range(start, stop)
+        lines = slice(edit_range.start.line, readable.to_position(max(stop - 1, start)).line + 1)
         if readable_lines[lines] != document_lines[lines]:
             return None
         changes.append(lsp.TextEdit(edit_range, replacement))
     return lsp.WorkspaceEdit(changes={analysis.text.uri: changes}) if changes else None
 
 
-def _make_ignore_action(analysis: Analysis, finding: Finding, analyze: Analyse) -> Iterator[lsp.CodeAction]:
+def _make_ignore_action(analysis: DocumentAnalysis, finding: Finding, analyze: Analyzer) -> Iterator[lsp.CodeAction]:
     """Yield an action that adds the first ignore comment that works: inline, above the line, or file-wide."""
     if (
         finding.weight in ("refused", "note")
         or finding.code in _IGNORE_COMMENT_CODES
-        or analysis.text.text != analysis.reading.text
+        or analysis.text.text != analysis.parsed.text
     ):
         return
     for label, text in _propose_ignore_comments(analysis.text, _find_line(analysis, finding), finding.code):
@@ -115,7 +117,7 @@ def _make_ignore_action(analysis: Analysis, finding: Finding, analyze: Analyse) 
             return
 
 
-def _is_suppressed(finding: Finding, after: Analysis) -> bool:
+def _is_suppressed(finding: Finding, after: DocumentAnalysis) -> bool:
     """Return whether the finding is gone from the new analysis and no ignore comment is invalid or unused."""
     codes = {other.code for other in after.findings}
     return not codes & _IGNORE_COMMENT_CODES and not any(
@@ -124,18 +126,18 @@ def _is_suppressed(finding: Finding, after: Analysis) -> bool:
     )
 
 
-def _find_line(analysis: Analysis, finding: Finding) -> int:
+def _find_line(analysis: DocumentAnalysis, finding: Finding) -> int:
     """Return the line of the finding's key, else that of the finding, else 0."""
-    span = diagnostics.span_here(analysis, finding)
+    span = diagnostics.find_local_span(analysis, finding)
     if analysis.source is not None:
         span = analysis.source.spans.get(finding.path, span)
     return span.line if span is not None else 0
 
 
-def _propose_ignore_comments(text: Text, number: int, code: str) -> Iterator[tuple[str, str]]:
+def _propose_ignore_comments(text: DocumentText, number: int, code: str) -> Iterator[tuple[str, str]]:
     """Yield (title, new text) for each ignore comment position: inline, above the line, and top of the file."""
     if number:
-        start = text.index(number, 1)
+        start = text.find_offset(number, 1)
         before, after = text.text[:start], text.text[start:]
         line = re.split("[\r\n]", after, maxsplit=1)[0]
         if existing := _IGNORE_COMMENT.search(line):
@@ -144,21 +146,24 @@ def _propose_ignore_comments(text: Text, number: int, code: str) -> Iterator[tup
             commented = f"{line.rstrip()}  # chartgen: ignore[{code}]"
         yield f"Ignore {code} on this line", before + commented + after[len(line) :]
         margin = " " * (len(line) - len(line.lstrip(" ")))
-        yield f"Ignore {code} on this line", f"{before}{margin}# chartgen: ignore[{code}]{text.end()}{after}"
-    yield f"Ignore {code} in this file", f"# chartgen: ignore-file[{code}]{text.end()}{text.text}"
+        yield (
+            f"Ignore {code} on this line",
+            f"{before}{margin}# chartgen: ignore[{code}]{text.detect_line_ending()}{after}",
+        )
+    yield f"Ignore {code} in this file", f"# chartgen: ignore-file[{code}]{text.detect_line_ending()}{text.text}"
 
 
-def fixed_all(analysis: Analysis, analyze: Analyse) -> lsp.WorkspaceEdit | None:
+def make_fix_all_edit(analysis: DocumentAnalysis, analyze: Analyzer) -> lsp.WorkspaceEdit | None:
     """Return the edit that applies all safe fixes, or None if there are none."""
     if analysis.source is None:
         return None
 
     def apply_passes(skipped: Collection[Fix]) -> str:
-        text, remaining = analysis.reading.text, analysis.findings
+        text, remaining = analysis.parsed.text, analysis.findings
         # findings that a fix uncovers are left until the whole text can be parsed
         for _ in range(_MAX_PASSES if text == analysis.text.text else 1):
             fixes = [candidate for candidate in fix.list_fixes(remaining) if candidate not in skipped]
-            if (new_text := fix.apply(text, fixes)) == text:
+            if (new_text := fix.apply_fixes(text, fixes)) == text:
                 break
             text, remaining = new_text, analyze(new_text).findings
         return text

@@ -1,36 +1,36 @@
 """Check `chartgen.yaml` in an editor and describe its keys."""
 
-from pathlib import Path as File
+from pathlib import Path
 from typing import Any
 
 from chartgen import bundle, project, schema
-from chartgen.explain.lookup import Setting, setting_named
-from chartgen.findings import Finding, Path, Rejected, dotted
-from chartgen.project.entries import charts_in
-from chartgen.project.file_source import Disk
+from chartgen.explain.lookup import KeySchema, find_key_by_name
+from chartgen.findings import Finding, KeyPath, Rejected, format_path
+from chartgen.project.entries import expand_charts
+from chartgen.project.file_source import DiskFiles
 
 # the key that holds chart values, which have their own schema
 _VALUES_KEY = "set"
 
 
-def findings(text: str, name: str, directory: File) -> tuple[Finding, ...]:
+def check_build_file(text: str, name: str, directory: Path) -> tuple[Finding, ...]:
     """Return the findings for a build file and its charts."""
     try:
-        build_file = project.of(text.encode("utf-8", "surrogatepass"), name)
+        build_file = project.parse_build_file(text.encode("utf-8", "surrogatepass"), name)
     except Rejected as rejected:
         return rejected.diagnostics
-    charts = charts_in(build_file, Disk(str(directory)))
+    charts = expand_charts(build_file, DiskFiles(str(directory)))
     chart_findings = [finding for build in charts.builds for finding in build.findings]
     # several charts may have the same finding
     return tuple(dict.fromkeys((*charts.findings, *chart_findings)))
 
 
-def at(path: Path) -> Setting | None:
+def find_build_file_key(path: KeyPath) -> KeySchema | None:
     """Look up the key at a path (the whole file for an empty path); None if it is unknown.
 
     Keys under `set` are chart values and may be dotted paths.
     """
-    node: Any = bundle.table("chartgen.schema")
+    node: Any = bundle.load_table("chartgen.schema")
     for depth, key in enumerate(path):
         if isinstance(key, int):
             node = node.get("items")
@@ -43,9 +43,11 @@ def at(path: Path) -> Setting | None:
         node = _merge_branch_properties(node)
         if key == _VALUES_KEY and depth and path[0] in ("charts", "defaults"):
             if value_path := path[depth + 1 :]:
-                return setting_named(".".join("[]" if isinstance(segment, int) else segment for segment in value_path))
-            return Setting(dotted(path), path, {**schema.document(), **node}, None)
-    return Setting(dotted(path), path, node, node.get("default"))
+                return find_key_by_name(
+                    ".".join("[]" if isinstance(segment, int) else segment for segment in value_path)
+                )
+            return KeySchema(format_path(path), path, {**schema.load_full_schema(), **node}, None)
+    return KeySchema(format_path(path), path, node, node.get("default"))
 
 
 def _merge_branch_properties(node: dict[str, Any]) -> dict[str, Any]:

@@ -8,78 +8,82 @@ from typing import Any
 from lsprotocol import types as lsp
 
 from chartgen import bundle, project
-from chartgen.explain.lookup import Setting, setting_at
-from chartgen.findings import Path
-from chartgen.kubernetes.accessors import mapped
+from chartgen.explain.lookup import KeySchema, find_key_by_path
+from chartgen.findings import KeyPath
+from chartgen.kubernetes.accessors import as_map
 from chartgen.lsp import indentation
-from chartgen.lsp.analysis import Analysis
+from chartgen.lsp.analysis import DocumentAnalysis
 from chartgen.schema import nodes
-from chartgen.schema.describe import enum_words
+from chartgen.schema.describe import list_display_options
 from chartgen.values import helm_scalar, tree
 
-_TYPED = re.compile(r"(?P<before> *(?:- +)*)(?P<typed>[\w.-]*)")
-_VALUE = re.compile(r"\s*(?P<typed>\S*)")
+_PARTIAL_KEY = re.compile(r"(?P<before> *(?:- +)*)(?P<typed>[\w.-]*)")
+_PARTIAL_VALUE = re.compile(r"\s*(?P<typed>\S*)")
 # characters with a meaning in snippets
 _SNIPPET_SPECIAL = re.compile(r"([\\$}])")
 
 
-def proposed(analysis: Analysis, offset: int, *, snippet: bool = True) -> list[lsp.CompletionItem]:
+def list_completions(analysis: DocumentAnalysis, offset: int, *, snippet: bool = True) -> list[lsp.CompletionItem]:
     """Return the completions at the cursor, as plain text unless `snippet` is true."""
-    position = analysis.text.position(offset)
-    prefix = analysis.text.text[analysis.text.offset(lsp.Position(position.line, 0)) : offset]
+    position = analysis.text.to_position(offset)
+    prefix = analysis.text.text[analysis.text.to_offset(lsp.Position(position.line, 0)) : offset]
     if re.search(r"(^|\s)#", prefix):
         return []
-    lines = analysis.text.lines()[: position.line + 1]
-    complete = _complete_key if _TYPED.fullmatch(prefix) else _complete_value
+    lines = analysis.text.split_lines()[: position.line + 1]
+    complete = _complete_key if _PARTIAL_KEY.fullmatch(prefix) else _complete_value
     items = complete(analysis, offset, lines, prefix)
     return [*items] if snippet else [_convert_to_plain_text(item) for item in items]
 
 
-def _complete_key(analysis: Analysis, offset: int, lines: list[str], prefix: str) -> Iterator[lsp.CompletionItem]:
+def _complete_key(
+    analysis: DocumentAnalysis, offset: int, lines: list[str], prefix: str
+) -> Iterator[lsp.CompletionItem]:
     """Yield completions for a key or scalar list item. The cursor is on the last line, after `prefix`."""
     *previous_lines, line = lines
-    match = _TYPED.fullmatch(prefix)
+    match = _PARTIAL_KEY.fullmatch(prefix)
     assert match is not None
     column = len(match["before"])
-    parent = indentation.above([*previous_lines, prefix[:column]], len(previous_lines), column)
+    parent = indentation.find_parent_path([*previous_lines, prefix[:column]], len(previous_lines), column)
     if parent is None:
         return
     after_cursor = line[len(prefix) :]
     after_key = re.sub(r"^[\w.-]+", "", after_cursor)
     stop = offset + len(after_cursor) - len(after_key)
-    edit_range = analysis.text.range(offset - len(match["typed"]), stop)
+    edit_range = analysis.text.to_range(offset - len(match["typed"]), stop)
     yield from _suggest_keys(analysis, parent, edit_range, has_value=after_key.lstrip().startswith(":"))
-    if parent and isinstance(parent[-1], int) and (setting := analysis.setting(parent)) is not None:
-        yield from _values(setting, edit_range)
+    if parent and isinstance(parent[-1], int) and (setting := analysis.find_key(parent)) is not None:
+        yield from _suggest_values(setting, edit_range)
 
 
-def _complete_value(analysis: Analysis, offset: int, lines: list[str], prefix: str) -> Iterator[lsp.CompletionItem]:
+def _complete_value(
+    analysis: DocumentAnalysis, offset: int, lines: list[str], prefix: str
+) -> Iterator[lsp.CompletionItem]:
     """Yield completions for the value after a key."""
-    keys = [*indentation.levels(lines[-1])]
+    keys = [*indentation.iter_nesting_levels(lines[-1])]
     if not keys or keys[-1][1] is None:
         return
     column, key, end = keys[-1]
     if len(prefix) < end:
         return
-    parent = indentation.above(lines, len(lines) - 1, column)
-    value = _VALUE.fullmatch(prefix[end:])
-    if parent is None or value is None or (setting := analysis.setting((*parent, str(key)))) is None:
+    parent = indentation.find_parent_path(lines, len(lines) - 1, column)
+    value = _PARTIAL_VALUE.fullmatch(prefix[end:])
+    if parent is None or value is None or (setting := analysis.find_key((*parent, str(key)))) is None:
         return
-    edit_range = analysis.text.range(offset - len(value["typed"]), offset)
-    yield from _values(setting, edit_range, gap="" if value[0][:1] == " " else " ")
+    edit_range = analysis.text.to_range(offset - len(value["typed"]), offset)
+    yield from _suggest_values(setting, edit_range, gap="" if value[0][:1] == " " else " ")
 
 
 def _suggest_keys(
-    analysis: Analysis, parent: Path, edit_range: lsp.Range, *, has_value: bool
+    analysis: DocumentAnalysis, parent: KeyPath, edit_range: lsp.Range, *, has_value: bool
 ) -> Iterator[lsp.CompletionItem]:
     """Yield the keys that a map accepts, omitting existing keys unless the line already has a value."""
-    setting = analysis.setting(parent)
+    setting = analysis.find_key(parent)
     if setting is None:
         return
-    existing = mapped(tree.at(analysis.source.data, parent) if analysis.source is not None else None)
+    existing = as_map(tree.get_value(analysis.source.data, parent) if analysis.source is not None else None)
     keys: Mapping[str, Any] = setting.schema.get("properties", {})
     for number, (key, child) in enumerate(keys.items()):
-        node = nodes.resolved(child)
+        node = nodes.resolve_refs(child)
         if (key in existing and not has_value) or node.get("deprecated"):
             continue
         kind = lsp.CompletionItemKind.Module if _is_section(node) else lsp.CompletionItemKind.Property
@@ -92,25 +96,28 @@ def _suggest_keys(
             yield _make_snippet_item(
                 f"{key} ({label})", lsp.CompletionItemKind.Snippet, f"{number:04}s", edit, detail=detail
             )
-    if not has_value and analysis.where.name != project.FILE:
+    if not has_value and analysis.project.name != project.FILE:
         yield from _suggest_aliases(parent, keys, existing, edit_range)
 
 
 def _suggest_aliases(
-    parent: Path, keys: Mapping[str, Any], existing: Mapping[str, Any], edit_range: lsp.Range
+    parent: KeyPath, keys: Mapping[str, Any], existing: Mapping[str, Any], edit_range: lsp.Range
 ) -> Iterator[lsp.CompletionItem]:
     """Yield the names that other charts use for keys that fit here. Each inserts this chart's name."""
-    for alias, name in bundle.table("words")["names"].items():
+    for alias, name in bundle.load_table("words")["names"].items():
         if name in keys and name not in existing and alias not in keys:
             yield _make_alias_item(
-                alias, name, f"{_escape_scalar(name)}:{_format_initial_value(nodes.resolved(keys[name]))}", edit_range
+                alias,
+                name,
+                f"{_escape_scalar(name)}:{_format_initial_value(nodes.resolve_refs(keys[name]))}",
+                edit_range,
             )
-    for alias, target in bundle.table("words")["paths"].items():
+    for alias, target in bundle.load_table("words")["paths"].items():
         path, alias_path = tuple(target.split(".")), tuple(alias.split("."))
         rest = path[len(parent) :]
         if not path[: len(parent)] == alias_path[: len(parent)] == parent or not rest or rest[0] in existing:
             continue
-        if (setting := setting_at(path)) is None:
+        if (setting := find_key_by_path(path)) is None:
             continue
         lines = [f"{'  ' * depth}{_escape_scalar(key)}:" for depth, key in enumerate(rest)]
         value = _format_initial_value(setting.schema).replace("\n", "\n" + "  " * (len(rest) - 1))
@@ -122,12 +129,12 @@ def _make_alias_item(alias: str, name: str, text: str, edit_range: lsp.Range) ->
     return _make_snippet_item(alias, kind, f"z{alias}", edit, detail=f"called {name} in this chart", filter_text=alias)
 
 
-def _values(setting: Setting, edit_range: lsp.Range, gap: str = "") -> Iterator[lsp.CompletionItem]:
+def _suggest_values(setting: KeySchema, edit_range: lsp.Range, gap: str = "") -> Iterator[lsp.CompletionItem]:
     """Yield a key's default, allowed values, examples and snippets."""
     node = setting.schema
-    default = [_scalar(setting.default)] if _is_scalar(setting.default) and "default" in node else []
-    allowed = [_scalar(choice) for choice in _list_allowed_values(node)]
-    examples = [_scalar(example) for example in node.get("examples", ()) if _is_scalar(example)]
+    default = [_format_scalar(setting.default)] if _is_scalar(setting.default) and "default" in node else []
+    allowed = [_format_scalar(choice) for choice in _list_allowed_values(node)]
+    examples = [_format_scalar(example) for example in node.get("examples", ()) if _is_scalar(example)]
     for number, text in enumerate(dict.fromkeys((*default, *allowed, *examples))):
         yield lsp.CompletionItem(
             text,
@@ -161,8 +168,8 @@ def _make_snippet_item(
 
 def _list_allowed_values(node: Mapping[str, Any]) -> list[Any]:
     if "enum" in node:
-        return enum_words(node["enum"])
-    return [True, False] if "boolean" in nodes.types_of(node) else []
+        return list_display_options(node["enum"])
+    return [True, False] if "boolean" in nodes.get_types(node) else []
 
 
 def _is_section(node: Mapping[str, Any]) -> bool:
@@ -211,16 +218,16 @@ def _is_scalar(value: Any) -> bool:
     return value is None or isinstance(value, (str, bool, int, float))
 
 
-def _scalar(value: Any) -> str:
+def _format_scalar(value: Any) -> str:
     """Format a scalar on one line, quoted if necessary."""
-    if isinstance(value, str) and helm_scalar.is_ordinary(value):
+    if isinstance(value, str) and helm_scalar.is_plain_in_yaml_11(value):
         return value
     return json.dumps(value, ensure_ascii=False)
 
 
 def _escape_scalar(value: Any) -> str:
     """Format a scalar and escape it for use in a snippet."""
-    return _SNIPPET_SPECIAL.sub(r"\\\1", _scalar(value))
+    return _SNIPPET_SPECIAL.sub(r"\\\1", _format_scalar(value))
 
 
 _TAB_STOP = re.compile(r"(?<!\\)\$(?:\{\d+(?:[:|]((?:\\.|[^}\\])*))?\}|\d+)")

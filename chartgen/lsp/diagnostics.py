@@ -2,14 +2,14 @@
 
 import os.path
 from collections.abc import Iterable, Iterator
-from pathlib import Path as File
+from pathlib import Path
 
 from lsprotocol import types as lsp
 
 from chartgen import rules
 from chartgen.findings import Finding, Span
-from chartgen.lsp.analysis import Analysis
-from chartgen.lsp.text import Text
+from chartgen.lsp.analysis import DocumentAnalysis
+from chartgen.lsp.text import DocumentText
 from chartgen.report import finding as report
 from chartgen.schema import bundled_paths, nodes, removed
 
@@ -21,25 +21,25 @@ _SEVERITIES = {
 }
 
 
-def shown(analysis: Analysis) -> list[lsp.Diagnostic]:
+def list_diagnostics(analysis: DocumentAnalysis) -> list[lsp.Diagnostic]:
     """Return the document's diagnostics: findings located in it or without a location, and deprecation hints."""
     diagnostics = []
-    for finding in report.by_place(analysis.findings):
-        local_span = span_here(analysis, finding)
+    for finding in report.sort_by_location(analysis.findings):
+        local_span = find_local_span(analysis, finding)
         if local_span is None and any(span.line for span in finding.spans):
             continue
         diagnostics.append(_make_diagnostic(analysis, finding, local_span))
     return [*diagnostics, *_find_deprecations(analysis)]
 
 
-def _find_deprecations(analysis: Analysis) -> Iterator[lsp.Diagnostic]:
+def _find_deprecations(analysis: DocumentAnalysis) -> Iterator[lsp.Diagnostic]:
     """Yield hints for deprecated keys that still work. Clients strike them through."""
     if analysis.source is None or analysis.checked is None:
         return
-    for path, node in nodes.settings():
+    for path, node in nodes.walk_schema():
         if node.get("deprecated") and path in analysis.source.spans:
             yield lsp.Diagnostic(
-                range=analysis.text.of_span(analysis.source.spans[path]),
+                range=analysis.text.convert_span(analysis.source.spans[path]),
                 message=str(node.get("deprecationMessage", "this value is deprecated")),
                 severity=lsp.DiagnosticSeverity.Hint,
                 code="deprecated",
@@ -48,23 +48,23 @@ def _find_deprecations(analysis: Analysis) -> Iterator[lsp.Diagnostic]:
             )
 
 
-def span_here(analysis: Analysis, finding: Finding) -> Span | None:
+def find_local_span(analysis: DocumentAnalysis, finding: Finding) -> Span | None:
     """Return a finding's first location in the document, or None."""
-    return next((span for span in finding.spans if span.source == analysis.where.name and span.line), None)
+    return next((span for span in finding.spans if span.source == analysis.project.name and span.line), None)
 
 
-def _make_diagnostic(analysis: Analysis, finding: Finding, local_span: Span | None) -> lsp.Diagnostic:
+def _make_diagnostic(analysis: DocumentAnalysis, finding: Finding, local_span: Span | None) -> lsp.Diagnostic:
     # rule pages ship with chartgen
     page = bundled_paths.RULE_PAGES / f"{finding.code}.md"
-    has_page = finding.code in rules.by_slug() and page.is_file()
+    has_page = finding.code in rules.rules_by_code() and page.is_file()
     related = [
         lsp.DiagnosticRelatedInformation(location, label)
         for span, label in _list_related_spans(finding, local_span)
-        for location in locations(analysis, [span])
+        for location in convert_spans(analysis, [span])
     ]
     return lsp.Diagnostic(
-        range=analysis.text.of_span(local_span) if local_span is not None else analysis.text.range(0, 0),
-        message=message(finding),
+        range=analysis.text.convert_span(local_span) if local_span is not None else analysis.text.to_range(0, 0),
+        message=format_message(finding),
         severity=_SEVERITIES[finding.severity],
         code=finding.code,
         code_description=lsp.CodeDescription(page.resolve().as_uri()) if has_page else None,
@@ -74,10 +74,10 @@ def _make_diagnostic(analysis: Analysis, finding: Finding, local_span: Span | No
     )
 
 
-def message(finding: Finding) -> str:
+def format_message(finding: Finding) -> str:
     """Format a finding's message and details, without source lines."""
-    details = [row for row in report.labelled_details(finding) if row[0] != "found"]
-    rows = [f"{label}: {text}" for label, text in (*details, *report.parts(finding))]
+    details = [row for row in report.list_details(finding) if row[0] != "found"]
+    rows = [f"{label}: {text}" for label, text in (*details, *report.list_part_hints(finding))]
     return "\n".join([finding.message, *rows])
 
 
@@ -88,20 +88,20 @@ def _list_related_spans(finding: Finding, local_span: Span | None) -> list[tuple
     return list(dict.fromkeys(related))
 
 
-def locations(analysis: Analysis, spans: Iterable[Span]) -> Iterator[lsp.Location]:
+def convert_spans(analysis: DocumentAnalysis, spans: Iterable[Span]) -> Iterator[lsp.Location]:
     """Convert spans to LSP locations, skipping those outside the document and its layers."""
     layers = {layer.name: layer for layer in (*analysis.layers.below, *analysis.layers.above)}
     for span in spans:
-        if span.line and span.source == analysis.where.name:
-            yield lsp.Location(analysis.text.uri, analysis.text.of_span(span))
+        if span.line and span.source == analysis.project.name:
+            yield lsp.Location(analysis.text.uri, analysis.text.convert_span(span))
         elif span.line and span.source in layers:
-            file = File(os.path.normpath(analysis.where.folder / span.source))
-            text = Text("\n".join(layers[span.source].lines), analysis.text.codec)
-            yield lsp.Location(file.as_uri(), text.of_span(span))
+            file = Path(os.path.normpath(analysis.project.directory / span.source))
+            text = DocumentText("\n".join(layers[span.source].lines), analysis.text.codec)
+            yield lsp.Location(file.as_uri(), text.convert_span(span))
 
 
 def _choose_tags(finding: Finding) -> list[lsp.DiagnosticTag]:
-    kind = rules.kinds().get(finding.code)
+    kind = rules.list_finding_kinds().get(finding.code)
     if (kind and kind.about == "no effect") or (finding.weight == "unwise" and finding.code == "removed-value"):
         return [lsp.DiagnosticTag.Unnecessary]
-    return [lsp.DiagnosticTag.Deprecated] if removed.is_about(finding) else []
+    return [lsp.DiagnosticTag.Deprecated] if removed.is_removed_value_finding(finding) else []

@@ -1,17 +1,17 @@
 """Describe the key under the cursor as `chartgen explain` does."""
 
 from chartgen import explain
-from chartgen.findings import Path, Span
-from chartgen.lsp.analysis import Analysis
+from chartgen.findings import KeyPath, Span
+from chartgen.lsp.analysis import DocumentAnalysis
 from chartgen.values.source import Source
-from chartgen.values.user_text import block
+from chartgen.values.user_text import format_code_block
 
 _WIDTH = 100
 # limits on the objects and rules listed, and on the charts listed
 _MAX_ITEMS, _MAX_CHARTS = 12, 6
 
 
-def path_at(source: Source, line: int, column: int) -> tuple[Path, Span] | None:
+def find_path_at(source: Source, line: int, column: int) -> tuple[KeyPath, Span] | None:
     """Return the path and span of the key or value at a position, or None."""
     for spans in (source.spans, source.value_spans):
         on_line = [(path, span) for path, span in spans.items() if path and span.line == line]
@@ -21,22 +21,24 @@ def path_at(source: Source, line: int, column: int) -> tuple[Path, Span] | None:
     return None
 
 
-def shown(analysis: Analysis, line: int, column: int) -> tuple[str, Span] | None:
+def describe_key_at(analysis: DocumentAnalysis, line: int, column: int) -> tuple[str, Span] | None:
     """Return the Markdown description and span of the key at a position, or None."""
-    if analysis.source is None or (match := path_at(analysis.source, line, column)) is None:
+    if analysis.source is None or (match := find_path_at(analysis.source, line, column)) is None:
         return None
     path, span = match
-    if (setting := analysis.setting(path)) is None:
+    if (setting := analysis.find_key(path)) is None:
         return None
     description = str(setting.schema.get("markdownDescription") or setting.schema.get("description", ""))
-    table = block(line.removeprefix("  ") for line in explain.about(setting, analysis.checked, _WIDTH, _MAX_ITEMS))
+    table = format_code_block(
+        line.removeprefix("  ") for line in explain.format_key_details(setting, analysis.checked, _WIDTH, _MAX_ITEMS)
+    )
     paragraphs = [f"**{setting.name}**", description, _describe_charts(analysis), "\n".join(table)]
     return "\n\n".join(part for part in paragraphs if part), span
 
 
-def _describe_charts(analysis: Analysis) -> str:
+def _describe_charts(analysis: DocumentAnalysis) -> str:
     """Describe the charts that use the document as a layer."""
-    names = [build.name for build in analysis.where.builds]
+    names = [build.name for build in analysis.project.builds]
     if len(names) < 2:
         return f"Used by chart `{names[0]}`" if names else ""
     listed = ", ".join(f"`{name}`" for name in names[:_MAX_CHARTS]) + (", …" if len(names) > _MAX_CHARTS else "")

@@ -5,17 +5,17 @@ from collections.abc import Iterator, Sequence
 
 import yaml
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 
 _DASHES = re.compile(r" *(?:-(?: +|$))*")
 _KEY = re.compile(
     r"""("(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s#&*!|>'"%@`\[\]{},:-](?:[^\s#:]|:(?!\s|$)|(?<!\s)\#|[ ](?=[^\s#:]))*)"""
     r"""\s*:(?=\s|$)"""
 )
-_BLOCK = re.compile(r":\s+(?:[&!]\S+\s+)*[|>][-+0-9]*\s*(?:#.*)?$")
+_BLOCK_SCALAR_HEADER = re.compile(r":\s+(?:[&!]\S+\s+)*[|>][-+0-9]*\s*(?:#.*)?$")
 
 
-def above(lines: Sequence[str], row: int, column: int) -> Path | None:
+def find_parent_path(lines: Sequence[str], row: int, column: int) -> KeyPath | None:
     """Return the path of the map or list that contains the text at a zero-based row and column.
 
     Return None inside a block scalar.
@@ -26,7 +26,7 @@ def above(lines: Sequence[str], row: int, column: int) -> Path | None:
         line = lines[number]
         if not line.strip() or line.lstrip().startswith("#"):
             continue
-        for level_column, key, _ in reversed([*levels(line)]):
+        for level_column, key, _ in reversed([*iter_nesting_levels(line)]):
             if key is None:
                 if level_column < limit:
                     path.append(0)
@@ -36,7 +36,7 @@ def above(lines: Sequence[str], row: int, column: int) -> Path | None:
             elif number < row and (
                 level_column < limit or (level_column == limit == dash_column and _is_in_list(path))
             ):
-                if _BLOCK.search(line):
+                if _BLOCK_SCALAR_HEADER.search(line):
                     return None
                 path.append(key)
                 limit, dash_column = level_column, -1
@@ -49,7 +49,7 @@ def _is_in_list(path: Sequence[str | int]) -> bool:
     return bool(path) and isinstance(path[-1], int)
 
 
-def levels(line: str) -> Iterator[tuple[int, str | None, int]]:
+def iter_nesting_levels(line: str) -> Iterator[tuple[int, str | None, int]]:
     """Yield (column, None, end) for each list dash on a line, then (column, key, end) if the line has a key.
 
     Columns are zero-based.

@@ -7,25 +7,27 @@ import yaml
 from lsprotocol import types as lsp
 
 from chartgen.findings import Rejected
-from chartgen.lsp.analysis import Analysis
+from chartgen.lsp.analysis import DocumentAnalysis
 from chartgen.rewrite import yaml_edits
 from chartgen.secrets.redact import describe_length
 from chartgen.secrets.search import Secret, find_secrets
 
-_KINDS = {"mapping": lsp.SymbolKind.Object, "sequence": lsp.SymbolKind.Array, "scalar": lsp.SymbolKind.Property}
+_SYMBOL_KINDS = {"mapping": lsp.SymbolKind.Object, "sequence": lsp.SymbolKind.Array, "scalar": lsp.SymbolKind.Property}
 
 
-def symbols(analysis: Analysis) -> list[lsp.DocumentSymbol]:
+def list_symbols(analysis: DocumentAnalysis) -> list[lsp.DocumentSymbol]:
     """Return a document's keys and list items as symbols. Aliased entries appear only under their anchor."""
-    text = analysis.reading.text.removeprefix("\ufeff")
+    text = analysis.parsed.text.removeprefix("\ufeff")
     try:
-        root = yaml_edits.composed(text)
+        root = yaml_edits.compose_nodes(text)
     except (yaml.YAMLError, ValueError, Rejected):
         return []
-    return [*_entries(analysis, text, root, [*find_secrets(text)])] if root is not None else []
+    return [*_iter_symbols(analysis, text, root, [*find_secrets(text)])] if root is not None else []
 
 
-def _entries(analysis: Analysis, text: str, node: Any, secrets: Sequence[Secret]) -> Iterator[lsp.DocumentSymbol]:
+def _iter_symbols(
+    analysis: DocumentAnalysis, text: str, node: Any, secrets: Sequence[Secret]
+) -> Iterator[lsp.DocumentSymbol]:
     if node.id == "scalar":
         return
     is_map = node.id == "mapping"
@@ -34,24 +36,24 @@ def _entries(analysis: Analysis, text: str, node: Any, secrets: Sequence[Secret]
         if key.start_mark.index < node.start_mark.index:
             continue  # an item that is an alias, or a merged key
         is_alias = value is not key and value.start_mark.index < key.end_mark.index
-        start = analysis.text.index(key.start_mark.line + 1, key.start_mark.column + 1)
-        key_stop = analysis.text.index(key.end_mark.line + 1, key.end_mark.column + 1) if is_map else start
-        stop = _end(analysis, text, key.end_mark.index if is_alias else _stop(text, key, value))
-        children = [] if is_alias else [*_entries(analysis, text, value, secrets)]
+        start = analysis.text.find_offset(key.start_mark.line + 1, key.start_mark.column + 1)
+        key_stop = analysis.text.find_offset(key.end_mark.line + 1, key.end_mark.column + 1) if is_map else start
+        stop = _convert_offset(analysis, text, key.end_mark.index if is_alias else _find_value_end(text, key, value))
+        children = [] if is_alias else [*_iter_symbols(analysis, text, value, secrets)]
         yield lsp.DocumentSymbol(
             name=(str(key.value) if is_map else _name_item(value, index, secrets)) or "…",
             detail=_preview_scalar(value, secrets) or None if is_map and value.id == "scalar" else None,
-            kind=lsp.SymbolKind.Variable if is_alias else _KINDS[value.id],
-            range=analysis.text.range(start, max(start, stop)),
-            selection_range=analysis.text.range(start, min(key_stop, stop) if is_map else start),
+            kind=lsp.SymbolKind.Variable if is_alias else _SYMBOL_KINDS[value.id],
+            range=analysis.text.to_range(start, max(start, stop)),
+            selection_range=analysis.text.to_range(start, min(key_stop, stop) if is_map else start),
             children=children or None,
         )
 
 
-def _stop(text: str, key: Any, value: Any) -> int:
+def _find_value_end(text: str, key: Any, value: Any) -> int:
     """Return the end of a value in the parsed text, excluding trailing comments and blank lines."""
     try:
-        return yaml_edits.end_of(text, key, value)
+        return yaml_edits.find_value_end(text, key, value)
     except yaml_edits.NotEditable:
         # it ends with an alias, whose node has the location of the anchor: the entry ends before the next one
         lines = text[: value.end_mark.index].split("\n")
@@ -60,9 +62,9 @@ def _stop(text: str, key: Any, value: Any) -> int:
         return len("\n".join(lines).rstrip())
 
 
-def _end(analysis: Analysis, text: str, index: int) -> int:
+def _convert_offset(analysis: DocumentAnalysis, text: str, index: int) -> int:
     """Convert an offset in the parsed text to an offset in the document."""
-    return analysis.text.index(text.count("\n", 0, index) + 1, index - text.rfind("\n", 0, index))
+    return analysis.text.find_offset(text.count("\n", 0, index) + 1, index - text.rfind("\n", 0, index))
 
 
 def _name_item(value: Any, index: int, secrets: Sequence[Secret]) -> str:
@@ -82,10 +84,10 @@ def _preview_scalar(scalar: Any, secrets: Sequence[Secret]) -> str:
     return str(scalar.value)[:60].split("\n")[0]
 
 
-def folds(entries: Sequence[lsp.DocumentSymbol]) -> Iterator[lsp.FoldingRange]:
+def iter_folding_ranges(entries: Sequence[lsp.DocumentSymbol]) -> Iterator[lsp.FoldingRange]:
     """Yield a folding range for each symbol that spans several lines."""
     for entry in entries:
         first, last = entry.range.start.line, entry.range.end.line
         if last > first:
             yield lsp.FoldingRange(start_line=first, end_line=last)
-        yield from folds(entry.children or ())
+        yield from iter_folding_ranges(entry.children or ())

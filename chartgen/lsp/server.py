@@ -7,7 +7,7 @@ import logging
 import os
 import sys
 from collections.abc import Awaitable, Callable
-from pathlib import Path as File
+from pathlib import Path
 from typing import Any, TypeVar
 
 from lsprotocol import types as lsp
@@ -18,8 +18,14 @@ from pygls.lsp.server import LanguageServer
 
 from chartgen import project
 from chartgen.lsp import actions, completion, diagnostics, hover, navigation, outline
-from chartgen.lsp.analysis import Analysis, ClientSettings, analyse, client_settings, place
-from chartgen.lsp.text import Text
+from chartgen.lsp.analysis import (
+    ClientSettings,
+    DocumentAnalysis,
+    analyze_document,
+    find_project_context,
+    parse_client_settings,
+)
+from chartgen.lsp.text import DocumentText
 from chartgen.schema import consul_versions
 from chartgen.version import __version__
 
@@ -29,22 +35,22 @@ log = logging.getLogger(__name__)
 _DEBOUNCE_SECONDS = 0.1
 
 
-class Server(LanguageServer):
+class ValuesLanguageServer(LanguageServer):
     """A language server that keeps the latest analysis of each open document, and timers for pending checks."""
 
     def __init__(self) -> None:
         super().__init__("chartgen", __version__, text_document_sync_kind=lsp.TextDocumentSyncKind.Full)
-        self.documents: dict[str, Analysis | None] = {}
+        self.documents: dict[str, DocumentAnalysis | None] = {}
         self.settings = ClientSettings()
         self._pending_checks: dict[str, asyncio.TimerHandle] = {}
 
-    def roots(self) -> list[File]:
+    def list_roots(self) -> list[Path]:
         """Return the workspace directories, deepest first, or else the current directory."""
         root_uris = [*self.workspace.folders] or ([self.workspace.root_uri] if self.workspace.root_uri else [])
-        paths = [File(path) for uri in root_uris if (path := uris.to_fs_path(uri))]
-        return sorted(paths, key=lambda root: -len(root.parts)) or [File.cwd()]
+        paths = [Path(path) for uri in root_uris if (path := uris.to_fs_path(uri))]
+        return sorted(paths, key=lambda root: -len(root.parts)) or [Path.cwd()]
 
-    def analysis(self, uri: str) -> Analysis | None:
+    def get_analysis(self, uri: str) -> DocumentAnalysis | None:
         """Return a document's up-to-date analysis, or None if it is not open or its first analysis failed."""
         if uri in self._pending_checks:
             self.check(uri)
@@ -67,20 +73,20 @@ class Server(LanguageServer):
             return
         document = self.workspace.get_text_document(uri)
         try:
-            self.documents[uri] = analysis = self.analyse(uri, document.source)
-            with consul_versions.use(analysis.consul):
-                published = diagnostics.shown(analysis)
+            self.documents[uri] = analysis = self.analyze(uri, document.source)
+            with consul_versions.use_consul_version(analysis.consul):
+                published = diagnostics.list_diagnostics(analysis)
         except Exception:
             # keep serving: the next change may resolve the error
             log.exception("failed to check %s", uri)
             return
         self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, published, document.version))
 
-    def analyse(self, uri: str, source: str) -> Analysis:
+    def analyze(self, uri: str, source: str) -> DocumentAnalysis:
         """Analyze a document as if it had this text."""
-        context = place(File(uris.to_fs_path(uri) or "untitled.yaml"), self.roots())
-        text = Text(source, self.workspace.position_codec, uri)
-        return analyse(text, context, self.settings, self.documents.get(uri))
+        context = find_project_context(Path(uris.to_fs_path(uri) or "untitled.yaml"), self.list_roots())
+        text = DocumentText(source, self.workspace.position_codec, uri)
+        return analyze_document(text, context, self.settings, self.documents.get(uri))
 
     async def request_settings(self) -> None:
         """Request the client's settings, if it supports that."""
@@ -88,7 +94,11 @@ class Server(LanguageServer):
             return
         item = lsp.ConfigurationItem(section="chartgen")
         response = await self.workspace_configuration_async(lsp.ConfigurationParams([item]))
-        if response and isinstance(response[0], dict) and (settings := client_settings(response[0])) != self.settings:
+        if (
+            response
+            and isinstance(response[0], dict)
+            and (settings := parse_client_settings(response[0])) != self.settings
+        ):
             self.settings = settings
             self.check_all()
 
@@ -98,17 +108,17 @@ class Server(LanguageServer):
             self.check_later(uri)
 
 
-server = Server()
+server = ValuesLanguageServer()
 
 
-def about_document(handler: Callable[[Analysis, Any], T]) -> Callable[[Any], Awaitable[T | None]]:
+def wrap_document_handler(handler: Callable[[DocumentAnalysis, Any], T]) -> Callable[[Any], Awaitable[T | None]]:
     """Wrap a handler so that it receives the document's analysis and runs with its Consul version active."""
 
     async def feature(params: Any) -> T | None:
-        analysis = server.analysis(params.text_document.uri)
+        analysis = server.get_analysis(params.text_document.uri)
         if analysis is None:
             return None
-        with consul_versions.use(analysis.consul):
+        with consul_versions.use_consul_version(analysis.consul):
             return handler(analysis, params)
 
     return feature
@@ -116,7 +126,7 @@ def about_document(handler: Callable[[Analysis, Any], T]) -> Callable[[Any], Awa
 
 @server.feature(lsp.INITIALIZE)
 def initialize(params: lsp.InitializeParams) -> None:
-    server.settings = client_settings(params.initialization_options)
+    server.settings = parse_client_settings(params.initialization_options)
 
 
 @server.feature(lsp.INITIALIZED)
@@ -150,7 +160,7 @@ def did_close(params: lsp.DidCloseTextDocumentParams) -> None:
 @server.feature(lsp.WORKSPACE_DID_CHANGE_CONFIGURATION)
 async def did_change_configuration(params: lsp.DidChangeConfigurationParams) -> None:
     if isinstance(params.settings, dict) and params.settings:
-        server.settings = client_settings(params.settings)
+        server.settings = parse_client_settings(params.settings)
     else:
         await server.request_settings()
     server.check_all()
@@ -162,25 +172,25 @@ def did_change_watched_files(_: lsp.DidChangeWatchedFilesParams) -> None:
 
 
 @server.feature(lsp.TEXT_DOCUMENT_HOVER)
-@about_document
-def text_document_hover(analysis: Analysis, params: lsp.HoverParams) -> lsp.Hover | None:
-    line, column = analysis.text.place(analysis.text.offset(params.position))
-    result = hover.shown(analysis, line, column)
+@wrap_document_handler
+def text_document_hover(analysis: DocumentAnalysis, params: lsp.HoverParams) -> lsp.Hover | None:
+    line, column = analysis.text.to_line_and_column(analysis.text.to_offset(params.position))
+    result = hover.describe_key_at(analysis, line, column)
     if result is None:
         return None
     markdown, span = result
-    return lsp.Hover(lsp.MarkupContent(lsp.MarkupKind.Markdown, markdown), analysis.text.of_span(span))
+    return lsp.Hover(lsp.MarkupContent(lsp.MarkupKind.Markdown, markdown), analysis.text.convert_span(span))
 
 
 @server.feature(lsp.TEXT_DOCUMENT_COMPLETION, lsp.CompletionOptions(trigger_characters=[":", " ", "-"]))
-@about_document
-def text_document_completion(analysis: Analysis, params: lsp.CompletionParams) -> lsp.CompletionList:
+@wrap_document_handler
+def text_document_completion(analysis: DocumentAnalysis, params: lsp.CompletionParams) -> lsp.CompletionList:
     items: list[lsp.CompletionItem] = []
     # complete only in this chart's values files and in empty documents
-    if analysis.is_ours or (analysis.source is not None and not analysis.source.data):
+    if analysis.is_consul_values or (analysis.source is not None and not analysis.source.data):
         capability = "text_document.completion.completion_item.snippet_support"
         snippet = bool(get_capability(server.client_capabilities, capability))
-        items = completion.proposed(analysis, analysis.text.offset(params.position), snippet=snippet)
+        items = completion.list_completions(analysis, analysis.text.to_offset(params.position), snippet=snippet)
     return lsp.CompletionList(is_incomplete=False, items=items)
 
 
@@ -188,57 +198,57 @@ def text_document_completion(analysis: Analysis, params: lsp.CompletionParams) -
     lsp.TEXT_DOCUMENT_CODE_ACTION,
     lsp.CodeActionOptions(code_action_kinds=[lsp.CodeActionKind.QuickFix, actions.FIX_ALL]),
 )
-@about_document
-def code_action(analysis: Analysis, params: lsp.CodeActionParams) -> list[lsp.CodeAction]:
-    if not analysis.is_ours:
+@wrap_document_handler
+def code_action(analysis: DocumentAnalysis, params: lsp.CodeActionParams) -> list[lsp.CodeAction]:
+    if not analysis.is_consul_values:
         return []
     uri = params.text_document.uri
     only = [str(getattr(kind, "value", kind)) for kind in params.context.only or ()]
-    return actions.offered(analysis, params.range, only, lambda text: server.analyse(uri, text))
+    return actions.list_code_actions(analysis, params.range, only, lambda text: server.analyze(uri, text))
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DEFINITION)
-@about_document
-def definition(analysis: Analysis, params: lsp.DefinitionParams) -> list[lsp.Location]:
-    return navigation.definition(analysis, analysis.text.offset(params.position))
+@wrap_document_handler
+def definition(analysis: DocumentAnalysis, params: lsp.DefinitionParams) -> list[lsp.Location]:
+    return navigation.find_definition(analysis, analysis.text.to_offset(params.position))
 
 
 @server.feature(lsp.TEXT_DOCUMENT_REFERENCES)
-@about_document
-def references(analysis: Analysis, params: lsp.ReferenceParams) -> list[lsp.Location]:
-    offset = analysis.text.offset(params.position)
-    return navigation.references(analysis, offset, declared=params.context.include_declaration)
+@wrap_document_handler
+def references(analysis: DocumentAnalysis, params: lsp.ReferenceParams) -> list[lsp.Location]:
+    offset = analysis.text.to_offset(params.position)
+    return navigation.find_references(analysis, offset, include_declaration=params.context.include_declaration)
 
 
 @server.feature(lsp.TEXT_DOCUMENT_PREPARE_RENAME)
-@about_document
-def prepare_rename(analysis: Analysis, params: lsp.PrepareRenameParams) -> lsp.PrepareRenamePlaceholder | None:
-    result = navigation.renamed_at(analysis, analysis.text.offset(params.position))
+@wrap_document_handler
+def prepare_rename(analysis: DocumentAnalysis, params: lsp.PrepareRenameParams) -> lsp.PrepareRenamePlaceholder | None:
+    result = navigation.prepare_anchor_rename(analysis, analysis.text.to_offset(params.position))
     return lsp.PrepareRenamePlaceholder(*result) if result is not None else None
 
 
 @server.feature(lsp.TEXT_DOCUMENT_RENAME, lsp.RenameOptions(prepare_provider=True))
-@about_document
-def rename(analysis: Analysis, params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
-    result = navigation.rename(analysis, analysis.text.offset(params.position), params.new_name)
+@wrap_document_handler
+def rename(analysis: DocumentAnalysis, params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
+    result = navigation.rename_anchor(analysis, analysis.text.to_offset(params.position), params.new_name)
     if isinstance(result, str):
         raise JsonRpcInvalidParams(result)
     return result
 
 
 @server.feature(lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL)
-@about_document
-def document_symbol(analysis: Analysis, _: lsp.DocumentSymbolParams) -> list[lsp.DocumentSymbol]:
-    return outline.symbols(analysis) if analysis.is_ours else []
+@wrap_document_handler
+def document_symbol(analysis: DocumentAnalysis, _: lsp.DocumentSymbolParams) -> list[lsp.DocumentSymbol]:
+    return outline.list_symbols(analysis) if analysis.is_consul_values else []
 
 
 @server.feature(lsp.TEXT_DOCUMENT_FOLDING_RANGE)
-@about_document
-def folding_range(analysis: Analysis, _: lsp.FoldingRangeParams) -> list[lsp.FoldingRange]:
-    return [*outline.folds(outline.symbols(analysis))] if analysis.is_ours else []
+@wrap_document_handler
+def folding_range(analysis: DocumentAnalysis, _: lsp.FoldingRangeParams) -> list[lsp.FoldingRange]:
+    return [*outline.iter_folding_ranges(outline.list_symbols(analysis))] if analysis.is_consul_values else []
 
 
-def run() -> int:
+def run_server() -> int:
     """Serve the client until it exits, then return 0."""
     logging.basicConfig(level=logging.WARNING, format="%(name)s: %(message)s")
     # Commands collect garbage rarely, which would pause a server for half a second each time. Collect often instead,

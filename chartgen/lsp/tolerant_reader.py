@@ -9,12 +9,12 @@ from typing import Any
 
 import yaml
 
-from chartgen.explain.lookup import setting_at
-from chartgen.findings import Finding, Path, Rejected, Span
+from chartgen.explain.lookup import find_key_by_path
+from chartgen.findings import Finding, KeyPath, Rejected, Span
 from chartgen.lsp import indentation
 from chartgen.values import source, tree
 from chartgen.values.source import Source
-from chartgen.values.yaml_text import parser
+from chartgen.values.yaml_text import YamlLoader
 
 # how many lines to try blanking before skipping the whole section
 _MAX_ATTEMPTS = 10
@@ -25,7 +25,7 @@ _ANCHOR = re.compile(r"&([^\s\[\]{},]+)")
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class PartialParse:
     """The readable values in a text, and the findings for the rest.
 
     Unreadable lines are blank in `text`. `unread` holds the paths of their values, or None if they are unknown.
@@ -35,30 +35,30 @@ class Reading:
     source: Source | None
     text: str
     findings: tuple[Finding, ...] = ()
-    unread: frozenset[Path] | None = None
-    lost_section: bool = False
+    unreadable_paths: frozenset[KeyPath] | None = None
+    has_lost_section: bool = False
 
 
-def read(text: str, name: str) -> Reading:
+def parse_tolerantly(text: str, name: str) -> PartialParse:
     """Parse as much of a text as possible."""
     try:
-        return Reading(source.read_text(text, name), text)
+        return PartialParse(source.read_text(text, name), text)
     except Rejected as rejected:
         findings = rejected.diagnostics
     # skipping lines does not help
     if any(finding.about == "whole text" for finding in findings):
-        return Reading(None, text, findings)
+        return PartialParse(None, text, findings)
     return _read_partly(text, name, findings)
 
 
-def _read_partly(text: str, name: str, findings: tuple[Finding, ...]) -> Reading:
+def _read_partly(text: str, name: str, findings: tuple[Finding, ...]) -> PartialParse:
     """Parse a text that failed with `findings`, blanking the invalid lines."""
     lines = _LINE.findall(text)
     blank, syntax_errors = _find_unreadable_lines(lines, name)
     fatal_errors: list[Finding] = []
     for _ in range(_MAX_ATTEMPTS):
         readable = "".join(_blank_lines(lines, blank))
-        partial_source, errors = source.read_partly(readable, name)
+        partial_source, errors = source.read_partial_source(readable, name)
         if partial_source is not None or not (error_spans := errors[0].spans[:1]):
             break
         # the section parses, but the reader stops at one of its values
@@ -69,7 +69,7 @@ def _read_partly(text: str, name: str, findings: tuple[Finding, ...]) -> Reading
         blank |= {*range(*section)}
         fatal_errors.append(errors[0])
     if partial_source is None:
-        return Reading(None, text, findings)
+        return PartialParse(None, text, findings)
     # if every section parses on its own, report the errors for the whole text
     syntax_errors = syntax_errors or [finding for finding in findings if finding.code == _SYNTAX_ERROR]
     anchors = {anchor for number in blank for anchor in _ANCHOR.findall(lines[number])}
@@ -77,48 +77,55 @@ def _read_partly(text: str, name: str, findings: tuple[Finding, ...]) -> Reading
     by_location = {(finding.code, finding.spans[:1]): finding for finding in (*syntax_errors, *fatal_errors, *errors)}
     reported = tuple(by_location.values()) or findings
     unread = (
-        path for path in _find_unread_paths(reported, lines, blank, partial_source) if setting_at(path) is not None
+        path
+        for path in _find_unread_paths(reported, lines, blank, partial_source)
+        if find_key_by_path(path) is not None
     )
     # a line without indentation may be the key of a section
     lost_section = any(lines[number][0].strip() not in ("", "#") for number in blank)
-    return Reading(partial_source, readable, reported, frozenset(unread), lost_section)
+    return PartialParse(partial_source, readable, reported, frozenset(unread), lost_section)
 
 
-def restored(reading: Reading, before: Source | None) -> tuple[Source | None, frozenset[Path]]:
+def restore_unreadable_values(reading: PartialParse, before: Source | None) -> tuple[Source | None, frozenset[KeyPath]]:
     """Fill in unreadable values from the last readable state; return the source and the restored paths.
 
     A line is often unreadable while it is being typed. Keeping its old value keeps the rules' findings stable.
     """
     source = reading.source
-    if source is None or reading.unread is None:
+    if source is None or reading.unreadable_paths is None:
         return source, frozenset()
-    missing, old = set(reading.unread), before.data if before is not None else {}
-    if reading.lost_section:
+    missing, old = set(reading.unreadable_paths), before.data if before is not None else {}
+    if reading.has_lost_section:
         missing |= {(key,) for key in old if key not in source.data}
     data = source.data
-    paths: set[Path] = set()
+    paths: set[KeyPath] = set()
     for path in sorted(missing, key=len):
         # a map without readable lines looks like a different value
         broken_parent = next(
-            (path[:length] for length in range(1, len(path)) if not isinstance(tree.at(data, path[:length]), dict)), ()
+            (
+                path[:length]
+                for length in range(1, len(path))
+                if not isinstance(tree.get_value(data, path[:length]), dict)
+            ),
+            (),
         )
         target = broken_parent or path
         if any(isinstance(key, int) for key in broken_parent) or is_below(target, paths):
             continue
         if broken_parent or (_has_key(old, path) and not _has_key(data, path)):
-            value = tree.at(old, target)
-            data = tree.replaced(data, target, {} if broken_parent and not isinstance(value, dict) else value)
+            value = tree.get_value(old, target)
+            data = tree.replace_value(data, target, {} if broken_parent and not isinstance(value, dict) else value)
             paths.add(target)
     return source._replace(data=data), frozenset(paths)
 
 
-def is_below(path: Path, others: Collection[Path]) -> bool:
+def is_below(path: KeyPath, others: Collection[KeyPath]) -> bool:
     """Return whether a path is at or below one of `others`."""
-    return any(ancestor in others for ancestor in tree.upwards(path))
+    return any(ancestor in others for ancestor in tree.iter_ancestors(path))
 
 
-def _has_key(data: Any, path: Path) -> bool:
-    parent = tree.at(data, path[:-1])
+def _has_key(data: Any, path: KeyPath) -> bool:
+    parent = tree.get_value(data, path[:-1])
     return isinstance(parent, dict) and path[-1] in parent
 
 
@@ -199,7 +206,7 @@ def _find_first_error(lines: Sequence[str], margin: int) -> tuple[int, ...] | No
     """Return the zero-based lines of the first parse error, or None for a map indented by at most `margin`."""
     text = "".join(lines)
     try:
-        events = parser(text)
+        events = YamlLoader(text)
         first = None
         while not isinstance(event := events.get_event(), yaml.StreamEndEvent):
             if first is None and isinstance(event, yaml.NodeEvent):
@@ -236,11 +243,11 @@ def _report_syntax_error(lines: Sequence[str], start: int, stop: int, name: str)
 
 def _find_unread_paths(
     findings: Sequence[Finding], lines: Sequence[str], blank: set[int], partial_source: Source
-) -> Iterator[Path]:
+) -> Iterator[KeyPath]:
     """Yield the paths of the unreadable values, as far as they can be inferred from the lines."""
     for number in blank:
-        for column, key, _ in indentation.levels(lines[number]):
-            if key is None or (parent := indentation.above(lines, number, column)) is None:
+        for column, key, _ in indentation.iter_nesting_levels(lines[number]):
+            if key is None or (parent := indentation.find_parent_path(lines, number, column)) is None:
                 continue
             # a different line may set the same key
             if not _has_key(partial_source.data, (*parent, key)):

@@ -12,13 +12,13 @@ from chartgen.manifests import (
     references,
     strict_schemas,
 )
-from chartgen.render import Rendered
-from chartgen.values import Merged
+from chartgen.render import RenderResult
+from chartgen.values import MergedValues
 
 
 def check(
-    rendered: Rendered,
-    merged: Merged,
+    rendered: RenderResult,
+    merged: MergedValues,
     version: tuple[int, int] | None,
     removed: Mapping[str, Span] = {},
     *,
@@ -33,7 +33,7 @@ def check(
     if api_validation.has_malformed_object(rendered.documents, version):
         # the other checks rely on the types of fields
         return api_validation.check(rendered.documents, merged, version)
-    broken = api_validation.broken(rendered.documents, version)
+    broken = api_validation.find_invalid_extra_manifests(rendered.documents, version)
     readable = [document for document in rendered.documents if document not in broken]
     findings = references.check(rendered.documents, merged, rendered.secrets, broken, removed)
     findings += network_policies.check(readable)

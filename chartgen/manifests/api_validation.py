@@ -6,69 +6,78 @@ from functools import lru_cache
 from typing import Any, NamedTuple, TypeAlias
 
 from chartgen import schema, values
-from chartgen.findings import Finding, Path, dotted
+from chartgen.findings import Finding, KeyPath, format_path
 from chartgen.kubernetes import cross_field, fields, names
-from chartgen.kubernetes.accessors import items, mapped
+from chartgen.kubernetes.accessors import as_map, iter_list_items
 from chartgen.kubernetes.cross_field import ObjectFinding
-from chartgen.kubernetes.kube_version import MAINTAINED
+from chartgen.kubernetes.kube_version import OLDEST_MAINTAINED
 from chartgen.manifests import origin
-from chartgen.manifests.reference_extraction import readable
+from chartgen.manifests.reference_extraction import format_placeholders
 from chartgen.render.document import Document
-from chartgen.values import Merged, tree
-from chartgen.values.placeholders import OPEN, PLACEHOLDER, expressions
+from chartgen.values import MergedValues, tree
+from chartgen.values.placeholders import PLACEHOLDER, PLACEHOLDER_START, decode_placeholders
 
 # the values that set the prefix of all object names
-_PREFIXES: tuple[Path, ...] = (("fullnameOverride",), ("global", "name"))
+_PREFIXES: tuple[KeyPath, ...] = (("fullnameOverride",), ("global", "name"))
 # the length of the shortest name prefix that a release can have without nameOverride
 _MIN_PREFIX_LENGTH = len("r-consul")
 _GATEWAYS = ("ingressGateways", "terminatingGateways")
 
 
 def check(
-    documents: Sequence[Document], merged: Merged, version: tuple[int, int] | None, *, comparing: bool = True
+    documents: Sequence[Document],
+    merged: MergedValues,
+    version: tuple[int, int] | None,
+    *,
+    cross_field_checks: bool = True,
 ) -> list[Finding]:
     """Report what a Kubernetes version (default: the oldest maintained) rejects.
 
-    Only the metadata of custom resources is validated. If `comparing` is false, cross-field findings are omitted.
+    Only the metadata of custom resources is validated. If `cross_field_checks` is false, cross-field findings are omitted.
     """
-    findings: dict[tuple[Path, str], Finding] = {}
+    findings: dict[tuple[KeyPath, str], Finding] = {}
     # pre-rendered documents are CRDs
     checked = [(document, _check_document(document, version)) for document in documents if not document.text]
-    longest = max(values.texts(merged.user), key=lambda entry: len(entry[1]), default=((), ""))
+    longest = max(values.iter_strings(merged.user), key=lambda entry: len(entry[1]), default=((), ""))
     for document, (field_findings, _, _) in checked:
         if not field_findings:
             continue
-        too_long = {text for text, limit in names.lengths(document.data) if len(text) > limit}
+        too_long = {text for text, limit in names.iter_length_limits(document.data) if len(text) > limit}
         for field_finding in field_findings:
             value = _get_deepest_value(document.data, field_finding.path)
-            if (isinstance(value, str) and value in too_long) or (field_finding.compares and not comparing):
+            if (isinstance(value, str) and value in too_long) or (
+                field_finding.is_cross_field and not cross_field_checks
+            ):
                 # _check_names reports strings that are too long
                 continue
-            value_path, spans = origin.find(document, field_finding.path, value, merged)
-            if not value_path and not spans and isinstance(value, str) and len(value) > cross_field.MAX_DATA // 2:
+            value_path, spans = origin.find_origin(document, field_finding.path, value, merged)
+            if not value_path and not spans and isinstance(value, str) and len(value) > cross_field.MAX_DATA_BYTES // 2:
                 value_path = longest[0]
-                spans = values.value_spans_of(value_path, merged.sources)
-            if not value_path and not spans and (removed := schema.removed_defaults(merged.user)):
+                spans = values.find_value_spans(value_path, merged.sources)
+            if not value_path and not spans and (removed := schema.find_nulled_defaults(merged.user)):
                 # for example, a container has no image because of `global.image: null`
                 similar = [path for path in removed if str(path[-1]).startswith(str(field_finding.path[-1]))]
                 value_path = (similar or removed)[0]
-                spans = values.value_spans_of(value_path, merged.sources)
-            name = readable(f"{document.kind} {document.name}")
+                spans = values.find_value_spans(value_path, merged.sources)
+            name = format_placeholders(f"{document.kind} {document.name}")
             if field_finding.code == "no-such-field":
                 message, field = (
                     f"unknown field {field_finding.path[-1]} in {name}",
-                    dotted(field_finding.path),
+                    format_path(field_finding.path),
                 )
-                expected = f"a field of {dotted(field_finding.path[:-1])}"
+                expected = f"a field of {format_path(field_finding.path[:-1])}"
                 hint = f"did you mean {field_finding.expected}?" if field_finding.expected else ""
             else:
                 message, field = (
                     field_finding.message,
-                    readable(dotted(field_finding.path)) + (f" in {name}" if value_path else ""),
+                    format_placeholders(format_path(field_finding.path)) + (f" in {name}" if value_path else ""),
                 )
                 if field_finding.code == "refused-by-kubernetes":
-                    message = f"Kubernetes will reject {dotted(value_path) or name}: {readable(field_finding.message)}"
-                expected, hint = readable(field_finding.expected), origin.hint(document, value_path, spans)
+                    message = f"Kubernetes will reject {format_path(value_path) or name}: {format_placeholders(field_finding.message)}"
+                expected, hint = (
+                    format_placeholders(field_finding.expected),
+                    origin.suggest_bug_report(document, value_path, spans),
+                )
             finding = Finding(
                 field_finding.code, message, path=value_path, spans=spans, found=field, expected=expected, hint=hint
             )
@@ -80,40 +89,42 @@ def check(
 
 
 # (string, maximum length, number of literal characters, occurrences of the release's name prefix)
-_LongText: TypeAlias = tuple[str, int, int, int]
+_LongString: TypeAlias = tuple[str, int, int, int]
 
 
-class _CheckResult(NamedTuple):
+class _ObjectValidation(NamedTuple):
     """An object's field findings, its strings that may be too long, and the expected format if its name is invalid."""
 
-    about_fields: Sequence[ObjectFinding]
-    long_texts: Sequence[_LongText]
-    expected: str | None
+    field_findings: Sequence[ObjectFinding]
+    long_strings: Sequence[_LongString]
+    expected_name_format: str | None
 
 
 # the charts of a fleet share most objects; this cache saves 15% of the time per chart
 @lru_cache(2000)
-def _check_document(document: Document, version: tuple[int, int] | None) -> _CheckResult:
-    name_format = names.name_format(document.head, version or MAINTAINED)
+def _check_document(document: Document, version: tuple[int, int] | None) -> _ObjectValidation:
+    name_format = names.get_name_format(document.head, version or OLDEST_MAINTAINED)
     expected = name_format(document.name) if name_format and not PLACEHOLDER.search(document.name) else None
-    field_findings = [*fields.findings(document.data, version)]
-    return _CheckResult(field_findings, [*_find_long_strings(names.lengths(document.data))], expected)
+    field_findings = [*fields.validate_object(document.data, version)]
+    return _ObjectValidation(field_findings, [*_find_long_strings(names.iter_length_limits(document.data))], expected)
 
 
-def broken(documents: Iterable[Document], version: tuple[int, int] | None) -> list[Document]:
+def find_invalid_extra_manifests(documents: Iterable[Document], version: tuple[int, int] | None) -> list[Document]:
     """Return the extra manifests that have invalid fields. They may lack fields that other checks rely on."""
-    return [document for document in documents if document.written and _check_document(document, version).about_fields]
+    return [
+        document for document in documents if document.field_spans and _check_document(document, version).field_findings
+    ]
 
 
 def has_malformed_object(documents: Iterable[Document], version: tuple[int, int] | None) -> bool:
     """Return whether a value or a patch gave one of the chart's own objects a shape that other checks cannot read."""
-    rendered = (document for document in documents if not document.text and not document.written)
+    rendered = (document for document in documents if not document.text and not document.field_spans)
     return any(
-        finding.is_malformed for document in rendered for finding in _check_document(document, version).about_fields
+        finding.is_malformed for document in rendered for finding in _check_document(document, version).field_findings
     )
 
 
-def _get_deepest_value(node: Any, path: Path) -> Any:
+def _get_deepest_value(node: Any, path: KeyPath) -> Any:
     """Return the value at a path, or the deepest part of it that exists."""
     for key in path:
         is_item = isinstance(node, list) and isinstance(key, int) and key < len(node)
@@ -123,20 +134,22 @@ def _get_deepest_value(node: Any, path: Path) -> Any:
     return node
 
 
-def _check_names(checked: Iterable[tuple[Document, _CheckResult]], merged: Merged) -> Iterator[Finding]:
+def _check_names(checked: Iterable[tuple[Document, _ObjectValidation]], merged: MergedValues) -> Iterator[Finding]:
     """Report invalid or overlong names: all of them in extra manifests, otherwise the worst for each causing value."""
-    worst: dict[Path, tuple[int, Finding]] = {}
+    worst: dict[KeyPath, tuple[int, Finding]] = {}
     # the prefix for a one-letter release name
     shortest_prefix = f"r-{merged.effective.get('nameOverride') or 'consul'}"[:63]
     for document, (_, long_texts, expected) in checked:
         sizes = [(text, limit, fixed + count * len(shortest_prefix), count) for text, limit, fixed, count in long_texts]
         too_long = [entry for entry in sizes if entry[2] > entry[1]]
-        if document.written:
+        if document.field_spans:
             problems = [(text, f"at most {limit} characters") for text, limit, _, _ in too_long]
             for text, requirement in [*problems, *([(document.name, expected)] if expected else [])]:
-                message = f"Kubernetes will reject {document.kind} {readable(document.name)}: invalid name or label"
-                spans = origin.spans_of_text(document, text)
-                yield Finding("refused-by-kubernetes", message, spans=spans, found=readable(text), expected=requirement)
+                message = f"Kubernetes will reject {document.kind} {format_placeholders(document.name)}: invalid name or label"
+                spans = origin.locate_string(document, text)
+                yield Finding(
+                    "refused-by-kubernetes", message, spans=spans, found=format_placeholders(text), expected=requirement
+                )
             continue
         for text, limit, size, count in too_long:
             value_path = _find_name_source(text, merged.effective)
@@ -149,48 +162,48 @@ def _check_names(checked: Iterable[tuple[Document, _CheckResult]], merged: Merge
         if expected and len(document.name) <= 63:
             value_path = _find_name_source(document.name, merged.effective)
             message = f"Kubernetes will reject the name of {document.kind} {document.name}"
-            spans = values.value_spans_of(value_path, merged.sources)
+            spans = values.find_value_spans(value_path, merged.sources)
             finding = Finding("refused-by-kubernetes", message, path=value_path, spans=spans, expected=expected)
             worst.setdefault(value_path, (0, finding))
     yield from (finding for _, finding in worst.values())
 
 
-def _find_long_strings(limits: Iterable[tuple[str, int]]) -> Iterator[_LongText]:
+def _find_long_strings(limits: Iterable[tuple[str, int]]) -> Iterator[_LongString]:
     """Yield the strings that may exceed their length limit at install time."""
     for text, limit in limits:
         fixed, count = len(text), 0
-        if OPEN in text:
+        if PLACEHOLDER_START in text:
             literal, placeholders = PLACEHOLDER.subn("", text)
             fixed = len(literal)
-            if any("consul.fullname" in expression.text for expression in expressions(text)):
+            if any("consul.fullname" in expression.text for expression in decode_placeholders(text)):
                 count = placeholders
         # the name prefix has at most 63 characters
         if fixed + 63 * count > limit:
             yield text, limit, fixed, count
 
 
-def _find_name_source(text: str, effective: Mapping[str, Any]) -> Path:
+def _find_name_source(text: str, effective: Mapping[str, Any]) -> KeyPath:
     """Return the path of the value that contributes most to a name: the name prefix or a gateway's name."""
-    candidates = [(tree.at(effective, path), path) for path in _PREFIXES]
+    candidates = [(tree.get_value(effective, path), path) for path in _PREFIXES]
     prefixes = ((prefix, path) for prefix, path in candidates if isinstance(prefix, str) and prefix)
     lengths = [(len(prefix), path) for prefix, path in prefixes if text.startswith(prefix[:63].removesuffix("-"))][:1]
     for section in _GATEWAYS:
-        for path, gateway in items(effective, section, "gateways"):
-            name = mapped(gateway).get("name")
+        for path, gateway in iter_list_items(effective, section, "gateways"):
+            name = as_map(gateway).get("name")
             if isinstance(name, str) and name and text.endswith(name):
                 lengths.append((len(name), (*path, "name")))
     return max(lengths, default=(0, ("global", "name")), key=lambda entry: entry[0])[1]
 
 
 def _report_long_name(
-    document: Document, text: str, limit: int, value_path: Path, merged: Merged, size: int
+    document: Document, text: str, limit: int, value_path: KeyPath, merged: MergedValues, size: int
 ) -> Finding:
     value, has_placeholder = _get_deepest_value(merged.effective, value_path), bool(PLACEHOLDER.search(text))
     max_value_length = limit - len(text) + min(len(value), 63) if isinstance(value, str) and not has_placeholder else 0
-    message = f"{dotted(value_path)} makes the {document.kind} name {readable(text)} too long"
-    spans = values.value_spans_of(value_path, merged.sources)
+    message = f"{format_path(value_path)} makes the {document.kind} name {format_placeholders(text)} too long"
+    spans = values.find_value_spans(value_path, merged.sources)
     actual = f"{size} characters" + (" with a one-letter release name" if has_placeholder else "")
     expected = f"at most {limit}" + (
-        f", so at most {max_value_length} for {dotted(value_path)}" if max_value_length > 0 else ""
+        f", so at most {max_value_length} for {format_path(value_path)}" if max_value_length > 0 else ""
     )
     return Finding("name-too-long", message, path=value_path, spans=spans, found=actual, expected=expected)

@@ -7,27 +7,27 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from chartgen import bundle, values
-from chartgen.findings import Finding, Hint, Path, Span
+from chartgen.findings import Finding, Hint, KeyPath, Span
 from chartgen.findings.hints import remove
 from chartgen.kubernetes import image_name
-from chartgen.kubernetes.accessors import items, mapped, part
-from chartgen.kubernetes.pod_template import template_path
+from chartgen.kubernetes.accessors import as_map, get_map, iter_list_items
+from chartgen.kubernetes.pod_template import find_template_path
 from chartgen.manifests import origin
-from chartgen.manifests.reference_extraction import readable
+from chartgen.manifests.reference_extraction import format_placeholders
 from chartgen.render.document import Document
 from chartgen.rules import image_hints, image_versions
-from chartgen.values import Merged, tree
+from chartgen.values import MergedValues, tree
 
 # the maximum number of features listed in a message
-_MAX_NAMED = 3
-_MISMATCHES = ("control-plane-without-commands", "images-of-other-releases", "incompatible-image")
+_MAX_LISTED_FEATURES = 3
+_MISMATCH_CODES = ("control-plane-without-commands", "images-of-other-releases", "incompatible-image")
 
 
 class _Container(NamedTuple):
     """A container of a rendered workload. `path` is its location in the object."""
 
     document: Document
-    path: Path
+    path: KeyPath
     pod: Mapping[str, Any]
     spec: Mapping[str, Any]
 
@@ -37,12 +37,12 @@ class _Container(NamedTuple):
 
     @property
     def command_line(self) -> str:
-        return "\n".join(str(word) for key in ("command", "args") for _, word in items(self.spec, key))
+        return "\n".join(str(word) for key in ("command", "args") for _, word in iter_list_items(self.spec, key))
 
 
-def check(documents: Sequence[Document], merged: Merged) -> list[Finding]:
+def check(documents: Sequence[Document], merged: MergedValues) -> list[Finding]:
     """Return one finding for each image that lacks a feature which its containers use."""
-    findings: dict[tuple[str, Path], Finding] = {}
+    findings: dict[tuple[str, KeyPath], Finding] = {}
     for container in _list_containers(documents):
         for finding in _check_container(container, documents, merged):
             findings.setdefault((container.image, finding.path), finding)
@@ -51,10 +51,10 @@ def check(documents: Sequence[Document], merged: Merged) -> list[Finding]:
 
 def merge_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     """Merge the findings about mismatched images that have the same remedy into the first error among them."""
-    errors = [finding for finding in findings if finding.code in _MISMATCHES and finding.severity == "error"]
+    errors = [finding for finding in findings if finding.code in _MISMATCH_CODES and finding.severity == "error"]
     merged = []
     for finding in findings:
-        related = [error for error in errors if error.hint == finding.hint] if finding.code in _MISMATCHES else []
+        related = [error for error in errors if error.hint == finding.hint] if finding.code in _MISMATCH_CODES else []
         if not related:
             merged.append(finding)
         elif finding is related[0]:
@@ -66,15 +66,15 @@ def merge_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
 
 def _list_containers(documents: Sequence[Document]) -> Iterator[_Container]:
     for document in documents:
-        template = template_path(document.head)
+        template = find_template_path(document.head)
         if template is not None:
-            pod = mapped(tree.at(document.head, (*template, "spec")))
+            pod = as_map(tree.get_value(document.head, (*template, "spec")))
             for key in ("initContainers", "containers"):
-                for path, spec in items(pod, key):
-                    yield _Container(document, (*template, "spec", *path), pod, mapped(spec))
+                for path, spec in iter_list_items(pod, key):
+                    yield _Container(document, (*template, "spec", *path), pod, as_map(spec))
 
 
-def _check_container(container: _Container, documents: Sequence[Document], merged: Merged) -> Iterator[Finding]:
+def _check_container(container: _Container, documents: Sequence[Document], merged: MergedValues) -> Iterator[Finding]:
     missing = _find_missing_features(container.image)
     used = [name for feature in missing for name in _find_used_flags(feature, container.command_line)]
     options = [option for feature in missing for option in feature.get("options", ())]
@@ -88,28 +88,30 @@ def _check_container(container: _Container, documents: Sequence[Document], merge
                 used.append(option)
     if used:
         path, spans = _locate_image(container, merged)
-        hint = image_hints.suggest_images(merged.effective, [".".join(map(str, path))]) if _is_setting(path) else ""
-        yield _report(container, used, path, spans, hint or "use an image that matches the chart's Consul version")
+        hint = image_hints.suggest_images(merged.effective, [".".join(map(str, path))]) if _is_image_key(path) else ""
+        yield _report_incompatible_image(
+            container, used, path, spans, hint or "use an image that matches the chart's Consul version"
+        )
 
 
 def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
     """Return the rows of `_image_features.yaml` that an image lacks; none if its name does not state its version."""
-    kind, tag = image_versions.find_kind_name(image), image_name.tag(image)
+    kind, tag = image_versions.find_kind_name(image), image_name.get_tag(image)
     if kind is None or not image_versions.is_release_tag(tag):
         return []
-    version = image_versions.number(tag)
-    features = bundle.table("image_features")[kind]["features"]
+    version = image_versions.parse_version(tag)
+    features = bundle.load_table("image_features")[kind]["features"]
     return [row for row in features if version < image_versions.find_first_version(row["since"], version)]
 
 
-def _is_certain(image: str) -> bool:
+def _has_known_features(image: str) -> bool:
     """Return whether the tag determines the image's features.
 
     A digest overrides the tag, and a patch release that was not checked may have backports.
     """
-    version = image_versions.number(image_name.tag(image))
-    newest_checked = bundle.table("image_features")[image_versions.find_kind_name(image)]["newest_checked"]
-    checked_versions = map(image_versions.number, newest_checked)
+    version = image_versions.parse_version(image_name.get_tag(image))
+    newest_checked = bundle.load_table("image_features")[image_versions.find_kind_name(image)]["newest_checked"]
+    checked_versions = map(image_versions.parse_version, newest_checked)
     is_unchecked = any(checked[:2] == version[:2] and checked < version for checked in checked_versions)
     return "@" not in image and not is_unchecked
 
@@ -130,12 +132,14 @@ def _read_agent_options(container: _Container, documents: Sequence[Document]) ->
     if not re.search(r"\bconsul\s+agent\b", container.command_line):
         return set()
     options = {name for line in container.command_line.splitlines() if "-hcl=" in line for name in _list_hcl_keys(line)}
-    mounted = {mapped(mount).get("name") for _, mount in items(container.spec, "volumeMounts")}
-    volumes = [volume for _, volume in items(container.pod, "volumes") if mapped(volume).get("name") in mounted]
-    config_maps = [part(volume, "configMap").get("name") for volume in volumes]
+    mounted = {as_map(mount).get("name") for _, mount in iter_list_items(container.spec, "volumeMounts")}
+    volumes = [
+        volume for _, volume in iter_list_items(container.pod, "volumes") if as_map(volume).get("name") in mounted
+    ]
+    config_maps = [get_map(volume, "configMap").get("name") for volume in volumes]
     for document in documents:
         if document.kind == "ConfigMap" and document.name in config_maps:
-            options.update(name for text in part(document.head, "data").values() for name in _list_json_keys(text))
+            options.update(name for text in get_map(document.head, "data").values() for name in _list_json_keys(text))
     return options
 
 
@@ -160,49 +164,52 @@ def _list_json_keys(text: Any) -> list[str]:
     return [_format_option(path) for path, _ in tree.walk(config)]
 
 
-def _format_option(path: Path) -> str:
+def _format_option(path: KeyPath) -> str:
     """Return an option's dotted name. The agent accepts a list of sections wherever it accepts a section."""
     return ".".join(key for key in path if isinstance(key, str))
 
 
-def _find_in_extra_config(container: _Container, option: str, merged: Merged) -> Path:
+def _find_in_extra_config(container: _Container, option: str, merged: MergedValues) -> KeyPath:
     """Return the path of an option in the `extraConfig` of the container's component; () if it is not there."""
     config_path = (container.document.template.partition("-")[0], "extraConfig")
-    paths = (path for path, _ in tree.walk(tree.at(merged.user, config_path)) if _format_option(path) == option)
+    paths = (path for path, _ in tree.walk(tree.get_value(merged.user, config_path)) if _format_option(path) == option)
     return next(((*config_path, *path) for path in paths), ())
 
 
-def _report_extra_config(container: _Container, option: str, path: Path, merged: Merged) -> Finding:
-    features = bundle.table("image_features")["consul"]["features"]
+def _report_extra_config(container: _Container, option: str, path: KeyPath, merged: MergedValues) -> Finding:
+    features = bundle.load_table("image_features")["consul"]["features"]
     since = next(row["since"][-1] for row in features if option in row["options"])
-    hint = remove(path).but(f" until the agents run Consul {since} or later")
-    return _report(container, [option], path, values.spans_of(path, merged.sources), hint)
+    hint = remove(path).with_suffix(f" until the agents run Consul {since} or later")
+    return _report_incompatible_image(container, [option], path, values.find_key_spans(path, merged.sources), hint)
 
 
-def _locate_image(container: _Container, merged: Merged) -> tuple[Path, tuple[Span, ...]]:
+def _locate_image(container: _Container, merged: MergedValues) -> tuple[KeyPath, tuple[Span, ...]]:
     """Return the value that sets a container's image, and its location. `--mirror` may have changed the registry."""
     document, image = container.document, container.image
     # a component's own image overrides the global one
-    for key in reversed(image_versions.IMAGE_SETTINGS):
+    for key in reversed(image_versions.IMAGE_KEYS):
         path = tuple(key.split("."))
-        pinned = str(tree.at(merged.effective, path))
-        is_same_kind = image_versions.kind_of(pinned) is image_versions.kind_of(image)
-        if path in document.reads and is_same_kind and image_name.tag(pinned) == image_name.tag(image):
-            return path, values.spans_of(path, merged.sources)
-    return origin.find(document, (*container.path, "image"), image, merged)
+        pinned = str(tree.get_value(merged.effective, path))
+        is_same_kind = image_versions.find_kind(pinned) is image_versions.find_kind(image)
+        if path in document.reads and is_same_kind and image_name.get_tag(pinned) == image_name.get_tag(image):
+            return path, values.find_key_spans(path, merged.sources)
+    return origin.find_origin(document, (*container.path, "image"), image, merged)
 
 
-def _is_setting(path: Path) -> bool:
-    return ".".join(map(str, path)) in image_versions.IMAGE_SETTINGS
+def _is_image_key(path: KeyPath) -> bool:
+    return ".".join(map(str, path)) in image_versions.IMAGE_KEYS
 
 
-def _report(
-    container: _Container, features: Sequence[str], path: Path, spans: tuple[Span, ...], hint: Hint | str
+def _report_incompatible_image(
+    container: _Container, features: Sequence[str], path: KeyPath, spans: tuple[Span, ...], hint: Hint | str
 ) -> Finding:
-    named = [*features[:_MAX_NAMED], *([f"{len(features) - _MAX_NAMED} more"] if len(features) > _MAX_NAMED else [])]
+    named = [
+        *features[:_MAX_LISTED_FEATURES],
+        *([f"{len(features) - _MAX_LISTED_FEATURES} more"] if len(features) > _MAX_LISTED_FEATURES else []),
+    ]
     listed = " and ".join(filter(None, (", ".join(named[:-1]), named[-1])))
-    workload = readable(f"{container.document.kind}/{container.document.name}")
-    if _is_certain(container.image):
+    workload = format_placeholders(f"{container.document.kind}/{container.document.name}")
+    if _has_known_features(container.image):
         message = f"{workload} will not start: {container.image} does not support {listed}"
         return Finding("incompatible-image", message, path=path, spans=spans, hint=hint)
     message = f"{workload} may not start: {container.image} probably does not support {listed}"

@@ -4,11 +4,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from chartgen.findings import Finding
-from chartgen.kubernetes.accessors import part
+from chartgen.kubernetes.accessors import get_map
 from chartgen.manifests import origin, reference_extraction
-from chartgen.manifests.reference_extraction import Pod, namespace, readable
+from chartgen.manifests.reference_extraction import PodSummary, format_placeholders, get_namespace
 from chartgen.render.document import Document
-from chartgen.values import Merged
+from chartgen.values import MergedValues
 from chartgen.values.placeholders import PLACEHOLDER
 
 _API = "other components will not reach the servers"
@@ -35,11 +35,11 @@ def check(documents: Sequence[Document]) -> Iterator[Finding]:
     Policies are additive: a port is open if any policy that selects the pod allows it.
     """
     policies = [document for document in documents if document.kind == "NetworkPolicy" and _is_for_ingress(document)]
-    if not any(document.written or document.marks for document in policies):
+    if not any(document.field_spans or document.changed_fields for document in policies):
         return
-    for pod in filter(None, map(reference_extraction.pod, documents)):
+    for pod in filter(None, map(reference_extraction.summarize_pod, documents)):
         selecting = [policy for policy in policies if _is_selecting(policy, pod)]
-        user_policy = next((policy for policy in selecting if policy.written or policy.marks), None)
+        user_policy = next((policy for policy in selecting if policy.field_spans or policy.changed_fields), None)
         blocked = {
             port["containerPort"]: reason
             for port, reason in _list_required_ports(pod)
@@ -48,16 +48,18 @@ def check(documents: Sequence[Document]) -> Iterator[Finding]:
         if user_policy is not None and blocked:
             ports, component = ", ".join(map(str, blocked)), pod.labels["component"]
             reasons = "; ".join(dict.fromkeys(blocked.values()))
-            message = f"NetworkPolicy {readable(user_policy.name)} blocks port {ports} of {component}: {reasons}"
-            spans = origin.find(user_policy, ("spec", "ingress"), None, Merged((), {}, {}))[1]
+            message = (
+                f"NetworkPolicy {format_placeholders(user_policy.name)} blocks port {ports} of {component}: {reasons}"
+            )
+            spans = origin.find_origin(user_policy, ("spec", "ingress"), None, MergedValues((), {}, {}))[1]
             yield Finding("network-policy-closes-port", message, spans=spans, found=ports)
 
 
 def _is_for_ingress(policy: Document) -> bool:
-    return "Ingress" in (part(policy.data, "spec").get("policyTypes") or ["Ingress"])
+    return "Ingress" in (get_map(policy.data, "spec").get("policyTypes") or ["Ingress"])
 
 
-def _list_required_ports(pod: Pod) -> Iterator[tuple[Mapping[str, Any], str]]:
+def _list_required_ports(pod: PodSummary) -> Iterator[tuple[Mapping[str, Any], str]]:
     """Yield each port that the pod's component requires, with the consequence of blocking it."""
     consequences = _REQUIRED_PORTS.get(str(pod.labels.get("component")), {})
     for container in pod.containers:
@@ -67,8 +69,8 @@ def _list_required_ports(pod: Pod) -> Iterator[tuple[Mapping[str, Any], str]]:
                 yield port, consequences[name]
 
 
-def _is_selecting(policy: Document, pod: Pod) -> bool:
-    selector = part(policy.data, "spec").get("podSelector") or {}
+def _is_selecting(policy: Document, pod: PodSummary) -> bool:
+    selector = get_map(policy.data, "spec").get("podSelector") or {}
     requirements: list[tuple[str, str, Sequence[Any]]] = [
         (key, "In", [value]) for key, value in (selector.get("matchLabels") or {}).items()
     ]
@@ -76,7 +78,7 @@ def _is_selecting(policy: Document, pod: Pod) -> bool:
         (expression["key"], expression["operator"], expression.get("values") or [])
         for expression in selector.get("matchExpressions") or ()
     ]
-    return namespace(policy) == pod.namespace and all(
+    return get_namespace(policy) == pod.namespace and all(
         _is_label_match(pod.labels.get(key), operator, values) for key, operator, values in requirements
     )
 
@@ -92,7 +94,7 @@ def _is_label_match(label: Any, operator: str, values: Sequence[Any]) -> bool:
 def _is_port_allowed(policy: Document, port: Mapping[str, Any]) -> bool:
     """Return whether a policy allows traffic to a port from at least one source."""
     number, protocol = port["containerPort"], port.get("protocol") or "TCP"
-    for rule in part(policy.data, "spec").get("ingress") or ():
+    for rule in get_map(policy.data, "spec").get("ingress") or ():
         if not rule.get("ports"):
             return True
         for rule_port in rule["ports"]:

@@ -5,18 +5,18 @@ from collections.abc import Iterable, Iterator
 from chartgen import values
 from chartgen.findings import Finding
 from chartgen.findings.hints import set_to
-from chartgen.kubernetes.kube_version import MAINTAINED
+from chartgen.kubernetes.kube_version import OLDEST_MAINTAINED
 from chartgen.render.document import Document
-from chartgen.values import Merged, tree
+from chartgen.values import MergedValues, tree
 
 _OPENSHIFT = ("global", "openshift", "enabled")
 # OpenShift 4.19 (Kubernetes 1.32) and later manage their own Gateway API CRDs
 _OWN_GATEWAY_API = (1, 32)
 
 
-def check(documents: Iterable[Document], merged: Merged, version: tuple[int, int] | None) -> Iterator[Finding]:
+def check(documents: Iterable[Document], merged: MergedValues, version: tuple[int, int] | None) -> Iterator[Finding]:
     """Warn if a chart for OpenShift contains the Gateway API CRDs, which OpenShift manages itself."""
-    if not tree.at(merged.effective, _OPENSHIFT) or (version or MAINTAINED) < _OWN_GATEWAY_API:
+    if not tree.get_value(merged.effective, _OPENSHIFT) or (version or OLDEST_MAINTAINED) < _OWN_GATEWAY_API:
         return
     crds = [
         document
@@ -26,6 +26,6 @@ def check(documents: Iterable[Document], merged: Merged, version: tuple[int, int
     if crds:
         description = f"the chart's {len(crds)} Gateway API CRDs"
         message = f"OpenShift 4.19 and later manage the Gateway API and will reject {description}"
-        hint = set_to("global.openshift.isOcpGreaterthan4_18", True).but(", unless the cluster is older")
-        spans = values.value_spans_of(_OPENSHIFT, merged.sources)
+        hint = set_to("global.openshift.isOcpGreaterthan4_18", True).with_suffix(", unless the cluster is older")
+        spans = values.find_value_spans(_OPENSHIFT, merged.sources)
         yield Finding("definitions-of-openshift", message, path=_OPENSHIFT, spans=spans, hint=hint)

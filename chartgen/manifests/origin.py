@@ -8,12 +8,12 @@ from typing import Any
 import yaml12
 
 from chartgen import values
-from chartgen.findings import Path, Span
+from chartgen.findings import KeyPath, Span
 from chartgen.render.document import Document
-from chartgen.values import Merged, tree
+from chartgen.values import MergedValues, tree
 
 
-def value_path(document: Document, path: Path, part: Any, user: Mapping[str, Any]) -> Path:
+def guess_value_path(document: Document, path: KeyPath, part: Any, user: Mapping[str, Any]) -> KeyPath:
     """Return the path of the user's value that most likely produced `part` at `path`; () if there is none.
 
     Candidates are the values that the object's template read and that contain the part. The one whose path shares the
@@ -21,7 +21,7 @@ def value_path(document: Document, path: Path, part: Any, user: Mapping[str, Any
     """
     field = path[-1] if path else ""
     names = {name for name in path if isinstance(name, str)}
-    best: tuple[int, int, int, Path] = (-1, 0, 0, ())
+    best: tuple[int, int, int, KeyPath] = (-1, 0, 0, ())
     read_ancestors = {read[:length] for read in document.reads for length in range(len(read))}
     for candidate_path, value in tree.walk(user):
         was_read = candidate_path in read_ancestors or any(
@@ -60,16 +60,16 @@ def _is_named_after(key: str | int, field: str | int) -> bool:
     return key == field or (isinstance(key, str) and str(field).lower().endswith(key.lower()))
 
 
-def find(document: Document, path: Path, part: Any, merged: Merged) -> tuple[Path, tuple[Span, ...]]:
+def find_origin(document: Document, path: KeyPath, part: Any, merged: MergedValues) -> tuple[KeyPath, tuple[Span, ...]]:
     """Return the path and source location of the user's value that produced part of an object.
 
     If a patch changed the part, or the object is an extra manifest, return () and the location in that file.
     """
-    patches = [(mark.path, mark.span) for mark in document.marks if mark.span is not None]
+    patches = [(mark.path, mark.span) for mark in document.changed_fields if mark.span is not None]
     overlapping = [patch for patch in patches if _count_common_prefix(path, patch[0]) == min(len(path), len(patch[0]))]
-    if document.written and not any(source_path for source_path, _ in overlapping):
-        return (), (written_at(document.written, path),)
-    source_path = () if overlapping else value_path(document, path, part, merged.user)
+    if document.field_spans and not any(source_path for source_path, _ in overlapping):
+        return (), (locate_field(document.field_spans, path),)
+    source_path = () if overlapping else guess_value_path(document, path, part, merged.user)
     if patches and not source_path:
         # only patches can cause errors in a patched object
         return (), (
@@ -77,32 +77,32 @@ def find(document: Document, path: Path, part: Any, merged: Merged) -> tuple[Pat
         )
     # a field that is missing from the object is also missing from the value
     existing_depth = next(
-        length for length in range(len(path), -1, -1) if tree.at(document.data, path[:length]) is not None
+        length for length in range(len(path), -1, -1) if tree.get_value(document.data, path[:length]) is not None
     )
-    if source_path and tree.at(merged.user, source_path) == tree.at(document.data, path[:existing_depth]):
+    if source_path and tree.get_value(merged.user, source_path) == tree.get_value(document.data, path[:existing_depth]):
         source_path = (*source_path, *path[existing_depth:])
-    return source_path, values.value_spans_of(source_path, merged.sources)
+    return source_path, values.find_value_spans(source_path, merged.sources)
 
 
-def hint(document: Document, source_path: Path, spans: Sequence[Span]) -> str:
-    """Return a hint to report the error as a bug, or "" if `find` traced it to the user's input."""
+def suggest_bug_report(document: Document, source_path: KeyPath, spans: Sequence[Span]) -> str:
+    """Return a hint to report the error as a bug, or "" if `find_origin` traced it to the user's input."""
     return "" if source_path or spans else f"this is a bug in {document.template}; please report it with your values"
 
 
-def written_at(spans: Mapping[Path, Span], path: Path) -> Span:
+def locate_field(spans: Mapping[KeyPath, Span], path: KeyPath) -> Span:
     """Return the location of a field in an extra manifest, or that of its nearest ancestor."""
     return next(spans[path[:length]] for length in range(len(path), -1, -1) if path[:length] in spans)
 
 
-def spans_of_text(document: Document, text: str) -> tuple[Span, ...]:
+def locate_string(document: Document, text: str) -> tuple[Span, ...]:
     """Return the location of a string in an extra manifest; () for other objects."""
-    if not document.written:
+    if not document.field_spans:
         return ()
     path = next((path for path, value in tree.walk(document.data) if value == text), ())
-    return (written_at(document.written, path),)
+    return (locate_field(document.field_spans, path),)
 
 
-def _count_common_prefix(path: Path, other: Path) -> int:
+def _count_common_prefix(path: KeyPath, other: KeyPath) -> int:
     """Return the length of the common prefix of two paths."""
     return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(path, other, strict=False)))
 

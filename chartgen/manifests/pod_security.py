@@ -5,16 +5,16 @@ from typing import Any
 
 from chartgen import values
 from chartgen.findings import Finding
-from chartgen.kubernetes.accessors import items, part
-from chartgen.kubernetes.pod_template import pod_spec
+from chartgen.kubernetes.accessors import get_map, iter_list_items
+from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.manifests import origin
-from chartgen.manifests.reference_extraction import readable
+from chartgen.manifests.reference_extraction import format_placeholders
 from chartgen.render import pods
 from chartgen.render.document import Document
-from chartgen.values import Merged, tree
+from chartgen.values import MergedValues, tree
 
 _RESTRICTED = (pods.KEY, pods.RESTRICTED)
-_VOLUMES = frozenset(
+_ALLOWED_VOLUME_TYPES = frozenset(
     ("configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret")
 )
 _CONTAINERS = ("initContainers", "containers", "ephemeralContainers")
@@ -25,42 +25,42 @@ _HINTS = {
 }
 
 
-def check(documents: Iterable[Document], merged: Merged) -> Iterator[Finding]:
+def check(documents: Iterable[Document], merged: MergedValues) -> Iterator[Finding]:
     """Warn about each object whose pods violate the `restricted` standard, if `pods.restricted` is enabled."""
-    if not tree.at(merged.user, _RESTRICTED):
+    if not tree.get_value(merged.user, _RESTRICTED):
         return
     for document in documents:
-        if problems := [*violations(pod_spec(document.head))]:
-            spans = values.value_spans_of(_RESTRICTED, merged.sources)
-            if document.written:
-                name, spans = readable(document.name), origin.spans_of_text(document, document.kind)
+        if problems := [*find_violations(get_pod_spec(document.head))]:
+            spans = values.find_value_spans(_RESTRICTED, merged.sources)
+            if document.field_spans:
+                name, spans = format_placeholders(document.name), origin.locate_string(document, document.kind)
                 hint = "set securityContext in this manifest; pods.restricted does not change extra manifests"
             else:
-                name, workload = document.template.removesuffix(".yaml"), pods.workload(document)
+                name, workload = document.template.removesuffix(".yaml"), pods.get_workload_name(document)
                 default_hint = f"set pods.{workload}.containerSecurityContext, or use a less restricted namespace"
                 hint = _HINTS.get(workload, default_hint)
             message = f"{document.kind} {name} violates the restricted Pod Security Standard: {'; '.join(problems)}"
             yield Finding("pod-not-restricted", message, path=_RESTRICTED, spans=spans, hint=hint)
 
 
-def violations(spec: Mapping[str, Any]) -> Iterator[str]:
+def find_violations(spec: Mapping[str, Any]) -> Iterator[str]:
     """Describe each way in which a PodSpec violates the `restricted` Pod Security Standard."""
     if any(spec.get(name) for name in ("hostNetwork", "hostPID", "hostIPC")):
         yield "it uses hostNetwork, hostPID or hostIPC"
-    if any(set(volume) - {"name"} - _VOLUMES for _, volume in items(spec, "volumes")):
+    if any(set(volume) - {"name"} - _ALLOWED_VOLUME_TYPES for _, volume in iter_list_items(spec, "volumes")):
         yield "it uses a forbidden volume type, such as hostPath"
-    pod_context = part(spec, "securityContext")
+    pod_context = get_map(spec, "securityContext")
     for key in _CONTAINERS:
-        for _, container in items(spec, key):
+        for _, container in iter_list_items(spec, key):
             for problem in _find_container_violations(container, pod_context):
                 yield f"container {container.get('name')} {problem}"
 
 
 def _find_container_violations(container: Mapping[str, Any], pod_context: Mapping[str, Any]) -> Iterator[str]:
-    context = part(container, "securityContext")
+    context = get_map(container, "securityContext")
     effective_context = {**pod_context, **context}
-    capabilities = part(context, "capabilities")
-    if any(port.get("hostPort") for _, port in items(container, "ports")):
+    capabilities = get_map(context, "capabilities")
+    if any(port.get("hostPort") for _, port in iter_list_items(container, "ports")):
         yield "uses a host port"
     if context.get("privileged"):
         yield "is privileged"
@@ -70,5 +70,5 @@ def _find_container_violations(container: Mapping[str, Any], pod_context: Mappin
         yield "does not drop all capabilities"
     if not effective_context.get("runAsNonRoot") or effective_context.get("runAsUser") == 0:
         yield "may run as root"
-    if part(effective_context, "seccompProfile").get("type") not in ("RuntimeDefault", "Localhost"):
+    if get_map(effective_context, "seccompProfile").get("type") not in ("RuntimeDefault", "Localhost"):
         yield "has no seccomp profile"

@@ -4,22 +4,22 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from chartgen.kubernetes.pod_template import template_path
+from chartgen.kubernetes.pod_template import find_template_path
 from chartgen.render.document import Document
 from chartgen.values import tree
-from chartgen.values.placeholders import PLACEHOLDER, placeholder
+from chartgen.values.placeholders import PLACEHOLDER, make_placeholder
 
 _POLICIES = {"podsecuritypolicies": "PodSecurityPolicy", "securitycontextconstraints": "SecurityContextConstraints"}
 # references in `env` and `envFrom`
 _REFERENCES = {
     "secretKeyRef": "Secret", "configMapKeyRef": "ConfigMap", "secretRef": "Secret", "configMapRef": "ConfigMap",
 }  # fmt: skip
-_RELEASE_NAMESPACE = placeholder(".Release.Namespace")
+_RELEASE_NAMESPACE = make_placeholder(".Release.Namespace")
 # $(NAME), which Kubernetes replaces; scripts contain $(command) in lower case. $$ escapes a dollar sign
 _VARIABLE = r"\$\$|\$\(([A-Z_][A-Z0-9_]*)\)"
 
 
-class Need(NamedTuple):
+class ObjectReference(NamedTuple):
     """A reference to another object or, if `is_object` is false, to something within the same pod."""
 
     kind: str
@@ -27,10 +27,10 @@ class Need(NamedTuple):
     is_object: bool = True
 
 
-class Pod(NamedTuple):
+class PodSummary(NamedTuple):
     """A summary of a pod template.
 
-    `ports` holds the port names, `needs` the references, and `undefined` the environment variables that are used but
+    `ports` holds the port names, `references` the references, and `undefined_variables` the environment variables that are used but
     not defined.
     """
 
@@ -38,117 +38,117 @@ class Pod(NamedTuple):
     labels: Mapping[str, Any]
     containers: Sequence[Mapping[str, Any]]
     ports: frozenset[str]
-    needs: Sequence[Need]
-    undefined: Sequence[Need]
+    references: Sequence[ObjectReference]
+    undefined_variables: Sequence[ObjectReference]
 
 
-def of_object(document: Document) -> Iterator[Need]:
+def find_object_references(document: Document) -> Iterator[ObjectReference]:
     """Yield the references of an object, except those in its pod template."""
     match document.kind:
         case "RoleBinding" | "ClusterRoleBinding":
-            yield from _find_binding_needs(document)
+            yield from _find_binding_references(document)
         case "Role" | "ClusterRole":
-            yield from _find_role_needs(document)
+            yield from _find_role_references(document)
         case "Secret":
             annotations = document.data["metadata"].get("annotations") or {}
             if account := annotations.get("kubernetes.io/service-account.name"):
-                yield Need("ServiceAccount", account)
+                yield ObjectReference("ServiceAccount", account)
         case "HorizontalPodAutoscaler":
             target = document.data["spec"]["scaleTargetRef"]
-            yield Need(target["kind"], target["name"])
+            yield ObjectReference(target["kind"], target["name"])
 
 
-def pod(document: Document) -> Pod | None:
+def summarize_pod(document: Document) -> PodSummary | None:
     """Summarize the pod template of an object; return None if the object creates no pods."""
     # pre-rendered documents are CRDs, which create no pods and are slow to parse
-    path = None if document.text else template_path(document.data)
+    path = None if document.text else find_template_path(document.data)
     if path is None:
         return None
-    template = tree.at(document.data, path)
+    template = tree.get_value(document.data, path)
     spec = template["spec"]
     containers = [*(spec.get("initContainers") or ()), *(spec.get("containers") or ())]
     ports = [port.get("name") for container in containers for port in container.get("ports") or ()]
-    return Pod(
-        namespace=namespace(document),
+    return PodSummary(
+        namespace=get_namespace(document),
         labels=template.get("metadata", {}).get("labels") or {},
         containers=containers,
         ports=frozenset(filter(None, ports)),
-        needs=[*_find_pod_needs(spec, containers)],
-        undefined=[need for container in containers for need in _find_undefined_variables(container)],
+        references=[*_find_pod_references(spec, containers)],
+        undefined_variables=[need for container in containers for need in _find_undefined_variables(container)],
     )
 
 
-def namespace(document: Document) -> str:
+def get_namespace(document: Document) -> str:
     """Return the namespace of an object, or "" for the release namespace."""
     name = str(document.head["metadata"].get("namespace") or "")
     return "" if name == _RELEASE_NAMESPACE else name
 
 
-def readable(text: str) -> str:
+def format_placeholders(text: str) -> str:
     """Format a string for messages by replacing each placeholder with `RELEASE`."""
     return PLACEHOLDER.sub("RELEASE", text)
 
 
-def readable_labels(selector: Mapping[str, Any]) -> str:
+def format_selector(selector: Mapping[str, Any]) -> str:
     """Format a selector for messages, omitting placeholder labels (shared by all pods) if it has any others."""
     distinctive = {key: value for key, value in selector.items() if not PLACEHOLDER.fullmatch(str(value))}
     return ", ".join(f"{key}={value}" for key, value in (distinctive or selector).items())
 
 
-def variables(text: Any) -> list[str]:
+def find_variables(text: Any) -> list[str]:
     """Return the names of the `$(NAME)` variables that Kubernetes expands in a string."""
     return [name for name in re.findall(_VARIABLE, text) if name] if isinstance(text, str) else []
 
 
-def _find_undefined_variables(container: Mapping[str, Any]) -> Iterator[Need]:
+def _find_undefined_variables(container: Mapping[str, Any]) -> Iterator[ObjectReference]:
     """Yield the variables that a container uses without defining them first."""
     if container.get("envFrom"):
         return
     defined: set[Any] = set()
     for variable in container.get("env") or ():
-        for name in variables(variable.get("value")):
+        for name in find_variables(variable.get("value")):
             if name not in defined:
-                yield Need(f"variable for {variable['name']}", name, is_object=False)
+                yield ObjectReference(f"variable for {variable['name']}", name, is_object=False)
         defined.add(variable.get("name"))
     for text in (*(container.get("command") or ()), *(container.get("args") or ())):
-        for name in variables(text):
+        for name in find_variables(text):
             if name not in defined:
-                yield Need("variable", name, is_object=False)
+                yield ObjectReference("variable", name, is_object=False)
 
 
-def _find_binding_needs(document: Document) -> Iterator[Need]:
+def _find_binding_references(document: Document) -> Iterator[ObjectReference]:
     role = document.data["roleRef"]
     # the names of built-in roles start with `system:`
     if not role["name"].startswith("system:"):
-        yield Need(role["kind"], role["name"])
+        yield ObjectReference(role["kind"], role["name"])
     for subject in document.data.get("subjects") or ():
         # service accounts in other namespaces do not belong to the release
         is_in_release_namespace = not subject.get("namespace") or PLACEHOLDER.fullmatch(subject["namespace"])
         if subject["kind"] == "ServiceAccount" and is_in_release_namespace:
-            yield Need("ServiceAccount", subject["name"])
+            yield ObjectReference("ServiceAccount", subject["name"])
 
 
-def _find_role_needs(document: Document) -> Iterator[Need]:
+def _find_role_references(document: Document) -> Iterator[ObjectReference]:
     for rule in document.data.get("rules") or ():
         for resource in rule.get("resources") or ():
             kind = _POLICIES.get(resource)
             for name in rule.get("resourceNames") or () if kind else ():
-                yield Need(str(kind), name)
+                yield ObjectReference(str(kind), name)
 
 
-def _find_pod_needs(spec: Mapping[str, Any], containers: Sequence[Mapping[str, Any]]) -> Iterator[Need]:
+def _find_pod_references(spec: Mapping[str, Any], containers: Sequence[Mapping[str, Any]]) -> Iterator[ObjectReference]:
     if account := spec.get("serviceAccountName"):
-        yield Need("ServiceAccount", account)
-    yield from _find_volume_needs(spec.get("volumes") or ())
+        yield ObjectReference("ServiceAccount", account)
+    yield from _find_volume_references(spec.get("volumes") or ())
     for container in containers:
-        yield from _find_environment_needs(container)
+        yield from _find_environment_references(container)
         port_names = {port.get("name") for port in container.get("ports") or ()}
         for port in _list_probe_ports(container):
             if port not in port_names:
-                yield Need("container port", port, is_object=False)
+                yield ObjectReference("container port", port, is_object=False)
 
 
-def _find_volume_needs(volumes: Iterable[Mapping[str, Any]]) -> Iterator[Need]:
+def _find_volume_references(volumes: Iterable[Mapping[str, Any]]) -> Iterator[ObjectReference]:
     """Yield the objects that volumes require for the pod to start."""
     for volume in volumes:
         projected = volume.get("projected") or {}
@@ -156,19 +156,19 @@ def _find_volume_needs(volumes: Iterable[Mapping[str, Any]]) -> Iterator[Need]:
             config, secret = source.get("configMap"), source.get("secret")
             claim = source.get("persistentVolumeClaim")
             if config and not config.get("optional"):
-                yield Need("ConfigMap", config.get("name"))
+                yield ObjectReference("ConfigMap", config.get("name"))
             if secret and not secret.get("optional"):
-                yield Need("Secret", secret.get("secretName") or secret.get("name"))
+                yield ObjectReference("Secret", secret.get("secretName") or secret.get("name"))
             if claim:
-                yield Need("PersistentVolumeClaim", claim.get("claimName"))
+                yield ObjectReference("PersistentVolumeClaim", claim.get("claimName"))
 
 
-def _find_environment_needs(container: Mapping[str, Any]) -> Iterator[Need]:
+def _find_environment_references(container: Mapping[str, Any]) -> Iterator[ObjectReference]:
     variables = [variable.get("valueFrom") or {} for variable in container.get("env") or ()]
     for source in (*variables, *(container.get("envFrom") or ())):
         for key, kind in _REFERENCES.items():
             if key in source and not source[key].get("optional"):
-                yield Need(kind, source[key].get("name"))
+                yield ObjectReference(kind, source[key].get("name"))
 
 
 def _list_probe_ports(container: Mapping[str, Any]) -> Iterator[str]:

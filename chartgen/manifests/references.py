@@ -9,15 +9,21 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from chartgen import schema, values
-from chartgen.findings import Finding, Path, Span
-from chartgen.kubernetes.accessors import part
+from chartgen.findings import Finding, KeyPath, Span
+from chartgen.kubernetes.accessors import get_map
 from chartgen.kubernetes.merge_keys import is_built_in
 from chartgen.manifests import origin, reference_extraction
-from chartgen.manifests.reference_extraction import Need, Pod, namespace, readable, readable_labels
+from chartgen.manifests.reference_extraction import (
+    ObjectReference,
+    PodSummary,
+    format_placeholders,
+    format_selector,
+    get_namespace,
+)
 from chartgen.render import components
 from chartgen.render.document import Document
-from chartgen.values import Merged, tree
-from chartgen.values.placeholders import FULL_NAME, placeholder
+from chartgen.values import MergedValues, tree
+from chartgen.values.placeholders import FULL_NAME, make_placeholder
 from chartgen.values.source import Source
 
 # a ConfigMap with the cluster's CA, which Kubernetes creates in every namespace
@@ -38,79 +44,83 @@ class _DanglingReference(NamedTuple):
     name: str
     selector: Collection[str] = ()
 
-    def finding(self, chart: "_ChartIndex", sources: Sequence[Source]) -> Finding:
+    def to_finding(self, chart: "_ChartIndex", sources: Sequence[Source]) -> Finding:
         """Build the finding, located at the value or patch that produced the reference."""
         document = self.document
-        path = next(chart.read_paths(self.name, document), ())
-        spans = values.value_spans_of(path, sources) if path else _locate_patch(document, self.name)
+        path = next(chart.find_value_paths(self.name, document), ())
+        spans = values.find_value_spans(path, sources) if path else _locate_patch(document, self.name)
         if not spans:
             # a patch that removed the object, or changed the labels of the pods
             spans = tuple(chart.patched[key] for key in (self.name, *self.selector) if key in chart.patched)[:1]
-        message = readable(f"{document.kind} {document.name} references a {self.kind} that does not exist")
-        hint = f"the reference is in {spans[0].source if document.written and spans else document.template}"
+        message = format_placeholders(f"{document.kind} {document.name} references a {self.kind} that does not exist")
+        hint = f"the reference is in {spans[0].source if document.field_spans and spans else document.template}"
         if self.kind == "Secret":
             hint += "; if the cluster already has it, set its name in your values"
-        return Finding("dangling-reference", message, path=path, spans=spans, found=readable(self.name), hint=hint)
+        return Finding(
+            "dangling-reference", message, path=path, spans=spans, found=format_placeholders(self.name), hint=hint
+        )
 
 
 def _locate_patch(document: Document, name: str) -> tuple[Span, ...]:
     """Return the location of the patch or extra manifest that refers to a name; () if there is none."""
-    if document.written:
-        return origin.spans_of_text(document, name)
-    for mark in reversed(document.marks):
+    if document.field_spans:
+        return origin.locate_string(document, name)
+    for mark in reversed(document.changed_fields):
         # a mark without a location comes from a flag
-        if mark.span is not None and str(name) in json.dumps(tree.at(document.data, mark.path), ensure_ascii=False):
+        if mark.span is not None and str(name) in json.dumps(
+            tree.get_value(document.data, mark.path), ensure_ascii=False
+        ):
             return (mark.span,)
     return ()
 
 
 def _is_external_name(document: Document, name: str) -> bool:
     """Return whether an extra manifest refers to a name that lacks the chart's name prefix."""
-    return bool(document.written) and not name.startswith(placeholder(FULL_NAME))
+    return bool(document.field_spans) and not name.startswith(make_placeholder(FULL_NAME))
 
 
 class _ChartIndex(NamedTuple):
     """An index of everything that objects can refer to.
 
     `pods` is keyed by (namespace, label key, label value). `services` holds the port numbers and names of each Service.
-    `user_texts` maps each string that the user set to its paths. `patched` holds the locations of the patches that
+    `user_strings` maps each string that the user set to its paths. `patched` holds the locations of the patches that
     removed an object (by object name) or changed a label (by label key).
     """
 
-    existing: Collection[Need]
-    pods: Mapping[tuple[str, str, str], Sequence[Pod]]
+    existing: Collection[ObjectReference]
+    pods: Mapping[tuple[str, str, str], Sequence[PodSummary]]
     services: Mapping[str, Collection[str | int]]
-    user_texts: Mapping[str, Sequence[Path]]
+    user_strings: Mapping[str, Sequence[KeyPath]]
     patched: Mapping[str, Span]
 
-    def missing(self, document: Document, needed: Iterable[Need]) -> Iterator[_DanglingReference]:
+    def find_dangling(self, document: Document, needed: Iterable[ObjectReference]) -> Iterator[_DanglingReference]:
         """Yield the references in `needed` that do not resolve."""
         for need in needed:
             if need not in self.existing and not (need.is_object and self._is_external(need, document)):
                 yield _DanglingReference(document, need.kind, str(need.name or ""))
 
-    def _is_external(self, need: Need, document: Document) -> bool:
+    def _is_external(self, need: ObjectReference, document: Document) -> bool:
         """Return whether the cluster provides the referenced object or the user chose its name."""
         is_openshift_scc = need.kind == "SecurityContextConstraints" and need.name in _OPENSHIFT_SCCS
         if is_openshift_scc or need.name == _CLUSTER_CA or _is_external_name(document, str(need.name)):
             return True
-        return any(self.read_paths(need.name, document))
+        return any(self.find_value_paths(need.name, document))
 
-    def read_paths(self, text: Any, document: Document) -> Iterator[Path]:
+    def find_value_paths(self, text: Any, document: Document) -> Iterator[KeyPath]:
         """Yield the paths of the user's values that equal `text` and that the document's template read."""
-        paths = self.user_texts.get(text, ())
-        return (path for path in paths if any(ancestor in document.reads for ancestor in tree.upwards(path)))
+        paths = self.user_strings.get(text, ())
+        return (path for path in paths if any(ancestor in document.reads for ancestor in tree.iter_ancestors(path)))
 
-    def selected(self, selector: Mapping[str, Any], document: Document) -> list[Pod]:
+    def select_pods(self, selector: Mapping[str, Any], document: Document) -> list[PodSummary]:
         """Return the pods in the document's namespace that match a selector."""
-        document_namespace = namespace(document)
+        document_namespace = get_namespace(document)
         by_label = (self.pods.get((document_namespace, key, str(value)), ()) for key, value in selector.items())
         return [pod for pod in min(by_label, key=len) if selector.items() <= pod.labels.items()]
 
 
 def check(
     documents: Sequence[Document],
-    merged: Merged,
+    merged: MergedValues,
     created_secrets: Collection[str] = (),
     broken: Collection[Document] = (),
     removed: Mapping[str, Span] = {},
@@ -124,38 +134,44 @@ def check(
     """
     valid = [document for document in documents if document not in broken]
     built_in = [document for document in valid if is_built_in(str(document.head.get("apiVersion")))]
-    pods = [(document, pod) for document in built_in if (pod := reference_extraction.pod(document)) is not None]
+    pods = [
+        (document, pod) for document in built_in if (pod := reference_extraction.summarize_pod(document)) is not None
+    ]
     chart = _ChartIndex(
         existing={
-            *(Need(document.kind, document.name) for document in documents),
-            *(Need("Secret", name) for name in created_secrets),
+            *(ObjectReference(document.kind, document.name) for document in documents),
+            *(ObjectReference("Secret", name) for name in created_secrets),
         },
         pods=_index_by_label(pod for _, pod in pods),
         services={
             document.name: _collect_service_ports(document) for document in built_in if document.kind == "Service"
         },
-        user_texts=_index_user_strings(merged.user),
+        user_strings=_index_user_strings(merged.user),
         patched={**_locate_patched_labels(documents), **removed},
     )
-    with_variables = [text for text in chart.user_texts if "$(" in text]
+    with_variables = [text for text in chart.user_strings if "$(" in text]
     missing: list[_DanglingReference] = []
     for document in built_in:
         missing += [
-            *chart.missing(document, reference_extraction.of_object(document)),
+            *chart.find_dangling(document, reference_extraction.find_object_references(document)),
             *_check_kind_references(document, chart),
         ]
     for document, pod in pods:
-        missing += chart.missing(document, pod.needs)
+        missing += chart.find_dangling(document, pod.references)
         # variables in the user's strings may be defined where chartgen cannot see them
-        texts = [text for text in with_variables if pod.undefined and any(chart.read_paths(text, document))]
-        defined = {name for text in texts for name in reference_extraction.variables(text)}
-        missing += chart.missing(document, [need for need in pod.undefined if need.name not in defined])
-    expected = {dangling for component in components.shipped() for dangling in component.dangling} if missing else ()
+        texts = [
+            text for text in with_variables if pod.undefined_variables and any(chart.find_value_paths(text, document))
+        ]
+        defined = {name for text in texts for name in reference_extraction.find_variables(text)}
+        missing += chart.find_dangling(document, [need for need in pod.undefined_variables if need.name not in defined])
+    expected = (
+        {dangling for component in components.load_components() for dangling in component.dangling} if missing else ()
+    )
     return [
         *_check_duplicates(documents),
         *_check_resources_of_bundled_crds(documents),
         *(
-            reference.finding(chart, merged.sources)
+            reference.to_finding(chart, merged.sources)
             for reference in missing
             if (reference.document.template, reference.kind) not in expected
         ),
@@ -163,12 +179,12 @@ def check(
 
 
 def _locate_patched_labels(documents: Iterable[Document]) -> dict[str, Span]:
-    marks = (mark for document in documents for mark in document.marks)
+    marks = (mark for document in documents for mark in document.changed_fields)
     return {str(mark.path[-1]): mark.span for mark in marks if "labels" in mark.path and mark.span is not None}
 
 
-def _index_by_label(pods: Iterable[Pod]) -> dict[tuple[str, str, str], list[Pod]]:
-    index: dict[tuple[str, str, str], list[Pod]] = {}
+def _index_by_label(pods: Iterable[PodSummary]) -> dict[tuple[str, str, str], list[PodSummary]]:
+    index: dict[tuple[str, str, str], list[PodSummary]] = {}
     for pod in pods:
         for key, value in pod.labels.items():
             index.setdefault((pod.namespace, key, str(value)), []).append(pod)
@@ -180,11 +196,11 @@ def _collect_service_ports(document: Document) -> set[str | int]:
     return {identifier for port in ports for identifier in (port.get("port"), port.get("name"))}
 
 
-def _index_user_strings(user: Mapping[str, Any]) -> dict[str, list[Path]]:
+def _index_user_strings(user: Mapping[str, Any]) -> dict[str, list[KeyPath]]:
     """Map each string value that differs from its default to its paths."""
-    paths: dict[str, list[Path]] = {}
+    paths: dict[str, list[KeyPath]] = {}
     for path, value in tree.walk(user):
-        if isinstance(value, str) and value != tree.at(schema.defaults(), path):
+        if isinstance(value, str) and value != tree.get_value(schema.load_defaults(), path):
             paths.setdefault(value, []).append(path)
     return paths
 
@@ -193,19 +209,21 @@ def _check_duplicates(documents: Sequence[Document]) -> Iterator[Finding]:
     first_seen: dict[tuple[str, str, str, str], Document] = {}
     for document in documents:
         version, kind, _, name = document.identity
-        other = first_seen.setdefault((version.rpartition("/")[0], kind, namespace(document), name), document)
+        other = first_seen.setdefault((version.rpartition("/")[0], kind, get_namespace(document), name), document)
         if other is not document:
-            prefix = "the chart already contains" if document.written else "two templates create"
-            message, spans = f"{prefix} {document.kind} {document.name}", origin.spans_of_text(document, document.name)
-            origins = f"{other.marks[0].by if other.written else other.template} and {document.template}"
-            hint = "use a patch to change one of the chart's objects" if document.written else ""
-            yield Finding("object-twice", readable(message), spans=spans, found=origins, hint=hint)
+            prefix = "the chart already contains" if document.field_spans else "two templates create"
+            message, spans = f"{prefix} {document.kind} {document.name}", origin.locate_string(document, document.name)
+            origins = (
+                f"{other.changed_fields[0].changed_by if other.field_spans else other.template} and {document.template}"
+            )
+            hint = "use a patch to change one of the chart's objects" if document.field_spans else ""
+            yield Finding("object-twice", format_placeholders(message), spans=spans, found=origins, hint=hint)
 
 
 def _check_resources_of_bundled_crds(documents: Sequence[Document]) -> Iterator[Finding]:
     """Report extra manifests whose CRD is in the same chart. Helm resolves all kinds before it installs anything."""
     for document in documents:
-        is_custom = document.written and not is_built_in(str(document.head.get("apiVersion")))
+        is_custom = document.field_spans and not is_built_in(str(document.head.get("apiVersion")))
         if not is_custom or (document.head["metadata"].get("annotations") or {}).get("helm.sh/hook"):
             continue
         group = str(document.head["apiVersion"]).partition("/")[0]
@@ -215,9 +233,9 @@ def _check_resources_of_bundled_crds(documents: Sequence[Document]) -> Iterator[
             if other.kind == "CustomResourceDefinition" and other.name.endswith(f".{group}")
         )
         if any(document.kind == spec["names"]["kind"] for spec in crd_specs):
-            name = f"{document.kind} {readable(document.name)}"
+            name = f"{document.kind} {format_placeholders(document.name)}"
             message = f"Helm cannot install {name}: its CRD is in the same chart"
-            yield Finding("object-before-definition", message, spans=origin.spans_of_text(document, document.kind))
+            yield Finding("object-before-definition", message, spans=origin.locate_string(document, document.kind))
 
 
 def _check_kind_references(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
@@ -228,9 +246,9 @@ def _check_kind_references(document: Document, chart: _ChartIndex) -> Iterator[_
         case "Ingress":
             yield from _check_ingress(document, chart)
         case "PodDisruptionBudget":
-            selector = (part(document.data, "spec").get("selector") or {}).get("matchLabels") or {}
-            if "release" in selector and not chart.selected(selector, document):
-                yield _DanglingReference(document, "pod", readable_labels(selector), selector)
+            selector = (get_map(document.data, "spec").get("selector") or {}).get("matchLabels") or {}
+            if "release" in selector and not chart.select_pods(selector, document):
+                yield _DanglingReference(document, "pod", format_selector(selector), selector)
         case "StatefulSet":
             if name := document.data["spec"].get("serviceName"):
                 yield from _check_service_port(document, chart, name)
@@ -246,9 +264,9 @@ def _check_service(document: Document, chart: _ChartIndex) -> Iterator[_Dangling
     # a selector without the release label is the user's own
     if not isinstance(selector, dict) or "release" not in selector:
         return
-    selected = chart.selected(selector, document)
+    selected = chart.select_pods(selector, document)
     if not selected:
-        yield _DanglingReference(document, "pod", readable_labels(selector), selector)
+        yield _DanglingReference(document, "pod", format_selector(selector), selector)
         return
     for port in spec.get("ports") or ():
         target = port.get("targetPort")
@@ -257,7 +275,7 @@ def _check_service(document: Document, chart: _ChartIndex) -> Iterator[_Dangling
 
 
 def _check_ingress(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
-    for rule in part(document.data, "spec").get("rules") or ():
+    for rule in get_map(document.data, "spec").get("rules") or ():
         for path in rule.get("http", {}).get("paths") or ():
             if "service" in path["backend"]:
                 service = path["backend"]["service"]

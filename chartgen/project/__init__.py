@@ -28,19 +28,19 @@ class BuildFile(NamedTuple):
         return bool(self.source.data.get("charts"))
 
 
-def there() -> bool:
+def has_build_file() -> bool:
     """Return whether the current directory has a build file."""
     return os.path.exists(FILE)
 
 
-def read(path: str = FILE) -> BuildFile:
+def load_build_file(path: str = FILE) -> BuildFile:
     """Read and validate a build file. Raise `Rejected` with all of its errors."""
-    return of(files.read(path), path)
+    return parse_build_file(files.read_input(path), path)
 
 
-def of(content: bytes, name: str = FILE) -> BuildFile:
+def parse_build_file(content: bytes, name: str = FILE) -> BuildFile:
     """Parse and validate the content of the build file `name`. Raise `Rejected` with all of its errors."""
-    source = reader.read(content, name)
+    source = reader.parse_and_validate(content, name)
     section = source.data.get("findings") or {}
     select, ignore = (tuple(section.get(key) or ()) for key in ("select", "ignore"))
     files = tuple((pattern, tuple(codes)) for pattern, codes in (section.get("files") or {}).items())

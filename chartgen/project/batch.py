@@ -10,24 +10,24 @@ from typing import NamedTuple, TypeVar
 
 from chartgen.chart import Chart, publish
 from chartgen.chart.index import Entry, Index
-from chartgen.chart.models import Content, Published
-from chartgen.chart.publish import Staged
+from chartgen.chart.models import ChartContent, Published
+from chartgen.chart.publish import StagedChart
 from chartgen.compiler import pipeline
 from chartgen.compiler.selection import Selection
 from chartgen.findings import Finding, Rejected
 from chartgen.findings.kinds import Weight
 from chartgen.project import stale
 from chartgen.project.build import Build
-from chartgen.project.file_source import Disk, ValuesFiles
-from chartgen.project.pulls import Pulled
-from chartgen.project.stale import Compared
+from chartgen.project.file_source import DiskFiles, ValuesFiles
+from chartgen.project.pulls import PullResult
+from chartgen.project.stale import StalenessResult
 from chartgen.publishing import version as versions
-from chartgen.publishing.version import FIRST, Step, Summary
+from chartgen.publishing.version import FIRST_VERSION, ChartSummary, VersionBump
 
 T = TypeVar("T")
 
 
-class Portion(NamedTuple):
+class Batch(NamedTuple):
     """A batch of builds, with the settings from the build file and the command line that apply to all of them.
 
     `indexes` maps each output directory to its index, or to the error from reading it. `pulled` maps an output
@@ -37,25 +37,25 @@ class Portion(NamedTuple):
 
     builds: tuple[Build, ...]
     selection: Selection = Selection()
-    step: Step | None = None
+    step: VersionBump | None = None
     fail_on: str = "error"
     indexes: Mapping[str, Index | Rejected | OSError] = {}
-    pulled: Mapping[tuple[str, str], Pulled] = {}
+    pulled: Mapping[tuple[str, str], PullResult] = {}
     stagings: Mapping[str, Path] = {}
 
-    def published(self, output: str) -> Index:
+    def get_index(self, output: str) -> Index:
         """Return the index of an output directory, or raise the error from reading it."""
         index = self.indexes[output]
         if isinstance(index, Index):
             return index
         raise index
 
-    def newest(self, build: Build) -> tuple[Entry, ...]:
+    def get_pulled_charts(self, build: Build) -> tuple[Entry, ...]:
         """Return the newest charts in a build's registry, or none if the registry could not be read."""
         pulled = self.pulled.get((build.output, build.name), ())
         return () if isinstance(pulled, Rejected) else pulled
 
-    def about_registry(self, build: Build) -> tuple[Finding, ...]:
+    def check_registry(self, build: Build) -> tuple[Finding, ...]:
         """Report an unreadable registry: as errors if the chart version depends on it, otherwise as warnings.
 
         A build file may specify a registry only for `push` and be built offline. The next version then follows the
@@ -66,38 +66,38 @@ class Portion(NamedTuple):
         pulled = self.pulled.get((build.output, build.name), ())
         if not isinstance(pulled, Rejected):
             return ()
-        is_known = build.name in self.published(build.output).entries
+        is_known = build.name in self.get_index(build.output).entries
         is_push_only = any(finding.code == "needs-helm-engine" for finding in pulled.diagnostics)
         if is_known or is_push_only:
             weight: Weight = "unwise"
             hint = f"the next version is based on the charts in {build.output}"
         else:
             weight = "refused"
-            hint = f"to build {FIRST} without the registry, add --version {FIRST}"
+            hint = f"to build {FIRST_VERSION} without the registry, add --version {FIRST_VERSION}"
         return tuple(
             replace(finding, weight=weight, hint="; ".join(filter(None, (finding.hint, hint))))
             for finding in pulled.diagnostics
         )
 
 
-class Result(NamedTuple):
+class BuildResult(NamedTuple):
     """The outcome of a build: its findings and its chart.
 
     `summary` describes the chart, and is None if it was rejected. `content` is what remains to be written, and `staged`
-    is where it was staged. `failed` is the error if a file could not be read or written.
+    is where it was staged. `io_error` is the error if a file could not be read or written.
     """
 
     build: Build
     findings: tuple[Finding, ...] = ()
-    summary: Summary | None = None
-    content: Content | None = None
-    staged: Staged | None = None
-    failed: OSError | None = None
+    summary: ChartSummary | None = None
+    content: ChartContent | None = None
+    staged: StagedChart | None = None
+    io_error: OSError | None = None
 
 
-def for_each(function: Callable[[Build, Portion, ValuesFiles], T], batch: Portion) -> list[T]:
+def map_builds(function: Callable[[Build, Batch, ValuesFiles], T], batch: Batch) -> list[T]:
     """Call a function of this module for each build and return the results. Shared files are read once."""
-    files = ValuesFiles(Disk())
+    files = ValuesFiles(DiskFiles())
     results = []
     for build in batch.builds:
         results.append(function(build, batch, files))
@@ -106,70 +106,77 @@ def for_each(function: Callable[[Build, Portion, ValuesFiles], T], batch: Portio
     return results
 
 
-def check(build: Build, batch: Portion, files: ValuesFiles) -> Result:
+def check_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult:
     """Validate a build and return its findings."""
     try:
-        return Result(build, pipeline.check(build.read(files), build.options(batch.selection)).findings)
+        return BuildResult(
+            build, pipeline.check(build.load_values(files), build.make_options(batch.selection)).findings
+        )
     except Rejected as rejected:
-        return Result(build, rejected.diagnostics)
+        return BuildResult(build, rejected.diagnostics)
 
 
-def compare(build: Build, batch: Portion, files: ValuesFiles) -> Compared:
+def compare_build(build: Build, batch: Batch, files: ValuesFiles) -> StalenessResult:
     """Compare a build with its published chart. Raise `OSError` if that chart cannot be read."""
     try:
-        return stale.compare(chart(build, batch, files), build, batch.published(build.output))
+        return stale.check_staleness(compile_chart(build, batch, files), build, batch.get_index(build.output))
     except Rejected as rejected:
-        return Compared(build, rejected.diagnostics, rejected=True)
+        return StalenessResult(build, rejected.diagnostics, rejected=True)
 
 
-def chart(build: Build, batch: Portion, files: ValuesFiles) -> Chart:
+def compile_chart(build: Build, batch: Batch, files: ValuesFiles) -> Chart:
     """Compile a build into a chart whose version is not chosen yet. Raise `Rejected` on errors."""
     # an unreadable index is reported when the version is chosen, after the findings about the values
     index = batch.indexes[build.output]
     if isinstance(index, Index):
-        build = build.with_previous_version(index, batch.newest(build))
-    return pipeline.compile_sources(build.read(files), build.options(batch.selection))
+        build = build.with_previous_version(index, batch.get_pulled_charts(build))
+    return pipeline.compile_sources(build.load_values(files), build.make_options(batch.selection))
 
 
-def compile_build(build: Build, batch: Portion, files: ValuesFiles) -> Result:
+def compile_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult:
     """Compile a build, choose its chart version and stage it. Errors are returned in the result."""
     try:
-        compiled = chart(build, batch, files)
-        index = batch.published(build.output)
-        decision = versions.decided(compiled, build.output, build.version, batch.step, index, batch.newest(build))
-        findings = (*batch.about_registry(build), *decision.findings(batch.selection))
+        compiled = compile_chart(build, batch, files)
+        index = batch.get_index(build.output)
+        decision = versions.choose_version(
+            compiled, build.output, build.version, batch.step, index, batch.get_pulled_charts(build)
+        )
+        findings = (*batch.check_registry(build), *decision.collect_findings(batch.selection))
         # errors always keep a chart from being written
         severities = ("error", "warning") if batch.fail_on == "warning" else ("error",)
         if any(finding.severity in severities for finding in findings):
-            return Result(build, findings)
+            return BuildResult(build, findings)
     except Rejected as rejected:
-        return Result(build, rejected.diagnostics)
+        return BuildResult(build, rejected.diagnostics)
     except OSError as error:
-        return Result(build, failed=error)
+        return BuildResult(build, io_error=error)
     content = decision.content
-    destinations = publish.places(content.metadata, Path(build.output), build.folder)
+    destinations = publish.get_chart_paths(content.metadata, Path(build.output), build.folder)
     published = Published(*destinations, content.digest, written=True)
-    return staged(Result(build, findings, versions.summary(versions.Outcome(decision, published)), content), batch)
+    return stage_result(
+        BuildResult(build, findings, versions.summarize_outcome(versions.PublishOutcome(decision, published)), content),
+        batch,
+    )
 
 
-def staged(result: Result, batch: Portion) -> Result:
-    """Write a chart to its staging directory, if there is one, so that `publish.place` only has to rename it."""
+def stage_result(result: BuildResult, batch: Batch) -> BuildResult:
+    """Write a chart to its staging directory, if there is one, so that `publish.move_staged_charts` only has to rename it."""
     build, findings, summary, content, *_ = result
     staging = batch.stagings.get(build.output)
     if content is None or summary is None or staging is None:
         return result
-    index_entry = batch.published(build.output).entry(content.name, content.version)
+    index_entry = batch.get_index(build.output).find_entry(content.name, content.version)
     try:
-        outcome = publish.stage(content, index_entry, staging, Path(build.output), folder=build.folder)
+        outcome = publish.stage_chart(content, index_entry, staging, Path(build.output), folder=build.folder)
     except Rejected as rejected:
-        return Result(build, rejected.diagnostics)
+        return BuildResult(build, rejected.diagnostics)
     except OSError as error:
-        return Result(build, findings, failed=error)
+        return BuildResult(build, findings, io_error=error)
     if isinstance(outcome, Published):
-        return Result(build, findings, summary._replace(published=outcome))
-    return Result(build, findings, summary, staged=outcome)
+        return BuildResult(build, findings, summary._replace(published=outcome))
+    return BuildResult(build, findings, summary, staged=outcome)
 
 
 def main() -> None:
-    """Compile a pickled `Portion` from standard input and write the pickled results to standard output."""
-    sys.stdout.buffer.write(pickle.dumps(for_each(compile_build, pickle.load(sys.stdin.buffer))))
+    """Compile a pickled `Batch` from standard input and write the pickled results to standard output."""
+    sys.stdout.buffer.write(pickle.dumps(map_builds(compile_build, pickle.load(sys.stdin.buffer))))

@@ -14,10 +14,10 @@ from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.project.file_source import ValuesFiles
-from chartgen.project.patterns import Variables
-from chartgen.target import Candidate, Origin
-from chartgen.transforms import Alterations, images, patch_files
-from chartgen.values.inputs import Read, read_each
+from chartgen.project.patterns import VariableBindings
+from chartgen.target import TargetCandidate, TargetOrigin
+from chartgen.transforms import Transforms, images, patch_files
+from chartgen.values.inputs import LoadedValues, load_sources
 from chartgen.values.source import Source
 
 if TYPE_CHECKING:
@@ -29,18 +29,18 @@ T = TypeVar("T")
 class Build(NamedTuple):
     """A chart to build, with its values files and its settings from `chartgen.yaml`.
 
-    `sets` holds the values under `set`, which override the files. `variables` are the chart's path variables. `span` is
+    `inline_values` holds the values under `set`, which override the files. `variables` are the chart's path variables. `span` is
     its location in `chartgen.yaml`, and `findings` are the errors in its entry. `candidates` hold what flags and the
     previous chart version specify about the target.
     """
 
     name: str
     files: tuple[str, ...] = ()
-    sets: tuple[Source, ...] = ()
-    variables: Variables = ()
+    inline_values: tuple[Source, ...] = ()
+    variables: VariableBindings = ()
     span: Span | None = None
     findings: tuple[Finding, ...] = ()
-    candidates: tuple[Candidate, ...] = ()
+    candidates: tuple[TargetCandidate, ...] = ()
     consul: str | None = None
     release: str | None = None
     namespace: str | None = None
@@ -63,11 +63,13 @@ class Build(NamedTuple):
     icon: str | None = None
 
     @property
-    def configured_target(self) -> Candidate:
+    def configured_target(self) -> TargetCandidate:
         """The target that `chartgen.yaml` specifies for the chart."""
-        return Candidate(Origin.BUILD_FILE, consul=self.consul, release=self.release, namespace=self.namespace)
+        return TargetCandidate(
+            TargetOrigin.BUILD_FILE, consul=self.consul, release=self.release, namespace=self.namespace
+        )
 
-    def with_candidates(self, *candidates: Candidate) -> "Build":
+    def with_candidates(self, *candidates: TargetCandidate) -> "Build":
         """Return the build with more candidates for its target."""
         return self._replace(candidates=(*self.candidates, *candidates))
 
@@ -76,38 +78,40 @@ class Build(NamedTuple):
         previous = index.with_entries(pulled).find_previous(self.name, self.version)
         if previous is None:
             return self
-        return self.with_candidates(metadata.inspect_chart(previous, Origin.PREVIOUS_VERSION))
+        return self.with_candidates(metadata.inspect_chart(previous, TargetOrigin.PREVIOUS_VERSION))
 
-    def options(self, selection: Selection) -> Options:
+    def make_options(self, selection: Selection) -> Options:
         """Return the compiler options. Raise `Rejected` on an invalid mirror, patch, digests file or baseline."""
         return Options(
             strict=self.strict, kube_version=self.kube_version, validate=self.validate, name=self.name,
-            late=self.late, selection=selection, alterations=self._load_alterations(),
+            late=self.late, selection=selection, transforms=self._load_alterations(),
             sign_key=(self.sign_key["fingerprint"], self.sign_key["url"]) if self.sign_key else None,
             values_files=self.files, candidates=(*self.candidates, self.configured_target),
             about={"maintainers": self.maintainers, "home": self.home, "sources": self.sources, "icon": self.icon},
         )  # fmt: skip
 
-    def _load_alterations(self) -> Alterations | None:
+    def _load_alterations(self) -> Transforms | None:
         if not (self.mirror or self.digests or self.patches or self.baseline):
             return None
         try:
-            registry = images.mirror(self.mirror) if self.mirror else ""
+            registry = images.validate_mirror(self.mirror) if self.mirror else ""
         except ValueError as error:
             spans = (self.span,) if self.span is not None else ()
             finding = Finding("bad-format", str(error), path=("mirror",), spans=spans, found=str(self.mirror))
             raise Rejected([finding]) from None
         digests = _read_if_changed(images.read_digests, self.digests) if self.digests else None
-        renaming = images.Renaming(registry, digests) if registry or digests is not None else None
-        loaded_baseline = _read_if_changed(baseline.read, self.baseline) if self.baseline else None
-        return Alterations(
-            renaming, tuple(_read_if_changed(patch_files.read, path) for path in self.patches), loaded_baseline
+        renaming = images.ImageRewrite(registry, digests) if registry or digests is not None else None
+        loaded_baseline = _read_if_changed(baseline.read_baseline, self.baseline) if self.baseline else None
+        return Transforms(
+            renaming,
+            tuple(_read_if_changed(patch_files.read_patch_file, path) for path in self.patches),
+            loaded_baseline,
         )
 
-    def read(self, values_files: ValuesFiles) -> Read:
+    def load_values(self, values_files: ValuesFiles) -> LoadedValues:
         """Load the chart's values; return the sources, along with the entry's findings and any read errors."""
-        loaded = read_each(partial(values_files.source, path) for path in self.files)
-        return Read((*loaded.sources, *self.sets), (*self.findings, *loaded.findings))
+        loaded = load_sources(partial(values_files.load, path) for path in self.files)
+        return LoadedValues((*loaded.sources, *self.inline_values), (*self.findings, *loaded.findings))
 
 
 def _read_if_changed(read: Callable[[str], T], path: str) -> T:
@@ -116,17 +120,17 @@ def _read_if_changed(read: Callable[[str], T], path: str) -> T:
         stat = os.stat(path)
     except OSError:
         return read(path)
-    result: T = _read(read, path, os.path.abspath(path), stat.st_mtime_ns, stat.st_size)
+    result: T = _read_cached(read, path, os.path.abspath(path), stat.st_mtime_ns, stat.st_size)
     return result
 
 
 @lru_cache(maxsize=64)
-def _read(read: Callable[[str], T], path: str, *_: object) -> T:
+def _read_cached(read: Callable[[str], T], path: str, *_: object) -> T:
     return read(path)
 
 
 # Maps each key of `charts` and `defaults` to its Build field, such as kubeVersion to kube_version.
-KEYS: Mapping[str, str] = {
+FIELDS_BY_KEY: Mapping[str, str] = {
     re.sub("_(.)", lambda letter: letter[1].upper(), field): field
     for field in Build._fields[Build._fields.index("consul") :]
 }
@@ -134,7 +138,7 @@ KEYS: Mapping[str, str] = {
 FILE_FIELDS = ("digests", "patches", "baseline")
 
 
-class Charts(NamedTuple):
+class ProjectCharts(NamedTuple):
     """All charts of a build file, in file order. `findings` are not specific to any one chart."""
 
     builds: tuple[Build, ...] = ()
@@ -142,6 +146,6 @@ class Charts(NamedTuple):
     selection: Selection = Selection()
     fail_on: str = "error"
 
-    def named(self, globs: Sequence[str]) -> tuple[Build, ...]:
+    def match_names(self, globs: Sequence[str]) -> tuple[Build, ...]:
         """Return the builds whose names match any of the globs."""
         return tuple(build for build in self.builds if any(fnmatchcase(build.name, glob) for glob in globs))

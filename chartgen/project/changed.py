@@ -7,13 +7,13 @@ from typing import NamedTuple
 
 from chartgen import project
 from chartgen.findings import Finding, Rejected
-from chartgen.project.build import FILE_FIELDS, KEYS, Build, Charts
-from chartgen.project.entries import charts_in
-from chartgen.project.file_source import Disk, Tree, ValuesFiles, normal
+from chartgen.project.build import FIELDS_BY_KEY, FILE_FIELDS, Build, ProjectCharts
+from chartgen.project.entries import expand_charts
+from chartgen.project.file_source import DiskFiles, FileSource, ValuesFiles, normalize_path
 from chartgen.project.revision import Revision
-from chartgen.values import comments, layer
+from chartgen.values import comments, merge_sources
 from chartgen.values.source import Source
-from chartgen.values.tree import same
+from chartgen.values.tree import is_identical
 
 
 class ChangedChart(NamedTuple):
@@ -23,7 +23,7 @@ class ChangedChart(NamedTuple):
     old: Build | None
 
 
-class Changes(NamedTuple):
+class ProjectChanges(NamedTuple):
     """The changed and removed charts. `old_errors` explain why the list of charts at the revision is incomplete."""
 
     changed: Sequence[ChangedChart]
@@ -31,7 +31,7 @@ class Changes(NamedTuple):
     old_errors: Sequence[Finding]
 
 
-def find_changes(charts: Charts, revision: Revision) -> Changes:
+def find_changes(charts: ProjectCharts, revision: Revision) -> ProjectChanges:
     """Compare the inputs of all charts with their inputs at a revision.
 
     The inputs are the merged values, the chart's keys in `chartgen.yaml` and the selection of findings. Moving a value
@@ -43,28 +43,28 @@ def find_changes(charts: Charts, revision: Revision) -> Changes:
     has_moved = revision.directory != directory
     all_differ = has_moved or (charts.selection, charts.fail_on) != (old_charts.selection, old_charts.fail_on)
     pairs, removed = _pair_by_name(charts.builds, old_charts.builds)
-    files, old_files = ValuesFiles(Disk()), ValuesFiles(revision)
+    files, old_files = ValuesFiles(DiskFiles()), ValuesFiles(revision)
     changed = [pair for pair in pairs if all_differ or not _has_same_inputs(pair.new, files, pair.old, old_files)]
     if removed and not has_moved:
         changed = _pair_renamed(changed, removed, revision)
-    return Changes(changed, removed, [finding for finding in old_charts.findings if finding.severity == "error"])
+    return ProjectChanges(changed, removed, [finding for finding in old_charts.findings if finding.severity == "error"])
 
 
-def _read_old_charts(revision: Revision) -> Charts:
+def _read_old_charts(revision: Revision) -> ProjectCharts:
     path = revision.find_old_path(project.FILE)
     # git sees no rename if the file was also rewritten, or has not been added yet
     paths = [path] if path is not None else revision.list_deleted(project.FILE)
     if not paths:
-        return Charts()
+        return ProjectCharts()
     if len(paths) > 1:
         message = f"{project.FILE} may have been any of {', '.join(paths)}"
-        return Charts(findings=(Finding("cannot-compare", message),))
+        return ProjectCharts(findings=(Finding("cannot-compare", message),))
     try:
-        build_file = project.of(revision.read(paths[0]))
+        build_file = project.parse_build_file(revision.read(paths[0]))
     except Rejected as rejected:
-        return Charts(findings=tuple(rejected.diagnostics))
-    revision.directory = normal(posixpath.join(revision.directory, posixpath.dirname(paths[0])))
-    return charts_in(build_file, revision)
+        return ProjectCharts(findings=tuple(rejected.diagnostics))
+    revision.directory = normalize_path(posixpath.join(revision.directory, posixpath.dirname(paths[0])))
+    return expand_charts(build_file, revision)
 
 
 def _pair_by_name(builds: Sequence[Build], old_builds: Sequence[Build]) -> tuple[list[ChangedChart], list[Build]]:
@@ -93,24 +93,26 @@ def _pair_renamed(pairs: Sequence[ChangedChart], removed: Sequence[Build], revis
 
 
 def _get_chart_key(build: Build) -> tuple[str, str]:
-    return normal(build.output), build.name
+    return normalize_path(build.output), build.name
 
 
 def _has_same_inputs(build: Build, files: ValuesFiles, old: Build | None, old_files: ValuesFiles) -> bool:
     """Return whether a build has the same inputs as an old build. A build with errors counts as changed."""
     if old is None or build.findings or old.findings:
         return False
-    if any(getattr(build, field) != getattr(old, field) for field in KEYS.values()):
+    if any(getattr(build, field) != getattr(old, field) for field in FIELDS_BY_KEY.values()):
         return False
     if not all(_has_same_content(getattr(build, field), files.tree, old_files.tree) for field in FILE_FIELDS):
         return False
     if build.files == old.files and _has_same_content(build.files, files.tree, old_files.tree):
-        return same([source.data for source in build.sets], [source.data for source in old.sets])
-    loaded, old_loaded = build.read(files), old.read(old_files)
+        return is_identical(
+            [source.data for source in build.inline_values], [source.data for source in old.inline_values]
+        )
+    loaded, old_loaded = build.load_values(files), old.load_values(old_files)
     if loaded.findings or old_loaded.findings:
         return False
     same_ignores = _list_ignores(loaded.sources) == _list_ignores(old_loaded.sources)
-    return same_ignores and same(layer(loaded.sources), layer(old_loaded.sources))
+    return same_ignores and is_identical(merge_sources(loaded.sources), merge_sources(old_loaded.sources))
 
 
 def _list_ignores(sources: Iterable[Source]) -> list[tuple[tuple[str, ...], str]]:
@@ -118,11 +120,11 @@ def _list_ignores(sources: Iterable[Source]) -> list[tuple[tuple[str, ...], str]
     return sorted(
         (ignore.codes, source.lines[ignore.line - 1].strip() if ignore.line else "")
         for source in sources
-        for ignore in comments.ignores(source)[0]
+        for ignore in comments.parse_ignore_comments(source)[0]
     )
 
 
-def _has_same_content(files: str | Iterable[str] | None, new: Tree, old: Tree) -> bool:
+def _has_same_content(files: str | Iterable[str] | None, new: FileSource, old: FileSource) -> bool:
     """Return whether the given file or files have the same content in both trees."""
     paths = [files] if isinstance(files, str) else files or ()
     return all(new.has(path) and old.has(path) and new.read(path) == old.read(path) for path in paths)

@@ -17,9 +17,9 @@ from distributed import Client
 from chartgen.chart.index import Index
 from chartgen.findings import Finding, Rejected
 from chartgen.project import batch, pool
-from chartgen.project.batch import Portion, Result
+from chartgen.project.batch import Batch, BuildResult
 from chartgen.project.build import FILE_FIELDS, Build
-from chartgen.project.file_source import normal
+from chartgen.project.file_source import normalize_path
 from chartgen.publishing import version as versions
 from chartgen.values import files as user_files
 from chartgen.version import __version__
@@ -32,11 +32,11 @@ _BATCHES_PER_THREAD = 2
 _MAX_ERROR_LENGTH = 300
 
 
-class OtherProgram(Exception):
+class VersionMismatchError(Exception):
     """The worker runs a different version of chartgen or Python. The message holds its versions."""
 
 
-def program() -> str:
+def describe_runtime() -> str:
     """Describe the chartgen and Python versions, which must match on every machine."""
     return f"chartgen {__version__} on Python {platform.python_version()}"
 
@@ -49,7 +49,7 @@ def connect(address: str) -> Client:
         raise ConnectionError(f"cannot connect to a scheduler at {address}: {error}") from None
     try:
         client.wait_for_workers(1, timeout=_TIMEOUT_SECONDS)
-        responses = client.run(program, on_error="return")
+        responses = client.run(describe_runtime, on_error="return")
     except TimeoutError:
         client.close()
         raise ConnectionError(f"the scheduler at {address} has no workers") from None
@@ -57,38 +57,40 @@ def connect(address: str) -> Client:
     incompatible = {
         worker: response if isinstance(response, str) else "no compatible chartgen"
         for worker, response in sorted(responses.items())
-        if response != program() and not isinstance(response, OSError)
+        if response != describe_runtime() and not isinstance(response, OSError)
     }
     if incompatible:
         client.close()
         details = ", ".join(f"{worker} has {response}" for worker, response in incompatible.items())
-        raise ConnectionError(f"all workers must run {program()}: {details}")
+        raise ConnectionError(f"all workers must run {describe_runtime()}: {details}")
     return client
 
 
-def run(batches: Sequence[Portion], client: Client) -> Generator[Result, None, None]:
+def run_batches(batches: Sequence[Batch], client: Client) -> Generator[BuildResult, None, None]:
     """Compile the batches on the workers and yield each build's result in order. Close the client afterward."""
     executor = client.get_executor(pure=False)
 
-    def submit(work: Portion) -> Future[bytes]:
-        files = _files(work)
+    def submit(work: Batch) -> Future[bytes]:
+        files = _read_batch_files(work)
         if files is not None:
-            remote_future: Future[bytes] = executor.submit(compile_sent, program(), pickle.dumps(work), files)
+            remote_future: Future[bytes] = executor.submit(
+                compile_on_worker, describe_runtime(), pickle.dumps(work), files
+            )
             return remote_future
         local_future: Future[bytes] = Future()
-        local_future.set_result(pickle.dumps(batch.for_each(batch.compile_build, work)))
+        local_future.set_result(pickle.dumps(batch.map_builds(batch.compile_build, work)))
         return local_future
 
     try:
         max_pending = _BATCHES_PER_THREAD * max(1, sum(client.nthreads().values()))
-        for work, future in pool.in_order(submit, batches, max_pending):
+        for work, future in pool.submit_in_order(submit, batches, max_pending):
             yield from _receive_results(work, future)
     finally:
         executor.shutdown(wait=False)
         client.close()
 
 
-def _files(batch: Portion) -> dict[str, bytes] | None:
+def _read_batch_files(batch: Batch) -> dict[str, bytes] | None:
     """Return the content of each file that a batch reads, keyed by its path relative to the build file.
 
     Return None if a file is unreadable or a path is absolute; such a batch can only be compiled locally.
@@ -97,18 +99,18 @@ def _files(batch: Portion) -> dict[str, bytes] | None:
     if any(Path(path).is_absolute() for path in paths | batch.indexes.keys()):
         return None
     try:
-        return {normal(path): user_files.read(path) for path in paths}
+        return {normalize_path(path): user_files.read_input(path) for path in paths}
     except Rejected:
         return None
 
 
-def _iter_input_paths(build: Build, batch: Portion) -> Iterator[str]:
+def _iter_input_paths(build: Build, batch: Batch) -> Iterator[str]:
     """Yield the paths of a build's values files, digests, patches, baseline, and the archives it is compared with."""
     yield from build.files
     for field_value in (getattr(build, field) for field in FILE_FIELDS):
         yield from [field_value] if isinstance(field_value, str) else field_value or ()
     index = batch.indexes[build.output]
-    for entry in versions.compared_with(index, build.name, build.version) if isinstance(index, Index) else ():
+    for entry in versions.list_comparison_entries(index, build.name, build.version) if isinstance(index, Index) else ():
         archive = Path(build.output, f"{build.name}-{entry['version']}.tgz")
         if archive.is_file():
             yield str(archive)
@@ -117,13 +119,13 @@ def _iter_input_paths(build: Build, batch: Portion) -> Iterator[str]:
         yield from (str(Path(build.output, url)) for url in entry["urls"])
 
 
-def compile_sent(expected_versions: str, pickled_batch: bytes, files: Mapping[str, bytes]) -> bytes:
-    """Compile a pickled `Portion` on a worker and return the pickled results.
+def compile_on_worker(expected_versions: str, pickled_batch: bytes, files: Mapping[str, bytes]) -> bytes:
+    """Compile a pickled `Batch` on a worker and return the pickled results.
 
     This uses a subprocess, because paths are relative to the build file and a process has only one working directory.
     """
-    if expected_versions != program():
-        raise OtherProgram(program())
+    if expected_versions != describe_runtime():
+        raise VersionMismatchError(describe_runtime())
     with tempfile.TemporaryDirectory(prefix="chartgen-") as root:
         # nest the directory, because some files are above the directory of the build file
         levels = max((path.split("/").count("..") for path in files), default=0)
@@ -141,17 +143,17 @@ def compile_sent(expected_versions: str, pickled_batch: bytes, files: Mapping[st
     return process.stdout
 
 
-def _receive_results(batch: Portion, future: Future[bytes]) -> list[Result]:
+def _receive_results(batch: Batch, future: Future[bytes]) -> list[BuildResult]:
     """Wait for a batch's results. If the worker failed, return an error finding for each build."""
     try:
-        results: list[Result] = pickle.loads(future.result())
+        results: list[BuildResult] = pickle.loads(future.result())
         return results
-    except OtherProgram as other:
+    except VersionMismatchError as other:
         finding = Finding(
             "other-worker",
             "a worker runs a different chartgen or Python version, so it did not compile the chart",
             found=str(other),
-            expected=program(),
+            expected=describe_runtime(),
         )
     except Exception as error:
         # the other charts are still built
@@ -160,4 +162,4 @@ def _receive_results(batch: Portion, future: Future[bytes]) -> list[Result]:
             "no worker could build this chart",
             found=f"{type(error).__name__}: {error}"[:_MAX_ERROR_LENGTH],
         )
-    return [Result(build, (finding,)) for build in batch.builds]
+    return [BuildResult(build, (finding,)) for build in batch.builds]

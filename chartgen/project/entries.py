@@ -10,11 +10,11 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from chartgen.compiler.baseline import baseline_file
-from chartgen.findings import Finding, Path, Span, any_error
+from chartgen.findings import Finding, KeyPath, Span, has_errors
 from chartgen.project import FILE, BuildFile, patterns
-from chartgen.project.build import KEYS, Build, Charts
-from chartgen.project.file_source import CachedTree, Disk, Tree, normal
-from chartgen.project.patterns import Variables
+from chartgen.project.build import FIELDS_BY_KEY, Build, ProjectCharts
+from chartgen.project.file_source import CachedFileSource, DiskFiles, FileSource, normalize_path
+from chartgen.project.patterns import VariableBindings
 from chartgen.schema import suggest
 from chartgen.target import names
 from chartgen.values import tree
@@ -24,70 +24,72 @@ from chartgen.values.source import Source
 _UNESCAPED_DOT = r"(?<!\\)\."
 
 
-def charts_in(build_file: BuildFile, tree: Tree | None = None) -> Charts:
+def expand_charts(build_file: BuildFile, tree: FileSource | None = None) -> ProjectCharts:
     """Return the charts of a build file, looking up values files in `tree` (by default, on disk).
 
     Errors are not raised, but returned in the `findings` of a chart or of the whole list.
     """
-    tree = CachedTree(tree or Disk())
+    tree = CachedFileSource(tree or DiskFiles())
     findings: list[Finding] = []
     builds: list[Build] = []
     for position in range(len(build_file.source.data.get("charts") or ())):
-        entry = _Entry(build_file.source, position, tree)
-        builds += entry.builds()
+        entry = _ChartEntry(build_file.source, position, tree)
+        builds += entry.iter_builds()
         findings += entry.findings
     # each entry reports the errors in `defaults` again
     findings = [*build_file.source.warnings, *dict.fromkeys(findings)]
-    return Charts(tuple(_report_duplicate_names(builds)), tuple(findings), build_file.selection, build_file.fail_on)
+    return ProjectCharts(
+        tuple(_report_duplicate_names(builds)), tuple(findings), build_file.selection, build_file.fail_on
+    )
 
 
-class _Layer(NamedTuple):
+class _ValuesLayer(NamedTuple):
     """An item of `values`: a pattern for one or more files. `path` is its key path in `chartgen.yaml`."""
 
     pattern: str
     optional: bool
-    path: Path
+    path: KeyPath
 
 
-class _Entry:
+class _ChartEntry:
     """An entry of `charts`, combined with `defaults`. Iterating over `builds()` adds errors to `findings`."""
 
-    def __init__(self, build_file: Source, position: int, tree: Tree) -> None:
+    def __init__(self, build_file: Source, position: int, tree: FileSource) -> None:
         self.build_file, self.tree = build_file, tree
-        self.path: Path = ("charts", position)
+        self.path: KeyPath = ("charts", position)
         self.entry: Mapping[str, Any] = build_file.data["charts"][position]
         self.defaults: Mapping[str, Any] = build_file.data.get("defaults") or {}
         self.layers = [*self._parse_layers(self.defaults, ("defaults",)), *self._parse_layers(self.entry, self.path)]
-        self.variable_names = patterns.variables("\n".join(layer.pattern for layer in self.layers))
+        self.variable_names = patterns.list_variables("\n".join(layer.pattern for layer in self.layers))
         self.findings: list[Finding] = []
 
-    def builds(self) -> Iterator[Build]:
+    def iter_builds(self) -> Iterator[Build]:
         self._report_unknown_variables()
         bindings = self._find_chart_variables()
-        if any_error(self.findings):
+        if has_errors(self.findings):
             return
         for variables in bindings:
             yield self._create_build(variables)
 
-    def _parse_layers(self, settings: Mapping[str, Any], path: Path) -> Iterator[_Layer]:
+    def _parse_layers(self, settings: Mapping[str, Any], path: KeyPath) -> Iterator[_ValuesLayer]:
         for position, item in enumerate(settings.get("values") or ()):
             item_path = (*path, "values", position)
             if isinstance(item, str):
-                yield _Layer(normal(item), False, item_path)
+                yield _ValuesLayer(normalize_path(item), False, item_path)
             else:
-                yield _Layer(normal(item["file"]), item.get("optional", False), (*item_path, "file"))
+                yield _ValuesLayer(normalize_path(item["file"]), item.get("optional", False), (*item_path, "file"))
 
-    def _report(self, findings: list[Finding], code: str, path: Path, message: str, **details: Any) -> None:
+    def _report(self, findings: list[Finding], code: str, path: KeyPath, message: str, **details: Any) -> None:
         span = self.build_file.value_spans.get(path) or self.build_file.spans.get(path)
         findings.append(Finding(code, message, path=path, spans=(span,) if span else (), **details))
 
-    def _find_chart_variables(self) -> list[Variables]:
+    def _find_chart_variables(self) -> list[VariableBindings]:
         """Return the variable bindings of each chart that the entry expands to."""
         if not self.variable_names:
             return [()]
-        with_variables = [layer for layer in self.layers if patterns.variables(layer.pattern)]
+        with_variables = [layer for layer in self.layers if patterns.list_variables(layer.pattern)]
         for layer in with_variables:
-            if set(patterns.variables(layer.pattern)) == set(self.variable_names):
+            if set(patterns.list_variables(layer.pattern)) == set(self.variable_names):
                 return self._extract_variables(layer)
         placeholders = [f"{{{name}}}" for name in self.variable_names]
         self._report(
@@ -100,11 +102,11 @@ class _Entry:
         )
         return []
 
-    def _extract_variables(self, layer: _Layer) -> list[Variables]:
+    def _extract_variables(self, layer: _ValuesLayer) -> list[VariableBindings]:
         """Return the distinct variable bindings of the paths that a layer matches."""
-        bindings: dict[Variables, None] = {}
-        for path in self._find_values_files(patterns.as_glob(layer.pattern)):
-            if (variables := patterns.extracted(layer.pattern, path)) is None:
+        bindings: dict[VariableBindings, None] = {}
+        for path in self._find_values_files(patterns.convert_to_glob(layer.pattern)):
+            if (variables := patterns.extract_variables(layer.pattern, path)) is None:
                 continue
             bindings[variables] = None
             if patterns.is_ambiguous(layer.pattern, path):
@@ -118,26 +120,26 @@ class _Entry:
     def _find_values_files(self, pattern: str) -> list[str]:
         """Return the values files that a glob matches, excluding baseline files (`*.adopted.yaml`)."""
         matching = self.tree.find_matches(pattern)
-        return [normal(path) for path in matching if not baseline_file.is_baseline_file(path)]
+        return [normalize_path(path) for path in matching if not baseline_file.is_baseline_file(path)]
 
-    def _report_missing(self, findings: list[Finding], layer: _Layer, pattern: str) -> None:
+    def _report_missing(self, findings: list[Finding], layer: _ValuesLayer, pattern: str) -> None:
         optional = f"{{file: {_quote_for_flow_style(layer.pattern)}, optional: true}}"
         hint = f"paths are relative to the directory of {FILE}; for an optional file, write {optional}"
         self._report(findings, "values-missing", layer.path, f"no file matches {pattern}", hint=hint)
 
     def _report_unknown_variables(self) -> None:
         """Report each variable that the entry's settings use but none of its paths defines."""
-        settings = [((*self.path, key), self.entry.get(key)) for key in ("name", "set", *KEYS)]
-        used_defaults = ("set", *(key for key in KEYS if self.entry.get(key) is None))
+        settings = [((*self.path, key), self.entry.get(key)) for key in ("name", "set", *FIELDS_BY_KEY)]
+        used_defaults = ("set", *(key for key in FIELDS_BY_KEY if self.entry.get(key) is None))
         settings += [(("defaults", key), self.defaults.get(key)) for key in used_defaults]
         for start, setting in settings:
             for path, text in tree.walk(setting, start):
-                for name in patterns.variables(text) if isinstance(text, str) else ():
+                for name in patterns.list_variables(text) if isinstance(text, str) else ():
                     if name not in self.variable_names:
                         self._report_unknown_variable(name, path)
 
-    def _report_unknown_variable(self, name: str, path: Path) -> None:
-        suggestion = suggest.closest(name, self.variable_names)
+    def _report_unknown_variable(self, name: str, path: KeyPath) -> None:
+        suggestion = suggest.find_closest(name, self.variable_names)
         literal_braces_hint = "for literal braces, set the value in a values file instead"
         self._report(
             self.findings,
@@ -149,13 +151,13 @@ class _Entry:
             hint=f"did you mean {{{suggestion}}}?" if suggestion else literal_braces_hint,
         )
 
-    def _create_build(self, variables: Variables) -> Build:
+    def _create_build(self, variables: VariableBindings) -> Build:
         """Create the build for one set of variable bindings."""
         values = dict(variables)
         findings: list[Finding] = []
-        files = list(self._files(values, findings))
-        name = patterns.filled(self.entry["name"], values)
-        if not names.CHART.allows(name):
+        files = list(self._iter_values_files(values, findings))
+        name = patterns.substitute(self.entry["name"], values)
+        if not names.CHART.is_valid(name):
             self._report(
                 findings,
                 "bad-chart-name",
@@ -166,18 +168,18 @@ class _Entry:
             )
         settings: dict[str, Any] = {}
         for key, value in (*self.defaults.items(), *self.entry.items()):
-            if key in KEYS and value is not None:
-                filled = patterns.filled_in(value, values)
-                settings[KEYS[key]] = tuple(filled) if isinstance(filled, list) else filled
+            if key in FIELDS_BY_KEY and value is not None:
+                filled = patterns.substitute_in_data(value, values)
+                settings[FIELDS_BY_KEY[key]] = tuple(filled) if isinstance(filled, list) else filled
         self._validate_helm_release(settings, findings)
-        baseline_path = baseline_file.path_for(files)
+        baseline_path = baseline_file.get_baseline_path(files)
         if baseline_path is not None and self.tree.has(baseline_path):
             settings.setdefault("baseline", baseline_path)
         sets = [_load_set_values(self.build_file, path, values, findings) for path in (("defaults",), self.path)]
         return Build(
             name=name,
             files=tuple(files),
-            sets=tuple(source for source in sets if source is not None),
+            inline_values=tuple(source for source in sets if source is not None),
             variables=variables,
             span=self.build_file.value_spans.get((*self.path, "name")),
             findings=tuple(findings),
@@ -188,15 +190,15 @@ class _Entry:
         """Report a `release` or `namespace` that is invalid after variable substitution."""
         for rule in (names.RELEASE, names.NAMESPACE):
             key, name = rule.subject, settings.get(rule.subject)
-            if name is not None and not rule.allows(name):
+            if name is not None and not rule.is_valid(name):
                 path = (*self.path, key) if self.entry.get(key) is not None else ("defaults", key)
                 message = f"{name} is not a valid {key} name"
                 self._report(findings, "bad-target-name", path, message, found=name, expected=rule.expected)
 
-    def _files(self, values: Mapping[str, str], findings: list[Finding]) -> Iterator[str]:
+    def _iter_values_files(self, values: Mapping[str, str], findings: list[Finding]) -> Iterator[str]:
         """Yield the chart's values files. Add an error to `findings` for each required path that matches no file."""
         for layer in self.layers:
-            pattern = patterns.filled_path(layer.pattern, values)
+            pattern = patterns.substitute_in_path(layer.pattern, values)
             if patterns.is_glob(layer.pattern):
                 matches = self._find_values_files(pattern)
             else:
@@ -212,27 +214,29 @@ def _quote_for_flow_style(pattern: str) -> str:
 
 
 def _load_set_values(
-    build_file: Source, parent: Path, variables: Mapping[str, str], findings: list[Finding]
+    build_file: Source, parent: KeyPath, variables: Mapping[str, str], findings: list[Finding]
 ) -> Source | None:
     """Return the values under `set` of a chart or of `defaults`, with their locations, or None if there are none.
 
     Dotted keys are expanded: `{server.replicas: 3}` becomes `{server: {replicas: 3}}`.
     """
     set_path = (*parent, "set")
-    settings = tree.at(build_file.data, set_path)
+    settings = tree.get_value(build_file.data, set_path)
     if not settings:
         return None
-    paths: dict[Any, Path] = {
+    paths: dict[Any, KeyPath] = {
         key: tuple(part.replace("\\.", ".") for part in re.split(_UNESCAPED_DOT, key)) for key in settings
     }
 
-    def remap_spans(spans: Mapping[Path, Span]) -> dict[Path, Span]:
+    def remap_spans(spans: Mapping[KeyPath, Span]) -> dict[KeyPath, Span]:
         located_paths = [path for path, _ in tree.walk(settings) if path and (*set_path, *path) in spans]
         return {(*paths[path[0]], *path[1:]): spans[(*set_path, *path)] for path in located_paths}
 
     data: dict[str, Any] = {}
     for key, value in settings.items():
-        for duplicate in _merge(data, tree.replaced({}, paths[key], patterns.filled_in(value, variables))):
+        for duplicate in _merge_in_place(
+            data, tree.replace_value({}, paths[key], patterns.substitute_in_data(value, variables))
+        ):
             span, message = build_file.spans[(*set_path, key)], f"{'.'.join(duplicate)} is set twice"
             findings.append(
                 Finding(
@@ -241,19 +245,21 @@ def _load_set_values(
             )
     key_spans = remap_spans(build_file.spans)
     # `server` shares the location of `server.replicas`
-    parent_spans = {part: span for path, span in reversed(key_spans.items()) for part in tree.upwards(path)}
+    parent_spans = {part: span for path, span in reversed(key_spans.items()) for part in tree.iter_ancestors(path)}
     return Source(
         build_file.name, data, parent_spans | key_spans, remap_spans(build_file.value_spans), lines=build_file.lines
     )
 
 
-def _merge(data: dict[str, Any], additions: Mapping[str, Any], path: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
+def _merge_in_place(
+    data: dict[str, Any], additions: Mapping[str, Any], path: tuple[str, ...] = ()
+) -> Iterator[tuple[str, ...]]:
     """Merge values into `data` in place. Yield the path of each conflict, where the existing value is kept."""
     for key, value in additions.items():
         if key not in data:
             data[key] = value
         elif isinstance(data[key], dict) and isinstance(value, dict):
-            yield from _merge(data[key], value, (*path, key))
+            yield from _merge_in_place(data[key], value, (*path, key))
         else:
             yield (*path, key)
 
@@ -262,7 +268,7 @@ def _report_duplicate_names(builds: Iterable[Build]) -> Iterator[Build]:
     """Yield the builds, adding an error to each that repeats the name and output directory of an earlier build."""
     builds_by_name: dict[tuple[str, str], Build] = {}
     for build in builds:
-        first = builds_by_name.setdefault((normal(build.output), build.name), build)
+        first = builds_by_name.setdefault((normalize_path(build.output), build.name), build)
         if first is build:
             yield build
             continue

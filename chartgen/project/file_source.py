@@ -6,12 +6,12 @@ from collections.abc import Iterable
 from functools import cache
 from typing import Protocol
 
-from chartgen.findings import Rejected, remembered
+from chartgen.findings import Rejected, read_cached
 from chartgen.values import files, source
 from chartgen.values.source import Source
 
 
-class Tree(Protocol):
+class FileSource(Protocol):
     """Files on disk or in a revision. Paths are relative to the build file's directory and use forward slashes."""
 
     def find_matches(self, pattern: str) -> Iterable[str]:
@@ -24,7 +24,7 @@ class Tree(Protocol):
         """Return the content of a file. Raise `Rejected` if it cannot be read."""
 
 
-class Disk:
+class DiskFiles:
     """The files on disk. Paths are relative to `directory`."""
 
     def __init__(self, directory: str = "") -> None:
@@ -38,28 +38,28 @@ class Disk:
         return os.path.isfile(os.path.join(self.directory, path))
 
     def read(self, path: str) -> bytes:
-        return files.read(os.path.join(self.directory, path))
+        return files.read_input(os.path.join(self.directory, path))
 
 
-class CachedTree:
+class CachedFileSource:
     """A tree that caches which files exist, because many charts ask for the same ones."""
 
-    def __init__(self, tree: Tree) -> None:
+    def __init__(self, tree: FileSource) -> None:
         self.find_matches, self.has, self.read = cache(tree.find_matches), cache(tree.has), tree.read
 
 
 class ValuesFiles:
     """The values files in a tree. A file that several charts share is read once."""
 
-    def __init__(self, tree: Tree) -> None:
+    def __init__(self, tree: FileSource) -> None:
         self.tree = tree
         self._sources: dict[str, Source | Rejected] = {}
 
-    def source(self, path: str) -> Source:
+    def load(self, path: str) -> Source:
         """Load a values file. Raise `Rejected` if it cannot be read or parsed."""
-        return remembered(self._sources, path, lambda: source.read_text(self.tree.read(path), path))
+        return read_cached(self._sources, path, lambda: source.read_text(self.tree.read(path), path))
 
 
-def normal(path: str) -> str:
+def normalize_path(path: str) -> str:
     """Normalize a path and use forward slashes, as findings print it."""
     return os.path.normpath(path).replace(os.sep, "/")

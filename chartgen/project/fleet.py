@@ -16,16 +16,16 @@ from typing import TypeVar
 from chartgen import optional_deps
 from chartgen.chart import atomic, publish
 from chartgen.chart.index import Index
-from chartgen.chart.published import released
+from chartgen.chart.published import read_published_charts
 from chartgen.findings import Finding, Rejected
 from chartgen.project import batch, pulls
-from chartgen.project.batch import Portion, Result
-from chartgen.project.build import Build, Charts
-from chartgen.project.file_source import Disk, ValuesFiles
-from chartgen.project.stale import Compared
+from chartgen.project.batch import Batch, BuildResult
+from chartgen.project.build import Build, ProjectCharts
+from chartgen.project.file_source import DiskFiles, ValuesFiles
+from chartgen.project.stale import StalenessResult
 from chartgen.project.targets import TargetFinder
 from chartgen.publishing import version as versions
-from chartgen.publishing.version import Step
+from chartgen.publishing.version import VersionBump
 
 T = TypeVar("T")
 # Builds per batch, for a local process and for a remote worker. A batch reads shared files only once, but an interrupt
@@ -33,74 +33,76 @@ T = TypeVar("T")
 _LOCAL_BATCH_SIZE, _REMOTE_BATCH_SIZE = 4, 8
 
 
-class NoScheduler(Exception):
+class SchedulerUnavailableError(Exception):
     """No Dask scheduler with compatible workers is available. The message gives the reason."""
 
 
-def check(charts: Charts, *, workers: int | None = None) -> Iterator[Result]:
+def check_all(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[BuildResult]:
     """Check the charts and yield their results in order.
 
     `workers` is the number of processes, by default one per CPU.
     """
     builds = [*map(TargetFinder().add_previous_version, charts.builds)]
-    return _run(batch.check, _split_into_batches(builds, Portion((), charts.selection)), workers)
+    return _run_batches(batch.check_build, _split_into_batches(builds, Batch((), charts.selection)), workers)
 
 
-def compared(charts: Charts, *, workers: int | None = None) -> Iterator[Compared]:
+def compare_all(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[StalenessResult]:
     """Compare the charts with those in their output directories and yield the results in order. Write nothing.
 
     Raise `OSError` if the published charts cannot be read.
     """
-    template = Portion((), charts.selection, indexes=_indexes(charts.builds))
-    return _run(batch.compare, _split_into_batches(charts.builds, template), workers)
+    template = Batch((), charts.selection, indexes=_read_indexes(charts.builds))
+    return _run_batches(batch.compare_build, _split_into_batches(charts.builds, template), workers)
 
 
-def build(
-    charts: Charts,
+def build_all(
+    charts: ProjectCharts,
     *,
-    step: Step | None = None,
+    step: VersionBump | None = None,
     fail_on: str = "error",
     workers: int | None = None,
     scheduler: str | None = None,
     plain_http: bool = False,
-    done: Callable[[Build], object] = lambda build: None,
-) -> list[Result]:
+    on_built: Callable[[Build], object] = lambda build: None,
+) -> list[BuildResult]:
     """Build all charts and write those that are not rejected to their output directories.
 
     All charts of a directory appear at the end, together with its index. After an interrupt, the finished charts still
-    appear. `done` is called after each build. `scheduler` is the address of a Dask scheduler to compile on.
+    appear. `on_built` is called after each build. `scheduler` is the address of a Dask scheduler to compile on.
 
-    If a chart cannot be written, write the others and then raise `OSError`. Raise `NoScheduler` if the scheduler is
+    If a chart cannot be written, write the others and then raise `OSError`. Raise `SchedulerUnavailableError` if the scheduler is
     unavailable.
     """
-    template = Portion((), charts.selection, step, fail_on, _indexes(charts.builds))
-    ready: list[Result] = []
+    template = Batch((), charts.selection, step, fail_on, _read_indexes(charts.builds))
+    ready: list[BuildResult] = []
     with ExitStack() as stack:
         if any(build.registry for build in charts.builds):
             pull_directory = stack.enter_context(tempfile.TemporaryDirectory())
-            pulled = pulls.newest(charts.builds, pull_directory, plain_http=plain_http)
+            pulled = pulls.pull_latest_charts(charts.builds, pull_directory, plain_http=plain_http)
             template = template._replace(pulled=dict(zip(map(_get_chart_key, charts.builds), pulled, strict=True)))
-        stagings = {output: stack.enter_context(atomic.staging_in(Path(output))) for output in template.indexes}
+        stagings = {
+            output: stack.enter_context(atomic.use_staging_directory(Path(output))) for output in template.indexes
+        }
         template = template._replace(stagings=stagings)
         compiled = stack.enter_context(closing(_compile_builds(charts.builds, template, workers, scheduler)))
         try:
             for result in compiled:
-                ready.append(batch.staged(result, template))
-                done(result.build)
+                ready.append(batch.stage_result(result, template))
+                on_built(result.build)
         finally:
             results = _move_staged_charts(ready, template)
-    failed = next((result.failed for result in results if result.failed is not None), None)
+    failed = next((result.io_error for result in results if result.io_error is not None), None)
     if failed is not None:
         raise failed
     return results
 
 
-def _indexes(builds: Iterable[Build]) -> dict[str, Index | Rejected | OSError]:
+def _read_indexes(builds: Iterable[Build]) -> dict[str, Index | Rejected | OSError]:
     """Return the index of each output directory, or the error that reading it raised."""
     indexes: dict[str, Index | Rejected | OSError] = {}
     for output in dict.fromkeys(build.output for build in builds):
         try:
-            indexes[output] = released(Path(output))
+            indexes[output] = read_published_charts(Path(output))
         except (Rejected, OSError) as error:
             indexes[output] = error
     return indexes
@@ -110,7 +112,7 @@ def _get_chart_key(build: Build) -> tuple[str, str]:
     return build.output, build.name
 
 
-def _split_into_batches(builds: Sequence[Build], template: Portion, size: int = _LOCAL_BATCH_SIZE) -> list[Portion]:
+def _split_into_batches(builds: Sequence[Build], template: Batch, size: int = _LOCAL_BATCH_SIZE) -> list[Batch]:
     """Split the builds into batches: copies of `template` with a few builds and only their published versions."""
     return [
         template._replace(
@@ -136,36 +138,36 @@ def _filter_indexes(
     return filtered
 
 
-def _run(
-    function: Callable[[Build, Portion, ValuesFiles], T], batches: Sequence[Portion], workers: int | None
+def _run_batches(
+    function: Callable[[Build, Batch, ValuesFiles], T], batches: Sequence[Batch], workers: int | None
 ) -> Generator[T, None, None]:
     """Call a function of the `batch` module for each build and yield the results in order."""
     # `build --check` of one chart imports this module, but starts no processes
     from chartgen.project import pool
 
-    for results in pool.run(partial(batch.for_each, function), batches, workers or pool.processors()):
+    for results in pool.map_in_processes(partial(batch.map_builds, function), batches, workers or pool.count_cpus()):
         yield from results
 
 
 def _compile_builds(
-    builds: Sequence[Build], template: Portion, workers: int | None, scheduler: str | None
-) -> Generator[Result, None, None]:
+    builds: Sequence[Build], template: Batch, workers: int | None, scheduler: str | None
+) -> Generator[BuildResult, None, None]:
     if scheduler is None:
-        return _run(batch.compile_build, _split_into_batches(builds, template), workers)
+        return _run_batches(batch.compile_build, _split_into_batches(builds, template), workers)
     try:
         from chartgen.project import dask
     except ImportError:
-        raise NoScheduler(f"Dask is not installed; {optional_deps.install('dask')}") from None
+        raise SchedulerUnavailableError(f"Dask is not installed; {optional_deps.suggest_install('dask')}") from None
     try:
         # remote workers cannot write to local staging directories
-        return dask.run(
+        return dask.run_batches(
             _split_into_batches(builds, template._replace(stagings={}), _REMOTE_BATCH_SIZE), dask.connect(scheduler)
         )
     except ConnectionError as error:
-        raise NoScheduler(str(error)) from None
+        raise SchedulerUnavailableError(str(error)) from None
 
 
-def _move_staged_charts(ready: Sequence[Result], template: Portion) -> list[Result]:
+def _move_staged_charts(ready: Sequence[BuildResult], template: Batch) -> list[BuildResult]:
     """Move staged charts to their output directories. Return all results, updated with any write errors."""
     results = [*ready]
     for output in template.stagings:
@@ -174,34 +176,41 @@ def _move_staged_charts(ready: Sequence[Result], template: Portion) -> list[Resu
             for position, chart in enumerate(ready)
             if chart.staged is not None and chart.build.output == output
         }
-        placed = publish.place([*staged.values()], output) if staged else []
+        placed = publish.move_staged_charts([*staged.values()], output) if staged else []
         for position, result in zip(staged, placed, strict=True):
             summary = results[position].summary
             if isinstance(result, Rejected):
                 # another process has published this version in the meantime
                 results[position] = _rebuild(results[position].build, template)
             elif isinstance(result, OSError):
-                results[position] = results[position]._replace(summary=None, failed=result)
+                results[position] = results[position]._replace(summary=None, io_error=result)
             elif summary is not None:
                 results[position] = results[position]._replace(summary=summary._replace(published=result))
     return results
 
 
-def _rebuild(build: Build, template: Portion) -> Result:
+def _rebuild(build: Build, template: Batch) -> BuildResult:
     """Build one chart again and write it to its output directory, choosing its version anew."""
     try:
-        chart = batch.chart(build, template, ValuesFiles(Disk()))
-        outcome = versions.published(
-            chart, build.output, build.version, template.step, folder=build.folder, pulled=template.newest(build)
+        chart = batch.compile_chart(build, template, ValuesFiles(DiskFiles()))
+        outcome = versions.publish_chart(
+            chart,
+            build.output,
+            build.version,
+            template.step,
+            folder=build.folder,
+            pulled=template.get_pulled_charts(build),
         )
     except Rejected as rejected:
-        return Result(build, rejected.diagnostics)
+        return BuildResult(build, rejected.diagnostics)
     except OSError as error:
-        return Result(build, failed=error)
-    return Result(build, outcome.decision.findings(template.selection), versions.summary(outcome))
+        return BuildResult(build, io_error=error)
+    return BuildResult(
+        build, outcome.decision.collect_findings(template.selection), versions.summarize_outcome(outcome)
+    )
 
 
-def merged_findings(results: Iterable[Result | Compared]) -> tuple[Finding, ...]:
+def merge_findings(results: Iterable[BuildResult | StalenessResult]) -> tuple[Finding, ...]:
     """Deduplicate the findings of several builds, and label each with the names of its charts.
 
     An unused ignore comment is reported only if it is unused in every chart that reads its file.

@@ -9,7 +9,7 @@ class GitError(Exception):
     """A git command failed, or git is not installed. The message says why."""
 
 
-class Base(NamedTuple):
+class ComparisonBase(NamedTuple):
     """The commit that `--changed-since` compares with. `is_fallback` means that it replaces an unknown merge base."""
 
     commit: str
@@ -37,7 +37,7 @@ def read_fields(*arguments: str) -> list[str]:
     return [field for field in os.fsdecode(run(*arguments)).split("\0") if field]
 
 
-def succeeds(*arguments: str) -> bool:
+def is_successful(*arguments: str) -> bool:
     """Return whether a git command exits with 0."""
     try:
         run(*arguments)
@@ -70,7 +70,7 @@ def find_merge_base(commit: str) -> str | None:
         return None
 
 
-def find_base(revision: str) -> Base:
+def find_base(revision: str) -> ComparisonBase:
     """Return the merge base of a revision and HEAD.
 
     As in `git diff`, `REV...` also means the merge base, and `REV..` means the revision itself.
@@ -81,10 +81,10 @@ def find_base(revision: str) -> Base:
     elif name.endswith("."):
         name = name.removesuffix(".")
     else:
-        return Base(resolve_commit(name))
+        return ComparisonBase(resolve_commit(name))
     commit = resolve_commit(name)
     merge_base = find_merge_base(commit)
-    return Base(merge_base or commit, is_fallback=merge_base is None)
+    return ComparisonBase(merge_base or commit, is_fallback=merge_base is None)
 
 
 def find_old_path(commit: str, path: str) -> str | None:
@@ -103,7 +103,7 @@ def find_old_path(commit: str, path: str) -> str | None:
 
 def fetch_commit(commit: str) -> None:
     """Fetch a commit from origin unless the clone has it."""
-    if not succeeds("cat-file", "-e", f"{commit}^{{commit}}"):
+    if not is_successful("cat-file", "-e", f"{commit}^{{commit}}"):
         _fetch(commit)
 
 

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any
 
-Variables = tuple[tuple[str, str], ...]
+VariableBindings = tuple[tuple[str, str], ...]
 # not ${…} and {{ … }}, which belong to other tools
 VARIABLE = re.compile(r"(?<![{$])\{([A-Za-z][A-Za-z0-9_]*)\}(?!\})")
 _GLOB = r"[*?[]"
@@ -18,7 +18,7 @@ _GLOB = r"[*?[]"
 _TOKEN = re.compile(rf"{VARIABLE.pattern}|\[(?P<characters>.[^]]*)\]|.", re.DOTALL)
 
 
-def variables(text: str) -> tuple[str, ...]:
+def list_variables(text: str) -> tuple[str, ...]:
     """Return the distinct variable names in a string, in order of appearance."""
     return tuple(dict.fromkeys(VARIABLE.findall(text)))
 
@@ -28,28 +28,28 @@ def is_glob(pattern: str) -> bool:
     return re.search(_GLOB, pattern) is not None
 
 
-def filled(text: str, values: Mapping[str, str]) -> str:
+def substitute(text: str, values: Mapping[str, str]) -> str:
     """Substitute the variables in a string, leaving those without a value unchanged."""
     return VARIABLE.sub(lambda match: values.get(match[1], match[0]), text)
 
 
-def filled_path(pattern: str, values: Mapping[str, str]) -> str:
+def substitute_in_path(pattern: str, values: Mapping[str, str]) -> str:
     """Substitute the variables in a path pattern. If it is a glob, escape wildcards in their values."""
     if not is_glob(pattern):
-        return filled(pattern, values)
-    return filled(pattern, {name: glob.escape(value) for name, value in values.items()})
+        return substitute(pattern, values)
+    return substitute(pattern, {name: glob.escape(value) for name, value in values.items()})
 
 
-def filled_in(data: Any, values: Mapping[str, str]) -> Any:
+def substitute_in_data(data: Any, values: Mapping[str, str]) -> Any:
     """Substitute the variables in all strings of nested data, except in keys."""
     if isinstance(data, str):
-        return filled(data, values)
+        return substitute(data, values)
     if isinstance(data, dict):
-        return {key: filled_in(item, values) for key, item in data.items()}
-    return [filled_in(item, values) for item in data] if isinstance(data, list) else data
+        return {key: substitute_in_data(item, values) for key, item in data.items()}
+    return [substitute_in_data(item, values) for item in data] if isinstance(data, list) else data
 
 
-def as_glob(pattern: str) -> str:
+def convert_to_glob(pattern: str) -> str:
     """Return a glob that matches a superset of the files that the pattern matches."""
     return VARIABLE.sub("*", pattern)
 
@@ -90,12 +90,12 @@ def _translate_segment(segment: str, names: set[str], lazy_suffix: str) -> str:
     return _TOKEN.sub(translate, segment)
 
 
-def matches(pattern: str, path: str) -> bool:
+def is_match(pattern: str, path: str) -> bool:
     """Return whether a pattern matches a path."""
     return _compile_pattern(pattern, "?").fullmatch(path) is not None
 
 
-def extracted(pattern: str, path: str, *, shortest: bool = True) -> Variables | None:
+def extract_variables(pattern: str, path: str, *, shortest: bool = True) -> VariableBindings | None:
     """Return the variable bindings for a path, sorted by name, or None if the pattern does not match.
 
     Earlier variables take the shortest possible values, or the longest if `shortest` is false.
@@ -106,4 +106,4 @@ def extracted(pattern: str, path: str, *, shortest: bool = True) -> Variables | 
 
 def is_ambiguous(pattern: str, path: str) -> bool:
     """Return whether a path matches with more than one set of bindings, as `x-y-z` does for `{a}-{b}`."""
-    return extracted(pattern, path, shortest=False) != extracted(pattern, path)
+    return extract_variables(pattern, path, shortest=False) != extract_variables(pattern, path)

@@ -20,14 +20,14 @@ R = TypeVar("R")
 _BATCHES_PER_PROCESS = 3
 
 
-def processors() -> int:
+def count_cpus() -> int:
     """Return the number of CPUs that this process may use."""
     if hasattr(os, "sched_getaffinity"):
         return len(os.sched_getaffinity(0))
     return os.cpu_count() or 1
 
 
-def run(function: Callable[[T], R], batches: Sequence[T], processes: int) -> Generator[R, None, None]:
+def map_in_processes(function: Callable[[T], R], batches: Sequence[T], processes: int) -> Generator[R, None, None]:
     """Yield the result of `function` for each batch, in order.
 
     Exceptions from the function propagate. Raise `ChildProcessError` if a process exits before it finishes its work.
@@ -36,9 +36,9 @@ def run(function: Callable[[T], R], batches: Sequence[T], processes: int) -> Gen
     if processes < 2:
         yield from map(function, batches)
         return
-    pool = ProcessPoolExecutor(processes, context(), initializer=prepare)
+    pool = ProcessPoolExecutor(processes, get_process_context(), initializer=initialize_worker)
     try:
-        for _, future in in_order(
+        for _, future in submit_in_order(
             lambda batch: pool.submit(function, batch), batches, processes * _BATCHES_PER_PROCESS
         ):
             yield future.result()
@@ -48,14 +48,16 @@ def run(function: Callable[[T], R], batches: Sequence[T], processes: int) -> Gen
         pool.shutdown(cancel_futures=True)
 
 
-def context() -> "ForkContext | SpawnContext":
+def get_process_context() -> "ForkContext | SpawnContext":
     """Return the multiprocessing context: fork where that is safe, otherwise spawn."""
     # a fork copies the locks of other threads, but not the threads that release them
     can_fork = sys.platform == "linux" and threading.active_count() == 1
     return multiprocessing.get_context("fork") if can_fork else multiprocessing.get_context("spawn")
 
 
-def in_order(submit: Callable[[T], Future[R]], batches: Iterable[T], ahead: int) -> Iterator[tuple[T, Future[R]]]:
+def submit_in_order(
+    submit: Callable[[T], Future[R]], batches: Iterable[T], ahead: int
+) -> Iterator[tuple[T, Future[R]]]:
     """Submit the batches and yield each with its future, in order, keeping the next `ahead` batches in flight."""
     pending: deque[tuple[T, Future[R]]] = deque()
     for batch in batches:
@@ -66,7 +68,7 @@ def in_order(submit: Callable[[T], Future[R]], batches: Iterable[T], ahead: int)
         yield pending.popleft()
 
 
-def prepare() -> None:
+def initialize_worker() -> None:
     """Initialize a child process: leave interrupts to the parent, and exit when the parent does."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)

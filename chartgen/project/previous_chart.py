@@ -6,15 +6,15 @@ from typing import Any, NamedTuple
 
 from chartgen import schema
 from chartgen.chart import metadata, reader
-from chartgen.compiler.checks import Checked
+from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
 from chartgen.diff import recompile
-from chartgen.findings import Rejected, dotted
+from chartgen.findings import Rejected, format_path
 from chartgen.project.build import Build
 from chartgen.project.targets import TargetFinder
-from chartgen.transforms import Alterations
-from chartgen.transforms.images import Renaming
-from chartgen.values import layer, source, tree
+from chartgen.transforms import Transforms
+from chartgen.transforms.images import ImageRewrite
+from chartgen.values import merge_sources, source, tree
 from chartgen.values.source import Source
 
 # the flags that change a chart's objects or the values that it accepts
@@ -30,29 +30,32 @@ class PreviousChart(NamedTuple):
 
     def inherit_flags(self, options: Options) -> Options:
         """Fill in the flags that `options` omit from those that the chart records. It records no file names."""
-        recorded = recompile.pairs(recompile.flags(self.entry))
-        alterations = options.alterations or Alterations()
-        images = alterations.images or Renaming()
+        recorded = recompile.parse_flag_arguments(recompile.read_build_flags(self.entry))
+        alterations = options.transforms or Transforms()
+        images = alterations.images or ImageRewrite()
         if "--mirror" in recorded and not images.mirror:
             options = options._replace(
-                alterations=alterations._replace(images=images._replace(mirror=recorded["--mirror"]))
+                transforms=alterations._replace(images=images._replace(mirror=recorded["--mirror"]))
             )
         return options._replace(
             strict=options.strict and "--lenient" not in recorded,
-            late=options.late or recompile.install_values(self.entry),
+            late=options.late or recompile.read_install_time_keys(self.entry),
             kube_version=options.kube_version or recorded.get("--kube-version"),
         )
 
-    def describe_difference(self, checked: Checked, options: Options, overrides: Sequence[Source]) -> str:
+    def describe_difference(self, checked: CheckResult, options: Options, overrides: Sequence[Source]) -> str:
         """Return why a build would not reproduce the chart, or "". The values in `overrides` may differ."""
         name = f"{self.entry['name']} {self.entry['version']} in {self.directory}"
-        recorded, passed = recompile.pairs(recompile.flags(self.entry)), recompile.pairs(options.flags)
+        recorded, passed = (
+            recompile.parse_flag_arguments(recompile.read_build_flags(self.entry)),
+            recompile.parse_flag_arguments(options.flags),
+        )
         if flags := [flag for flag in _COMPARED_FLAGS if recorded.get(flag) != passed.get(flag)]:
             return (
                 f"the steps would change the release, because {name} was built with different {' and '.join(flags)} "
                 "(pass the flags and files of that build, or build and install a new version first)"
             )
-        if "--baseline" in recorded and (options.alterations is None or options.alterations.baseline is None):
+        if "--baseline" in recorded and (options.transforms is None or options.transforms.baseline is None):
             return f"the steps would restart pods, because the baseline of {name} is missing (restore *.adopted.yaml)"
         if keys := self._find_changed_keys(checked, overrides):
             listed = ", ".join(keys[:_MAX_KEYS]) + (", …" if len(keys) > _MAX_KEYS else "")
@@ -62,23 +65,27 @@ class PreviousChart(NamedTuple):
             )
         return ""
 
-    def _find_changed_keys(self, checked: Checked, overrides: Sequence[Source]) -> list[str]:
-        values = schema.settled(checked.merged.effective)
-        digest = f"sha256:{metadata.inputs_digest(values, recompile.flags(self.entry))}"
+    def _find_changed_keys(self, checked: CheckResult, overrides: Sequence[Source]) -> list[str]:
+        values = schema.normalize_values(checked.merged.effective)
+        digest = f"sha256:{metadata.hash_inputs(values, recompile.read_build_flags(self.entry))}"
         if digest == (self.entry.get("annotations") or {}).get(metadata.INPUTS):
             return []
         if (recorded := self._read_values()) is None:
             return ["its archive is missing, so the keys are unknown"]
-        old, new, overridden = tree.leaves(metadata.own(recorded)), tree.leaves(metadata.own(values)), layer(overrides)
-        changed = [path for path in {**old, **new} if path and not tree.same(old.get(path), new.get(path))]
-        return [dotted(path) for path in changed if not tree.has(overridden, path)]
+        old, new, overridden = (
+            tree.collect_leaves(metadata.extract_overrides(recorded)),
+            tree.collect_leaves(metadata.extract_overrides(values)),
+            merge_sources(overrides),
+        )
+        changed = [path for path in {**old, **new} if path and not tree.is_identical(old.get(path), new.get(path))]
+        return [format_path(path) for path in changed if not tree.has_path(overridden, path)]
 
     def _read_values(self) -> Mapping[str, Any] | None:
         """Return the values in the chart's archive or directory, or None if neither exists."""
         name, version = self.entry["name"], self.entry["version"]
         for location in (f"{name}-{version}.tgz", f"{name}/{version}", name):
             try:
-                files = reader.files(Path(self.directory, location))
+                files = reader.read_chart_files(Path(self.directory, location))
                 return dict(source.read_text(files.get("values.yaml") or b"{}", location).data)
             except Rejected:
                 continue

@@ -19,26 +19,26 @@ from chartgen.publishing import registry
 from chartgen.publishing.version import AUTO
 
 # the newest versions of a chart in a registry, or the error from pulling them
-Pulled: TypeAlias = tuple[Entry, ...] | Rejected
+PullResult: TypeAlias = tuple[Entry, ...] | Rejected
 # seconds without a result after which the remaining pulls are abandoned
 _TIMEOUT_SECONDS = 5
 # concurrent pulls per registry
 _MAX_CONCURRENT_PULLS = 8
 
 
-def newest(builds: Sequence[Build], directory: str, *, plain_http: bool) -> list[Pulled]:
+def pull_latest_charts(builds: Sequence[Build], directory: str, *, plain_http: bool) -> list[PullResult]:
     """Pull the newest charts from each build's registry into `directory`, and return one result per build.
 
     The result is empty for a build that has no registry, has a fixed version, or has errors in its entry.
     """
-    results: dict[int, Pulled] = {}
+    results: dict[int, PullResult] = {}
     requested = [
         position
         for position, build in enumerate(builds)
         if build.registry and build.version == AUTO and not build.findings
     ]
     if requested:
-        context = pool.context()
+        context = pool.get_process_context()
         receiver, sender = context.Pipe(duplex=False)
         arguments = ([(position, builds[position]) for position in requested], directory, plain_http, sender)
         process = context.Process(target=_pull_all, args=arguments, daemon=True)
@@ -66,19 +66,19 @@ def newest(builds: Sequence[Build], directory: str, *, plain_http: bool) -> list
 
 def _pull_all(builds: Sequence[tuple[int, Build]], directory: str, plain_http: bool, sender: Connection) -> None:
     """Pull each chart and send the results as they arrive. An unresponsive registry does not block the others."""
-    pool.prepare()
+    pool.initialize_worker()
     with suppress(Rejected):
         registry.load_engine()
     sender.send("ready")
     pools = {build.registry: ThreadPoolExecutor(_MAX_CONCURRENT_PULLS) for _, build in builds}
-    futures: dict[Future[Pulled], int] = {
+    futures: dict[Future[PullResult], int] = {
         pools[build.registry].submit(_pull, build, directory, plain_http): position for position, build in builds
     }
     for future in as_completed(futures):
         sender.send((futures[future], future.exception() or future.result()))
 
 
-def _pull(build: Build, directory: str, plain_http: bool) -> Pulled:
+def _pull(build: Build, directory: str, plain_http: bool) -> PullResult:
     destination = tempfile.mkdtemp(dir=directory)
     try:
         return registry.pull_newest(

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from chartgen import bundle
-from chartgen.findings import Finding, Path, Rejected, bounded, dotted
+from chartgen.findings import Finding, KeyPath, Rejected, format_path, limit_findings
 from chartgen.schema import fast_validator, suggest
 from chartgen.validation import schema_errors, validator
 from chartgen.values import source
@@ -17,15 +17,15 @@ from chartgen.version import check_format
 _VARIABLE_IN_FLOW_LIST = r"\[[^\]]*\{[A-Za-z]"
 
 
-def read(content: bytes, name: str) -> Source:
+def parse_and_validate(content: bytes, name: str) -> Source:
     """Parse a build file. Raise `Rejected` on syntax errors, schema violations, or a format that is too new."""
     try:
         build_file = source.read_text(content, name)
     except Rejected as rejected:
         raise Rejected([_add_quoting_hint(finding) for finding in rejected.diagnostics]) from None
     check_format(build_file.data.get("format"), name, build_file.value_spans.get(("format",)))
-    if not fast_validator.fits(build_file.data, bundle.table("build_file"), {}):
-        raise Rejected(bounded(_iter_schema_errors(build_file)))
+    if not fast_validator.matches_schema(build_file.data, bundle.load_table("build_file"), {}):
+        raise Rejected(limit_findings(_iter_schema_errors(build_file)))
     return build_file
 
 
@@ -39,20 +39,20 @@ def _add_quoting_hint(finding: Finding) -> Finding:
 def _iter_schema_errors(build_file: Source) -> Iterator[Finding]:
     import jsonschema
 
-    errors = jsonschema.Draft7Validator(bundle.table("chartgen.schema")).iter_errors(build_file.data)
-    for finding in schema_errors.explained(errors, _report_unknown_key, [build_file]):
+    errors = jsonschema.Draft7Validator(bundle.load_table("chartgen.schema")).iter_errors(build_file.data)
+    for finding in schema_errors.explain_schema_errors(errors, _report_unknown_key, [build_file]):
         # `chartgen fix` rewrites values only, not this file
-        yield replace(validator.placed(finding, [build_file]), fix=None)
+        yield replace(validator.locate_finding(finding, [build_file]), fix=None)
 
 
-def _report_unknown_key(path: Path, properties: Mapping[str, Any], _: Any) -> Finding:
+def _report_unknown_key(path: KeyPath, properties: Mapping[str, Any], _: Any) -> Finding:
     key, parent = str(path[-1]), path[:-1]
-    suggestion = suggest.closest(key, sorted(properties))
+    suggestion = suggest.find_closest(key, sorted(properties))
     return Finding(
         "unknown-key",
-        f"unknown key {dotted(path)}",
+        f"unknown key {format_path(path)}",
         path=path,
         found=key,
-        expected=f"a key of {dotted(parent)}" if parent else "a section",
+        expected=f"a key of {format_path(parent)}" if parent else "a section",
         hint=f"did you mean {suggestion}?" if suggestion else "valid keys: " + ", ".join(properties),
     )

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from chartgen.project import git, patterns
-from chartgen.project.file_source import normal
+from chartgen.project.file_source import normalize_path
 from chartgen.values import files
 from chartgen.values.findings import reject
 
@@ -20,7 +20,7 @@ _FILE, _LINK, _SUBMODULE = "100644", "120000", "160000"
 _MAX_LINKS = 20
 
 
-class _Entry(NamedTuple):
+class _TreeEntry(NamedTuple):
     """A file, link or submodule in the repository at `repository`. Without `object_id`, its content is unavailable."""
 
     mode: str
@@ -38,17 +38,17 @@ class Revision:
         self.commit = git.resolve_commit(name)
         self._root = git.read_line("rev-parse", "--show-toplevel")
         # relative to the root of the repository, as are the keys of both maps below
-        self.directory = normal(git.read_line("rev-parse", "--show-prefix"))
-        self._entries: dict[str, _Entry] = {}
+        self.directory = normalize_path(git.read_line("rev-parse", "--show-prefix"))
+        self._entries: dict[str, _TreeEntry] = {}
         self._children: dict[str, set[str]] = {}
         self._add_commit(self.commit, ".")
 
     def find_matches(self, pattern: str) -> Iterable[str]:
-        normalized = normal(pattern)
+        normalized = normalize_path(pattern)
         *directories, _ = normalized.split("/")
         start = [*takewhile(lambda name: not patterns.is_glob(name), directories)]
         depth = None if "**" in normalized else len(directories) - len(start)
-        return sorted(path for path in self._walk("/".join(start), depth) if patterns.matches(normalized, path))
+        return sorted(path for path in self._walk("/".join(start), depth) if patterns.is_match(normalized, path))
 
     def has(self, path: str) -> bool:
         return self._resolve(path) in self._entries
@@ -78,7 +78,7 @@ class Revision:
     def is_unversioned(self, path: str) -> bool:
         """Return whether a working tree file is ignored by git or is outside the repository."""
         is_outside = not Path(path).resolve().is_relative_to(Path(self._root).resolve())
-        return is_outside or git.succeeds("check-ignore", "--quiet", "--", path)
+        return is_outside or git.is_successful("check-ignore", "--quiet", "--", path)
 
     @contextmanager
     def check_out(self, old_paths: Mapping[str, str | None], empty: Sequence[str] = ()) -> Iterator[None]:
@@ -89,7 +89,7 @@ class Revision:
         """
         with tempfile.TemporaryDirectory() as temporary:
             # nested so that no path with `..` leaves the temporary one
-            depth = max((normal(path).split("/").count("..") for path in (*old_paths, *empty)), default=0)
+            depth = max((normalize_path(path).split("/").count("..") for path in (*old_paths, *empty)), default=0)
             directory = Path(temporary, *["_"] * depth)
             directory.mkdir(parents=True, exist_ok=True)
             for path, old_path in old_paths.items():
@@ -102,11 +102,11 @@ class Revision:
 
     def _export(self, path: str, old_path: str | None, destination: Path) -> None:
         if old_path is None:
-            _create_file(destination / path, files.read(path))
+            _create_file(destination / path, files.read_input(path))
         elif self._resolve(old_path) not in self._children:
             _create_file(destination / path, self.read(old_path))
         else:
-            for file in self._walk(normal(old_path), None):
+            for file in self._walk(normalize_path(old_path), None):
                 _create_file(destination / path / posixpath.relpath(file, old_path), self.read(file))
 
     def _add_commit(self, commit: str, prefix: str) -> None:
@@ -119,24 +119,24 @@ class Revision:
             if ".." in name.split("/"):
                 # git stores such a name, but never checks it out
                 continue
-            path = normal(posixpath.join(prefix, name))
+            path = normalize_path(posixpath.join(prefix, name))
             if mode == _SUBMODULE:
                 self._add_submodule(object_id, path)
             else:
-                self._add_entry(path, _Entry(mode, object_id, repository))
+                self._add_entry(path, _TreeEntry(mode, object_id, repository))
 
     def _add_submodule(self, commit: str, path: str) -> None:
         repository = os.path.join(self._root, path)
         if not os.path.exists(os.path.join(repository, ".git")):
             return
-        if git.succeeds("-C", repository, "cat-file", "-e", commit):
+        if git.is_successful("-C", repository, "cat-file", "-e", commit):
             self._add_commit(commit, path)
             return
         # assume today's files, so that an optional layer is reported as unreadable instead of being omitted
         for name in git.read_fields("-C", repository, "ls-files", "-z"):
-            self._add_entry(f"{path}/{name}", _Entry(_FILE, "", repository))
+            self._add_entry(f"{path}/{name}", _TreeEntry(_FILE, "", repository))
 
-    def _add_entry(self, path: str, entry: _Entry) -> None:
+    def _add_entry(self, path: str, entry: _TreeEntry) -> None:
         self._entries[path] = entry
         while path != ".":
             parent, name = posixpath.split(path)
@@ -146,14 +146,14 @@ class Revision:
     def _locate(self, path: str) -> str:
         """Return a path relative to the root of the repository."""
         if os.path.isabs(path):
-            return normal(os.path.relpath(path, self._root))
-        return normal(posixpath.join(self.directory, normal(path)))
+            return normalize_path(os.path.relpath(path, self._root))
+        return normalize_path(posixpath.join(self.directory, normalize_path(path)))
 
     def _resolve(self, path: str) -> str:
         """Return a path relative to the repository root with all links followed, or "" if the links form a cycle."""
         resolved, remaining, links = ".", self._locate(path).split("/"), 0
         while remaining:
-            candidate = normal(posixpath.join(resolved, remaining.pop(0)))
+            candidate = normalize_path(posixpath.join(resolved, remaining.pop(0)))
             entry = self._entries.get(candidate)
             if entry is None or entry.mode != _LINK:
                 resolved = candidate
@@ -187,5 +187,5 @@ def _create_file(path: Path, content: bytes) -> None:
 
 
 @lru_cache(maxsize=64)
-def _read_blob(entry: _Entry) -> bytes:
+def _read_blob(entry: _TreeEntry) -> bytes:
     return git.run("-C", entry.repository, "cat-file", "blob", entry.object_id)

@@ -10,7 +10,7 @@ from chartgen.project.build import Build
 from chartgen.publishing import version as versions
 
 
-class Compared(NamedTuple):
+class StalenessResult(NamedTuple):
     """A build's findings, and whether its chart on disk is stale."""
 
     build: Build
@@ -19,34 +19,34 @@ class Compared(NamedTuple):
     rejected: bool = False
 
 
-def compare(chart: Chart, build: Build, output_index: Index | None = None) -> Compared:
+def check_staleness(chart: Chart, build: Build, output_index: Index | None = None) -> StalenessResult:
     """Compare a chart with the one in its output directory. Pass `output_index` if the index is already loaded.
 
     Raise `Rejected` in the same cases as `versions.decided`.
     """
-    reason = _explain_staleness(chart, build, output_index or published.released(Path(build.output)))
+    reason = _explain_staleness(chart, build, output_index or published.read_published_charts(Path(build.output)))
     if not reason:
-        return Compared(build, chart.diagnostics)
+        return StalenessResult(build, chart.diagnostics)
     finding = Finding(
         "chart-stale",
         f"{build.name} is stale: {reason}",
         spans=(build.span or Span(f"{build.output}/{index.FILE}", 0, 0),),
     )
-    return Compared(build, (*chart.diagnostics, finding), stale=True)
+    return StalenessResult(build, (*chart.diagnostics, finding), stale=True)
 
 
 def _explain_staleness(chart: Chart, build: Build, output_index: Index) -> str:
     """Return why the chart in the output directory is stale, or "" if it is up to date."""
     root = Path(build.output)
-    decision = versions.decided(chart, root, build.version, folder_index=output_index)
-    if decision.released is not None:
+    decision = versions.choose_version(chart, root, build.version, output_index=output_index)
+    if decision.published_content is not None:
         return ""
     expected = decision.chart
-    entry = output_index.entry(expected.name, expected.version)
+    entry = output_index.find_entry(expected.name, expected.version)
     if entry is None:
         after = f", a {decision.step} bump from {decision.previous}," if decision.previous and decision.step else ""
         return f"version {expected.version}{after} has not been built yet"
-    directory, archive = publish.places(expected.chart_yaml, root, build.folder)
+    directory, archive = publish.get_chart_paths(expected.chart_yaml, root, build.folder)
     # with `folder: name`, git may track only the chart directory, so the archives may be from another branch
     if build.folder != "name":
         if not archive.is_file():
@@ -55,7 +55,7 @@ def _explain_staleness(chart: Chart, build: Build, output_index: Index) -> str:
             return f"{archive} does not match the current values"
     if build.folder in ("none", False):
         return ""
-    written = reader.in_folder(directory)
+    written = reader.read_directory_files(directory)
     for name in sorted(expected.files.keys() | written.keys()):
         if name not in written:
             return f"{directory / name} is missing"

@@ -6,27 +6,29 @@ from chartgen import diff
 from chartgen.chart import index, metadata
 from chartgen.chart.index import Index
 from chartgen.compiler.selection import Selection
-from chartgen.diff.state import State
+from chartgen.diff.state import ReleaseState
 from chartgen.findings import Rejected
 from chartgen.project.build import Build
-from chartgen.project.file_source import Tree, ValuesFiles, normal
+from chartgen.project.file_source import FileSource, ValuesFiles, normalize_path
 from chartgen.project.targets import TargetFinder
-from chartgen.target import Candidate, Origin, Target
+from chartgen.target import Target, TargetCandidate, TargetOrigin
 from chartgen.values import source
 
 
 def compile_state(
     build: Build, files: ValuesFiles, selection: Selection, *, name: str = "", target: Target | None = None
-) -> State:
+) -> ReleaseState:
     """Compile a build and render it for its own Helm release, or for that of `target`. Raise `Rejected` on errors."""
-    values, options = build.read(files), build.options(selection)
-    return diff.of_values(name or build.name, values, options, target or options.resolve_target(values.sources))
+    values, options = build.load_values(files), build.make_options(selection)
+    return diff.compile_values_state(
+        name or build.name, values, options, target or options.resolve_target(values.sources)
+    )
 
 
 class RevisionTargets:
     """A resolver of targets for comparing charts with their counterparts at a git revision."""
 
-    def __init__(self, revision: Tree) -> None:
+    def __init__(self, revision: FileSource) -> None:
         self._revision, self._finder = revision, TargetFinder()
         self._indexes: dict[str, Index] = {}
 
@@ -41,24 +43,26 @@ class RevisionTargets:
           precedence over those on disk, which may already include the change.
         """
         flags = [
-            candidate._replace(consul=old.consul) for candidate in new.candidates if candidate.origin is Origin.FLAG
+            candidate._replace(consul=old.consul)
+            for candidate in new.candidates
+            if candidate.origin is TargetOrigin.FLAG
         ]
         old = _share_helm_release(old, new).with_candidates(*flags, *self._inspect_committed_chart(old))
         return self._finder.add_previous_version(old.with_previous_version(self._read_index(old.output)))
 
-    def _inspect_committed_chart(self, build: Build) -> list[Candidate]:
+    def _inspect_committed_chart(self, build: Build) -> list[TargetCandidate]:
         with suppress(Rejected):
-            if self._revision.has(path := normal(f"{build.output}/{build.name}/Chart.yaml")):
+            if self._revision.has(path := normalize_path(f"{build.output}/{build.name}/Chart.yaml")):
                 chart_yaml = source.read_text(self._revision.read(path), path).data
-                return [metadata.inspect_chart(chart_yaml, Origin.PREVIOUS_VERSION)]
+                return [metadata.inspect_chart(chart_yaml, TargetOrigin.PREVIOUS_VERSION)]
         return []
 
     def _read_index(self, output: str) -> Index:
         if output not in self._indexes:
             self._indexes[output] = Index()
             with suppress(Rejected):
-                if self._revision.has(path := normal(f"{output}/{index.FILE}")):
-                    self._indexes[output] = index.parse(self._revision.read(path), path)
+                if self._revision.has(path := normalize_path(f"{output}/{index.FILE}")):
+                    self._indexes[output] = index.parse_index(self._revision.read(path), path)
         return self._indexes[output]
 
 

@@ -10,10 +10,10 @@ from chartgen.chart import metadata
 from chartgen.findings import Rejected
 from chartgen.project import BuildFile, patterns
 from chartgen.project.build import Build
-from chartgen.project.entries import charts_in
-from chartgen.project.file_source import Disk, normal
-from chartgen.target import Candidate, Origin, find_agreement
-from chartgen.values.files import portable_names
+from chartgen.project.entries import expand_charts
+from chartgen.project.file_source import DiskFiles, normalize_path
+from chartgen.target import TargetCandidate, TargetOrigin, find_agreement
+from chartgen.values.files import make_portable_names
 
 if TYPE_CHECKING:
     from chartgen.chart.index import Entry, Index
@@ -31,24 +31,24 @@ class TargetFinder:
         """Add the target of the previous chart version, from the output directory or a registry, as a candidate."""
         return build.with_previous_version(self._read_index(build.output), pulled)
 
-    def inspect_files(self, *file_lists: Sequence[str]) -> list[Candidate]:
+    def inspect_files(self, *file_lists: Sequence[str]) -> list[TargetCandidate]:
         """Return the candidates for values files given on the command line, as one list of files per state."""
         charts_first = sorted(file_lists, key=lambda files: not self.find_builds(files))
         return [*map(self.inspect_build_file, charts_first), *map(self._inspect_previous_version, file_lists)]
 
-    def inspect_build_file(self, files: Sequence[str]) -> Candidate:
+    def inspect_build_file(self, files: Sequence[str]) -> TargetCandidate:
         """Return the target that all charts using the last file agree on, or `defaults` if no chart uses it."""
         if builds := self.find_builds(files):
             return find_agreement([build.configured_target for build in builds])
         consul, release, namespace = (self._get_default(key) for key in ("consul", "release", "namespace"))
-        return Candidate(Origin.BUILD_FILE, consul=consul, release=release, namespace=namespace)
+        return TargetCandidate(TargetOrigin.BUILD_FILE, consul=consul, release=release, namespace=namespace)
 
-    def _inspect_previous_version(self, files: Sequence[str]) -> Candidate:
+    def _inspect_previous_version(self, files: Sequence[str]) -> TargetCandidate:
         if builds := self.find_builds(files):
             builds = [*map(self.add_previous_version, builds)]
             return find_agreement([candidate for build in builds for candidate in build.candidates])
         previous = self.find_charts_built_from(files)
-        return find_agreement([metadata.inspect_chart(entry, Origin.PREVIOUS_VERSION) for _, entry in previous])
+        return find_agreement([metadata.inspect_chart(entry, TargetOrigin.PREVIOUS_VERSION) for _, entry in previous])
 
     def find_previous_version(self, build: Build) -> "Entry | None":
         """Return the index entry of a chart's previous version in its output directory."""
@@ -56,26 +56,30 @@ class TargetFinder:
 
     def find_charts_built_from(self, files: Sequence[str]) -> Iterable[tuple[str, "Entry"]]:
         """Yield (output directory, index entry) for each chart whose newest version was built from these files."""
-        output, names = self._get_default("output") or "charts", portable_names(files)
+        output, names = self._get_default("output") or "charts", make_portable_names(files)
         # without an index, the directory may hold any number of other people's charts
         is_indexed = os.path.isfile(os.path.join(self._root, output, "index.yaml"))
         for entries in self._read_index(output).entries.values() if names and is_indexed else ():
-            if entries and metadata.values_files_in(entries[0].get("annotations") or {}) == names:
+            if entries and metadata.parse_values_files(entries[0].get("annotations") or {}) == names:
                 yield output, entries[0]
 
     def _get_default(self, key: str) -> str | None:
         """Return a key of `defaults`, unless it has path variables, which only a chart can fill in."""
         value: str | None = self._defaults.get(key)
-        return None if value is None or patterns.variables(value) else value
+        return None if value is None or patterns.list_variables(value) else value
 
     def find_builds(self, files: Sequence[str]) -> Sequence[Build]:
         """Return the charts of `chartgen.yaml` that use the last file."""
-        return self._builds_by_file.get(normal(os.path.relpath(files[-1], self._root)), ()) if any(files[-1:]) else ()
+        return (
+            self._builds_by_file.get(normalize_path(os.path.relpath(files[-1], self._root)), ())
+            if any(files[-1:])
+            else ()
+        )
 
     @cached_property
     def _builds_by_file(self) -> dict[str, list[Build]]:
         builds: dict[str, list[Build]] = {}
-        for build in charts_in(self._build_file, Disk(self._root)).builds:
+        for build in expand_charts(self._build_file, DiskFiles(self._root)).builds:
             for file in build.files:
                 builds.setdefault(file, []).append(build)
         return builds
@@ -84,11 +88,11 @@ class TargetFinder:
         """Return the charts in an output directory; none if it is unreadable, which `build` reports."""
         # a check of values that belong to no chart does not need these
         from chartgen.chart.index import Index
-        from chartgen.chart.published import released
+        from chartgen.chart.published import read_published_charts
 
         if output not in self._indexes:
             try:
-                self._indexes[output] = released(Path(self._root, output))
+                self._indexes[output] = read_published_charts(Path(self._root, output))
             except (Rejected, OSError):
                 self._indexes[output] = Index()
         return self._indexes[output]

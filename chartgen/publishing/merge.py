@@ -7,20 +7,20 @@ from pathlib import Path
 
 from chartgen.chart import atomic, index, publish
 from chartgen.chart.index import Entry
-from chartgen.chart.published import released
+from chartgen.chart.published import read_published_charts
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.values.findings import reject
 
 
 @dataclass(frozen=True, slots=True)
-class Merged:
+class IndexMergeResult:
     """The index of a directory after a merge, and the entries that the merge added."""
 
     index: index.Index
     added: tuple[Entry, ...]
 
 
-def merge(directories: Sequence[str], into: str) -> Merged:
+def merge_directories(directories: Sequence[str], into: str) -> IndexMergeResult:
     """Copy the charts of several directories into `into`. Identical charts are copied once.
 
     Before writing anything, raise `Rejected` with all errors: a directory without an index, an archive that is missing
@@ -31,14 +31,14 @@ def merge(directories: Sequence[str], into: str) -> Merged:
     # for each chart version, the first directory that has it and its index entry there
     charts = {
         (entry["name"], entry["version"]): (root, entry)
-        for entries in released(root).entries.values()
+        for entries in read_published_charts(root).entries.values()
         for entry in entries
     }
     for directory in map(Path, directories):
         if directory.resolve() == root.resolve():
             continue
         try:
-            entries = _entries(directory)
+            entries = _read_entries(directory)
         except Rejected as rejected:
             findings += rejected.diagnostics
             continue
@@ -53,20 +53,20 @@ def merge(directories: Sequence[str], into: str) -> Merged:
     added = [(directory, entry) for directory, entry in charts.values() if directory is not root]
     if added:
         _copy_charts(added, root)
-    return Merged(index.read(root), tuple(entry for _, entry in added))
+    return IndexMergeResult(index.read_index(root), tuple(entry for _, entry in added))
 
 
 def _copy_charts(charts: Sequence[tuple[Path, Entry]], root: Path) -> None:
-    atomic.make_folder(root)
-    with atomic.staging_in(root) as staging:
+    atomic.make_directory(root)
+    with atomic.use_staging_directory(root) as staging:
         staging.mkdir(mode=0o700)
         staged = [publish.stage_copy(entry, directory, staging) for directory, entry in charts]
-        for result in publish.place(staged, root):
+        for result in publish.move_staged_charts(staged, root):
             if isinstance(result, Exception):
                 raise result
 
 
-def _entries(directory: Path) -> list[Entry]:
+def _read_entries(directory: Path) -> list[Entry]:
     """Return the entries of a directory's index. Raise `Rejected` if the index is missing or unreadable."""
     if not (directory / index.FILE).is_file():
         reject(
@@ -75,7 +75,7 @@ def _entries(directory: Path) -> list[Entry]:
             str(directory),
             hint="pass output directories of `chartgen build`",
         )
-    return [entry for entries in index.read(directory).entries.values() for entry in entries]
+    return [entry for entries in index.read_index(directory).entries.values() for entry in entries]
 
 
 def _validate_archive(entry: Entry, directory: Path) -> Iterator[Finding]:
@@ -89,7 +89,7 @@ def _validate_archive(entry: Entry, directory: Path) -> Iterator[Finding]:
             found=f"{name} {version}",
         )
         return
-    _, archive = publish.places(entry, directory)
+    _, archive = publish.get_chart_paths(entry, directory)
     if not archive.is_file():
         yield Finding(
             "archive-missing",

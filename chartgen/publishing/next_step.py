@@ -18,7 +18,7 @@ class NextStep(NamedTuple):
     target: Target = resolve_target()
     has_install_values: bool = False
 
-    def command(self, archive: str | Path, *, comment: bool = True) -> str:
+    def format_command(self, archive: str | Path, *, comment: bool = True) -> str:
         """Return the command line for a chart, with placeholders for an unknown Helm release name or namespace."""
         chart, target = shlex.quote(str(archive)), self.target
         if self.action == "install":

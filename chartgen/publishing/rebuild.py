@@ -12,7 +12,7 @@ from typing import Any, NamedTuple, NoReturn
 
 from chartgen.chart import Chart, checksums, metadata, reader
 from chartgen.diff import charts, recompile
-from chartgen.findings import Finding, Rejected, Span, shortened
+from chartgen.findings import Finding, Rejected, Span, truncate_text
 from chartgen.values import source
 from chartgen.values.findings import reject
 from chartgen.version import __version__
@@ -20,7 +20,7 @@ from chartgen.version import __version__
 _MAX_LINE_LENGTH = 120
 
 
-class Verified(NamedTuple):
+class Verification(NamedTuple):
     """The result of verifying a chart: the digest of its inputs, its build flags, and a finding per difference."""
 
     name: str
@@ -35,12 +35,12 @@ class Verified(NamedTuple):
         return not self.findings
 
 
-def verified(path: str) -> Verified:
+def verify_chart(path: str) -> Verification:
     """Recompile a chart directory or archive from its own values, and compare the result byte for byte.
 
     Raise `Rejected` if there is no chart, or if only another version of chartgen can reproduce it.
     """
-    files = reader.files(Path(path))
+    files = reader.read_chart_files(Path(path))
     chart_yaml = source.read_text(files["Chart.yaml"], f"{path}/Chart.yaml").data
     annotations = chart_yaml.get("annotations")
     if not isinstance(annotations, dict) or metadata.COMPILER not in annotations:
@@ -56,7 +56,9 @@ def verified(path: str) -> Verified:
         if not altered:
             _reject_other_compiler(_describe_compiler(compiler, files), path)
         name, version, inputs = chart_yaml.get("name"), chart_yaml.get("version"), annotations.get(metadata.INPUTS)
-        return Verified(str(name), str(version), str(inputs), tuple(altered), recompile.flags(chart_yaml))
+        return Verification(
+            str(name), str(version), str(inputs), tuple(altered), recompile.read_build_flags(chart_yaml)
+        )
     # if the files are as their compiler wrote them, any difference comes from the compiler
     is_intact = checksums.FILE in files and not altered
     other_build = f"another build of chartgen {compiler}"
@@ -72,7 +74,7 @@ def verified(path: str) -> Verified:
     if not findings and Path(path).is_file() and Path(path).read_bytes() != chart.archive():
         findings = [_report_difference(path, "the archive's files match, but it was packaged by another tool")]
     inputs = chart.chart_yaml["annotations"][metadata.INPUTS]
-    return Verified(chart.name, chart.version, inputs, tuple(findings), chart.flags)
+    return Verification(chart.name, chart.version, inputs, tuple(findings), chart.flags)
 
 
 def _find_altered_files(path: str, files: Mapping[str, bytes]) -> list[Finding]:
@@ -114,18 +116,18 @@ def _reject_other_compiler(compiler: str, path: str) -> NoReturn:
 def _recompile_chart(
     path: str, files: Mapping[str, bytes], chart_yaml: Mapping[str, Any], annotations: Mapping[str, Any]
 ) -> Chart:
-    release = metadata.baseline_of(annotations)
+    release = metadata.parse_baseline_release(annotations)
     try:
         # the objects of the baseline are in the chart itself
-        baseline = charts.as_it_runs(path, *release) if release is not None else None
-        chart = recompile.compiled(path, files, chart_yaml, baseline)
+        baseline = charts.render_baseline(path, *release) if release is not None else None
+        chart = recompile.recompile_chart(path, files, chart_yaml, baseline)
     except Rejected as rejected:
         first = rejected.diagnostics[0]
         reject("cannot-be-rebuilt", f"the values in {path} are invalid: {first.message}", path)
     return chart._replace(
-        changes=metadata.changes_in(annotations),
-        sign_key=metadata.sign_key_in(annotations),
-        values_files=metadata.values_files_in(annotations),
+        changes=metadata.parse_changes(annotations),
+        sign_key=metadata.parse_sign_key(annotations),
+        values_files=metadata.parse_values_files(annotations),
     )
 
 
@@ -165,7 +167,7 @@ def _report_changed_lines(path: str, name: str, actual: bytes, expected: bytes) 
 
 
 def _format_first_line(lines: list[str]) -> str:
-    return shortened(lines[0].strip(), _MAX_LINE_LENGTH) if lines else "no line"
+    return truncate_text(lines[0].strip(), _MAX_LINE_LENGTH) if lines else "no line"
 
 
 def _report_difference(location: str, message: str) -> Finding:

@@ -39,7 +39,7 @@ _CONNECTION_ERRORS = (
 )  # fmt: skip
 
 
-class Key(NamedTuple):
+class SigningKey(NamedTuple):
     """A signing key, as specified by the options of `helm package --sign`."""
 
     name: str
@@ -47,7 +47,7 @@ class Key(NamedTuple):
     passphrase_file: str | None = None
 
 
-class Pushed(NamedTuple):
+class PushResult(NamedTuple):
     """A chart in a registry.
 
     `manifest` is the digest of its manifest, `digest` the SHA-256 of its archive, and `provenance` the path of its
@@ -61,13 +61,13 @@ class Pushed(NamedTuple):
     written: bool
 
 
-def push(archive: str, remote: str, *, plain_http: bool = False, key: Key | None = None) -> Pushed:
+def push(archive: str, remote: str, *, plain_http: bool = False, key: SigningKey | None = None) -> PushResult:
     """Push an archive and its signature to `remote`, such as oci://registry.example.com/charts.
 
     The signature is created with `key`, or taken from a .prov file next to the archive. Raise `Rejected` if the chart,
     registry, credentials, permission or key is missing, or if the registry has this version with different content.
     """
-    remote = _address(remote)
+    remote = _parse_registry_url(remote)
     chart_yaml = _read_chart_yaml(archive)
     name, version = chart_yaml["name"], chart_yaml["version"]
     engine = load_engine(remote)
@@ -83,11 +83,11 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: Key | None
         if key is None and provenance_file.is_file():
             _validate_provenance(provenance_file, digest)
             shutil.copyfile(provenance_file, f"{copy}.prov")
-        with _registry(engine, remote, plain_http) as client:
+        with _open_client(engine, remote, plain_http) as client:
             old_manifest = _resolve_manifest(engine, client, tagged, plain_http)
             if (
                 old_manifest is not None
-                and (remote_digest := _published(client, reference, version, plain_http)) != digest
+                and (remote_digest := _pull_digest(client, reference, version, plain_http)) != digest
             ):
                 reject(
                     "version-published",
@@ -96,12 +96,12 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: Key | None
                     found=f"sha256 {digest}",
                     expected=f"sha256 {remote_digest}",
                     hint="build the next version with the same options as the last build, then push it: "
-                    f"`{_build_command(chart_yaml, remote, plain_http)}`",
+                    f"`{_format_build_command(chart_yaml, remote, plain_http)}`",
                 )
             if key is not None:
                 _sign(engine, archive, copy, key)
             has_provenance = Path(f"{copy}.prov").is_file()
-            if (declared_key := metadata.sign_key_in(chart_yaml.get("annotations") or {})) is not None:
+            if (declared_key := metadata.parse_sign_key(chart_yaml.get("annotations") or {})) is not None:
                 _validate_signer(archive, declared_key[0], Path(f"{copy}.prov") if has_provenance else None, key)
             manifest = old_manifest
             if manifest is None or has_provenance:
@@ -110,16 +110,16 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: Key | None
                     manifest = str(client.resolve(tagged)["digest"])
         if key is not None:
             write_file(provenance_file, Path(f"{copy}.prov").read_bytes())
-    return Pushed(
+    return PushResult(
         tagged, manifest, digest, str(provenance_file) if has_provenance else None, written=manifest != old_manifest
     )
 
 
-def _build_command(chart_yaml: Mapping[str, Any], remote: str, plain_http: bool) -> str:
+def _format_build_command(chart_yaml: Mapping[str, Any], remote: str, plain_http: bool) -> str:
     """Return the command that builds the chart version after the newest one in a registry."""
-    files = metadata.values_files_in(chart_yaml.get("annotations") or {}) or ("values.yaml",)
+    files = metadata.parse_values_files(chart_yaml.get("annotations") or {}) or ("values.yaml",)
     arguments = [argument for file in files for argument in ("-f", file)]
-    if chart_yaml["name"] != names.CHART:
+    if chart_yaml["name"] != names.CHART_NAME:
         arguments += ["--name", chart_yaml["name"]]
     return shlex.join(
         ["chartgen", "build", *arguments, "--registry", remote, *(["--plain-http"] if plain_http else [])]
@@ -132,22 +132,22 @@ def pull_newest(remote: str, name: str, directory: str, *, root: str, plain_http
     Return their index entries, with URLs relative to `root`, or none if the registry does not have the chart. Raise
     `Rejected` if the registry cannot be read.
     """
-    remote, engine = _address(remote), load_engine(remote)
+    remote, engine = _parse_registry_url(remote), load_engine(remote)
     reference = f"{remote}/{name}"
-    with _registry(engine, remote, plain_http) as client:
-        versions = _versions(engine, client, reference)
-        stable_versions = [version for version in versions if index.parsed(version).prerelease is None]
+    with _open_client(engine, remote, plain_http) as client:
+        versions = _list_versions(engine, client, reference)
+        stable_versions = [version for version in versions if index.parse_version(version).prerelease is None]
         for version in dict.fromkeys((*versions[:1], *stable_versions[:1])):
             client.pull(reference, version=version, destination=directory, plain_http=plain_http)
     return tuple(
-        index.entry(
+        index.make_entry(
             _read_chart_yaml(str(path)), hashlib.sha256(path.read_bytes()).hexdigest(), os.path.relpath(path, root)
         )
         for path in Path(directory).glob("*.tgz")
     )
 
 
-def _versions(engine: Any, client: Any, reference: str) -> list[str]:
+def _list_versions(engine: Any, client: Any, reference: str) -> list[str]:
     """Return the versions of a chart in a registry, newest first."""
     try:
         return list(client.tags(reference.removeprefix(SCHEME)))
@@ -157,17 +157,17 @@ def _versions(engine: Any, client: Any, reference: str) -> list[str]:
         raise
 
 
-def built(directory: str, name: str, version: str = AUTO) -> str:
+def find_built_archive(directory: str, name: str, version: str = AUTO) -> str:
     """Return the path of a chart's archive in an output directory. Raise `Rejected` if the chart is not listed.
 
     The version `auto` selects the newest one.
     """
     # ignore charts that other branches left behind
-    charts = published.listed(Path(directory))
+    charts = published.read_branch_index(Path(directory))
     if version == AUTO:
         entry = next(iter(charts.entries.get(name, ())), None)
     else:
-        entry = charts.entry(name, str(index.parsed(version)))
+        entry = charts.find_entry(name, str(index.parse_version(version)))
     if entry is None:
         label = name if version == AUTO else f"{name} {version}"
         reject(
@@ -179,7 +179,7 @@ def built(directory: str, name: str, version: str = AUTO) -> str:
     return str(Path(directory) / f"{name}-{entry['version']}.tgz")
 
 
-def _address(remote: str) -> str:
+def _parse_registry_url(remote: str) -> str:
     """Validate and normalize an `oci://HOST/REPOSITORY` URL. Raise `Rejected` if it is invalid."""
     scheme, _, rest = remote.partition("://")
     host, _, repository = rest.rstrip("/").partition("/")
@@ -194,10 +194,10 @@ def _read_chart_yaml(archive: str) -> Mapping[str, Any]:
         hint = "pass the .tgz archive that `chartgen build` writes to the output directory"
         reject("no-chart", f"{archive} is a directory, but only archives can be pushed", archive, hint=hint)
     chart_yaml: Mapping[str, Any] = source.read_text(
-        reader.files(Path(archive))["Chart.yaml"], f"{archive}/Chart.yaml"
+        reader.read_chart_files(Path(archive))["Chart.yaml"], f"{archive}/Chart.yaml"
     ).data
     name, version = chart_yaml.get("name"), chart_yaml.get("version")
-    if not isinstance(name, str) or not isinstance(version, str) or index.parsed_if_any(version) is None:
+    if not isinstance(name, str) or not isinstance(version, str) or index.try_parse_version(version) is None:
         reject(
             "no-chart",
             "the chart's name or version is missing or invalid",
@@ -214,7 +214,7 @@ def _copy_archive(archive: str, copy: Path) -> tuple[Path, str]:
     Helm sends the file's modification time to the registry. SOURCE_DATE_EPOCH overrides that time.
     """
     shutil.copy2(archive, copy)
-    timestamp = index.epoch()
+    timestamp = index.read_source_date_epoch()
     if timestamp is not None:
         os.utime(copy, (timestamp, timestamp))
     return copy, hashlib.sha256(copy.read_bytes()).hexdigest()
@@ -240,7 +240,7 @@ def _resolve_manifest(engine: Any, client: Any, tagged: str, plain_http: bool) -
             # 401 means invalid credentials, or a repository that does not exist yet
             is_unauthorized = "status code 401" in _format_error(error)
             host, _, name = tagged.removeprefix(SCHEME).rpartition(":")[0].partition("/")
-            if not is_unauthorized or not repository.create(host, name, plain_http=plain_http):
+            if not is_unauthorized or not repository.create_repository(host, name, plain_http=plain_http):
                 raise
             return str(client.resolve(tagged)["digest"])
     except engine.HelmError as error:
@@ -250,7 +250,7 @@ def _resolve_manifest(engine: Any, client: Any, tagged: str, plain_http: bool) -
         raise
 
 
-def _published(client: Any, reference: str, version: str, plain_http: bool) -> str:
+def _pull_digest(client: Any, reference: str, version: str, plain_http: bool) -> str:
     """Pull a chart version and return the SHA-256 of its archive."""
     with tempfile.TemporaryDirectory() as directory:
         client.pull(reference, version=version, destination=directory, plain_http=plain_http)
@@ -258,7 +258,7 @@ def _published(client: Any, reference: str, version: str, plain_http: bool) -> s
         return hashlib.sha256(pulled.read_bytes()).hexdigest()
 
 
-def _sign(engine: Any, archive: str, copy: Path, key: Key) -> None:
+def _sign(engine: Any, archive: str, copy: Path, key: SigningKey) -> None:
     """Sign the copy, and write the signature to a .prov file next to it."""
     try:
         engine.sign(str(copy), key=key.name, keyring=key.keyring, passphrase_file=key.passphrase_file)
@@ -266,7 +266,7 @@ def _sign(engine: Any, archive: str, copy: Path, key: Key) -> None:
         reject("cannot-be-signed", f"cannot sign {archive}: {_format_error(error)}", key.keyring, found=key.name)
 
 
-def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | None, key: Key | None) -> None:
+def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | None, key: SigningKey | None) -> None:
     """Reject a chart that declares a signing key but is unsigned, or was just signed with a different `key`."""
     if provenance_file is None:
         reject(
@@ -300,7 +300,7 @@ def _is_signed_by(provenance: str, fingerprint: str) -> bool:
 
 
 @contextmanager
-def _registry(engine: Any, remote: str, plain_http: bool) -> Iterator[Any]:
+def _open_client(engine: Any, remote: str, plain_http: bool) -> Iterator[Any]:
     # the engine finds the credentials files of Helm and Docker, but ignores this variable
     credentials_file = os.environ.get("HELM_REGISTRY_CONFIG")
     with (
@@ -356,7 +356,7 @@ def load_engine(remote: str = "") -> Any:
             "needs-helm-engine",
             "registry access requires the Helm engine, which is not installed",
             remote,
-            hint=optional_deps.install("helm"),
+            hint=optional_deps.suggest_install("helm"),
         )
     return helm_python
 

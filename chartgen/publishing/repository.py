@@ -21,7 +21,7 @@ from typing import Any
 _TIMEOUT_SECONDS = 30
 
 
-def create(host: str, name: str, *, plain_http: bool = False) -> bool:
+def create_repository(host: str, name: str, *, plain_http: bool = False) -> bool:
     """Create a repository by starting an upload and canceling it. Return False if that is denied or fails.
 
     The requests follow the "OCI Distribution Specification" and Docker's "Token Authentication Specification".

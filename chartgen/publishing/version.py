@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
 from semver import Version
 
 from chartgen.chart import Chart, index, metadata, publish, reader
-from chartgen.chart.archive import tgz
+from chartgen.chart.archive import pack_chart
 from chartgen.chart.index import Entry, Index
-from chartgen.chart.models import Changes, Content, Folder, Published
-from chartgen.chart.published import digest, released
+from chartgen.chart.models import ChangelogEntries, ChartContent, Folder, Published
+from chartgen.chart.published import compute_digest, read_published_charts
 from chartgen.compiler.selection import Selection, Selector
 from chartgen.findings import Finding, Rejected
-from chartgen.findings.hints import run
+from chartgen.findings.hints import suggest_command
 from chartgen.publishing.next_step import NextStep
 from chartgen.target import Target
 from chartgen.transforms import KeptBaseline
@@ -25,11 +25,11 @@ from chartgen.values import source
 from chartgen.values.findings import reject
 
 if TYPE_CHECKING:
-    from chartgen.publishing.version_changes import Since
+    from chartgen.publishing.version_changes import VersionChanges
 
-Step: TypeAlias = Literal["major", "minor", "patch", "prerelease"]
-STEPS: tuple[Step, ...] = ("major", "minor", "patch", "prerelease")
-AUTO, FIRST = "auto", "0.1.0"
+VersionBump: TypeAlias = Literal["major", "minor", "patch", "prerelease"]
+VERSION_BUMPS: tuple[VersionBump, ...] = ("major", "minor", "patch", "prerelease")
+AUTO, FIRST_VERSION = "auto", "0.1.0"
 # files of a chart that do not change what it installs; the last two are in charts of chartgen 0.1
 _DESCRIPTIVE_FILES = (
     "Chart.yaml", "README.md", "LICENSE", ".helmignore", "values.schema.json", "frozen.json",
@@ -39,40 +39,40 @@ _DESCRIPTIVE_FILES = (
 _MAX_ATTEMPTS = 20
 
 
-class Decision(NamedTuple):
+class VersionDecision(NamedTuple):
     """A chart with its chosen version, the previous version, the bump between them, and the reason for the bump.
 
-    `unchanged` is true if the newest published version is the same chart. `released` holds that version if only its
+    `unchanged` is true if the newest published version is the same chart. `published_content` holds that version if only its
     descriptive files differ. `warnings` concern the previous version and the running Helm release.
     """
 
     chart: Chart
     previous: str | None = None
-    step: Step | None = None
+    step: VersionBump | None = None
     reason: str = ""
     unchanged: bool = False
-    released: Content | None = None
+    published_content: ChartContent | None = None
     warnings: tuple[Finding, ...] = ()
     next_step: NextStep = NextStep("diff")
 
     @property
-    def content(self) -> Content:
+    def content(self) -> ChartContent:
         """The chart content to write."""
-        return self.released or self.chart.content
+        return self.published_content or self.chart.content
 
-    def findings(self, selection: Selection) -> tuple[Finding, ...]:
+    def collect_findings(self, selection: Selection) -> tuple[Finding, ...]:
         """Return the chart's findings, plus the warnings that the selection includes."""
-        return (*self.chart.diagnostics, *filter(Selector(selection, ()).counts, self.warnings))
+        return (*self.chart.diagnostics, *filter(Selector(selection, ()).should_report, self.warnings))
 
 
-class Outcome(NamedTuple):
+class PublishOutcome(NamedTuple):
     """A version decision and the location of the published chart."""
 
-    decision: Decision
+    decision: VersionDecision
     published: Published
 
 
-class Summary(NamedTuple):
+class ChartSummary(NamedTuple):
     """What commands print about a built chart.
 
     `objects` holds the kind, name and file of each object. `reason` explains the version bump.
@@ -81,8 +81,8 @@ class Summary(NamedTuple):
     name: str
     version: str
     previous: str | None
-    step: Step | None
-    changes: Changes
+    step: VersionBump | None
+    changes: ChangelogEntries
     objects: Sequence[Mapping[str, str]]
     published: Published
     kept: KeptBaseline | None = None
@@ -95,36 +95,36 @@ class Summary(NamedTuple):
         return self.next_step.target
 
 
-def summary(outcome: Outcome) -> Summary:
+def summarize_outcome(outcome: PublishOutcome) -> ChartSummary:
     """Summarize an outcome for printing."""
     decision, chart = outcome.decision, outcome.decision.chart
-    return Summary(
+    return ChartSummary(
         chart.name, chart.version, decision.previous, decision.step, chart.changes, chart.listed(), outcome.published,
         chart.done.kept if chart.done is not None else None, decision.reason, decision.next_step,
     )  # fmt: skip
 
 
-def published(
+def publish_chart(
     chart: Chart,
     directory: str | os.PathLike[str],
     requested: str = AUTO,
-    step: Step | None = None,
+    step: VersionBump | None = None,
     *,
     folder: Folder = "version",
-    decision: Decision | None = None,
+    decision: VersionDecision | None = None,
     pulled: Sequence[Entry] = (),
-) -> Outcome:
+) -> PublishOutcome:
     """Write a chart to an output directory. The version `auto` is bumped by `step`, or according to the changes.
 
-    Pass `decision` if `decided` was already called. `pulled` are charts from a registry, as for `decided`.
+    Pass `decision` if `choose_version` was already called. `pulled` are charts from a registry, as for `choose_version`.
 
     Raise `Rejected` if the version is invalid or already published with different content, or if the previous chart
     cannot be read. Raise `FileExistsError` if something other than a chart occupies the destination.
     """
     for attempt in range(_MAX_ATTEMPTS):
-        decision = decision or decided(chart, directory, requested, step, pulled=pulled)
+        decision = decision or choose_version(chart, directory, requested, step, pulled=pulled)
         try:
-            return Outcome(decision, publish.publish(decision.content, directory, folder=folder))
+            return PublishOutcome(decision, publish.publish(decision.content, directory, folder=folder))
         except Rejected as rejected:
             # another build has taken the version in the meantime
             is_taken = [finding.code for finding in rejected.diagnostics] == ["version-published"]
@@ -134,22 +134,22 @@ def published(
     raise AssertionError("the last attempt returns or raises")
 
 
-def decided(
+def choose_version(
     chart: Chart,
     directory: str | os.PathLike[str],
     requested: str = AUTO,
-    step: Step | None = None,
-    folder_index: Index | None = None,
+    step: VersionBump | None = None,
+    output_index: Index | None = None,
     pulled: Sequence[Entry] = (),
-) -> Decision:
-    """Choose the chart version that `published` will write. Pass `folder_index` if the index is already loaded.
+) -> VersionDecision:
+    """Choose the chart version that `published` will write. Pass `output_index` if the index is already loaded.
 
     `pulled` are the newest charts in a registry (`registry.pull_newest`), which the version `auto` also follows.
     """
     root = Path(directory)
-    folder_index = released(root) if folder_index is None else folder_index
-    decision = _choose_version(chart, root, requested, step, folder_index, pulled)
-    versions = {entry["version"] for entry in (*folder_index.entries.get(chart.name, ()), *pulled)}
+    output_index = read_published_charts(root) if output_index is None else output_index
+    decision = _resolve_requested_version(chart, root, requested, step, output_index, pulled)
+    versions = {entry["version"] for entry in (*output_index.entries.get(chart.name, ()), *pulled)}
     warnings, next_step = _choose_next_step(decision.chart, root, is_first=versions <= {decision.chart.version})
     return decision._replace(warnings=(*decision.warnings, *warnings), next_step=next_step)
 
@@ -162,77 +162,81 @@ def _choose_next_step(chart: Chart, root: Path, *, is_first: bool) -> tuple[tupl
     if baseline is None:
         return (), step
     step = step._replace(action="diff")
-    if not baseline.is_whole:
+    if not baseline.is_complete:
         return (), step
     # imported lazily, since few builds have a baseline
     from chartgen.diff import upgrade
 
-    impact = upgrade.from_baseline(baseline, chart)
-    if not impact.harm:
+    impact = upgrade.assess_baseline_upgrade(baseline, chart)
+    if not impact.harm_reason:
         return (), step._replace(action="upgrade") if impact.is_simple else step
     warning = Finding(
         "harmful-upgrade",
-        f"upgrading release {baseline.release} directly to this chart is unsafe: {impact.harm}",
+        f"upgrading release {baseline.release} directly to this chart is unsafe: {impact.harm_reason}",
         weight="unwise",
-        hint=run(step.command(root / f"{chart.name}-{chart.version}.tgz", comment=False)).but(
-            " shows the steps to take before upgrading"
-        ),
+        hint=suggest_command(
+            step.format_command(root / f"{chart.name}-{chart.version}.tgz", comment=False)
+        ).with_suffix(" shows the steps to take before upgrading"),
     )
     return (warning,), step
 
 
-def _choose_version(
-    chart: Chart, root: Path, requested: str, step: Step | None, output_index: Index, pulled: Sequence[Entry]
-) -> Decision:
+def _resolve_requested_version(
+    chart: Chart, root: Path, requested: str, step: VersionBump | None, output_index: Index, pulled: Sequence[Entry]
+) -> VersionDecision:
     if requested == AUTO:
         # a chart that was never pushed may have the version of a different one in the registry
         taken = any(
-            (own := output_index.entry(chart.name, entry["version"])) is not None
+            (own := output_index.find_entry(chart.name, entry["version"])) is not None
             and own.get("digest") != entry["digest"]
             for entry in pulled
         )
         return _choose_auto_version(chart, root, output_index.with_entries(pulled), step, taken=taken)
     version = _parse_semver(requested)
-    entry = output_index.entry(chart.name, version)
+    entry = output_index.find_entry(chart.name, version)
     if entry is not None:
-        return Decision(_apply_published_metadata(chart, entry))
-    earlier = compared_with(output_index, chart.name, version)
+        return VersionDecision(_apply_published_metadata(chart, entry))
+    earlier = list_comparison_entries(output_index, chart.name, version)
     if not earlier:
-        return Decision(chart._replace(version=version))
+        return VersionDecision(chart._replace(version=version))
     changes = _compare_with_published(chart, root, earlier[0])
-    changed = chart._replace(version=version, changes=changes.listed())
-    return Decision(changed, earlier[0]["version"], warnings=_list_warnings(changes, earlier[0], version))
+    changed = chart._replace(version=version, changes=changes.format_changelog())
+    return VersionDecision(changed, earlier[0]["version"], warnings=_list_warnings(changes, earlier[0], version))
 
 
-def compared_with(output_index: Index, name: str, requested: str = AUTO) -> list[Entry]:
-    """Return the index entries of the charts that `decided` may compare a new chart with."""
-    entries = [entry for entry in output_index.entries.get(name, ()) if index.parsed_if_any(entry["version"])]
+def list_comparison_entries(output_index: Index, name: str, requested: str = AUTO) -> list[Entry]:
+    """Return the index entries of the charts that `choose_version` may compare a new chart with."""
+    entries = [entry for entry in output_index.entries.get(name, ()) if index.try_parse_version(entry["version"])]
     if requested == AUTO:
-        stable = [entry for entry in entries if index.parsed(entry["version"]).prerelease is None]
+        stable = [entry for entry in entries if index.parse_version(entry["version"]).prerelease is None]
         return [*entries[:1], *stable[:1]]
-    upper_bound = index.parsed_if_any(requested)
-    return [entry for entry in entries if upper_bound is not None and index.parsed(entry["version"]) < upper_bound][:1]
+    upper_bound = index.try_parse_version(requested)
+    return [
+        entry for entry in entries if upper_bound is not None and index.parse_version(entry["version"]) < upper_bound
+    ][:1]
 
 
-def _choose_auto_version(chart: Chart, root: Path, output_index: Index, step: Step | None, *, taken: bool) -> Decision:
+def _choose_auto_version(
+    chart: Chart, root: Path, output_index: Index, step: VersionBump | None, *, taken: bool
+) -> VersionDecision:
     """Choose the next version, or the newest if the chart is unchanged and that version is not `taken`."""
-    entries = [entry for entry in output_index.entries.get(chart.name, ()) if index.parsed_if_any(entry["version"])]
+    entries = [entry for entry in output_index.entries.get(chart.name, ()) if index.try_parse_version(entry["version"])]
     if not entries:
-        return Decision(chart._replace(version=_choose_first_version(step)), step=step)
+        return VersionDecision(chart._replace(version=_choose_first_version(step)), step=step)
     newest = entries[0]
     as_newest = _apply_published_metadata(chart, newest)
     if step is None and not taken and as_newest.digest == newest.get("digest"):
-        return Decision(as_newest, newest["version"], unchanged=True)
+        return VersionDecision(as_newest, newest["version"], unchanged=True)
     changes = _compare_with_published(chart, root, newest)
     bump = step or changes.step
     if bump is None and not taken:
         content = _read_published_content(root, newest)
         if _strip_descriptive_files(content.files) == _strip_descriptive_files(as_newest.files):
-            return Decision(as_newest, newest["version"], unchanged=True, released=content)
+            return VersionDecision(as_newest, newest["version"], unchanged=True, published_content=content)
     bump = bump or "patch"
     next_version = str(_bump_version(entries, bump, step, chart, root))
-    changed = chart._replace(version=next_version, changes=changes.listed())
-    return Decision(
+    changed = chart._replace(version=next_version, changes=changes.format_changelog())
+    return VersionDecision(
         changed,
         newest["version"],
         bump,
@@ -241,9 +245,9 @@ def _choose_auto_version(chart: Chart, root: Path, output_index: Index, step: St
     )
 
 
-def _list_warnings(changes: "Since", previous: Entry, version: str) -> tuple[Finding, ...]:
+def _list_warnings(changes: "VersionChanges", previous: Entry, version: str) -> tuple[Finding, ...]:
     """Return the warnings about the previous chart, plus one if --version or --bump hides a Consul version change."""
-    old, new = index.parsed(previous["version"]), index.parsed(version)
+    old, new = index.parse_version(previous["version"]), index.parse_version(version)
     # all prereleases of 2.0.0 belong to one major version, which is not published yet
     is_major = new.major > old.major or (old.prerelease is not None and (old.minor, old.patch) == (0, 0))
     if changes.consul_change is None or is_major:
@@ -252,32 +256,34 @@ def _list_warnings(changes: "Since", previous: Entry, version: str) -> tuple[Fin
     return (*changes.warnings, Finding("consul-change-not-major", message))
 
 
-def _choose_first_version(step: Step | None) -> str:
+def _choose_first_version(step: VersionBump | None) -> str:
     if step is None:
-        return FIRST
+        return FIRST_VERSION
     return str(Version(0).next_version(step, "rc"))
 
 
-def _bump_version(entries: list[Entry], bump: Step, step: Step | None, chart: Chart, root: Path) -> Version:
+def _bump_version(
+    entries: list[Entry], bump: VersionBump, step: VersionBump | None, chart: Chart, root: Path
+) -> Version:
     """Return the version after the newest one.
 
     A prerelease stays one unless `step` is given. Its base version rises if the changes since the last stable version
     need a larger bump.
     """
-    newest = index.parsed(entries[0]["version"])
+    newest = index.parse_version(entries[0]["version"])
     if step is not None or newest.prerelease is None:
         return newest.next_version(bump, "rc")
-    last_stable = next((entry for entry in entries if index.parsed(entry["version"]).prerelease is None), None)
+    last_stable = next((entry for entry in entries if index.parse_version(entry["version"]).prerelease is None), None)
     if last_stable is None:
         return newest.bump_prerelease()
     changes = _compare_with_published(chart, root, last_stable)
-    needed = index.parsed(last_stable["version"]).next_version(changes.step or "patch")
+    needed = index.parse_version(last_stable["version"]).next_version(changes.step or "patch")
     return newest.bump_prerelease() if newest.finalize_version() >= needed else needed.replace(prerelease="rc.1")
 
 
 def _parse_semver(text: str) -> str:
     """Parse and normalize a semantic version. Raise `Rejected` if it is invalid."""
-    if version := index.parsed_if_any(text):
+    if version := index.try_parse_version(text):
         return str(version)
     expected = "auto, or a version such as 1.4.0 or 2.0.0-rc.1"
     return reject(
@@ -298,7 +304,7 @@ def _find_published_chart(root: Path, entry: Entry) -> Path:
     renamed = [root / url.rpartition("/")[2] for url in urls]
     for path in (*archives, root / name / version, root / name, *renamed):
         is_chart = path.is_file() or (path / "Chart.yaml").is_file()
-        if is_chart and digest(name, path) == entry.get("digest"):
+        if is_chart and compute_digest(name, path) == entry.get("digest"):
             return path
     if archives:
         return archives[0]
@@ -309,21 +315,21 @@ def _find_published_chart(root: Path, entry: Entry) -> Path:
     )
 
 
-def _compare_with_published(chart: Chart, root: Path, entry: Entry) -> "Since":
+def _compare_with_published(chart: Chart, root: Path, entry: Entry) -> "VersionChanges":
     """Return the changes since a published chart version."""
     # imported lazily, since the first version of a chart has nothing to compare with
     from chartgen.publishing import version_changes
 
-    return version_changes.compared(chart, str(_find_published_chart(root, entry)), entry)
+    return version_changes.compare_with_chart(chart, str(_find_published_chart(root, entry)), entry)
 
 
-def _read_published_content(root: Path, entry: Entry) -> Content:
+def _read_published_content(root: Path, entry: Entry) -> ChartContent:
     """Read a published chart as it was written."""
     path = _find_published_chart(root, entry)
-    files = {name: data.decode(errors="replace") for name, data in sorted(reader.files(path).items())}
+    files = {name: data.decode(errors="replace") for name, data in sorted(reader.read_chart_files(path).items())}
     chart_yaml = source.read_text(files["Chart.yaml"].encode(), f"{path}/Chart.yaml").data
-    archive = path.read_bytes() if path.is_file() else tgz(entry["name"], files)
-    return Content(entry["name"], entry["version"], files, chart_yaml, archive, str(entry["digest"]))
+    archive = path.read_bytes() if path.is_file() else pack_chart(entry["name"], files)
+    return ChartContent(entry["name"], entry["version"], files, chart_yaml, archive, str(entry["digest"]))
 
 
 def _strip_descriptive_files(files: Mapping[str, str]) -> dict[str, Any]:
@@ -333,7 +339,7 @@ def _strip_descriptive_files(files: Mapping[str, str]) -> dict[str, Any]:
     """
     installed: dict[str, Any] = {name: text for name, text in files.items() if name not in _DESCRIPTIVE_FILES}
     values = source.read_text(files["values.yaml"].encode(), "values.yaml").data
-    return {**installed, "values.yaml": metadata.own(values)}
+    return {**installed, "values.yaml": metadata.extract_overrides(values)}
 
 
 def _apply_published_metadata(chart: Chart, entry: Entry) -> Chart:
@@ -341,6 +347,6 @@ def _apply_published_metadata(chart: Chart, entry: Entry) -> Chart:
     annotations = entry.get("annotations") or {}
     return chart._replace(
         version=entry["version"],
-        changes=metadata.changes_in(annotations),
-        values_files=metadata.values_files_in(annotations),
+        changes=metadata.parse_changes(annotations),
+        values_files=metadata.parse_values_files(annotations),
     )

@@ -5,13 +5,13 @@ from typing import Any, NamedTuple
 
 from chartgen.chart import Chart
 from chartgen.chart.index import Entry
-from chartgen.chart.models import Changes
+from chartgen.chart.models import ChangelogEntries
 from chartgen.diff import charts, recompile
 from chartgen.diff.consul_change import ConsulChange, find_consul_change
-from chartgen.diff.state import State
-from chartgen.findings import Finding, Rejected, Span, dotted
-from chartgen.impact.effects import Bump, bump, reason
-from chartgen.impact.object_diff import Change, changes
+from chartgen.diff.state import ReleaseState
+from chartgen.findings import Finding, Rejected, Span, format_path
+from chartgen.impact.effects import Bump, choose_bump, explain_bump
+from chartgen.impact.object_diff import Change, diff_objects
 from chartgen.secrets.redact import is_redacted
 from chartgen.target import Target
 from chartgen.values import tree
@@ -20,7 +20,7 @@ from chartgen.values import tree
 _MAX_FIELDS, _MAX_CHANGES = 5, 60
 
 
-class Since(NamedTuple):
+class VersionChanges(NamedTuple):
     """The changes since a published chart version.
 
     `changes` is None if another tool built that chart and Helm's engine cannot render it. `opened` lists the values
@@ -29,56 +29,56 @@ class Since(NamedTuple):
 
     changes: tuple[Change, ...] | None
     warnings: tuple[Finding, ...]
-    opened: tuple[str, ...] = ()
-    closed: tuple[str, ...] = ()
+    added_install_values: tuple[str, ...] = ()
+    removed_install_values: tuple[str, ...] = ()
     consul_change: ConsulChange | None = None
 
     @property
     def step(self) -> Bump | None:
         """The version bump that these changes require. Unknown changes count as breaking."""
-        if self.changes is None or self.closed or self.consul_change:
+        if self.changes is None or self.removed_install_values or self.consul_change:
             return "major"
-        step = bump(self.changes)
-        return "minor" if self.opened and step != "major" else step
+        step = choose_bump(self.changes)
+        return "minor" if self.added_install_values and step != "major" else step
 
     @property
     def reason(self) -> str:
         """A short explanation of the version bump."""
         if self.consul_change:
             return str(self.consul_change)
-        if self.closed:
-            return f"{', '.join(self.closed)} can no longer be set at install time"
-        return reason(self.changes) if self.changes is not None else "the previous chart cannot be compared"
+        if self.removed_install_values:
+            return f"{', '.join(self.removed_install_values)} can no longer be set at install time"
+        return explain_bump(self.changes) if self.changes is not None else "the previous chart cannot be compared"
 
-    def listed(self) -> Changes:
+    def format_changelog(self) -> ChangelogEntries:
         """Return the changes as changelog entries for Artifact Hub."""
         return (
             *((("changed", str(self.consul_change)),) if self.consul_change else ()),
-            *(("removed", f"{name} can no longer be set at install time") for name in self.closed),
-            *(("added", f"{name} can be set at install time") for name in self.opened),
+            *(("removed", f"{name} can no longer be set at install time") for name in self.removed_install_values),
+            *(("added", f"{name} can be set at install time") for name in self.added_install_values),
             *_list_changes(self.changes),
         )
 
 
-def compared(chart: Chart, path: str, entry: Entry) -> Since:
+def compare_with_chart(chart: Chart, path: str, entry: Entry) -> VersionChanges:
     """Compare a chart with the published chart at `path`, whose index entry is `entry`."""
     target = Target("RELEASE", "NAMESPACE")
     try:
-        old = charts.state(path, target)
+        old = charts.load_chart_state(path, target)
     except Rejected as rejected:
         if {finding.code for finding in rejected.diagnostics} <= {"needs-helm-engine", "helm-refuses"}:
-            return Since(None, ())
+            return VersionChanges(None, ())
         raise
     new = [data for _, data in chart.objects(target.release, target.namespace, upgrade=True)]
-    old_names, new_names = recompile.install_values(entry), sorted(map(dotted, chart.late))
+    old_names, new_names = recompile.read_install_time_keys(entry), sorted(map(format_path, chart.late))
     opened, closed = (
         tuple(name for name in names if name not in others)
         for names, others in ((new_names, old_names), (old_names, new_names))
     )
     warnings = _check_same_cluster(chart, entry, old.values)
-    differences = changes(old.objects, new, target.namespace)
-    new_state = State(chart.name, "values", tuple(new), target=target.with_consul_of(chart.target))
-    return Since(differences, warnings, opened, closed, find_consul_change(differences, old, new_state))
+    differences = diff_objects(old.objects, new, target.namespace)
+    new_state = ReleaseState(chart.name, "values", tuple(new), target=target.with_consul_of(chart.target))
+    return VersionChanges(differences, warnings, opened, closed, find_consul_change(differences, old, new_state))
 
 
 def _check_same_cluster(chart: Chart, previous: Entry, old_values: Mapping[str, Any] | None) -> tuple[Finding, ...]:
@@ -86,7 +86,9 @@ def _check_same_cluster(chart: Chart, previous: Entry, old_values: Mapping[str, 
 
     The names of values files are no evidence: users rename them, and scripts write them to temporary directories.
     """
-    old, new = (str(tree.at(values or {}, ("global", "datacenter")) or "") for values in (old_values, chart.values))
+    old, new = (
+        str(tree.get_value(values or {}, ("global", "datacenter")) or "") for values in (old_values, chart.values)
+    )
     if not old or old == new:
         return ()
     finding = Finding(
@@ -98,7 +100,7 @@ def _check_same_cluster(chart: Chart, previous: Entry, old_values: Mapping[str, 
     return (finding,)
 
 
-def _list_changes(changes: Iterable[Change] | None) -> Changes:
+def _list_changes(changes: Iterable[Change] | None) -> ChangelogEntries:
     """Return changelog entries for Artifact Hub, without secrets."""
     rows = [(change.what, _describe_change(change)) for change in changes or () if change.weight != "stored"]
     if len(rows) > _MAX_CHANGES:
@@ -120,7 +122,7 @@ def _describe_change(change: Change) -> str:
 
 
 def _describe_field(change: Change, path: Any, old: Any, new: Any) -> str:
-    name = dotted(path)
+    name = format_path(path)
     scalar_types = (str, int, float, bool)
     is_short = all(
         isinstance(side, scalar_types) and len(str(side)) <= 40 and "\n" not in str(side) for side in (old, new)

@@ -6,17 +6,17 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, NamedTuple, TypeVar
 
-from chartgen.findings import Path, Rejected
+from chartgen.findings import KeyPath, Rejected
 from chartgen.render import components, context, crds, environment, failures, pods, scalar
-from chartgen.render.components import Template
-from chartgen.render.context import WrongForm
-from chartgen.render.document import Document, data_of
+from chartgen.render.components import TemplateFile
+from chartgen.render.context import EmbeddedTypeError
+from chartgen.render.document import Document, parse_manifest
 from chartgen.render.environment import ValuesEnvironment
 from chartgen.render.template_cache import TemplateCache
 from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 from chartgen.secrets import policy
-from chartgen.values.access_tracking import Reads, Section
+from chartgen.values.access_tracking import ReadTracker, Section
 from chartgen.values.placeholders import PLACEHOLDER
 
 T = TypeVar("T")
@@ -26,7 +26,7 @@ _SEPARATOR = re.compile(r"^---\s*$", re.MULTILINE)
 _CACHE = TemplateCache()
 
 
-class Rendered(NamedTuple):
+class RenderResult(NamedTuple):
     """The result of rendering.
 
     `secrets` are the names of the Secrets that the release's own jobs and controllers create. `texts` are the files in the
@@ -35,20 +35,20 @@ class Rendered(NamedTuple):
 
     documents: tuple[Document, ...]
     secrets: frozenset[str]
-    texts: Mapping[str, str]
+    text_files: Mapping[str, str]
 
 
-class Conditions(NamedTuple):
+class ComponentConditions(NamedTuple):
     """The results of the expressions in the `component.yaml` files.
 
-    By component: whether it is enabled (`on`), the values that its expressions read, and the name suffixes of the
-    Secrets that its programs create. By condition: whether it is true (`holds`).
+    By component: whether it is enabled (`enabled`), the values that its expressions read, and the name suffixes of the
+    Secrets that its programs create. By condition: whether it is true (`results`).
     """
 
-    on: Mapping[str, bool]
-    reads: Mapping[str, frozenset[Path]]
+    enabled: Mapping[str, bool]
+    reads: Mapping[str, frozenset[KeyPath]]
     secrets: Mapping[str, Sequence[str]]
-    holds: Mapping[str, bool]
+    results: Mapping[str, bool]
 
 
 def render(
@@ -58,32 +58,32 @@ def render(
     kube_version: tuple[int, int] | None = None,
     templates: ValuesEnvironment | None = None,
     *,
-    partly: bool = False,
-) -> Rendered:
+    skip_failures: bool = False,
+) -> RenderResult:
     """Render the enabled components, ordered by directory and file name.
 
-    `templates` is the environment for install-time values, if there are any. With `partly`, templates that fail are
+    `templates` is the environment for install-time values, if there are any. With `skip_failures`, templates that fail are
     skipped. With `only`, just the templates whose output file name contains that string are rendered.
 
     Raise `Rejected` if a template cannot write a value; the finding points to the template line.
     """
-    findings = [*failures.invalid_names(values)]
-    if findings and partly:
-        return Rendered((), frozenset(), {})
+    findings = [*failures.check_name_overrides(values)]
+    if findings and skip_failures:
+        return RenderResult((), frozenset(), {})
     if findings:
         raise Rejected(findings)
 
     def list_crds() -> list[str]:
         """Return the names of the chart's CRDs. The calling template depends on every value that selects them."""
-        for crd in crds.expanded(consul_versions.current().name):
-            values.reads.paths |= conditions.reads[components.condition("crds", crd.when)]
+        for crd in crds.load_crds(consul_versions.get_current_version().name):
+            values.reads.paths |= conditions.reads[components.format_condition_key("crds", crd.when)]
         return sorted(crd.name for crd in _select_crds(conditions, facts))
 
-    variables, common_reads = values.reads.of(
-        lambda: context.variables(values, facts, kube_version, templates, list_crds)
+    variables, common_reads = values.reads.track(
+        lambda: context.build_context(values, facts, kube_version, templates, list_crds)
     )
 
-    def get_cached(template: Hashable, compute: Callable[[], T], read_paths: frozenset[Path] = common_reads) -> T:
+    def get_cached(template: Hashable, compute: Callable[[], T], read_paths: frozenset[KeyPath] = common_reads) -> T:
         """Return the result of `compute`, cached by the values that it reads and the values at `read_paths`."""
 
         def compute_with_reads() -> T:
@@ -92,15 +92,17 @@ def render(
 
         if templates is not None:
             return compute()
-        return _CACHE.get((template, consul_versions.current(), kube_version, read_paths), values, compute_with_reads)
+        return _CACHE.get(
+            (template, consul_versions.get_current_version(), kube_version, read_paths), values, compute_with_reads
+        )
 
     conditions = get_cached(
-        components.EXPRESSIONS,
-        partial(_evaluate_conditions, templates or environment.shared(), variables, values.reads),
+        components.EXPRESSIONS_TEMPLATE,
+        partial(_evaluate_conditions, templates or environment.get_shared_environment(), variables, values.reads),
     )
     documents: list[Document] = []
-    for component in components.shipped():
-        for template in component.templates if conditions.on[component.name] else ():
+    for component in components.load_components():
+        for template in component.templates if conditions.enabled[component.name] else ():
             if only not in template.output:
                 continue
             earlier_reads = common_reads | conditions.reads[component.name]
@@ -109,57 +111,61 @@ def render(
                 documents += get_cached(template, render_template, earlier_reads)
             except Exception as error:
                 # report it at the template line instead of as a traceback
-                findings.append(failures.finding(template, error, values))
-    if conditions.on["crds"]:
+                findings.append(failures.convert_template_error(template, error, values))
+    if conditions.enabled["crds"]:
         selected_crds = tuple(crd for crd in _select_crds(conditions, facts) if only in crd.file)
         earlier_reads = common_reads | conditions.reads["crds"]
-        reads = [earlier_reads | conditions.reads[components.condition("crds", crd.when)] for crd in selected_crds]
+        reads = [
+            earlier_reads | conditions.reads[components.format_condition_key("crds", crd.when)] for crd in selected_crds
+        ]
         files = tuple(crd.file for crd in selected_crds)
         documents += get_cached(
             files, partial(_render_crds, selected_crds, variables, reads), earlier_reads.union(*reads)
         )
     texts, object_files = {}, {document.template for document in documents}
-    for template in components.texts() if not only and not findings and not partly else ():
+    for template in components.list_text_templates() if not only and not findings and not skip_failures else ():
         try:
-            texts[template.output] = _text(templates, template, variables, object_files)
+            texts[template.output] = _render_text_file(templates, template, variables, object_files)
         except Exception as error:
-            findings.append(failures.finding(template, error, values))
-    if findings and not partly:
+            findings.append(failures.convert_template_error(template, error, values))
+    if findings and not skip_failures:
         raise Rejected(findings)
     secrets = frozenset(variables["name"](suffix) for suffixes in conditions.secrets.values() for suffix in suffixes)
-    return Rendered(pods.applied(documents, values.get(pods.KEY)), secrets, texts)
+    return RenderResult(pods.apply_pod_options(documents, values.get(pods.KEY)), secrets, texts)
 
 
-def _evaluate_conditions(templates: ValuesEnvironment, variables: Mapping[str, Any], reads: Reads) -> Conditions:
-    paths_by_name: dict[str, frozenset[Path]] = {}
+def _evaluate_conditions(
+    templates: ValuesEnvironment, variables: Mapping[str, Any], reads: ReadTracker
+) -> ComponentConditions:
+    paths_by_name: dict[str, frozenset[KeyPath]] = {}
 
     def record_reads(name: str, value: Any) -> bool:
-        paths_by_name[name] = reads.taken()
+        paths_by_name[name] = reads.pop_paths()
         return bool(value)
 
-    template = templates.get_template(components.EXPRESSIONS)
+    template = templates.get_template(components.EXPRESSIONS_TEMPLATE)
     module: Any = template.make_module({**variables, "record_reads": record_reads})
     reads.paths.update(*paths_by_name.values())
-    return Conditions(module.when, paths_by_name, module.secrets, module.conditions)
+    return ComponentConditions(module.when, paths_by_name, module.secrets, module.conditions)
 
 
-def _select_crds(conditions: Conditions, facts: Facts) -> list[crds.CrdFile]:
+def _select_crds(conditions: ComponentConditions, facts: Facts) -> list[crds.CrdFile]:
     """Return the CRDs that are enabled and that the cluster does not already have from another owner."""
     return [
         crd
-        for crd in crds.expanded(consul_versions.current().name)
-        if conditions.holds[crd.when] and crd.name not in facts.existing_crds
+        for crd in crds.load_crds(consul_versions.get_current_version().name)
+        if conditions.results[crd.when] and crd.name not in facts.existing_crds
     ]
 
 
 def _render_documents(
-    template: Template, variables: Mapping[str, Any], reads: Reads, earlier_reads: frozenset[Path]
+    template: TemplateFile, variables: Mapping[str, Any], reads: ReadTracker, earlier_reads: frozenset[KeyPath]
 ) -> tuple[Document, ...]:
     """Render a template into documents. `earlier_reads` are the paths that were read for it beforehand."""
-    text, read_paths = reads.of(partial(variables["script"], template.source))
+    text, read_paths = reads.track(partial(variables["script"], template.source))
     documents = []
     for manifest in _SEPARATOR.split(text):
-        data = data_of(manifest) if manifest.strip() else None
+        data = parse_manifest(manifest) if manifest.strip() else None
         if isinstance(data, dict) and data:
             _check_metadata_types(data)
             condition = _ONLY_IF.search(manifest)
@@ -170,28 +176,31 @@ def _render_documents(
 
 
 def _render_crds(
-    crd_files: Sequence[crds.CrdFile], variables: Mapping[str, Any], reads: Sequence[frozenset[Path]]
+    crd_files: Sequence[crds.CrdFile], variables: Mapping[str, Any], reads: Sequence[frozenset[KeyPath]]
 ) -> tuple[Document, ...]:
     labels = variables["labels"]("crd")
     return tuple(
-        replace(crds.document(crd, labels), reads=read_paths) for crd, read_paths in zip(crd_files, reads, strict=True)
+        replace(crds.build_crd_document(crd, labels), reads=read_paths)
+        for crd, read_paths in zip(crd_files, reads, strict=True)
     )
 
 
-def _text(
-    templates: ValuesEnvironment | None, template: Template, variables: Mapping[str, Any], files: set[str]
+def _render_text_file(
+    templates: ValuesEnvironment | None, template: TemplateFile, variables: Mapping[str, Any], files: set[str]
 ) -> str:
     """Render a file in the chart's `templates/` that has no objects. `files` names the files that have objects."""
-    app_version = components.app_version(variables["values"])
-    chart = {**components.chart(), **components.NAMES, "appVersion": app_version}
+    app_version = components.get_app_version(variables["values"])
+    chart = {**components.load_chart_metadata(), **components.CHART_CONSTANTS, "appVersion": app_version}
     chart |= {"suspect_pattern": policy.SUSPECT, "reference_pattern": policy.REFERENCE_KEYS}
     return (
-        environment.plain(templates).get_template(template.source).render({**variables, "chart": chart, "files": files})
+        environment.get_helm_file_environment(templates)
+        .get_template(template.source)
+        .render({**variables, "chart": chart, "files": files})
     )
 
 
 def _check_metadata_types(data: Mapping[str, Any]) -> None:
-    """Raise `WrongForm` if annotations or labels are not maps, because all later code relies on that."""
+    """Raise `EmbeddedTypeError` if annotations or labels are not maps, because all later code relies on that."""
     spec = data.get("spec")
     for owner in (data, spec.get("template") if isinstance(spec, Mapping) else None):
         metadata = owner.get("metadata") if isinstance(owner, Mapping) else None
@@ -200,4 +209,6 @@ def _check_metadata_types(data: Mapping[str, Any]) -> None:
         for key in ("annotations", "labels"):
             entries = metadata.get(key) or {}
             if not isinstance(entries, Mapping) and not PLACEHOLDER.fullmatch(str(entries)):
-                raise WrongForm(f"`metadata.{key}` must be a map, not {scalar.json_text(metadata[key])[:80]}")
+                raise EmbeddedTypeError(
+                    f"`metadata.{key}` must be a map, not {scalar.format_inline_json(metadata[key])[:80]}"
+                )

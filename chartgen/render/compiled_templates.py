@@ -25,7 +25,7 @@ _DIRECTORY = bundled_paths.ROOT if bundle.INSTALLED else bundled_paths.ROOT / "b
 FILE = _DIRECTORY / "compiled_templates.py"
 
 
-def module(templates: Mapping[str, str]) -> str:
+def generate_module(templates: Mapping[str, str]) -> str:
     """Return the module's source. `templates` maps each template name to the Python code that Jinja generated."""
     lines, table = [], []
     for number, (name, code) in enumerate(templates.items()):
@@ -41,7 +41,7 @@ def _shift_debug_info(debug_info: str, offset: int) -> str:
     return re.sub(r"(?<==)\d+", lambda match: str(offset + int(match[0])), debug_info)
 
 
-class Loader(jinja2.BaseLoader):
+class PrecompiledLoader(jinja2.BaseLoader):
     """A Jinja loader for the precompiled module. In a checkout, `generate` recreates its source when it is stale."""
 
     def __init__(self, generate: Callable[[], str]) -> None:

@@ -13,13 +13,13 @@ from chartgen.render import scalar
 from chartgen.schema import bundled_paths, consul_versions
 
 # names used by the templates without objects: the annotation with the chart's original name, and the frozen values file
-NAMES = {"name_annotation": "chartgen/name", "frozen_file": "frozen.json"}
+CHART_CONSTANTS = {"name_annotation": "chartgen/name", "frozen_file": "frozen.json"}
 # the name of the generated template with the expressions of all components
-EXPRESSIONS = "components"
+EXPRESSIONS_TEMPLATE = "components"
 _DECLARATION = "component.yaml"
 
 
-class Template(NamedTuple):
+class TemplateFile(NamedTuple):
     """A Jinja file, and the path of the file that it produces in the chart's `templates/`."""
 
     source: str
@@ -36,14 +36,14 @@ class Component(NamedTuple):
 
     name: str
     when: str
-    templates: tuple[Template, ...]
+    templates: tuple[TemplateFile, ...]
     secrets: str
     conditions: Mapping[str, str]
     dangling: tuple[tuple[str, str], ...]
 
 
 @cache
-def shipped() -> tuple[Component, ...]:
+def load_components() -> tuple[Component, ...]:
     """Return all components, sorted by directory name."""
     directories = sorted(entry.name for entry in os.scandir(bundled_paths.TEMPLATES) if entry.is_dir())
     files = {directory: os.listdir(f"{bundled_paths.TEMPLATES}/{directory}") for directory in directories}
@@ -63,7 +63,7 @@ def _read_component(directory: str, files: Iterable[str]) -> Component:
         name=directory,
         when=declaration["when"],
         templates=tuple(
-            Template(f"{directory}/{file}", get_output_name(file.removesuffix(".yaml.j2"))) for file in sources
+            TemplateFile(f"{directory}/{file}", get_output_name(file.removesuffix(".yaml.j2"))) for file in sources
         ),
         secrets=declaration.get("secrets", "[]"),
         conditions=declaration.get("conditions", {}),
@@ -72,50 +72,52 @@ def _read_component(directory: str, files: Iterable[str]) -> Component:
 
 
 @cache
-def texts() -> tuple[Template, ...]:
+def list_text_templates() -> tuple[TemplateFile, ...]:
     """Return the templates of the files without Kubernetes objects, which belong to no component."""
     files = sorted(file for file in os.listdir(bundled_paths.TEMPLATES) if file.endswith(".j2"))
-    return tuple(Template(file, file.removesuffix(".j2")) for file in files)
+    return tuple(TemplateFile(file, file.removesuffix(".j2")) for file in files)
 
 
-@consul_versions.cached
-def chart() -> Mapping[str, Any]:
+@consul_versions.cache_per_version
+def load_chart_metadata() -> Mapping[str, Any]:
     """Return the metadata common to all charts, from `templates/chart.yaml`."""
     metadata: Any = yaml12.parse_yaml((bundled_paths.TEMPLATES / "chart.yaml").read_text(encoding="utf-8"))
-    return {"appVersion": consul_versions.current().version, **metadata}
+    return {"appVersion": consul_versions.get_current_version().version, **metadata}
 
 
-def app_version(values: Mapping[str, Any]) -> str:
+def get_app_version(values: Mapping[str, Any]) -> str:
     """Return the Consul version in the image tag, or the target Consul version if the tag is not a version."""
-    image = image_name.reference(str(values["server"].get("image") or values["global"].get("image")))
+    image = image_name.parse_reference(str(values["server"].get("image") or values["global"].get("image")))
     tag = re.fullmatch(r"v?([0-9]+\.[0-9]+\..+)", image.tag) if image is not None else None
-    return tag[1] if tag is not None else consul_versions.current().version
+    return tag[1] if tag is not None else consul_versions.get_current_version().version
 
 
-def expressions() -> str:
-    """Return the source of the `EXPRESSIONS` template, which evaluates the expressions of all components."""
+def build_expressions_template() -> str:
+    """Return the source of the `EXPRESSIONS_TEMPLATE` template, which evaluates the expressions of all components."""
     tables = {
         # each expression is wrapped in `record_reads`, which records the values that it reads
-        "when": {component.name: _wrap_in_record_reads(component.name, component.when) for component in shipped()},
+        "when": {
+            component.name: _wrap_in_record_reads(component.name, component.when) for component in load_components()
+        },
         "conditions": {
-            name: _wrap_in_record_reads(condition(component.name, name), text)
-            for component in shipped()
+            name: _wrap_in_record_reads(format_condition_key(component.name, name), text)
+            for component in load_components()
             for name, text in component.conditions.items()
         },
-        "secrets": {component.name: component.secrets for component in shipped()},
+        "secrets": {component.name: component.secrets for component in load_components()},
     }
     return "".join(
         f"{{% set {table} = {{"
-        + ", ".join(f"{scalar.json_text(key)}: ({text.strip()})" for key, text in rows.items())
+        + ", ".join(f"{scalar.format_inline_json(key)}: ({text.strip()})" for key, text in rows.items())
         + "} %}\n"
         for table, rows in tables.items()
     )
 
 
-def condition(component: str, name: str) -> str:
+def format_condition_key(component: str, name: str) -> str:
     """Return the key under which the reads of a component's condition are recorded."""
     return f"{component}: {name}"
 
 
 def _wrap_in_record_reads(name: str, expression: str) -> str:
-    return f"record_reads({scalar.json_text(name)}, ({expression.strip()}))"
+    return f"record_reads({scalar.format_inline_json(name)}, ({expression.strip()}))"

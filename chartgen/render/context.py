@@ -4,24 +4,24 @@ import hashlib
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.kubernetes import auto_join, image_name
 from chartgen.render import components, environment, pods, scalar, templated_text
-from chartgen.render.document import data_of, without_nulls
+from chartgen.render.document import drop_nulls, parse_manifest
 from chartgen.render.environment import ValuesEnvironment
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.schema import consul_versions, names
 from chartgen.schema.facts import Facts
 from chartgen.values import helm_scalar
 from chartgen.values.access_tracking import Section
-from chartgen.values.placeholders import as_template, go_entry, go_quote, placeholder
+from chartgen.values.placeholders import convert_to_template, format_go_lookup, make_placeholder, quote_go_string
 
 
-class WrongForm(Exception):
+class EmbeddedTypeError(Exception):
     """A string contains the wrong type of YAML, such as a list instead of a map."""
 
 
-def variables(
+def build_context(
     values: Section,
     facts: Facts,
     kube_version: tuple[int, int] | None = None,
@@ -33,35 +33,35 @@ def variables(
     Without `kube_version`, the result is for all maintained Kubernetes versions. `list_crds` returns the names of the
     chart's CRDs.
     """
-    jinja = templates or environment.shared()
-    fullname = names.given(values) or placeholder('include "consul.fullname" .')
+    jinja = templates or environment.get_shared_environment()
+    fullname = names.get_static_fullname(values) or make_placeholder('include "consul.fullname" .')
     # an alias in a parent chart changes this name, so that two dependencies do not share labels
-    chart_name = names.app(values) or placeholder('include "consul.name" .')
+    chart_name = names.get_app_label(values) or make_placeholder('include "consul.name" .')
     release = {
-        "name": placeholder(".Release.Name"),
-        "namespace": placeholder(".Release.Namespace"),
+        "name": make_placeholder(".Release.Name"),
+        "namespace": make_placeholder(".Release.Namespace"),
         # short enough for a name that begins with "data-"
-        "short_namespace": placeholder("trunc 58 .Release.Namespace"),
-        "service": placeholder(".Release.Service"),
+        "short_namespace": make_placeholder("trunc 58 .Release.Namespace"),
+        "service": make_placeholder(".Release.Service"),
     }
-    outputs: dict[str, tuple[str, frozenset[Path]]] = {}
+    outputs: dict[str, tuple[str, frozenset[KeyPath]]] = {}
 
     def render_once(source: str) -> str:
         """Render a template once, and count the values that it read as read by every caller."""
         if source not in outputs:
             template = jinja.get_template(source)
-            outputs[source] = values.reads.of(lambda: template.render(context))
+            outputs[source] = values.reads.track(lambda: template.render(context))
         text, read_paths = outputs[source]
         values.reads.paths |= read_paths
         return text
 
     def render_objects(source: str) -> Any:
-        return data_of(render_once(source))
+        return parse_manifest(render_once(source))
 
     def compute_checksum(*sources: str) -> str:
         """Return the digest of these templates' objects, for pods that must restart when the objects change."""
-        text = scalar.json_text([render_objects(source) for source in sources])
-        return hashlib.sha256(as_template(text).encode()).hexdigest()
+        text = scalar.format_inline_json([render_objects(source) for source in sources])
+        return hashlib.sha256(convert_to_template(text).encode()).hexdigest()
 
     context: dict[str, Any] = {
         "values": values,
@@ -85,25 +85,25 @@ def variables(
             "component": component,
             **extra_labels,
         },
-        "as_map": lambda value: templated_text.structure(value, values),
-        "as_list": lambda value: templated_text.structure(value, values, is_list=True),
-        "as_config": lambda value: templated_text.config(value, values),
+        "as_map": lambda value: templated_text.parse_collection(value, values),
+        "as_list": lambda value: templated_text.parse_collection(value, values, is_list=True),
+        "as_config": lambda value: templated_text.format_config_file(value, values),
         "list_crds": list_crds,
         "has_wan_pod_discovery": auto_join.has_wan_pod_discovery,
-        "searched_namespaces": auto_join.searched_namespaces,
-        "go_quote": lambda value: go_quote(helm_scalar.go_text(value)),
-        "go_entry": lambda map_name, key: go_entry(map_name, helm_scalar.go_text(key)),
+        "searched_namespaces": auto_join.list_search_namespaces,
+        "go_quote": lambda value: quote_go_string(helm_scalar.format_go_value(value)),
+        "go_entry": lambda map_name, key: format_go_lookup(map_name, helm_scalar.format_go_value(key)),
         # users remove a default with null
-        "json_string": lambda value, indent=2: scalar.json_lines(without_nulls(value), indent),
-        "yaml_string": block_yaml,
-        "api_gateway_pod_value": lambda key, value: pods.for_api_gateways(key, value, values.get(pods.KEY)),
+        "json_string": lambda value, indent=2: scalar.format_indented_json(drop_nulls(value), indent),
+        "yaml_string": format_block_yaml,
+        "api_gateway_pod_value": lambda key, value: pods.merge_api_gateway_value(key, value, values.get(pods.KEY)),
         "checksum": compute_checksum,
         "objects": render_objects,
         # renders a shell script for a container's command
         "script": render_once,
-        "chart": components.chart(),
-        "control_plane_version": consul_versions.current().control_plane,
-        "consul_at_least": consul_versions.at_least,
+        "chart": components.load_chart_metadata(),
+        "control_plane_version": consul_versions.get_current_version().control_plane,
+        "consul_at_least": consul_versions.is_at_least,
         "kube_at_least": lambda minor: kube_version is None or kube_version >= (1, minor),
         "merge": _merge_maps,
         "range": range,
@@ -120,16 +120,16 @@ def _merge_maps(*maps: Any) -> dict[Any, Any]:
     merged: dict[Any, Any] = {}
     for entries in filter(None, maps):
         if not isinstance(entries, dict):
-            raise WrongForm(f"the YAML string must contain a map, not {entries!r}")
+            raise EmbeddedTypeError(f"the YAML string must contain a map, not {entries!r}")
         merged |= entries
     return merged
 
 
 def _parse_image_tag(image: str) -> str:
     """Return an image's tag, without the digest; "" if there is none."""
-    parts = image_name.reference(image)
+    parts = image_name.parse_reference(image)
     return parts.tag if parts is not None else image.partition(":")[2].partition(":")[0]
 
 
 def _reject_value(message: str, text: str) -> None:
-    raise scalar.Unwritable(message, text)
+    raise scalar.UnwritableValueError(message, text)

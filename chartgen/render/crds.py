@@ -19,8 +19,8 @@ from chartgen.render import scalar
 from chartgen.render.document import Document
 from chartgen.schema import bundled_paths
 
-SOURCES = bundled_paths.TEMPLATES / "crds"
-EXPANDED = SOURCES / "_expanded"
+SOURCE_DIRECTORY = bundled_paths.TEMPLATES / "crds"
+EXPANDED_DIRECTORY = SOURCE_DIRECTORY / "_expanded"
 LABELS_LINE = "  labels: @LABELS@"
 
 
@@ -39,20 +39,21 @@ class CrdFile(NamedTuple):
 
 
 @cache
-def expanded(consul_version: str) -> tuple[CrdFile, ...]:
+def load_crds(consul_version: str) -> tuple[CrdFile, ...]:
     """Return all CRDs of a Consul version. They are read once per process, without parsing any YAML."""
-    index = json.loads((EXPANDED / consul_version / "index.json").read_text("utf-8"))
+    index = json.loads((EXPANDED_DIRECTORY / consul_version / "index.json").read_text("utf-8"))
     return tuple(
-        CrdFile(text=(EXPANDED / entry.pop("folder") / entry["file"]).read_text("utf-8"), **entry) for entry in index
+        CrdFile(text=(EXPANDED_DIRECTORY / entry.pop("folder") / entry["file"]).read_text("utf-8"), **entry)
+        for entry in index
     )
 
 
-def document(crd: CrdFile, labels: Mapping[str, Any]) -> Document:
+def build_crd_document(crd: CrdFile, labels: Mapping[str, Any]) -> Document:
     """Return a CRD as a document, with the chart's `labels`."""
     head = {
         "apiVersion": "apiextensions.k8s.io/v1",
         "kind": "CustomResourceDefinition",
         "metadata": {"name": crd.name},
     }
-    text = crd.text.replace("@LABELS@", scalar.json_text({**labels, **crd.labels}))
+    text = crd.text.replace("@LABELS@", scalar.format_inline_json({**labels, **crd.labels}))
     return Document(head, crd.file, text=text)

@@ -8,20 +8,26 @@ from typing import Any, NamedTuple, TypeAlias
 
 import yaml12
 
-from chartgen.findings import Path, Span
-from chartgen.render.yaml_writer import block_yaml
+from chartgen.findings import KeyPath, Span
+from chartgen.render.yaml_writer import format_block_yaml
 from chartgen.values import placeholders
-from chartgen.values.placeholders import OPEN, PLACEHOLDER, Expression, go_quote, is_entries
+from chartgen.values.placeholders import (
+    PLACEHOLDER,
+    PLACEHOLDER_START,
+    Expression,
+    is_entries_placeholder,
+    quote_go_string,
+)
 
 # evaluates a Helm expression: to a string, or to data for entries that Helm renders
-Answer: TypeAlias = Callable[[Expression], Any]
+ExpressionEvaluator: TypeAlias = Callable[[Expression], Any]
 
 
-class Mark(NamedTuple):
-    """A field that a patch or a flag changed. `by` names the flag, or the file and line of the patch."""
+class ChangedField(NamedTuple):
+    """A field that a patch or a flag changed. `changed_by` names the flag, or the file and line of the patch."""
 
-    path: Path
-    by: str
+    path: KeyPath
+    changed_by: str
     span: Span | None = None
 
 
@@ -38,8 +44,8 @@ class Document:
     """An object, its template file, and the Helm condition for installing it (or "").
 
     `head` is the whole object, except for CRDs: they have a pregenerated `text`, and their `head` has only the kind and
-    metadata. `reads` are the paths of the values that the template read, and `marks` the fields that patches and flags
-    changed. `template_data` is the object as the chart contains it, if it has install-time values. `written` has the
+    metadata. `reads` are the paths of the values that the template read, and `changed_fields` the fields that patches and flags
+    changed. `template_data` is the object as the chart contains it, if it has install-time values. `field_spans` has the
     source location of each field of an extra manifest from a patches file.
 
     Documents are never modified, so functions can cache results for them.
@@ -49,11 +55,11 @@ class Document:
     template: str
     only_if: str = ""
     text: str = ""
-    reads: frozenset[Path] = frozenset()
-    marks: tuple[Mark, ...] = ()
+    reads: frozenset[KeyPath] = frozenset()
+    changed_fields: tuple[ChangedField, ...] = ()
     baseline: BaselineObject | None = None
     template_data: dict[str, Any] | None = None
-    written: Mapping[Path, Span] | None = None
+    field_spans: Mapping[KeyPath, Span] | None = None
 
     @property
     def kind(self) -> str:
@@ -61,7 +67,7 @@ class Document:
 
     @property
     def name(self) -> str:
-        return name_of(self.head)
+        return get_object_name(self.head)
 
     @property
     def identity(self) -> tuple[str, str, str, str]:
@@ -82,7 +88,7 @@ class Document:
         return replace(self, head=dict(self.baseline.data), text="", baseline=None)
 
 
-def name_of(data: Mapping[str, Any]) -> str:
+def get_object_name(data: Mapping[str, Any]) -> str:
     return str(data.get("metadata", {}).get("name"))
 
 
@@ -104,13 +110,13 @@ INSTALL_ORDER = (
 BEFORE, WITH, AFTER, ELSE = range(4)
 
 
-def install_order(data: Mapping[str, Any], *, upgrade: bool = False) -> tuple[int, int, int, str]:
+def get_install_order(data: Mapping[str, Any], *, upgrade: bool = False) -> tuple[int, int, int, str]:
     """Return a sort key for the order in which an install or upgrade creates objects.
 
     The first element is BEFORE for hooks that run before the action, WITH for regular objects, AFTER for hooks that run
     after it, and ELSE for all other hooks, such as tests.
     """
-    kind, name = str(data.get("kind")), name_of(data)
+    kind, name = str(data.get("kind")), get_object_name(data)
     annotations = data.get("metadata", {}).get("annotations") or {}
     rank = INSTALL_ORDER.index(kind) if kind in INSTALL_ORDER else len(INSTALL_ORDER)
     hook = annotations.get("helm.sh/hook")
@@ -124,30 +130,30 @@ def install_order(data: Mapping[str, Any], *, upgrade: bool = False) -> tuple[in
     return phase, int(weight) if re.fullmatch(r"[+-]?[0-9]+", weight) else 0, rank, name
 
 
-def without_nulls(value: Any) -> Any:
+def drop_nulls(value: Any) -> Any:
     """Return `value` without null-valued keys, recursively, because Kubernetes treats them as missing."""
     if isinstance(value, dict):
         return {
-            key: without_nulls(item) if isinstance(item, (dict, list)) else item
+            key: drop_nulls(item) if isinstance(item, (dict, list)) else item
             for key, item in value.items()
             if item is not None
         }
-    return [without_nulls(item) for item in value] if isinstance(value, list) else value
+    return [drop_nulls(item) for item in value] if isinstance(value, list) else value
 
 
-def data_of(text: str) -> Any:
+def parse_manifest(text: str) -> Any:
     """Parse YAML, dropping null-valued keys. Raise ValueError if it is invalid."""
-    return without_nulls(yaml12.parse_yaml(text))
+    return drop_nulls(yaml12.parse_yaml(text))
 
 
 @lru_cache(2000)
-def chart_text(document: Document) -> str:
+def format_as_template(document: Document) -> str:
     """Format a document as Helm template source."""
     if document.text:
-        text = placeholders.as_template(document.text)
+        text = placeholders.convert_to_template(document.text)
     else:
         data = document.template_data or document.data
-        text = _protect_trailing_newline(block_yaml(data, placeholders.scalar_as_template), data)
+        text = _protect_trailing_newline(format_block_yaml(data, placeholders.convert_scalar_to_template), data)
     if document.baseline is not None:
         text = _format_baseline_branch(document.baseline, text)
     return f"{{{{- if {document.only_if} }}}}\n{text}{{{{- end }}}}\n" if document.only_if else text
@@ -162,48 +168,48 @@ def _protect_trailing_newline(text: str, data: Any) -> str:
 
 def _format_baseline_branch(baseline: BaselineObject, default_text: str) -> str:
     """Return template source that renders the baseline's object in its Helm release, and `default_text` otherwise."""
-    release, namespace = go_quote(baseline.release), go_quote(baseline.namespace)
-    text = _protect_trailing_newline(block_yaml(baseline.data, placeholders.as_template), baseline.data)
+    release, namespace = quote_go_string(baseline.release), quote_go_string(baseline.namespace)
+    text = _protect_trailing_newline(format_block_yaml(baseline.data, placeholders.convert_to_template), baseline.data)
     return (
         f"{{{{- if and (eq .Release.Name {release}) (eq .Release.Namespace {namespace}) }}}}\n"
         f"{text}{{{{- else }}}}\n{default_text}{{{{- end }}}}\n"
     )
 
 
-def installed_text(document: Document, evaluate: Answer) -> str:
+def format_as_manifest(document: Document, evaluate: ExpressionEvaluator) -> str:
     """Format a document as plain YAML, with its placeholders evaluated."""
     if document.text:
-        return str(resolved(document.text, evaluate))
-    return block_yaml(resolved(document.data, evaluate))
+        return str(resolve_placeholders(document.text, evaluate))
+    return format_block_yaml(resolve_placeholders(document.data, evaluate))
 
 
-def resolved(data: Any, evaluate: Answer) -> Any:
+def resolve_placeholders(data: Any, evaluate: ExpressionEvaluator) -> Any:
     """Evaluate the placeholders in `data`: to a string within a longer string, and to data otherwise."""
     if isinstance(data, str):
-        if OPEN not in data:
+        if PLACEHOLDER_START not in data:
             return data
         if PLACEHOLDER.fullmatch(data):
-            return evaluate(placeholders.expression(data))
-        return placeholders.replaced(data, lambda expression: str(evaluate(expression)))
+            return evaluate(placeholders.decode_placeholder(data))
+        return placeholders.replace_placeholders(data, lambda expression: str(evaluate(expression)))
     if isinstance(data, dict):
         entries: dict[Any, Any] = {}
         for key, item in data.items():
-            if is_entries(key):
-                entries.update(evaluate(placeholders.expression(key)) or {})
+            if is_entries_placeholder(key):
+                entries.update(evaluate(placeholders.decode_placeholder(key)) or {})
             else:
                 name = (
-                    placeholders.replaced(key, lambda expression: str(evaluate(expression)))
+                    placeholders.replace_placeholders(key, lambda expression: str(evaluate(expression)))
                     if isinstance(key, str)
                     else key
                 )
-                entries[name] = resolved(item, evaluate)
+                entries[name] = resolve_placeholders(item, evaluate)
         return entries
     if isinstance(data, list):
         items: list[Any] = []
         for item in data:
-            if is_entries(item):
-                items += evaluate(placeholders.expression(item)) or []
+            if is_entries_placeholder(item):
+                items += evaluate(placeholders.decode_placeholder(item)) or []
             else:
-                items.append(resolved(item, evaluate))
+                items.append(resolve_placeholders(item, evaluate))
         return items
     return data

@@ -11,7 +11,7 @@ from jinja2.ext import Extension
 from jinja2.ext import do as do_extension
 
 from chartgen.render import compiled_templates, components, scalar
-from chartgen.render.filters import FILTERS, joined
+from chartgen.render.filters import FILTERS, concatenate_strings
 from chartgen.render.scalar import Markup
 from chartgen.schema import bundled_paths
 from chartgen.values import helm_scalar, placeholders
@@ -22,7 +22,7 @@ _METHODS = frozenset(("get", "items", "keys", "values", "update", "pop"))
 _STANDALONE_EXPRESSION = re.compile(r"^( +)\{\{ ((?:(?!\}\}).)+?) \}\}$", re.MULTILINE | re.DOTALL)
 
 
-class _Generator(CodeGenerator):
+class _OperatorCodeGenerator(CodeGenerator):
     """A code generator that compiles `or`, inline `if` and `~` to calls of environment functions.
 
     Those functions can also accept install-time values. `~` concatenates as Helm does: `true` instead of "True", and ""
@@ -78,8 +78,8 @@ class _IndentExtension(Extension):
 class ValuesEnvironment(jinja2.Environment):
     """A Jinja environment in which `a.b` is the entry `b` of a map, even if maps have a method with this name."""
 
-    code_generator_class = _Generator
-    concatenate = staticmethod(joined)
+    code_generator_class = _OperatorCodeGenerator
+    concatenate = staticmethod(concatenate_strings)
     evaluate_or = staticmethod(lambda left, right: left or right())
     evaluate_conditional = staticmethod(lambda test, yes, no: yes() if test else no())
     format_output = staticmethod(scalar.finalize)
@@ -99,26 +99,30 @@ class ValuesEnvironment(jinja2.Environment):
             return self.undefined(obj=obj, name=attribute)
 
 
-def compiled() -> str:
+def compile_templates() -> str:
     """Compile all templates into the source of one Python module."""
-    code = {components.EXPRESSIONS: shared().compile(components.expressions(), components.EXPRESSIONS, raw=True)}
+    code = {
+        components.EXPRESSIONS_TEMPLATE: get_shared_environment().compile(
+            components.build_expressions_template(), components.EXPRESSIONS_TEMPLATE, raw=True
+        )
+    }
     for file in sorted(bundled_paths.TEMPLATES.rglob("*.j2")):
         name = file.relative_to(bundled_paths.TEMPLATES).as_posix()
-        env = shared() if "/" in name else plain()
+        env = get_shared_environment() if "/" in name else get_helm_file_environment()
         code[name] = env.compile(file.read_text(encoding="utf-8"), name, raw=True)
-    return compiled_templates.module(code)
+    return compiled_templates.generate_module(code)
 
 
 @cache
-def shared() -> ValuesEnvironment:
+def get_shared_environment() -> ValuesEnvironment:
     """Return the regular template environment, created once per process."""
-    return of_kind(ValuesEnvironment)
+    return create_environment(ValuesEnvironment)
 
 
-def of_kind(environment_class: type[ValuesEnvironment]) -> ValuesEnvironment:
+def create_environment(environment_class: type[ValuesEnvironment]) -> ValuesEnvironment:
     """Create an environment of the given class, with all templates and filters."""
     env = environment_class(
-        loader=compiled_templates.Loader(compiled),
+        loader=compiled_templates.PrecompiledLoader(compile_templates),
         undefined=jinja2.StrictUndefined,
         finalize=environment_class.format_output,
         # finalize and macros return Markup, so nothing is escaped for HTML
@@ -135,11 +139,11 @@ def of_kind(environment_class: type[ValuesEnvironment]) -> ValuesEnvironment:
 
 
 @cache
-def plain(templates: ValuesEnvironment | None = None) -> ValuesEnvironment:
+def get_helm_file_environment(templates: ValuesEnvironment | None = None) -> ValuesEnvironment:
     """Return the environment for Helm template files: `{{ action }}` is for Helm, and `[[ expression ]]` for Jinja."""
-    env: ValuesEnvironment = (templates or shared()).overlay(
+    env: ValuesEnvironment = (templates or get_shared_environment()).overlay(
         variable_start_string="[[",
         variable_end_string="]]",
-        finalize=lambda value: Markup(placeholders.as_template(helm_scalar.go_text(value))),
+        finalize=lambda value: Markup(placeholders.convert_to_template(helm_scalar.format_go_value(value))),
     )
     return env

@@ -9,21 +9,21 @@ from chartgen.render.scalar import Markup
 from chartgen.values import helm_scalar
 
 
-def joined(parts: Sequence[Any]) -> str:
+def concatenate_strings(parts: Sequence[Any]) -> str:
     """Concatenate `parts` as strings. The result is Markup if any part is."""
-    strings = [helm_scalar.go_text(part) for part in parts]
+    strings = [helm_scalar.format_go_value(part) for part in parts]
     result = "".join(strings)
     return Markup(result) if any(map(scalar.is_markup, strings)) else result
 
 
-def indented(value: Any, width: int) -> Markup:
+def indent_value(value: Any, width: int) -> Markup:
     """Format a value as templates do, indenting all lines but the first by `width` columns."""
     return Markup(str(scalar.finalize(value)).replace("\n", "\n" + " " * width))
 
 
-def each(values: Iterable[Any], before: str, after: str = "", globs: bool = True) -> Markup:
+def format_shell_lines(values: Iterable[Any], before: str, after: str = "", globs: bool = True) -> Markup:
     """Format one shell script line per value, quoting the value as one argument between `before` and `after`."""
-    quote = scalar.sh if globs else scalar.sh_noglob
+    quote = scalar.quote_shell if globs else scalar.quote_shell_noglob
     return Markup("\n".join(f"{before}{quote(value)}{after}" for value in values))
 
 
@@ -31,7 +31,7 @@ def _make_string_filter(transform: Callable[..., str]) -> Callable[..., str]:
     """Create a filter from a string function. Markup stays Markup."""
 
     def apply(value: Any, *args: Any) -> str:
-        text = helm_scalar.go_text(value)
+        text = helm_scalar.format_go_value(value)
         result = transform(str(text), *args)
         return Markup(result) if scalar.is_markup(text) else result
 
@@ -42,19 +42,21 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "bool_text": lambda value: value if isinstance(value, str) else "true" if value else "false",
     # the format of Helm's toJson, for programs that compare strings
     "compact_json": lambda value: json.dumps(value, ensure_ascii=False, separators=(",", ":")),
-    "sh_lines": each,
-    "indented": indented,
-    "join": lambda values, separator: separator.join(map(helm_scalar.go_text, values)),
-    "json": lambda value, indent=0: Markup(scalar.json_lines(value, indent) if indent else scalar.json_text(value)),
+    "sh_lines": format_shell_lines,
+    "indented": indent_value,
+    "join": lambda values, separator: separator.join(map(helm_scalar.format_go_value, values)),
+    "json": lambda value, indent=0: Markup(
+        scalar.format_indented_json(value, indent) if indent else scalar.format_inline_json(value)
+    ),
     "lower": _make_string_filter(str.lower),
-    "safe": lambda value: Markup(helm_scalar.go_text(value)),
-    "sh": scalar.sh,
-    "sh_bare": scalar.sh_bare,
-    "sh_expand": scalar.sh_expand,
-    "sh_noglob": scalar.sh_noglob,
+    "safe": lambda value: Markup(helm_scalar.format_go_value(value)),
+    "sh": scalar.quote_shell,
+    "sh_bare": scalar.quote_shell_minimally,
+    "sh_expand": scalar.quote_shell_expanding,
+    "sh_noglob": scalar.quote_shell_noglob,
     # converts the Markup that a macro returns to a plain string, which is quoted on output
-    "string": lambda value: str(helm_scalar.go_text(value)),
-    "suffix": lambda value, ending: helm_scalar.go_text(value) + ending,
+    "string": lambda value: str(helm_scalar.format_go_value(value)),
+    "suffix": lambda value, ending: helm_scalar.format_go_value(value) + ending,
     "trim": _make_string_filter(str.strip),
     "unique": lambda values: list(dict.fromkeys(values or ())),
     "upper": _make_string_filter(str.upper),

@@ -13,10 +13,10 @@ from typing import Any, NamedTuple
 
 import yaml12
 
-from chartgen.findings import Finding, Path, Rejected, dotted
-from chartgen.kubernetes.pod_template import template_path
+from chartgen.findings import Finding, KeyPath, Rejected, format_path
+from chartgen.kubernetes.pod_template import find_template_path
 from chartgen.render import components
-from chartgen.render.document import Document, without_nulls
+from chartgen.render.document import Document, drop_nulls
 from chartgen.values import merging, tree
 
 KEY, DEFAULTS, RESTRICTED = "pods", "defaults", "restricted"
@@ -33,7 +33,7 @@ _RESTRICTED_CONTEXT = {
 API_GATEWAY, _API_GATEWAY_KEYS = "apiGateway", ("nodeSelector", "tolerations", "resources")
 
 # the pod template field or container field that each key sets
-_POD_FIELDS: Mapping[str, Path] = {
+_POD_FIELDS: Mapping[str, KeyPath] = {
     "labels": ("metadata", "labels"),
     "annotations": ("metadata", "annotations"),
     **{
@@ -57,22 +57,22 @@ _SELECTOR_LABELS = ("app", "component", "release")
 _LIST_MERGE_KEYS = {"tolerations": "", "env": "name", "volumes": "name", "volumeMounts": "mountPath"}
 
 
-class _Setting(NamedTuple):
-    """A value from `pods` for one workload. If `wins` is true, it takes precedence over the pod's own value."""
+class _PodOption(NamedTuple):
+    """A value from `pods` for one workload. If `takes_precedence` is true, it takes precedence over the pod's own value."""
 
-    path: Path
+    path: KeyPath
     value: Any
-    wins: bool
+    takes_precedence: bool
 
     @property
     def name(self) -> str:
         return "containerSecurityContext" if self.path == (KEY, RESTRICTED) else str(self.path[-1])
 
-    def refused(self, message: str, hint: str, *subpath: str | int) -> Rejected:
+    def build_error(self, message: str, hint: str, *subpath: str | int) -> Rejected:
         return Rejected([Finding("bad-pods", message, path=(*self.path, *subpath), hint=hint)])
 
 
-def workload(document: Document) -> str:
+def get_workload_name(document: Document) -> str:
     """Return the name of the workload that an object belongs to, such as `serverAclInit`."""
     return _map_templates_to_workloads()[document.template]
 
@@ -81,68 +81,75 @@ def workload(document: Document) -> str:
 def _map_templates_to_workloads() -> Mapping[str, str]:
     return {
         template.output: re.sub("-(.)", lambda match: match[1].upper(), component.name)
-        for component in components.shipped()
+        for component in components.load_components()
         for template in component.templates
     }
 
 
-def applied(documents: Sequence[Document], pods: Mapping[str, Any] | None) -> tuple[Document, ...]:
+def apply_pod_options(documents: Sequence[Document], pods: Mapping[str, Any] | None) -> tuple[Document, ...]:
     """Apply the values in `pods` to the documents. Raise `Rejected` if a value is invalid for a pod."""
-    return tuple(_apply_settings(document, pods) for document in documents) if pods else tuple(documents)
+    return tuple(_apply_to_document(document, pods) for document in documents) if pods else tuple(documents)
 
 
-def for_api_gateways(name: str, class_value: Any, pods: Mapping[str, Any] | None) -> Any:
+def merge_api_gateway_value(name: str, class_value: Any, pods: Mapping[str, Any] | None) -> Any:
     """Return a value for API gateway pods, merging `pods` into the gateway class's value (data or a YAML string)."""
-    for option in _settings(pods or {}, API_GATEWAY):
+    for option in _iter_pod_options(pods or {}, API_GATEWAY):
         if option.name == name:
-            class_value = _merge_setting(
+            class_value = _merge_option(
                 option,
                 yaml12.parse_yaml(class_value) if isinstance(class_value, str) and class_value else class_value or None,
             )
     return class_value
 
 
-def changed(new: Mapping[str, Any], old: Mapping[str, Any]) -> Iterator[Path]:
+def iter_changed_paths(new: Mapping[str, Any], old: Mapping[str, Any]) -> Iterator[KeyPath]:
     """Return the paths under `pods` that differ between two sets of values."""
-    paths = {path[:3]: None for values in (new, old) for path in tree.leaves(values.get(KEY), (KEY,)) if len(path) > 2}
-    return (path for path in paths if not tree.same(tree.at(new, path), tree.at(old, path)))
+    paths = {
+        path[:3]: None
+        for values in (new, old)
+        for path in tree.collect_leaves(values.get(KEY), (KEY,))
+        if len(path) > 2
+    }
+    return (path for path in paths if not tree.is_identical(tree.get_value(new, path), tree.get_value(old, path)))
 
 
-def _settings(pods: Mapping[str, Any], workload: str) -> Iterator[_Setting]:
+def _iter_pod_options(pods: Mapping[str, Any], workload: str) -> Iterator[_PodOption]:
     """Yield the `pods` values for a workload, in order of increasing precedence."""
     overrides = pods.get(workload) or {}
     if pods.get(RESTRICTED):
-        yield _Setting((KEY, RESTRICTED), _RESTRICTED_CONTEXT, wins=False)
+        yield _PodOption((KEY, RESTRICTED), _RESTRICTED_CONTEXT, takes_precedence=False)
     for name, value in (pods.get(DEFAULTS) or {}).items():
         if value is not None and (name not in overrides or overrides[name] is not None):
-            yield _Setting((KEY, DEFAULTS, name), value, wins=False)
+            yield _PodOption((KEY, DEFAULTS, name), value, takes_precedence=False)
     for name, value in overrides.items():
         if value is not None:
-            yield _Setting((KEY, workload, name), value, wins=True)
+            yield _PodOption((KEY, workload, name), value, takes_precedence=True)
 
 
-def _apply_settings(document: Document, pods: Mapping[str, Any]) -> Document:
-    pod_path = template_path(document.head)
+def _apply_to_document(document: Document, pods: Mapping[str, Any]) -> Document:
+    pod_path = find_template_path(document.head)
     reads = document.reads
     if (KEY,) in reads:
         # the template read all of `pods` for the gateway class
-        gateway_paths = (option.path for option in _settings(pods, API_GATEWAY) if option.name in _API_GATEWAY_KEYS)
+        gateway_paths = (
+            option.path for option in _iter_pod_options(pods, API_GATEWAY) if option.name in _API_GATEWAY_KEYS
+        )
         reads = (reads - {(KEY,)}).union(gateway_paths)
     if pod_path is None:
         return document if reads is document.reads else replace(document, reads=reads)
     data = document.head
-    options = [*_settings(pods, workload(document))]
+    options = [*_iter_pod_options(pods, get_workload_name(document))]
     for option in options:
         _check_type(option)
         if option.name == "labels":
             _check_labels(option, document)
-        for path in _fields(option.name, tree.at(data, pod_path)):
-            current = tree.at(data, (*pod_path, *path))
-            data = tree.replaced(data, (*pod_path, *path), _merge_setting(option, current))
-    return replace(document, head=without_nulls(data), reads=reads.union(option.path for option in options))
+        for path in _iter_target_fields(option.name, tree.get_value(data, pod_path)):
+            current = tree.get_value(data, (*pod_path, *path))
+            data = tree.replace_value(data, (*pod_path, *path), _merge_option(option, current))
+    return replace(document, head=drop_nulls(data), reads=reads.union(option.path for option in options))
 
 
-def _fields(name: str, template: Mapping[str, Any]) -> Iterator[Path]:
+def _iter_target_fields(name: str, template: Mapping[str, Any]) -> Iterator[KeyPath]:
     """Yield the pod template fields that a key sets. Unknown keys, which validation reports, set none."""
     if name in _POD_FIELDS:
         yield _POD_FIELDS[name]
@@ -153,24 +160,24 @@ def _fields(name: str, template: Mapping[str, Any]) -> Iterator[Path]:
             yield ("spec", containers, index, _CONTAINER_FIELDS[name])
 
 
-def _merge_setting(option: _Setting, current: Any) -> Any:
+def _merge_option(option: _PodOption, current: Any) -> Any:
     """Merge a `pods` value into a field's `current` value."""
     value = option.value
     if current is None:
         return value
     if isinstance(value, (dict, list)) and not isinstance(current, (dict, list)):
-        message = f"{dotted(option.path)} cannot be merged with an install-time value"
-        raise option.refused(message, "remove this key, or set the other value at build time")
+        message = f"{format_path(option.path)} cannot be merged with an install-time value"
+        raise option.build_error(message, "remove this key, or set the other value at build time")
     if option.name in _LIST_MERGE_KEYS:
         return _merge_items(option, current)
-    if option.name == "containerSecurityContext" and current.get("privileged") and not option.wins:
+    if option.name == "containerSecurityContext" and current.get("privileged") and not option.takes_precedence:
         # most restrictions conflict with a privileged container
         return current
     # the pod's own keys stay first
-    return merging.merge_layers(current, value if option.wins else merging.merge_layers(value, current))
+    return merging.merge_layers(current, value if option.takes_precedence else merging.merge_layers(value, current))
 
 
-def _merge_items(option: _Setting, current: list[Any]) -> list[Any]:
+def _merge_items(option: _PodOption, current: list[Any]) -> list[Any]:
     """Merge the items of a `pods` value into a list, keeping one item per identity."""
     key = _LIST_MERGE_KEYS[option.name]
 
@@ -183,23 +190,23 @@ def _merge_items(option: _Setting, current: list[Any]) -> list[Any]:
         for index, name in enumerate(new_items):
             if name in existing_ids and new_items[name] not in current:
                 message = f"the pods already have a volume named {name}"
-                raise option.refused(message, "use a different volume name", index, "name")
-    existing_items = [new_items.get(get_identity(item), item) if option.wins else item for item in current]
+                raise option.build_error(message, "use a different volume name", index, "name")
+    existing_items = [new_items.get(get_identity(item), item) if option.takes_precedence else item for item in current]
     return [*existing_items, *(item for item in option.value if get_identity(item) not in existing_ids)]
 
 
-def _check_type(option: _Setting) -> None:
+def _check_type(option: _PodOption) -> None:
     """Raise Rejected if a value that is merged item by item has the wrong type, which lenient mode lets through."""
     if option.name == "labels" and not isinstance(option.value, Mapping):
-        raise option.refused(f"{dotted(option.path)} is not a map", "write one `name: value` entry per label")
+        raise option.build_error(f"{format_path(option.path)} is not a map", "write one `name: value` entry per label")
     if option.name in _LIST_MERGE_KEYS and not isinstance(option.value, list):
-        raise option.refused(f"{dotted(option.path)} is not a list", "start each entry with `- `")
+        raise option.build_error(f"{format_path(option.path)} is not a list", "start each entry with `- `")
 
 
-def _check_labels(option: _Setting, document: Document) -> None:
+def _check_labels(option: _PodOption, document: Document) -> None:
     """Raise `Rejected` if the value sets a label that a selector uses to find the pods."""
-    selector = tree.at(document.head, ("spec", "selector", "matchLabels")) or {}
+    selector = tree.get_value(document.head, ("spec", "selector", "matchLabels")) or {}
     for name in option.value:
         if name in _SELECTOR_LABELS or name in selector:
             message = f"label {name} cannot be overridden: the {document.kind} or a Service uses it to select the pods"
-            raise option.refused(message, "use a different label name", name)
+            raise option.build_error(message, "use a different label name", name)

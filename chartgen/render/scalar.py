@@ -25,7 +25,7 @@ def is_markup(value: Any) -> bool:
     return hasattr(value, "__html__")
 
 
-class Unwritable(ValueError):
+class UnwritableValueError(ValueError):
     """A value cannot be written where a template puts it. `text` is the offending value."""
 
     def __init__(self, message: str, text: str = "") -> None:
@@ -36,7 +36,7 @@ class Unwritable(ValueError):
 _JSON = json.JSONEncoder(ensure_ascii=False, allow_nan=False)
 
 
-def json_text(value: Any) -> str:
+def format_inline_json(value: Any) -> str:
     """Format `value` as single-line JSON that is also a flow value in YAML 1.1 and 1.2."""
     # fast path: integers and booleans are common, and this is ten times as fast
     if type(value) is int:
@@ -46,7 +46,7 @@ def json_text(value: Any) -> str:
     return _escape_controls(_JSON.encode(value))
 
 
-def json_lines(value: Any, indent: int = 2) -> str:
+def format_indented_json(value: Any, indent: int = 2) -> str:
     """Format `value` as indented JSON."""
     return _escape_controls(json.dumps(value, ensure_ascii=False, allow_nan=False, indent=indent))
 
@@ -55,52 +55,52 @@ def _escape_controls(text: str) -> str:
     return _ESCAPED.sub(lambda match: f"\\u{ord(match[0]):04x}", text)
 
 
-def shortened(value: Any, most: int = 60) -> str:
-    """Format `value` as single-line JSON, truncated to `most` characters."""
-    text = json_text(value)
-    return text if len(text) <= most else text[: most - 3] + "..."
+def format_truncated_json(value: Any, max_length: int = 60) -> str:
+    """Format `value` as single-line JSON, truncated to `max_length` characters."""
+    text = format_inline_json(value)
+    return text if len(text) <= max_length else text[: max_length - 3] + "..."
 
 
 def finalize(value: Any) -> Any:
     """Return what a template outputs for an `{{ expression }}`: a safe plain scalar, JSON, or Markup unchanged."""
     if is_markup(value):
         return value
-    return Markup(value if isinstance(value, str) and helm_scalar.is_plain(value) else json_text(value))
+    return Markup(value if isinstance(value, str) and helm_scalar.can_omit_quotes(value) else format_inline_json(value))
 
 
-def sh(value: Any) -> Markup:
-    """Quote `value` as one POSIX shell argument, such as `'two words'`. Raise `Unwritable` for control characters."""
+def quote_shell(value: Any) -> Markup:
+    """Quote `value` as one POSIX shell argument, such as `'two words'`. Raise `UnwritableValueError` for control characters."""
     text = _convert_for_shell(value)
     return Markup(text if _SAFE_WORD.fullmatch(text) else "'" + text.replace("'", "'\\''") + "'")
 
 
-def sh_noglob(value: Any) -> Markup:
+def quote_shell_noglob(value: Any) -> Markup:
     """Quote `value` as one argument in a script with globbing disabled, where `*` needs no quotes."""
     text = _convert_for_shell(value)
-    return Markup(text) if _SAFE_WORD.fullmatch(text.replace("*", "x")) else sh(text)
+    return Markup(text) if _SAFE_WORD.fullmatch(text.replace("*", "x")) else quote_shell(text)
 
 
-def sh_expand(value: Any) -> Markup:
+def quote_shell_expanding(value: Any) -> Markup:
     """Quote `value` as one argument in which the shell expands only `$NAME` and `${NAME}`: `"$HOST_IP:8500"`."""
     text = re.sub(r'([\\"`])', r"\\\1", _convert_for_shell(value))
     return Markup('"' + re.sub(r"\$(?!\{?[A-Za-z_])", r"\\$", text) + '"')
 
 
-def sh_bare(value: Any) -> Markup:
-    """Quote `value` like `sh_expand`, but omit the quotes if it needs none, as in `${HOST_IP}:8500`."""
+def quote_shell_minimally(value: Any) -> Markup:
+    """Quote `value` like `quote_shell_expanding`, but omit the quotes if it needs none, as in `${HOST_IP}:8500`."""
     text = _convert_for_shell(value)
     rest = re.sub(r"\$\{[A-Za-z_][A-Za-z0-9_]*\}", "", text)
-    return Markup(text) if not rest or _SAFE_WORD.fullmatch(rest) else sh_expand(text)
+    return Markup(text) if not rest or _SAFE_WORD.fullmatch(rest) else quote_shell_expanding(text)
 
 
-def is_shellable(text: str) -> bool:
+def is_shell_safe(text: str) -> bool:
     """Return whether a string can be used in a shell command: it has no control characters or line breaks."""
     return "\n" not in text and _ESCAPED.search(text) is None
 
 
 def _convert_for_shell(value: Any) -> str:
-    text = helm_scalar.go_text(value)
-    if not is_shellable(text):
-        message = f"a control character or line break in {json_text(text)} cannot be passed to a shell command"
-        raise Unwritable(message, text)
+    text = helm_scalar.format_go_value(value)
+    if not is_shell_safe(text):
+        message = f"a control character or line break in {format_inline_json(text)} cannot be passed to a shell command"
+        raise UnwritableValueError(message, text)
     return text

@@ -6,11 +6,11 @@ from collections.abc import Callable, Hashable
 from functools import cache
 from typing import Any, TypeVar
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.values.access_tracking import Section
 
 T = TypeVar("T")
-_Paths = tuple[Path, ...]
+_Paths = tuple[KeyPath, ...]
 
 # per template and set of paths read
 _MAX_RESULTS = 24
@@ -23,13 +23,13 @@ class TemplateCache(threading.local):
         # keyed by template, then by the paths that it read, then by the values at those paths
         self._results: dict[Hashable, dict[_Paths, dict[tuple[bytes, ...], Any]]] = {}
         self._values: Section | None = None
-        self._content_at: Callable[[Path], bytes]
+        self._content_at: Callable[[KeyPath], bytes]
 
     def get(self, template: Hashable, values: Section, compute: Callable[[], T]) -> T:
         """Return the cached result for these values, or call `compute` and cache its result."""
         if values is not self._values:
             # serialize to bytes, so that 1, 1.0 and true differ
-            self._values, self._content_at = values, cache(lambda path: marshal.dumps(values.content(path), 2))
+            self._values, self._content_at = values, cache(lambda path: marshal.dumps(values.snapshot(path), 2))
         content_at = self._content_at
         by_paths = self._results.setdefault(template, {})
         for paths, results in by_paths.items():
@@ -40,7 +40,7 @@ class TemplateCache(threading.local):
                 results[key] = results.pop(key)
                 cached: T = results[key]
                 return cached
-        result, read_paths = values.reads.of(compute)
+        result, read_paths = values.reads.track(compute)
         paths = tuple(sorted(read_paths))
         results = by_paths.setdefault(paths, {})
         results[tuple(map(content_at, paths))] = result

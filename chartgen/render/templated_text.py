@@ -8,10 +8,18 @@ from collections.abc import Mapping
 from typing import Any
 
 from chartgen.findings import Rejected
-from chartgen.render.scalar import json_text
+from chartgen.render.scalar import format_inline_json
 from chartgen.schema import templated
 from chartgen.values import source
-from chartgen.values.placeholders import OPEN, PLACEHOLDER, entries, expression, go_quote, only_names, placeholder
+from chartgen.values.placeholders import (
+    PLACEHOLDER,
+    PLACEHOLDER_START,
+    decode_placeholder,
+    make_entries_placeholder,
+    make_placeholder,
+    quote_go_string,
+    try_replace_name_actions,
+)
 
 _NUMBER_CHARACTERS = frozenset("0123456789abcdefABCDEFxXoO_+-.")
 # all other words are strings in YAML
@@ -22,11 +30,11 @@ _YAML_KEYWORDS = (
 _UNKNOWN: Any = object()
 
 
-class _TypeUnknown(Exception):
+class _UnknownTypeError(Exception):
     """The type of a YAML scalar depends on an install-time value."""
 
 
-def structure(value: Any, values: Mapping[str, Any], *, is_list: bool = False) -> Any:
+def parse_collection(value: Any, values: Mapping[str, Any], *, is_list: bool = False) -> Any:
     """Return the map or list in a value that may also be a YAML string; None if the value is empty.
 
     If only Helm can evaluate the string, the result's only entry is a Helm expression.
@@ -36,29 +44,33 @@ def structure(value: Any, values: Mapping[str, Any], *, is_list: bool = False) -
     # accept these even after a tab, which YAML rejects
     if value.strip() in ("{}", "[]"):
         return {} if value.strip() == "{}" else []
-    data = _data(only_names(value))
+    data = _parse_with_placeholders(try_replace_name_actions(value))
     if data is _UNKNOWN:
         # imported lazily, because few values contain templates with more than names
         from chartgen.schema import template_results
 
-        data = _data(template_results.result(value, template_results.compile_data(values)))
+        data = _parse_with_placeholders(
+            template_results.try_render(value, template_results.create_compile_context(values))
+        )
         if data is _UNKNOWN:
-            helm_entries = entries(value, is_list=is_list, as_is=template_results.is_at_margin(values, value))
+            helm_entries = make_entries_placeholder(
+                value, is_list=is_list, as_is=template_results.is_unindented_block(values, value)
+            )
             return [helm_entries] if is_list else {helm_entries: ""}
     return data
 
 
-def config(value: Any, values: Mapping[str, Any]) -> str:
+def format_config_file(value: Any, values: Mapping[str, Any]) -> str:
     """Return the content of a configuration file, with its templates evaluated and enclosing quotes stripped."""
     if not isinstance(value, str):
-        return json_text(value)
-    evaluated = templated.config(values, value)
+        return format_inline_json(value)
+    evaluated = templated.render_config(values, value)
     if evaluated is not None:
         return evaluated.text
-    return placeholder(f'tpl {go_quote(value)} . | trimAll "\\" \\n" | toJson', plain=True, template=value)
+    return make_placeholder(f'tpl {quote_go_string(value)} . | trimAll "\\" \\n" | toJson', plain=True, template=value)
 
 
-def _data(text: str | None) -> Any:
+def _parse_with_placeholders(text: str | None) -> Any:
     """Parse YAML that contains placeholders; return `_UNKNOWN` if only Helm can."""
 
     def read_scalar(text: str, style: str | None) -> str:
@@ -66,18 +78,18 @@ def _data(text: str | None) -> Any:
             return text
         if PLACEHOLDER.fullmatch(text):
             # unquoted, as the user wrote it: its type depends on the value that Helm inserts
-            return placeholder(expression(text).text, plain=True)
+            return make_placeholder(decode_placeholder(text).text, plain=True)
         if _can_be_non_string(text):
-            raise _TypeUnknown
+            raise _UnknownTypeError
         return text
 
     if text is None:
         return _UNKNOWN
     try:
         return source.read_text(
-            text, "text", any_shape=True, read_placeholder=read_scalar if OPEN in text else None
+            text, "text", any_shape=True, read_placeholder=read_scalar if PLACEHOLDER_START in text else None
         ).data
-    except (_TypeUnknown, Rejected):
+    except (_UnknownTypeError, Rejected):
         return _UNKNOWN
 
 

@@ -4,55 +4,55 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from chartgen.render.scalar import json_text
+from chartgen.render.scalar import format_inline_json
 from chartgen.values import helm_scalar
-from chartgen.values.placeholders import is_entries, is_printable, yields_more_than
+from chartgen.values.placeholders import can_yield_more_than, is_entries_placeholder, is_printable
 
 # converts a scalar, including its quotes, to the output string
-Write = Callable[[str], str]
+ScalarWriter = Callable[[str], str]
 
 # YAML requires the explicit `? key` syntax for longer keys
 _MAX_KEY_LENGTH = 1000
 _CONTROLS = "[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff\ud800-\udfff]"
 
 
-def block_yaml(value: Any, write: Write = str) -> str:
+def format_block_yaml(value: Any, write: ScalarWriter = str) -> str:
     """Format `value` as block YAML. `write` transforms scalars, for example to turn placeholders into Helm actions."""
     return _format_node(value, "", "", write) + "\n"
 
 
-def _format_node(value: Any, indent: str, prefix: str, write: Write) -> str:
+def _format_node(value: Any, indent: str, prefix: str, write: ScalarWriter) -> str:
     """Format a node. The first line starts with `prefix` (its key or dash), and all others with `indent`."""
     if value and isinstance(value, dict):
-        return _entries(value, indent, prefix, write)
+        return _format_map(value, indent, prefix, write)
     if value and isinstance(value, list):
-        return _items(value, indent, prefix, write)
-    return prefix + (_text(value, indent, write) if isinstance(value, str) else json_text(value))
+        return _format_list(value, indent, prefix, write)
+    return prefix + (_format_string(value, indent, write) if isinstance(value, str) else format_inline_json(value))
 
 
-def _entries(value: dict[Any, Any], indent: str, prefix: str, write: Write) -> str:
+def _format_map(value: dict[Any, Any], indent: str, prefix: str, write: ScalarWriter) -> str:
     lines = []
     child_indent = indent + "  "
     for key, item in value.items():
-        name = key if helm_scalar.is_plain(key) else write(json_text(str(key)))
-        if is_entries(key):
+        name = key if helm_scalar.can_omit_quotes(key) else write(format_inline_json(str(key)))
+        if is_entries_placeholder(key):
             lines.append(_format_entries_action(prefix, indent, key, write))
         elif len(name) > _MAX_KEY_LENGTH:
             lines.append(f"{prefix}? {name}\n{_format_node(item, child_indent, indent + ': ', write)}")
         elif item and isinstance(item, dict):
-            lines.append(f"{prefix}{name}:\n{_entries(item, child_indent, child_indent, write)}")
+            lines.append(f"{prefix}{name}:\n{_format_map(item, child_indent, child_indent, write)}")
         elif item and isinstance(item, list):
-            lines.append(f"{prefix}{name}:\n{_items(item, indent, indent, write)}")
+            lines.append(f"{prefix}{name}:\n{_format_list(item, indent, indent, write)}")
         else:
             lines.append(_format_node(item, child_indent, f"{prefix}{name}: ", write))
         prefix = indent
     return "\n".join(lines)
 
 
-def _items(value: list[Any], indent: str, prefix: str, write: Write) -> str:
+def _format_list(value: list[Any], indent: str, prefix: str, write: ScalarWriter) -> str:
     lines = []
     for entry in value:
-        if is_entries(entry):
+        if is_entries_placeholder(entry):
             lines.append(_format_entries_action(prefix, indent, entry, write))
         else:
             lines.append(_format_node(entry, indent + "  ", prefix + "- ", write))
@@ -60,15 +60,15 @@ def _items(value: list[Any], indent: str, prefix: str, write: Write) -> str:
     return "\n".join(lines)
 
 
-def _format_entries_action(prefix: str, indent: str, entry: str, write: Write) -> str:
+def _format_entries_action(prefix: str, indent: str, entry: str, write: ScalarWriter) -> str:
     """Format a Helm action that outputs entries on their own lines."""
     return f"{prefix if prefix.strip() else indent}{{{{- {write(entry)} | nindent {len(indent)} }}}}"
 
 
-def _text(value: str, indent: str, write: Write) -> str:
-    if helm_scalar.is_plain(value):
+def _format_string(value: str, indent: str, write: ScalarWriter) -> str:
+    if helm_scalar.can_omit_quotes(value):
         return value
-    if "\n" in value and _can_use_literal_block(value) and not yields_more_than("lines", value):
+    if "\n" in value and _can_use_literal_block(value) and not can_yield_more_than("lines", value):
         body = value.rstrip("\n")
         trailing = len(value) - len(body)
         margin = "\n" + indent
@@ -78,7 +78,7 @@ def _text(value: str, indent: str, write: Write) -> str:
             text = text.replace(f"{margin}\n", "\n\n")
         style = "|" if trailing == 1 else "|+" if trailing else "|-"
         return f"{style}{margin}{text}" + "\n" * (trailing - 1)
-    return write(json_text(value))
+    return write(format_inline_json(value))
 
 
 def _can_use_literal_block(text: str) -> bool:

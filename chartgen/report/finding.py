@@ -4,13 +4,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from chartgen.findings import Finding, Span, dotted
+from chartgen.findings import Finding, Span, format_path
 
 _MAX_PARTS = 12
 _MAX_CHARTS = 6
 
 
-def by_place(findings: Sequence[Finding]) -> list[Finding]:
+def sort_by_location(findings: Sequence[Finding]) -> list[Finding]:
     """Sort findings by file and line. Findings without a location come first, and notes last."""
 
     def sort_key(finding: Finding) -> tuple[bool, str, int, int, str]:
@@ -20,30 +20,30 @@ def by_place(findings: Sequence[Finding]) -> list[Finding]:
     return sorted(findings, key=sort_key)
 
 
-def sentence(finding: Finding) -> str:
+def format_one_line(finding: Finding) -> str:
     """Format a finding as one line, without its location."""
-    details = [*labelled_details(finding), *parts(finding), *charts(finding)]
+    details = [*list_details(finding), *list_part_hints(finding), *list_affected_charts(finding)]
     return finding.message + "".join(f"; {label}: {detail}" for label, detail in details)
 
 
-def labelled_details(finding: Finding) -> list[tuple[str, str]]:
+def list_details(finding: Finding) -> list[tuple[str, str]]:
     """Return (label, text) pairs for the finding's non-empty `found`, `expected` and `hint`."""
     details = (("found", finding.found), ("expected", finding.expected), ("hint", finding.hint))
     return [(label, detail) for label, detail in details if detail]
 
 
-def parts(finding: Finding) -> list[tuple[str, str]]:
+def list_part_hints(finding: Finding) -> list[tuple[str, str]]:
     """Return (path and line, hint) pairs for a finding's first parts, omitting those that can simply be removed."""
     serious_parts = [part for part in finding.parts if part.weight != "unwise"]
     rows = [
-        (dotted(part.path) + (f" (line {part.spans[0].line})" if part.spans else ""), part.hint)
+        (format_path(part.path) + (f" (line {part.spans[0].line})" if part.spans else ""), part.hint)
         for part in serious_parts[:_MAX_PARTS]
     ]
     omitted = len(serious_parts) - _MAX_PARTS
     return [*rows, (f"{omitted} more", "see --format json")] if omitted > 0 else rows
 
 
-def charts(finding: Finding) -> list[tuple[str, str]]:
+def list_affected_charts(finding: Finding) -> list[tuple[str, str]]:
     """Return a (label, names) pair for the affected charts, or an empty list if the finding lists none."""
     names = finding.charts
     if len(names) < 2:
@@ -57,7 +57,7 @@ def is_file(span: Span) -> bool:
     return not span.source.startswith(("--", "<"))
 
 
-def with_lines(findings: Iterable[Finding], files: Sequence[str]) -> list[Finding]:
+def attach_fallback_locations(findings: Iterable[Finding], files: Sequence[str]) -> list[Finding]:
     """Attach a fallback file location to each finding, because some report formats require one.
 
     A finding about `--set`, for example, is shown at the first line of the first file. A note is shown at the first
@@ -74,20 +74,20 @@ def with_lines(findings: Iterable[Finding], files: Sequence[str]) -> list[Findin
     return located
 
 
-def line(finding: Finding) -> Span:
+def get_report_location(finding: Finding) -> Span:
     """Return the location at which reports show a finding. Without any file, use the placeholder name `values`."""
     return next(filter(is_file, finding.spans), None) or finding.shown_at or Span("values", 1, 1)
 
 
-def sentence_with_flag(finding: Finding) -> str:
+def format_one_line_with_flag(finding: Finding) -> str:
     """Format a finding as one line that includes its flag, if any, for formats whose locations must be files."""
-    text = sentence(finding)
+    text = format_one_line(finding)
     if not finding.spans or is_file(finding.spans[0]):
         return text
     return f"{text}; in: {finding.spans[0].source}"
 
 
-def relative(source: str) -> str:
+def make_relative_path(source: str) -> str:
     """Return a path with forward slashes, relative to the current directory if it is inside it."""
     path = Path(source)
     if path.is_absolute() and path.is_relative_to(Path.cwd()):

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from chartgen.findings import Finding
-from chartgen.report.finding import by_place, is_file, relative, sentence
-from chartgen.values.user_text import visible
+from chartgen.report.finding import format_one_line, is_file, make_relative_path, sort_by_location
+from chartgen.values.user_text import replace_nonprintable
 
 
 def format_findings(findings: Sequence[Finding]) -> str:
@@ -17,16 +17,14 @@ def format_findings(findings: Sequence[Finding]) -> str:
         return escape_data(value).replace(":", "%3A").replace(",", "%2C")
 
     lines = []
-    for finding in by_place(findings):
+    for finding in sort_by_location(findings):
         location = ""
         for span in filter(is_file, finding.spans[:1]):
-            location = (
-                f"file={escape_property(relative(span.source))},line={max(1, span.line)},col={max(1, span.column)},"
-            )
+            location = f"file={escape_property(make_relative_path(span.source))},line={max(1, span.line)},col={max(1, span.column)},"
             if span.end_column > span.column:
                 # GitHub includes the last column
                 location += f"endColumn={span.end_column - 1},"
         command = "notice" if finding.severity == "note" else finding.severity
         title = f"title={escape_property(finding.code)}"
-        lines.append(visible(f"::{command} {location}{title}::{escape_data(sentence(finding))}"))
+        lines.append(replace_nonprintable(f"::{command} {location}{title}::{escape_data(format_one_line(finding))}"))
     return "".join(line + "\n" for line in lines)

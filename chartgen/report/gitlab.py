@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 
 from chartgen.findings import Finding
-from chartgen.report.finding import by_place, line, relative, sentence_with_flag
-from chartgen.report.fingerprint import fingerprints
-from chartgen.report.json import as_text
+from chartgen.report.finding import format_one_line_with_flag, get_report_location, make_relative_path, sort_by_location
+from chartgen.report.fingerprint import compute_fingerprints
+from chartgen.report.json import dump_json
 
 # GitLab has info, minor, major, critical and blocker
 _SEVERITIES = {"error": "critical", "warning": "minor", "note": "info"}
@@ -13,15 +13,18 @@ _SEVERITIES = {"error": "critical", "warning": "minor", "note": "info"}
 
 def format_findings(findings: Sequence[Finding]) -> str:
     """Format findings as a JSON array. GitLab requires a file and line for each entry."""
-    ordered = by_place(findings)
+    ordered = sort_by_location(findings)
     entries = [
         {
-            "description": sentence_with_flag(finding),
+            "description": format_one_line_with_flag(finding),
             "check_name": finding.code,
             "fingerprint": fingerprint,
             "severity": _SEVERITIES[finding.severity],
-            "location": {"path": relative(line(finding).source), "lines": {"begin": max(1, line(finding).line)}},
+            "location": {
+                "path": make_relative_path(get_report_location(finding).source),
+                "lines": {"begin": max(1, get_report_location(finding).line)},
+            },
         }
-        for finding, fingerprint in zip(ordered, fingerprints(ordered), strict=True)
+        for finding, fingerprint in zip(ordered, compute_fingerprints(ordered), strict=True)
     ]
-    return as_text(entries)
+    return dump_json(entries)

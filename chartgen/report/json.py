@@ -5,8 +5,8 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from chartgen.findings import Finding, dotted, single
-from chartgen.report.finding import by_place
+from chartgen.findings import Finding, flatten_findings, format_path
+from chartgen.report.finding import sort_by_location
 from chartgen.version import __version__
 
 VERSION = 1
@@ -19,24 +19,24 @@ def format_findings(findings: Sequence[Finding], **results: Any) -> str:
         "tool": f"chartgen {__version__}",
         "errors": sum(finding.severity == "error" for finding in findings),
         "warnings": sum(finding.severity == "warning" for finding in findings),
-        "diagnostics": [as_data(finding) for finding in by_place(findings)],
+        "diagnostics": [serialize_finding(finding) for finding in sort_by_location(findings)],
         **results,
     }
-    return as_text(report)
+    return dump_json(report)
 
 
-def as_text(data: Any) -> str:
+def dump_json(data: Any) -> str:
     """Serialize data as JSON. Characters that UTF-8 cannot encode, such as a Latin-1 byte in a path, become U+FFFD."""
     return re.sub("[\ud800-\udfff]", "\ufffd", json.dumps(data, indent=2, ensure_ascii=False)) + "\n"
 
 
-def as_data(finding: Finding) -> dict[str, Any]:
+def serialize_finding(finding: Finding) -> dict[str, Any]:
     """Convert a finding to JSON data as specified by schema/report.schema.json."""
     return {
         "code": finding.code,
         "severity": finding.severity,
         "message": finding.message,
-        "path": dotted(finding.path),
+        "path": format_path(finding.path),
         "spans": [
             {
                 "source": span.source,
@@ -49,7 +49,7 @@ def as_data(finding: Finding) -> dict[str, Any]:
         "found": finding.found,
         "expected": finding.expected,
         "hint": finding.hint,
-        "fixable": any(leaf.fix for leaf in single([finding])),
-        "parts": [as_data(part) for part in finding.parts],
+        "fixable": any(leaf.fix for leaf in flatten_findings([finding])),
+        "parts": [serialize_finding(part) for part in finding.parts],
         "charts": list(finding.charts),
     }

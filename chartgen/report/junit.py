@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from chartgen.findings import Finding
-from chartgen.report.finding import by_place, sentence
+from chartgen.report.finding import format_one_line, sort_by_location
 
 
 def format_findings(findings: Sequence[Finding]) -> str:
@@ -19,7 +19,7 @@ def format_findings(findings: Sequence[Finding]) -> str:
         f'<testsuites tests="{total}" failures="{errors}">',
         f'  <testsuite name="chartgen" tests="{total}" failures="{errors}" errors="0">',
     ]
-    for finding in by_place(findings):
+    for finding in sort_by_location(findings):
         location = str(finding.spans[0]) if finding.spans else "values"
         tag, attributes = "system-out", ""
         if finding.severity == "error":
@@ -28,7 +28,7 @@ def format_findings(findings: Sequence[Finding]) -> str:
         lines.append(
             f"    <testcase classname={quoteattr(_sanitize(location))} name={quoteattr(_sanitize(finding.code))}>"
         )
-        lines.append(f"      <{tag}{attributes}>{escape(_sanitize(sentence(finding)))}</{tag}>")
+        lines.append(f"      <{tag}{attributes}>{escape(_sanitize(format_one_line(finding)))}</{tag}>")
         lines.append("    </testcase>")
     if not findings:
         lines.append('    <testcase classname="values" name="valid"/>')

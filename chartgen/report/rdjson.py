@@ -4,8 +4,14 @@ from collections.abc import Sequence
 from typing import Any
 
 from chartgen.findings import Finding, Span
-from chartgen.report.finding import by_place, is_file, line, relative, sentence_with_flag
-from chartgen.report.json import as_text
+from chartgen.report.finding import (
+    format_one_line_with_flag,
+    get_report_location,
+    is_file,
+    make_relative_path,
+    sort_by_location,
+)
+from chartgen.report.json import dump_json
 from chartgen.secrets.policy import MASK
 
 _SEVERITIES = {"error": "ERROR", "warning": "WARNING", "note": "INFO"}
@@ -13,16 +19,16 @@ _SEVERITIES = {"error": "ERROR", "warning": "WARNING", "note": "INFO"}
 
 def format_findings(findings: Sequence[Finding]) -> str:
     """Format findings as a DiagnosticResult (reviewdog's proto/rdf)."""
-    diagnostics = [_build_diagnostic(finding) for finding in by_place(findings)]
-    return as_text({"source": {"name": "chartgen"}, "diagnostics": diagnostics})
+    diagnostics = [_build_diagnostic(finding) for finding in sort_by_location(findings)]
+    return dump_json({"source": {"name": "chartgen"}, "diagnostics": diagnostics})
 
 
 def _build_diagnostic(finding: Finding) -> dict[str, Any]:
     data: dict[str, Any] = {
-        "message": sentence_with_flag(finding),
+        "message": format_one_line_with_flag(finding),
         "severity": _SEVERITIES[finding.severity],
         "code": {"value": finding.code},
-        "location": _build_location(line(finding)),
+        "location": _build_location(get_report_location(finding)),
     }
     if related_spans := [span for span in finding.spans if is_file(span)][1:]:
         data["relatedLocations"] = [{"location": _build_location(span)} for span in related_spans]
@@ -30,7 +36,7 @@ def _build_diagnostic(finding: Finding) -> dict[str, Any]:
 
 
 def _build_location(span: Span) -> dict[str, Any]:
-    location: dict[str, Any] = {"path": relative(span.source)}
+    location: dict[str, Any] = {"path": make_relative_path(span.source)}
     if span.line:
         location["range"] = {"start": _build_position(span, span.column)}
         if span.end_column > span.column:

@@ -7,19 +7,25 @@ from typing import Any
 from urllib.parse import quote
 
 from chartgen import rules
-from chartgen.findings import Finding, Span, dotted
-from chartgen.report.finding import by_place, is_file, line, relative, sentence_with_flag
-from chartgen.report.fingerprint import VERSIONS, fingerprints
-from chartgen.report.json import as_text
+from chartgen.findings import Finding, Span, format_path
+from chartgen.report.finding import (
+    format_one_line_with_flag,
+    get_report_location,
+    is_file,
+    make_relative_path,
+    sort_by_location,
+)
+from chartgen.report.fingerprint import FINGERPRINT_VERSIONS, compute_fingerprints
+from chartgen.report.json import dump_json
 from chartgen.version import __version__
 
 
 def format_findings(findings: Sequence[Finding]) -> str:
     """Format findings as a SARIF log of one run. Every result has a file location, or GitHub would reject the log."""
-    ordered = by_place(findings)
+    ordered = sort_by_location(findings)
     codes = sorted({finding.code for finding in ordered})
     # consumers compare the newest fingerprint version that both reports have
-    ids = {version: fingerprints(ordered, version) for version in VERSIONS}
+    ids = {version: compute_fingerprints(ordered, version) for version in FINGERPRINT_VERSIONS}
     driver = {"name": "chartgen", "semanticVersion": __version__, "rules": [_build_rule(code) for code in codes]}
     log = {
         "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
@@ -37,22 +43,24 @@ def format_findings(findings: Sequence[Finding]) -> str:
             }
         ],
     }
-    return as_text(log)
+    return dump_json(log)
 
 
 def _build_rule(code: str) -> dict[str, Any]:
-    description = rules.kinds()[code].text if code in rules.kinds() else code.replace("-", " ")
+    description = (
+        rules.list_finding_kinds()[code].text if code in rules.list_finding_kinds() else code.replace("-", " ")
+    )
     return {
         "id": code,
         "shortDescription": {"text": description},
         "fullDescription": {"text": description},
-        "help": {"text": f"{description} See `chartgen explain {code}`.", "markdown": rules.page(code)},
+        "help": {"text": f"{description} See `chartgen explain {code}`.", "markdown": rules.load_page(code)},
     }
 
 
 def _build_result(finding: Finding, rule_index: int, ids: dict[str, str]) -> dict[str, Any]:
-    name = dotted(finding.path)
-    location: dict[str, Any] = {"physicalLocation": _build_physical_location(line(finding))}
+    name = format_path(finding.path)
+    location: dict[str, Any] = {"physicalLocation": _build_physical_location(get_report_location(finding))}
     if name:
         location["logicalLocations"] = [{"fullyQualifiedName": name, "kind": "member"}]
     related_spans = [span for span in finding.spans if is_file(span)][1:]
@@ -61,7 +69,7 @@ def _build_result(finding: Finding, rule_index: int, ids: dict[str, str]) -> dic
         "ruleId": finding.code,
         "ruleIndex": rule_index,
         "level": finding.severity,
-        "message": {"text": sentence_with_flag(finding)},
+        "message": {"text": format_one_line_with_flag(finding)},
         "locations": [location],
         "relatedLocations": [{"physicalLocation": _build_physical_location(span)} for span in related_spans],
         "partialFingerprints": ids,
@@ -69,7 +77,7 @@ def _build_result(finding: Finding, rule_index: int, ids: dict[str, str]) -> dic
 
 
 def _build_physical_location(span: Span) -> dict[str, Any]:
-    path = Path(relative(span.source))
+    path = Path(make_relative_path(span.source))
     # a file name may not be valid UTF-8
     uri = path.as_uri() if path.is_absolute() else quote(os.fsencode(path.as_posix()))
     region = {"startLine": max(1, span.line), "startColumn": max(1, span.column)}

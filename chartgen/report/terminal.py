@@ -8,12 +8,12 @@ from typing import Any
 Paint = Callable[[str, str], str]
 
 
-def painter(use_color: bool) -> Paint:
+def make_painter(use_color: bool) -> Paint:
     """Return a function that colors a string, or leaves it unchanged if `use_color` is false."""
     return lambda text, code: f"\x1b[{code}m{text}\x1b[0m" if use_color else text
 
 
-def wants_colour(stream: Any, when: str = "auto") -> bool:
+def should_use_color(stream: Any, when: str = "auto") -> bool:
     """Return whether to use color on a stream. `when` is `always`, `never` or `auto`.
 
     With `auto`, NO_COLOR disables color, FORCE_COLOR enables it, and otherwise only terminals get color.
@@ -27,7 +27,7 @@ def wants_colour(stream: Any, when: str = "auto") -> bool:
     return bool(stream.isatty()) and os.environ.get("TERM") != "dumb"
 
 
-def columns(stream: Any) -> int:
+def get_terminal_width(stream: Any) -> int:
     """Return the width of the stream's terminal, falling back to the COLUMNS variable and then to 120."""
     try:
         width = os.get_terminal_size(stream.fileno()).columns

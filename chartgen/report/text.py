@@ -3,11 +3,11 @@
 import unicodedata
 from collections.abc import Sequence
 
-from chartgen.findings import Finding, Span, dotted
-from chartgen.report.finding import by_place, charts, labelled_details, parts
-from chartgen.report.terminal import Paint, painter
+from chartgen.findings import Finding, Span, format_path
+from chartgen.report.finding import list_affected_charts, list_details, list_part_hints, sort_by_location
+from chartgen.report.terminal import Paint, make_painter
 from chartgen.secrets.findings import collapse_masks
-from chartgen.values.user_text import visible
+from chartgen.values.user_text import replace_nonprintable
 
 # ANSI codes
 _COLORS = {"error": "31;1", "warning": "33;1", "note": "36;1"}
@@ -17,27 +17,27 @@ def format_findings(findings: Sequence[Finding], *, use_color: bool = False, wid
     """Format findings for a terminal with `width` columns."""
     if not findings:
         return ""
-    paint = painter(use_color)
-    blocks = ["\n".join(_format_finding(finding, width, paint)) for finding in by_place(findings)]
-    return "\n\n".join([*blocks, count(findings)]) + "\n"
+    paint = make_painter(use_color)
+    blocks = ["\n".join(_format_finding(finding, width, paint)) for finding in sort_by_location(findings)]
+    return "\n\n".join([*blocks, format_counts(findings)]) + "\n"
 
 
 def _format_finding(finding: Finding, width: int, paint: Paint) -> list[str]:
     """Return the output lines for one finding."""
     color = _COLORS[finding.severity]
-    lines = [f"{paint(finding.severity, color)}[{finding.code}]: {paint(visible(finding.message), '1')}"]
+    lines = [f"{paint(finding.severity, color)}[{finding.code}]: {paint(replace_nonprintable(finding.message), '1')}"]
     gutter = max((len(str(span.line)) for span in finding.spans), default=1)
     margin = " " * gutter
     for span in finding.spans:
-        lines.append(f"{margin}{paint('-->', '34')} {visible(str(span))}")
+        lines.append(f"{margin}{paint('-->', '34')} {replace_nonprintable(str(span))}")
         if span.text:
             lines.extend(_format_excerpt(collapse_masks(span), gutter, width, color, paint))
-    for label, detail in (*labelled_details(finding), *charts(finding)):
-        lines.append(f"{margin} {paint('= ' + label, '36')}: {visible(detail)}")
-    for location, hint in parts(finding):
-        lines.append(f"{margin} {paint('=', '36')} {visible(location)}: {visible(hint)}")
+    for label, detail in (*list_details(finding), *list_affected_charts(finding)):
+        lines.append(f"{margin} {paint('= ' + label, '36')}: {replace_nonprintable(detail)}")
+    for location, hint in list_part_hints(finding):
+        lines.append(f"{margin} {paint('=', '36')} {replace_nonprintable(location)}: {replace_nonprintable(hint)}")
     if not finding.spans and finding.path:
-        lines.append(f"{margin} {paint('= at', '36')}: {visible(dotted(finding.path))}")
+        lines.append(f"{margin} {paint('= at', '36')}: {replace_nonprintable(format_path(finding.path))}")
     return lines
 
 
@@ -47,12 +47,12 @@ def _format_excerpt(span: Span, gutter: int, width: int, color: str, paint: Pain
     start = span.column - 1
     length = max(1, span.end_column - span.column)
     # the span reserves at most two thirds of the width; the text before it gets the rest
-    marked = _truncate(visible(span.text[start : start + min(length, available)]), available)
+    marked = _truncate(replace_nonprintable(span.text[start : start + min(length, available)]), available)
     lead_width = available - min(_measure_width(marked), 2 * available // 3)
-    lead = visible(span.text[max(0, start - lead_width) : start])
+    lead = replace_nonprintable(span.text[max(0, start - lead_width) : start])
     while _measure_width(lead) > lead_width:
         lead = lead[1:]
-    excerpt = _truncate(lead + visible(span.text[start : start + available]), available)
+    excerpt = _truncate(lead + replace_nonprintable(span.text[start : start + available]), available)
     caret_count = max(1, min(_measure_width(marked), available - _measure_width(lead)))
     bar = paint("|", "34")
     return [
@@ -79,7 +79,7 @@ def _measure_width(text: str) -> int:
     )
 
 
-def count(findings: Sequence[Finding]) -> str:
+def format_counts(findings: Sequence[Finding]) -> str:
     """Summarize the number of findings by severity, such as "2 errors, 1 warning"."""
     counts = [(sum(finding.severity == severity for finding in findings), severity) for severity in _COLORS]
     return ", ".join(f"{number} {severity}{'s' * (number != 1)}" for number, severity in counts if number)

@@ -7,60 +7,68 @@ from typing import Any
 from chartgen import schema, values
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.findings import Finding, Hint, Path, dotted, single
+from chartgen.findings import Finding, Hint, KeyPath, flatten_findings, format_path
 from chartgen.findings.hints import Edit
 from chartgen.schema import chart_versions, consul_versions, removed
 from chartgen.values import merging, source, tree
-from chartgen.values.inputs import Read
+from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
 
 _EMPTY: tuple[Any, ...] = (None, "", [], {})
 _INJECTOR = ("connectInject", "enabled")
 # the boolean that "-" inherits from, where it is not global.enabled
-_INHERITS_FROM: Mapping[Path, Path] = {
+_INHERITS_FROM: Mapping[KeyPath, KeyPath] = {
     ("dns", "enableRedirection"): ("connectInject", "transparentProxy", "defaultEnabled")
 }
 _MAX_LISTED = 8
 _MAX_CHANGE_LENGTH = 60
 
 
-def find_key(path: Path) -> Path:
+def find_chart_key(path: KeyPath) -> KeyPath:
     """Return the chart's key that a path belongs to: `server.resources` for `server.resources.limits.cpu`."""
     return next(
-        (ancestor for ancestor in reversed([*tree.upwards(path)]) if not tree.has(schema.sections(), ancestor)), path
+        (
+            ancestor
+            for ancestor in reversed([*tree.iter_ancestors(path)])
+            if not tree.has_path(schema.load_sections(), ancestor)
+        ),
+        path,
     )
 
 
-def find_changes(sources: Sequence[Source], old_user: Mapping[str, Any], version: str) -> Iterator[Finding]:
+def find_default_changes(sources: Sequence[Source], old_user: Mapping[str, Any], version: str) -> Iterator[Finding]:
     """Yield a warning for each default in use that an upgrade from a chart version changes.
 
     `sources` hold the migrated values, and `old_user` the values before the migration.
     """
-    _, user, new = values.merge(sources, schema.defaults())
+    _, user, new = values.merge_values(sources, schema.load_defaults())
     old = merging.apply_defaults(user, chart_versions.get_default((), version))
     errors = _list_errors(sources)
     for key in _list_keys():
         if not chart_versions.has_key(key, version) or not _is_in_use(key, old):
             continue
-        before, after = _resolve(key, old), _resolve(key, new)
-        if tree.same(before, after) or removed.is_needed_by_removed(key, old_user):
+        before, after = _resolve_value(key, old), _resolve_value(key, new)
+        if tree.is_identical(before, after) or removed.is_needed_by_removed(key, old_user):
             continue
-        message = f"the default of {dotted(key)} has changed since chart {version}"
-        if len(change := f"{json.dumps(tree.at(old, key))} to {json.dumps(tree.at(new, key))}") <= _MAX_CHANGE_LENGTH:
+        message = f"the default of {format_path(key)} has changed since chart {version}"
+        if (
+            len(change := f"{json.dumps(tree.get_value(old, key))} to {json.dumps(tree.get_value(new, key))}")
+            <= _MAX_CHANGE_LENGTH
+        ):
             message += f", from {change}"
         yield Finding("default-changed", message, path=key, hint=_suggest_old_default(key, old, new, sources, errors))
 
 
-def summarize_unset(user: Mapping[str, Any]) -> Iterator[Finding]:
+def summarize_unset_defaults(user: Mapping[str, Any]) -> Iterator[Finding]:
     """Yield one note about the defaults in use that differ in older charts.
 
     The note suggests no value, because none fits all chart versions.
     """
-    effective = merging.apply_defaults(user, schema.defaults())
+    effective = merging.apply_defaults(user, schema.load_defaults())
     changed = {}
     for key in _list_keys():
-        is_relied_on = not tree.has(user, key) and _is_in_use(key, effective)
-        if is_relied_on and (versions := chart_versions.list_affected_versions(key, schema.leaves()[key], key)):
+        is_relied_on = not tree.has_path(user, key) and _is_in_use(key, effective)
+        if is_relied_on and (versions := chart_versions.list_affected_versions(key, schema.index_defaults()[key], key)):
             changed[key] = versions[-1]
     if changed:
         message = "these values rely on defaults that depend on the chart version"
@@ -68,7 +76,7 @@ def summarize_unset(user: Mapping[str, Any]) -> Iterator[Finding]:
         yield Finding("default-changed", message, "note", found=_format_changes(changed), hint=hint)
 
 
-def summarize_kept(kept: Mapping[Path, str], since: str | None) -> Iterator[Finding]:
+def summarize_kept_defaults(kept: Mapping[KeyPath, str], since: str | None) -> Iterator[Finding]:
     """Yield one note about the defaults that `tidy` kept.
 
     `kept` maps each path to the last chart version with a different default.
@@ -79,49 +87,51 @@ def summarize_kept(kept: Mapping[Path, str], since: str | None) -> Iterator[Find
         yield Finding("default-changed", message, "note", found=_format_changes(kept), hint=hint)
 
 
-def _format_changes(changed: Mapping[Path, str]) -> str:
-    newest_first = sorted(changed, key=lambda path: consul_versions.number(changed[path]), reverse=True)
-    listed = ", ".join(f"{dotted(path)} (differs up to {changed[path]})" for path in newest_first[:_MAX_LISTED])
+def _format_changes(changed: Mapping[KeyPath, str]) -> str:
+    newest_first = sorted(changed, key=lambda path: consul_versions.parse_version_number(changed[path]), reverse=True)
+    listed = ", ".join(f"{format_path(path)} (differs up to {changed[path]})" for path in newest_first[:_MAX_LISTED])
     return listed + (f" and {len(changed) - _MAX_LISTED} more" if len(changed) > _MAX_LISTED else "")
 
 
-def _list_keys() -> list[Path]:
+def _list_keys() -> list[KeyPath]:
     """Return the current chart's keys except the images, which every upgrade is meant to change."""
-    keys = dict.fromkeys(map(find_key, tree.leaves(schema.defaults())))
-    return [key for key in keys if dotted(key) not in schema.referring("imageReference")]
+    keys = dict.fromkeys(map(find_chart_key, tree.collect_leaves(schema.load_defaults())))
+    return [key for key in keys if format_path(key) not in schema.list_paths_referencing("imageReference")]
 
 
-def _is_in_use(key: Path, effective: Mapping[str, Any]) -> bool:
+def _is_in_use(key: KeyPath, effective: Mapping[str, Any]) -> bool:
     """Return whether all components and features that a key belongs to are enabled."""
-    toggles = [(*section, "enabled") for section in tree.upwards(key[:-1]) if section != ("global",)]
+    toggles = [(*section, "enabled") for section in tree.iter_ancestors(key[:-1]) if section != ("global",)]
     if "consulNamespaces" in key:
         toggles.append(("global", "enableConsulNamespaces"))
-    return all(_resolve(toggle, effective) for toggle in toggles if toggle != key and tree.has(effective, toggle))
+    return all(
+        _resolve_value(toggle, effective) for toggle in toggles if toggle != key and tree.has_path(effective, toggle)
+    )
 
 
-def _resolve(key: Path, effective: Mapping[str, Any]) -> Any:
+def _resolve_value(key: KeyPath, effective: Mapping[str, Any]) -> Any:
     """Return a value as templates treat it: `"-"` inherits another boolean, and all empty values are alike."""
-    value = tree.at(effective, key)
+    value = tree.get_value(effective, key)
     if value == "-":
-        value = tree.at(effective, _INHERITS_FROM.get(key, ("global", "enabled")))
+        value = tree.get_value(effective, _INHERITS_FROM.get(key, ("global", "enabled")))
     if isinstance(value, Mapping):
-        value = {path: leaf for path, leaf in tree.leaves(value).items() if leaf not in _EMPTY}
+        value = {path: leaf for path, leaf in tree.collect_leaves(value).items() if leaf not in _EMPTY}
     return None if value in _EMPTY else value
 
 
 def _suggest_old_default(
-    key: Path, old: Mapping[str, Any], new: Mapping[str, Any], sources: Sequence[Source], errors: set[str]
+    key: KeyPath, old: Mapping[str, Any], new: Mapping[str, Any], sources: Sequence[Source], errors: set[str]
 ) -> Hint:
     """Return the hint that keeps a key's old value, unless the current chart rejects that value."""
-    change = tree.at(tree.different(old, new), key)
-    if added := _list_errors([*sources, source.from_mapping(tree.replaced({}, key, change))]) - errors:
+    change = tree.get_value(tree.diff_from_defaults(old, new), key)
+    if added := _list_errors([*sources, source.read_mapping(tree.replace_value({}, key, change))]) - errors:
         return Hint(f"the current chart rejects the old default with these values ({', '.join(sorted(added))})")
-    text = f"to keep the old default, set {dotted(key)}: {json.dumps(change)}"
+    text = f"to keep the old default, set {format_path(key)}: {json.dumps(change)}"
     if key == _INJECTOR:
         text += "; the chart will then install no CRDs, and the upgrade will delete the release's CRDs"
     return Hint(text, [(Edit(key, change),)])
 
 
 def _list_errors(sources: Sequence[Source]) -> set[str]:
-    findings = pipeline.check(Read(tuple(sources)), Options()).findings
-    return {finding.code for finding in single(findings) if finding.severity == "error"}
+    findings = pipeline.check(LoadedValues(tuple(sources)), Options()).findings
+    return {finding.code for finding in flatten_findings(findings) if finding.severity == "error"}

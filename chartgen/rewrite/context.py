@@ -5,26 +5,26 @@ from collections import Counter
 from collections.abc import Sequence
 from contextlib import AbstractContextManager, nullcontext
 from functools import cached_property
-from pathlib import Path as FilePath
+from pathlib import Path
 
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify, parent_values
-from chartgen.findings import Path, Rejected
+from chartgen.findings import KeyPath, Rejected
 from chartgen.project import BuildFile
-from chartgen.project.file_source import Disk, ValuesFiles
+from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.targets import TargetFinder
 from chartgen.rewrite import tidy
 from chartgen.rewrite.safety import ReleaseContext
 from chartgen.schema import consul_versions
-from chartgen.target import Origin
-from chartgen.values import layer, source
-from chartgen.values.inputs import Inputs, Read
+from chartgen.target import TargetOrigin
+from chartgen.values import merge_sources, source
+from chartgen.values.inputs import LoadedValues, ValuesArguments
 from chartgen.values.source import Source
 
 
 def read_sources(files: Sequence[str]) -> Sequence[Source]:
     """Load values files. Raise `Rejected` if one cannot be read."""
-    loaded = Inputs(tuple(files)).read()
+    loaded = ValuesArguments(tuple(files)).read()
     if loaded.findings:
         raise Rejected(loaded.findings)
     return loaded.sources
@@ -40,7 +40,7 @@ class EditContext:
         self, paths: Sequence[str], others: Sequence[str], build_file: BuildFile, since: str | None = None
     ) -> None:
         self.since = since
-        self._others, self._finder, self._values_files = others, TargetFinder(build_file), ValuesFiles(Disk())
+        self._others, self._finder, self._values_files = others, TargetFinder(build_file), ValuesFiles(DiskFiles())
         self._neighbors = _read_neighbors(paths)
 
     def read_others(self, file: str) -> Sequence[Source] | None:
@@ -49,10 +49,10 @@ class EditContext:
             return None
         return read_sources([other for other in self._others if not _is_same_file(other, file)])
 
-    def list_overrides(self, file: str) -> list[Path]:
+    def list_overrides(self, file: str) -> list[KeyPath]:
         """Return the defaults that are changed by the files that `file` may be merged over."""
         if (others := self.read_others(file)) is not None:
-            return [*tidy.changed_defaults(layer(others))]
+            return [*tidy.find_changed_defaults(merge_sources(others))]
         own_paths = self._changed_defaults.get(os.path.realpath(file), ())
         return [path for path, count in self._override_counts.items() if count > (path in own_paths)]
 
@@ -63,7 +63,7 @@ class EditContext:
             return [ReleaseContext(others, since=self.since, options=options)]
         releases = []
         for build in self._finder.find_builds([file]):
-            loaded = build.read(self._values_files)
+            loaded = build.load_values(self._values_files)
             index = next((i for i, other in enumerate(loaded.sources) if _is_same_file(other.name, file)), 0)
             candidates = (build.configured_target, *self._finder.add_previous_version(build).candidates)
             below, above = loaded.sources[:index], loaded.sources[index + 1 :]
@@ -75,22 +75,22 @@ class EditContext:
     def use_consul(self, text: str, file: str) -> AbstractContextManager[None]:
         """Activate the Consul version that `chartgen.yaml` or the previous chart version specifies for a file."""
         target = self._get_options(file).resolve_target([source.read_text(text, file)])
-        is_configured = target.get_origin("consul") in (Origin.BUILD_FILE, Origin.PREVIOUS_VERSION)
-        return consul_versions.use(target.consul) if is_configured else nullcontext()
+        is_configured = target.get_origin("consul") in (TargetOrigin.BUILD_FILE, TargetOrigin.PREVIOUS_VERSION)
+        return consul_versions.use_consul_version(target.consul) if is_configured else nullcontext()
 
     def _get_options(self, file: str) -> Options:
         files = [*(other for other in self._others if not _is_same_file(other, file)), file]
         return Options(candidates=tuple(self._finder.inspect_files(files)))
 
     @cached_property
-    def _changed_defaults(self) -> dict[str, frozenset[Path]]:
+    def _changed_defaults(self) -> dict[str, frozenset[KeyPath]]:
         return {
-            path: frozenset().union(*(tidy.changed_defaults(layer([values])) for values in sources))
+            path: frozenset().union(*(tidy.find_changed_defaults(merge_sources([values])) for values in sources))
             for path, sources in self._neighbors.items()
         }
 
     @cached_property
-    def _override_counts(self) -> Counter[Path]:
+    def _override_counts(self) -> Counter[KeyPath]:
         return Counter(path for paths in self._changed_defaults.values() for path in paths)
 
 
@@ -100,16 +100,16 @@ def _is_same_file(left: str, right: str) -> bool:
 
 def _read_neighbors(paths: Sequence[str]) -> dict[str, list[Source]]:
     """Load the Consul values in the files at `paths` and in their siblings, by real path."""
-    files = [FilePath(path) for path in paths if path != "-"]
+    files = [Path(path) for path in paths if path != "-"]
     neighbors = {}
     for file in sorted({*files, *(sibling for path in files for sibling in path.parent.glob("*.y*ml"))}):
         try:
             loaded = source.read_file(str(file))
         except Rejected:
             continue
-        if classify.of_file(file, loaded.data).verdict == "ours":
-            charts = parent_values.separated(Read((loaded,)))
+        if classify.classify_file(file, loaded.data).verdict == "ours":
+            charts = parent_values.split_by_subchart(LoadedValues((loaded,)))
             neighbors[os.path.realpath(file)] = [
-                source.from_mapping(layer(chart.sources), str(file)) for chart in charts
+                source.read_mapping(merge_sources(chart.sources), str(file)) for chart in charts
             ]
     return neighbors

@@ -16,13 +16,13 @@ from chartgen import rules, schema, values
 from chartgen.compiler import checks, pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify
-from chartgen.findings import Finding, Fix, Path, Rejected, Span, dotted, shortened, single
+from chartgen.findings import Finding, Fix, KeyPath, Rejected, Span, flatten_findings, format_path, truncate_text
 from chartgen.rewrite import changed_defaults, safety, yaml_edits
 from chartgen.rewrite.safety import ReleaseContext
 from chartgen.schema import chart_versions, consul_versions, removed
 from chartgen.secrets.redact import redact, redact_lines
 from chartgen.values import files, merging, source, tree
-from chartgen.values.inputs import Read
+from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
 
 # a fix can lead to new findings, for example about the value of a key that now has the right name
@@ -30,17 +30,17 @@ _MAX_PASSES = 5
 UNSAFE_FIX = "unsafe-fix"
 
 
-def read(path: str) -> str:
+def read_values_text(path: str) -> str:
     """Read a values file, or standard input for `-`, preserving its line endings and byte order mark.
 
     Raise `Rejected` if it cannot be read or parsed.
     """
-    raw = files.read(path)
-    source.read_text(raw, files.display_name(path))
-    return files.decoded(raw, path)
+    raw = files.read_input(path)
+    source.read_text(raw, files.get_display_name(path))
+    return files.decode_text(raw, path)
 
 
-def fixed(
+def fix_text(
     text: str,
     name: str,
     codes: Collection[str] = (),
@@ -48,7 +48,7 @@ def fixed(
     *,
     since: str | None = None,
     convert: bool = False,
-    set_elsewhere: Collection[Path] = (),
+    set_elsewhere: Collection[KeyPath] = (),
     releases: Sequence[ReleaseContext] = (),
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
     """Return the fixed text, the findings that were fixed, and the findings in the new text.
@@ -65,15 +65,19 @@ def fixed(
 
     Raise `Rejected` if the text cannot be read.
     """
-    base_sources = () if others is None else (source.from_mapping(removed.switches(), "defaults"), *others)
+    base_sources = (
+        () if others is None else (source.read_mapping(removed.collect_prerequisite_defaults(), "defaults"), *others)
+    )
 
     @cache
     def check(draft: str) -> tuple[Finding, ...]:
-        return findings(draft, name, base_sources)
+        return check_text(draft, name, base_sources)
 
     def list_fixable(draft: str) -> list[Finding]:
         is_truncated = any(finding.code == "too-many-findings" for finding in check(draft))
-        candidates = [*single(_validate_without_limit(draft, name, base_sources) if is_truncated else check(draft))]
+        candidates = [
+            *flatten_findings(_validate_without_limit(draft, name, base_sources) if is_truncated else check(draft))
+        ]
         if since is not None:
             sources = [*base_sources, source.read_text(draft, name)]
             candidates = _reassess_removed(candidates, sources, since, convert=convert)
@@ -82,17 +86,19 @@ def fixed(
             for candidate in candidates
             if candidate.fix
             and (not codes or candidate.code in codes)
-            and not (removed.is_about(candidate) and removed.is_overriding(candidate.path, set_elsewhere))
+            and not (
+                removed.is_removed_value_finding(candidate) and removed.is_overriding(candidate.path, set_elsewhere)
+            )
         ]
 
     def apply_passes(skipped: Collection[Fix]) -> tuple[str, list[Finding]]:
         draft, resolved = text, []
         for _ in range(_MAX_PASSES):
             fixable = [finding for finding in list_fixable(draft) if finding.fix not in skipped]
-            previous, draft = draft, apply(draft, list_fixes(fixable))
+            previous, draft = draft, apply_fixes(draft, list_fixes(fixable))
             if draft == previous:
                 break
-            remaining = {(finding.code, finding.path) for finding in single(check(draft))}
+            remaining = {(finding.code, finding.path) for finding in flatten_findings(check(draft))}
             resolved += [finding for finding in fixable if (finding.code, finding.path) not in remaining]
         return draft, resolved
 
@@ -101,9 +107,9 @@ def fixed(
     conversions = list_fixes(
         finding
         for finding in initial
-        if since and removed.is_about(finding) and removed.is_read_by(finding.path, since)
+        if since and removed.is_removed_value_finding(finding) and removed.is_read_by(finding.path, since)
     )
-    running = apply(text, conversions)
+    running = apply_fixes(text, conversions)
     risks = safety.find_unsafe_fixes(
         [fix for fix in list_fixes(initial) if fix not in conversions],
         lambda skipped: find_risk(running, apply_passes(skipped)[0], releases),
@@ -115,7 +121,7 @@ def fixed(
 
 def list_fixes(candidates: Iterable[Finding]) -> list[Fix]:
     """Return the fixes of findings and their parts."""
-    return [finding.fix for finding in single(candidates) if finding.fix is not None]
+    return [finding.fix for finding in flatten_findings(candidates) if finding.fix is not None]
 
 
 def find_risk(before: str, after: str, releases: Sequence[ReleaseContext]) -> str:
@@ -134,19 +140,24 @@ def _report_unsafe_fix(fix: Fix, risk: str, text: str, name: str) -> Finding:
 
 def describe_fix(fix: Fix, *, is_done: bool = False) -> str:
     """Describe a fix, such as "rename server.replica to replicas", in the past tense if `is_done`."""
-    key = dotted(fix.path)
+    key = format_path(fix.path)
     match fix.action:
         case "rename":
             verb, details = "rename", f"{key} to {fix.to}"
         case "move":
-            verb, details = "move", f"{key} to {dotted(fix.to)}"
+            verb, details = "move", f"{key} to {format_path(fix.to)}"
         case "replace":
-            verb, details = "change", f"{key} to {shortened(yaml_edits.inline(redact(fix.to, fix.path)), 60)}"
+            verb, details = (
+                "change",
+                f"{key} to {truncate_text(yaml_edits.format_inline(redact(fix.to, fix.path)), 60)}",
+            )
         case "remove":
             verb, details = "remove", key
         case "become":
-            entries = ", ".join(f"{dotted(path)}: {yaml_edits.inline(redact(value, path))}" for path, value in fix.to)
-            verb, details = "replace", f"{key} with {shortened(entries, 80)}"
+            entries = ", ".join(
+                f"{format_path(path)}: {yaml_edits.format_inline(redact(value, path))}" for path, value in fix.to
+            )
+            verb, details = "replace", f"{key} with {truncate_text(entries, 80)}"
     return f"{verb}{'d' if is_done else ''} {details}"
 
 
@@ -157,9 +168,9 @@ def _reassess_removed(
 
     A normal check has to assume any chart version.
     """
-    _, user, effective = values.merge(sources, schema.defaults())
+    _, user, effective = values.merge_values(sources, schema.load_defaults())
     allowed = {}
-    for conversion in single(removed.find_conversions(user, effective)):
+    for conversion in flatten_findings(removed.find_conversions(user, effective)):
         # moving a value that the chart ignores would enable something; removing it does not
         is_removal = conversion.fix is not None and conversion.fix.action == "remove"
         is_converted = convert and (is_removal or removed.is_read_by(conversion.path, since))
@@ -172,45 +183,53 @@ def _reassess_removed(
     ]
 
 
-def migrate(
+def migrate_text(
     text: str,
     name: str = "values.yaml",
     others: Sequence[Source] | None = None,
     *,
     since: str | None = None,
-    set_elsewhere: Collection[Path] = (),
+    set_elsewhere: Collection[KeyPath] = (),
     releases: Sequence[ReleaseContext] = (),
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
     """Convert values written for chart version `since` to the current chart.
 
     Return the new text, the findings for the values that were moved or removed, and the remaining findings, including
     changed defaults. Without `since`, make only changes that affect no chart version. The other arguments are those of
-    `fixed`.
+    `fix_text`.
     """
-    codes = {"removed-value", *(slug for slug in rules.by_slug() if slug.startswith("removed-"))}
-    new_text, resolved, remaining = fixed(
+    codes = {"removed-value", *(slug for slug in rules.rules_by_code() if slug.startswith("removed-"))}
+    new_text, resolved, remaining = fix_text(
         text, name, codes, others, since=since, set_elsewhere=set_elsewhere, releases=releases
     )
     if since is not None:
-        new_text, converted, remaining = fixed(
+        new_text, converted, remaining = fix_text(
             new_text, name, codes, others, since=since, convert=True, releases=releases
         )
         resolved, remaining = [*resolved, *converted], (*remaining, *_report_oldest_chart(converted, name, since))
-    old_user = values.layer([*(others or ()), source.read_text(text, name)])
-    if old_user and (classify.no_values(old_user) or classify.of_data(old_user, chosen=True).verdict == "other"):
+    old_user = values.merge_sources([*(others or ()), source.read_text(text, name)])
+    if old_user and (
+        classify.explain_not_values(old_user) or classify.classify_values(old_user, chosen=True).verdict == "other"
+    ):
         # this chart's defaults are irrelevant to a file for another program or chart
         return new_text, resolved, remaining
     sources = [*(others or ()), source.read_text(new_text, name)]
     if since is None:
-        return new_text, resolved, (*remaining, *changed_defaults.summarize_unset(values.layer(sources)))
-    return new_text, resolved, (*remaining, *changed_defaults.find_changes(sources, old_user, since))
+        return (
+            new_text,
+            resolved,
+            (*remaining, *changed_defaults.summarize_unset_defaults(values.merge_sources(sources))),
+        )
+    return new_text, resolved, (*remaining, *changed_defaults.find_default_changes(sources, old_user, since))
 
 
 def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) -> Iterator[Finding]:
     """Report the minimum chart version for the converted values, unless they still work with `since`."""
-    entries = [entry for finding in converted if (entry := removed.removed(finding.path))]
+    entries = [entry for finding in converted if (entry := removed.find_removal(finding.path))]
     if entries:
-        oldest = chart_versions.get_next_version(max((entry.last for entry in entries), key=consul_versions.number))
+        oldest = chart_versions.get_next_version(
+            max((entry.last for entry in entries), key=consul_versions.parse_version_number)
+        )
         message = f"the converted values require chart {oldest} or later"
         hint = f"keep using the previous values with chart {since} and with any upgrade step before {oldest}"
         yield Finding("needs-newer-chart", message, spans=(Span(name, 0, 0),), hint=hint)
@@ -218,47 +237,49 @@ def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) ->
 
 def _is_in_file(finding: Finding, name: str) -> bool:
     """Return whether a finding is located in this file or has no location."""
-    spans = [span for part in (finding, *single([finding])) for span in part.spans]
+    spans = [span for part in (finding, *flatten_findings([finding])) for span in part.spans]
     return not spans or any(span.source == name for span in spans)
 
 
-def findings(text: str, name: str, below: Sequence[Source] = ()) -> tuple[Finding, ...]:
+def check_text(text: str, name: str, below: Sequence[Source] = ()) -> tuple[Finding, ...]:
     """Check the text, merged over the sources `below`, and return the findings."""
-    return pipeline.check(Read((*below, source.read_text(text, name))), Options()).findings
+    return pipeline.check(LoadedValues((*below, source.read_text(text, name))), Options()).findings
 
 
 def _validate_without_limit(text: str, name: str, base_sources: Sequence[Source]) -> list[Finding]:
     """Return all schema findings, without the limit of a normal check."""
     sources = [*base_sources, source.read_text(text, name)]
-    effective = merging.apply_defaults(values.layer(sources), schema.defaults())
+    effective = merging.apply_defaults(values.merge_sources(sources), schema.load_defaults())
     return checks.find_schema_findings(effective, sources, limit=10**9)
 
 
-def apply(text: str, fixes: Sequence[Fix]) -> str:
+def apply_fixes(text: str, fixes: Sequence[Fix]) -> str:
     """Apply fixes to YAML text, skipping any whose key is missing or whose new key already exists."""
     bom = "\ufeff" if text.startswith("\ufeff") else ""
     text = text.removeprefix("\ufeff")
     # deeper keys first, because renaming a parent changes their paths
-    new_text = _applied(text, sorted(fixes, key=lambda fix: -len(fix.path)))
-    return bom + (yaml_edits.with_quotes(new_text) if new_text != text and yaml_edits.is_json(text) else new_text)
+    new_text = _apply_verified(text, sorted(fixes, key=lambda fix: -len(fix.path)))
+    return bom + (
+        yaml_edits.quote_plain_scalars(new_text) if new_text != text and yaml_edits.is_json(text) else new_text
+    )
 
 
-def unified_diff(before: str, after: str, name: str) -> str:
+def format_unified_diff(before: str, after: str, name: str) -> str:
     """Return the changes as a unified diff without secrets; empty if there are none."""
     before, after = redact_lines(before), redact_lines(after)
     lines = difflib.unified_diff(before.splitlines(True), after.splitlines(True), name, name)
     return "".join(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in lines)
 
 
-def _applied(text: str, fixes: Sequence[Fix]) -> str:
+def _apply_verified(text: str, fixes: Sequence[Fix]) -> str:
     """Apply the fixes together or, if that fails, recursively apply each half."""
     if not fixes:
         return text
     try:
         # an alias shares its data with the anchor, and must not change along with it
-        expected = tree.copied(source.read_text(text, "").data)
+        expected = tree.copy_tree(source.read_text(text, "").data)
         if all(_apply_to_data(expected, fix) for fix in fixes):
-            new_text = yaml_edits.edited(text, fixes)
+            new_text = yaml_edits.edit_yaml(text, fixes)
             if source.read_text(new_text, "").data == expected:
                 return new_text
     except (Rejected, YAMLError, yaml_edits.NotEditable):
@@ -266,12 +287,12 @@ def _applied(text: str, fixes: Sequence[Fix]) -> str:
     if len(fixes) == 1:
         return text
     half = len(fixes) // 2
-    return _applied(_applied(text, fixes[:half]), fixes[half:])
+    return _apply_verified(_apply_verified(text, fixes[:half]), fixes[half:])
 
 
 def _apply_to_data(data: Any, fix: Fix) -> bool:
     """Apply a fix to parsed values. Return False if its key is missing or the new key already exists."""
-    parent, key = tree.at(data, fix.path[:-1]), fix.path[-1]
+    parent, key = tree.get_value(data, fix.path[:-1]), fix.path[-1]
     try:
         value = parent[key]
     except (IndexError, KeyError, TypeError):
@@ -296,7 +317,7 @@ def _apply_to_data(data: Any, fix: Fix) -> bool:
             )
 
 
-def _set_if_absent(data: Any, path: Path, value: Any) -> bool:
+def _set_if_absent(data: Any, path: KeyPath, value: Any) -> bool:
     """Set a value unless the path has one. Return whether the path now holds that value."""
     for key in path[:-1]:
         if data.get(key) is None:
@@ -307,7 +328,7 @@ def _set_if_absent(data: Any, path: Path, value: Any) -> bool:
     return bool(data.setdefault(path[-1], value) == value)
 
 
-def _remove_entry(data: Any, path: Path) -> bool:
+def _remove_entry(data: Any, path: KeyPath) -> bool:
     """Remove an entry and any sections left empty, because an empty (null) section would remove its defaults."""
     parents = [data]
     for key in path[:-1]:

@@ -10,11 +10,11 @@ from chartgen import diff, schema, values
 from chartgen.compiler.options import Options
 from chartgen.diff import upgrade
 from chartgen.diff.consul_change import find_consul_change
-from chartgen.diff.state import State
-from chartgen.findings import Finding, Fix, Path, Rejected, dotted, single
+from chartgen.diff.state import ReleaseState
+from chartgen.findings import Finding, Fix, KeyPath, Rejected, flatten_findings, format_path
 from chartgen.schema import chart_versions, removed
 from chartgen.values import helm_scalar, source, tree
-from chartgen.values.inputs import Read
+from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
 
 UserValues: TypeAlias = Mapping[str, Any]
@@ -43,7 +43,9 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
     cannot be determined. Nothing is compiled unless Helm reads a different value afterward.
     """
     release = release or ReleaseContext()
-    old, new = (values.layer([*release.below, source.from_mapping(data), *release.above]) for data in (before, after))
+    old, new = (
+        values.merge_sources([*release.below, source.read_mapping(data), *release.above]) for data in (before, after)
+    )
     changed = _find_changed_paths(old, new)
     if not changed:
         return ""
@@ -52,8 +54,12 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
             return risk
     except Rejected as rejected:
         return f"{_UNDETERMINED}: {_list_errors(rejected)[0].message}"
-    for condition, inherited in _list_inherited_values([path for path in changed if not tree.has(old, path)], release):
-        layered = (values.layer([source.from_mapping(inherited), source.from_mapping(data)]) for data in (old, new))
+    for condition, inherited in _list_inherited_values(
+        [path for path in changed if not tree.has_path(old, path)], release
+    ):
+        layered = (
+            values.merge_sources([source.read_mapping(inherited), source.read_mapping(data)]) for data in (old, new)
+        )
         try:
             if risk := _assess_upgrade(next(layered), next(layered), changed, release.options):
                 return f"{condition}, {risk}"
@@ -82,10 +88,10 @@ def find_unsafe_fixes(fixes: Sequence[Fix], assess: Callable[[Collection[Fix]], 
     return risks
 
 
-def _find_changed_paths(old: UserValues, new: UserValues) -> list[Path]:
+def _find_changed_paths(old: UserValues, new: UserValues) -> list[KeyPath]:
     """Return the paths that are set to a different value, and the deleted paths that the current chart may read."""
-    old_leaves, new_leaves = tree.leaves(old), tree.leaves(new)
-    deleted = [path for path in old_leaves if not tree.has(new, path) and not removed.removed(path)]
+    old_leaves, new_leaves = tree.collect_leaves(old), tree.collect_leaves(new)
+    deleted = [path for path in old_leaves if not tree.has_path(new, path) and not removed.find_removal(path)]
     return deleted + [
         path
         for path, value in new_leaves.items()
@@ -96,18 +102,18 @@ def _find_changed_paths(old: UserValues, new: UserValues) -> list[Path]:
 def _is_equivalent(old: Any, new: Any) -> bool:
     """Return whether templates print two values alike and treat them alike in conditions, such as `"3"` and `3`."""
     if isinstance(old, (str, int)) and isinstance(new, (str, int)):
-        return helm_scalar.go_text(old) == helm_scalar.go_text(new) and bool(old) == bool(new)
-    return tree.same(old, new)
+        return helm_scalar.format_go_value(old) == helm_scalar.format_go_value(new) and bool(old) == bool(new)
+    return tree.is_identical(old, new)
 
 
-def _list_inherited_values(paths: Sequence[Path], release: ReleaseContext) -> Iterator[tuple[str, UserValues]]:
+def _list_inherited_values(paths: Sequence[KeyPath], release: ReleaseContext) -> Iterator[tuple[str, UserValues]]:
     """Yield (condition, values) for what these unset paths may be today: a neighbor's values or an older default."""
     alternatives = [
-        (f"if it is merged over {neighbor.name}", {path: tree.at(neighbor.data, path) for path in paths})
+        (f"if it is merged over {neighbor.name}", {path: tree.get_value(neighbor.data, path) for path in paths})
         for neighbor in release.neighbors
     ]
     # images are excluded because every chart version has its own
-    keys = [path for path in paths if dotted(path) not in schema.referring("imageReference")]
+    keys = [path for path in paths if format_path(path) not in schema.list_paths_referencing("imageReference")]
     for version in [release.since] if release.since else reversed(chart_versions.list_versions()):
         defaults = {key: chart_versions.get_default(key, version) for key in keys}
         alternatives.append((f"with the defaults of chart {version}", defaults))
@@ -115,14 +121,14 @@ def _list_inherited_values(paths: Sequence[Path], release: ReleaseContext) -> It
     for condition, leaves in alternatives:
         inherited: UserValues = {}
         for path, value in leaves.items():
-            if value is not None and not tree.same(value, tree.at(schema.defaults(), path)):
-                inherited = tree.replaced(inherited, path, value)
+            if value is not None and not tree.is_identical(value, tree.get_value(schema.load_defaults(), path)):
+                inherited = tree.replace_value(inherited, path, value)
         if inherited not in seen:
             seen.append(inherited)
             yield condition, inherited
 
 
-def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[Path], options: Options) -> str:
+def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[KeyPath], options: Options) -> str:
     """Return why the upgrade is unsafe, or "". Raise `Rejected` if a side cannot be compiled."""
     try:
         old_state = _compile_state(old, options)
@@ -130,14 +136,14 @@ def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[Path],
         # values that even the official chart rejects have never been deployed
         for path in {tuple(error.path) for error in _list_errors(rejected) if error.path}:
             is_edited = any(path[: len(key)] == key[: len(path)] for key in changed)
-            old, new = tree.removed(old, path), new if is_edited else tree.removed(new, path)
+            old, new = tree.remove_value(old, path), new if is_edited else tree.remove_value(new, path)
         old_state = _compile_state(old, options)
     new_state = _compile_state(new, options)
     with new_state.target.use_consul():
-        changes = diff.compared_objects(old_state, new_state, new_state.target)
-        difference = upgrade.decided(changes, old_state, new_state)
-    if difference.harm:
-        return difference.harm
+        changes = diff.compare_objects(old_state, new_state, new_state.target)
+        difference = upgrade.assess_upgrade(changes, old_state, new_state)
+    if difference.harm_reason:
+        return difference.harm_reason
     if change := find_consul_change(changes, old_state, new_state):
         return f"the Consul version will change from {change.old} to {change.new}"
     reasons = [
@@ -152,12 +158,14 @@ def _assess_upgrade(old: UserValues, new: UserValues, changed: Collection[Path],
     return next(iter(reasons), "")
 
 
-def _compile_state(user: UserValues, options: Options) -> State:
+def _compile_state(user: UserValues, options: Options) -> ReleaseState:
     """Compile values as the official chart reads them, ignoring unknown keys."""
-    sources = (source.from_mapping(user),)
-    return diff.of_values("values", Read(sources), options._replace(strict=False), options.resolve_target(sources))
+    sources = (source.read_mapping(user),)
+    return diff.compile_values_state(
+        "values", LoadedValues(sources), options._replace(strict=False), options.resolve_target(sources)
+    )
 
 
 def _list_errors(rejected: Rejected) -> list[Finding]:
-    errors = [finding for finding in single(rejected.diagnostics) if finding.severity == "error"]
+    errors = [finding for finding in flatten_findings(rejected.diagnostics) if finding.severity == "error"]
     return errors or [*rejected.diagnostics]

@@ -9,14 +9,14 @@ from typing import NamedTuple
 from chartgen import bundle, project
 from chartgen import schema as values_schema
 
-_VALUES = """\
+_STARTER_VALUES = """\
 # Consul Helm values. Validate them with `chartgen check FILE`; look up a key with `chartgen explain server.replicas`.
 global:
   name: consul
 server:
   replicas: 3
 """
-_CHARTS = """\
+_STARTER_BUILD_FILE = """\
 # The charts that `chartgen check` and `chartgen build` process.
 charts:
   - name: consul
@@ -27,32 +27,32 @@ charts:
 _SCHEMA_LINE = re.compile(r"(?m)^#[ \t]*yaml-language-server[ \t]*:[ \t]*\$schema=[^\r\n]*")
 
 
-class Kind(NamedTuple):
+class StarterFileType(NamedTuple):
     """A file type: its starter content and the name of its schema file."""
 
     starter: str
     schema_file: str
 
 
-VALUES = Kind(_VALUES, "consul-values.schema.json")
-BUILD_FILE = Kind(_CHARTS, "chartgen.schema.json")
+VALUES = StarterFileType(_STARTER_VALUES, "consul-values.schema.json")
+BUILD_FILE = StarterFileType(_STARTER_BUILD_FILE, "chartgen.schema.json")
 
 
-def kind(file: Path) -> Kind:
+def detect_file_type(file: Path) -> StarterFileType:
     """Return the file type based on the file name."""
     return BUILD_FILE if file.name == project.FILE else VALUES
 
 
-def text(kind: Kind, location: str | None, *, full: bool = False) -> str:
+def create_starter_text(kind: StarterFileType, location: str | None, *, full: bool = False) -> str:
     """Return the starter content, or all values with `full`.
 
     If `location` (a path or URL) is given, the first line points to the schema there.
     """
-    content = values_schema.of_release("values.yaml").decode() if full else kind.starter
-    return with_schema(content, location) if location else content
+    content = values_schema.read_schema_file("values.yaml").decode() if full else kind.starter
+    return set_schema_comment(content, location) if location else content
 
 
-def with_schema(text: str, location: str) -> str:
+def set_schema_comment(text: str, location: str) -> str:
     """Replace the schema modeline, or prepend one if there is none."""
     line = f"# yaml-language-server: $schema={location}"
     if _SCHEMA_LINE.search(text):
@@ -62,7 +62,7 @@ def with_schema(text: str, location: str) -> str:
     return f"{bom}{line}{newline}{text.removeprefix(bom)}"
 
 
-def nearest_schema(kind: Kind, directory: Path) -> Path | None:
+def find_nearest_schema(kind: StarterFileType, directory: Path) -> Path | None:
     """Return the nearest schema file in or above a directory, within the same repository, or None."""
     for candidate in (directory.resolve(), *directory.resolve().parents):
         if (candidate / kind.schema_file).is_file():
@@ -72,7 +72,7 @@ def nearest_schema(kind: Kind, directory: Path) -> Path | None:
     return None
 
 
-def relative_path(schema: Path, file: Path) -> str:
+def format_relative_path(schema: Path, file: Path) -> str:
     """Return a schema's path relative to a file's directory, starting with `./` or `../`."""
     path = Path(os.path.relpath(schema.resolve(), file.resolve().parent)).as_posix()
     return path if path.startswith("../") else f"./{path}"
@@ -87,8 +87,10 @@ def is_schema(file: Path) -> bool:
     return isinstance(document, dict) and "$schema" in document
 
 
-def schema_of(kind: Kind) -> bytes:
+def read_schema(kind: StarterFileType) -> bytes:
     """Return the JSON Schema for a file type."""
     return (
-        values_schema.of_release("values.schema.json") if kind is VALUES else bundle.read("schema/chartgen.schema.json")
+        values_schema.read_schema_file("values.schema.json")
+        if kind is VALUES
+        else bundle.read_bundled_file("schema/chartgen.schema.json")
     )

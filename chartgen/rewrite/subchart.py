@@ -11,14 +11,14 @@ from chartgen.rewrite import yaml_edits
 from chartgen.values import source
 
 # takes a text; returns the new text and the findings that describe the changes
-Edit = Callable[[str], tuple[str, Sequence[Finding]]]
+SubchartEdit = Callable[[str], tuple[str, Sequence[Finding]]]
 
 # `enabled` is the dependency's condition, not a subchart value. Edits skip `x-` keys, so the prefix hides it.
 _HIDE_ENABLED = (re.compile(r"^enabled(?=[ ]*:)", re.M), "x-enabled")
 _RESTORE_ENABLED = (re.compile(r"^x-enabled(?=[ ]*:)", re.M), "enabled")
 
 
-def edited(text: str, key: str, edit: Edit) -> tuple[str, Sequence[Finding]]:
+def edit_subchart_values(text: str, key: str, edit: SubchartEdit) -> tuple[str, Sequence[Finding]]:
     """Apply `edit` to the values under `key`; return the new text and the changes.
 
     The values are extracted, edited as a separate document and put back. Raise `NotEditable` if that is impossible, for
@@ -43,12 +43,12 @@ def edited(text: str, key: str, edit: Edit) -> tuple[str, Sequence[Finding]]:
 
 def _find_block(text: str, key: str) -> tuple[int, int, int]:
     """Return the start offset, end offset and indentation of the block under a key."""
-    key_node, value, _ = yaml_edits.entry(yaml_edits.composed(text), (key,))
+    key_node, value, _ = yaml_edits.find_entry(yaml_edits.compose_nodes(text), (key,))
     # an alias has the node of its anchor, which comes earlier
     if value.id != "mapping" or value.flow_style or value.start_mark.index < key_node.end_mark.index:
         raise yaml_edits.NotEditable
     start = text.index("\n", key_node.end_mark.index) + 1
-    return start, yaml_edits.lines_of(text, key_node, value)[1], value.value[0][0].start_mark.column
+    return start, yaml_edits.find_entry_lines(text, key_node, value)[1], value.value[0][0].start_mark.column
 
 
 def _dedent(text: str, column: int) -> str:

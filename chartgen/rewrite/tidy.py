@@ -11,9 +11,9 @@ from operator import itemgetter
 from typing import Any
 
 from chartgen import schema, values
-from chartgen.findings import Finding, Fix, Path, Rejected
+from chartgen.findings import Finding, Fix, KeyPath, Rejected
 from chartgen.rewrite import fix, yaml_edits
-from chartgen.rewrite.changed_defaults import find_key, summarize_kept
+from chartgen.rewrite.changed_defaults import find_chart_key, summarize_kept_defaults
 from chartgen.schema import chart_versions, removed
 from chartgen.values import merging, source, tree
 from chartgen.values.source import Source
@@ -22,13 +22,13 @@ from chartgen.values.source import Source
 _UNEQUAL = object()
 
 
-def tidied(
+def tidy_text(
     text: str,
     name: str,
     below: Sequence[Source] = (),
     *,
     ordered: bool = False,
-    set_elsewhere: Collection[Path] = (),
+    set_elsewhere: Collection[KeyPath] = (),
     since: str | None = None,
 ) -> tuple[str, list[Finding], tuple[Finding, ...]]:
     """Return the tidied text, findings that describe the changes, and the findings in the new text.
@@ -42,18 +42,20 @@ def tidied(
     Raise `Rejected` if the text cannot be read.
     """
     data = source.read_text(text, name).data
-    lower = values.layer(below)
-    base = merging.apply_defaults(lower, schema.defaults())
+    lower = values.merge_sources(below)
+    base = merging.apply_defaults(lower, schema.load_defaults())
     for path in set_elsewhere:
-        nearest = next((ancestor for ancestor in tree.upwards(path) if tree.has(data, ancestor)), None)
-        if nearest is not None and not (isinstance(tree.at(data, nearest), Mapping) and tree.at(data, nearest)):
-            base = tree.replaced(base, nearest, _UNEQUAL)
+        nearest = next((ancestor for ancestor in tree.iter_ancestors(path) if tree.has_path(data, ancestor)), None)
+        if nearest is not None and not (
+            isinstance(tree.get_value(data, nearest), Mapping) and tree.get_value(data, nearest)
+        ):
+            base = tree.replace_value(base, nearest, _UNEQUAL)
     pinned = _find_pinned_defaults(data, base, lower, since)
     for path in pinned:
-        base = tree.replaced(base, path, _UNEQUAL)
-    new_text = fix.apply(text, [Fix("remove", path) for path in _find_redundant_paths(data, base, ())])
-    remaining = tree.leaves(source.read_text(new_text, "").data)
-    dropped = [path for path in tree.leaves(data) if path and path not in remaining]
+        base = tree.replace_value(base, path, _UNEQUAL)
+    new_text = fix.apply_fixes(text, [Fix("remove", path) for path in _find_redundant_paths(data, base, ())])
+    remaining = tree.collect_leaves(source.read_text(new_text, "").data)
+    dropped = [path for path in tree.collect_leaves(data) if path and path not in remaining]
     changes = []
     for section, count in Counter(path[0] for path in dropped).items():
         quantity = "1 redundant value" if count == 1 else f"{count} redundant values"
@@ -61,35 +63,38 @@ def tidied(
     if ordered and (sorted_text := _sort_sections(new_text)) != new_text:
         new_text = sorted_text
         changes.append(Finding("equals-default", "sorted the sections in schema order"))
-    return new_text, changes, (*fix.findings(new_text, name, below), *summarize_kept(pinned, since))
+    return new_text, changes, (*fix.check_text(new_text, name, below), *summarize_kept_defaults(pinned, since))
 
 
 def _find_pinned_defaults(
     data: Mapping[str, Any], base: Mapping[str, Any], lower: Mapping[str, Any], since: str | None
-) -> dict[Path, str]:
+) -> dict[KeyPath, str]:
     """Map each value that repeats the current default to the last chart version whose default differs, if any."""
     pinned = {}
-    for path, value in tree.leaves(data).items():
+    for path, value in tree.collect_leaves(data).items():
         is_default = (
-            path and tree.has(base, path) and tree.same(value, tree.at(base, path)) and not tree.has(lower, path)
+            path
+            and tree.has_path(base, path)
+            and tree.is_identical(value, tree.get_value(base, path))
+            and not tree.has_path(lower, path)
         )
-        if is_default and (versions := chart_versions.list_affected_versions(path, value, find_key(path), since)):
+        if is_default and (versions := chart_versions.list_affected_versions(path, value, find_chart_key(path), since)):
             pinned[path] = versions[-1]
     return pinned
 
 
-def changed_defaults(user: Mapping[str, Any]) -> frozenset[Path]:
+def find_changed_defaults(user: Mapping[str, Any]) -> frozenset[KeyPath]:
     """Return the paths at which values differ from the defaults. A removed key is compared with its old defaults."""
-    return frozenset(path for path, value in tree.leaves(user).items() if path and not _is_default(path, value))
+    return frozenset(path for path, value in tree.collect_leaves(user).items() if path and not _is_default(path, value))
 
 
-def _is_default(path: Path, value: Any) -> bool:
-    if removal := removed.removed(path):
-        return not chart_versions.list_affected_versions(path, value, removal.entry)
-    return tree.same(value, schema.leaves().get(path))
+def _is_default(path: KeyPath, value: Any) -> bool:
+    if removal := removed.find_removal(path):
+        return not chart_versions.list_affected_versions(path, value, removal.path)
+    return tree.is_identical(value, schema.index_defaults().get(path))
 
 
-def _find_redundant_paths(data: Mapping[str, Any], base: Mapping[str, Any], path: Path) -> Iterator[Path]:
+def _find_redundant_paths(data: Mapping[str, Any], base: Mapping[str, Any], path: KeyPath) -> Iterator[KeyPath]:
     """Yield the paths of the values that match `base`. For a fully redundant section, yield only its path."""
     for key, value in data.items():
         key_path, base_value = (*path, key), base.get(key)
@@ -97,20 +102,22 @@ def _find_redundant_paths(data: Mapping[str, Any], base: Mapping[str, Any], path
             nested = [*_find_redundant_paths(value, base_value, key_path)]
             is_whole = nested == [(*key_path, child_key) for child_key in value]
             yield from [key_path] if is_whole else nested
-        elif key in base and (tree.same(value, base_value) or (value == {} and isinstance(base_value, Mapping))):
+        elif key in base and (
+            tree.is_identical(value, base_value) or (value == {} and isinstance(base_value, Mapping))
+        ):
             yield key_path
 
 
 def _sort_sections(text: str) -> str:
     """Sort the sections and their comments in schema order. Return the text unchanged if that is unsafe."""
-    root = yaml_edits.composed(text)
+    root = yaml_edits.compose_nodes(text)
     if root is None or root.id != "mapping" or root.flow_style or not root.value:
         return text
     ranks = [_rank_section(key.value) for key, _ in root.value]
     if ranks == sorted(ranks):
         return text
     try:
-        ranges = [yaml_edits.lines_of(text, key, value) for key, value in root.value]
+        ranges = [yaml_edits.find_entry_lines(text, key, value) for key, value in root.value]
     except yaml_edits.NotEditable:
         return text
     newline = "\r\n" if "\r\n" in text else "\n"
@@ -134,7 +141,7 @@ def _sort_sections(text: str) -> str:
 
 def _rank_section(key: str) -> int:
     """Return a section's sort key: anchor sections (`x-…`) come first and unknown sections last."""
-    order = list(schema.document()["properties"])
+    order = list(schema.load_full_schema()["properties"])
     if key.startswith("x-"):
         return -1
     return order.index(key) if key in order else len(order)

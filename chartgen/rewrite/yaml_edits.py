@@ -11,9 +11,9 @@ from typing import Any
 
 import yaml
 
-from chartgen.findings import Fix, Path
+from chartgen.findings import Fix, KeyPath
 from chartgen.values import helm_scalar
-from chartgen.values.yaml_text import parser, without_helm_title
+from chartgen.values.yaml_text import YamlLoader, comment_out_helm_title
 
 _COMMENT = re.compile(r"[ \t]*#")
 # a node's anchor or tag, with the space and comments after it
@@ -24,28 +24,34 @@ class NotEditable(Exception):
     """The text uses YAML that these edits do not support, such as an alias or `- key:`."""
 
 
-def edited(text: str, fixes: Sequence[Fix]) -> str:
+def edit_yaml(text: str, fixes: Sequence[Fix]) -> str:
     """Apply all fixes to the text. Raise `NotEditable` for unsupported YAML."""
     for in_place, group in itertools.groupby(fixes, lambda fix: fix.action in ("rename", "replace")):
         if in_place:
             text = _replace_in_place(text, group)
             continue
         for fix in group:
-            text = _restructure(text, fix)
+            text = _apply_structural_fix(text, fix)
     return text
 
 
 def _replace_in_place(text: str, fixes: Iterable[Fix]) -> str:
     """Rename keys and replace scalars."""
-    root = composed(text)
+    root = compose_nodes(text)
     replacements = []
     for fix in fixes:
-        key, value, _ = entry(root, fix.path)
+        key, value, _ = find_entry(root, fix.path)
         if fix.action == "rename":
-            replacements.append((key.start_mark.index, key.end_mark.index, _respell(text, key, _scalar(fix.to))))
+            replacements.append(
+                (key.start_mark.index, key.end_mark.index, _replace_scalar_text(text, key, _format_scalar(fix.to)))
+            )
         elif value.id == "scalar" and value.style not in ("|", ">"):
             replacements.append(
-                (value.start_mark.index, end_of(text, key, value), _respell(text, value, inline(fix.to)))
+                (
+                    value.start_mark.index,
+                    find_value_end(text, key, value),
+                    _replace_scalar_text(text, value, format_inline(fix.to)),
+                )
             )
         else:
             raise NotEditable
@@ -56,7 +62,7 @@ def _replace_in_place(text: str, fixes: Iterable[Fix]) -> str:
     return "".join((*parts, text[end:]))
 
 
-def _respell(text: str, node: Any, new: str) -> str:
+def _replace_scalar_text(text: str, node: Any, new: str) -> str:
     """Return the replacement text for a scalar node, keeping its anchor but dropping a type tag such as `!!str`."""
     kept, position = "", node.start_mark.index
     while match := _PROPERTY.match(text, position, node.end_mark.index):
@@ -66,34 +72,34 @@ def _respell(text: str, node: Any, new: str) -> str:
     return kept + new
 
 
-def _restructure(text: str, fix: Fix) -> str:
+def _apply_structural_fix(text: str, fix: Fix) -> str:
     """Remove an entry, move it, or replace it with other entries."""
     if fix.action == "remove":
         return _remove_entry(text, fix.path)
     if fix.action == "move":
         entries = [(fix.to, _extract_entry(text, fix.path, fix.to[-1]))]
     else:
-        entries = [(target, [f"{_scalar(target[-1])}: {inline(item)}\n"]) for target, item in fix.to]
+        entries = [(target, [f"{_format_scalar(target[-1])}: {format_inline(item)}\n"]) for target, item in fix.to]
     new_text = text
     for target, lines in entries:
         new_text = _insert_entry(new_text, target, lines, fix.path)
     return _restore_comments(text, _remove_entry(new_text, fix.path), entries[0][0])
 
 
-def _restore_comments(before: str, after: str, path: Path) -> str:
+def _restore_comments(before: str, after: str, path: KeyPath) -> str:
     """Write the comments that an edit dropped, such as those of an emptied section, above the entry at a path."""
     lost = Counter(_find_comments(before)) - Counter(_find_comments(after)) if "#" in before else Counter()
     if not lost:
         return after
-    key, value, _ = entry(composed(after), path)
-    start, _ = lines_of(after, key, value)
+    key, value, _ = find_entry(compose_nodes(after), path)
+    start, _ = find_entry_lines(after, key, value)
     return _insert_lines(after, start, key.start_mark.column, 0, path[-1:], [*lost.elements()])
 
 
 def _find_comments(text: str) -> Iterator[str]:
     """Yield the comments, which are between the tokens."""
     end = 0
-    for token in yaml.scan(without_helm_title(text), parser):
+    for token in yaml.scan(comment_out_helm_title(text), YamlLoader):
         yield from (comment.rstrip() for comment in re.findall("#.*", text[end : token.start_mark.index]))
         end = max(end, token.end_mark.index)
 
@@ -102,12 +108,12 @@ def _splice(text: str, start: int, stop: int, replacement: str) -> str:
     return text[:start] + replacement + text[stop:]
 
 
-def composed(text: str) -> Any:
+def compose_nodes(text: str) -> Any:
     """Parse the text into a tree of YAML nodes."""
-    return yaml.compose(without_helm_title(text), parser)
+    return yaml.compose(comment_out_helm_title(text), YamlLoader)
 
 
-def entry(root: Any, path: Path) -> tuple[Any, Any, Any]:
+def find_entry(root: Any, path: KeyPath) -> tuple[Any, Any, Any]:
     """Return the key, value and parent nodes at a path. Raise `NotEditable` if a key is missing."""
     key, value, parent = None, root, None
     for step in path:
@@ -115,20 +121,20 @@ def entry(root: Any, path: Path) -> tuple[Any, Any, Any]:
         if parent.id == "sequence" and isinstance(step, int):
             key = value = parent.value[step]
             continue
-        if parent.id != "mapping" or step not in _pairs(parent):
+        if parent.id != "mapping" or step not in _index_entries(parent):
             raise NotEditable
-        key, value = _pairs(parent)[step]
+        key, value = _index_entries(parent)[step]
     return key, value, parent
 
 
 # cached because many fixes apply to the same map
 @lru_cache(100)
-def _pairs(mapping: Any) -> dict[Any, tuple[Any, Any]]:
+def _index_entries(mapping: Any) -> dict[Any, tuple[Any, Any]]:
     """Index a map's (key, value) nodes by key. The last duplicate wins."""
     return {pair[0].value: pair for pair in mapping.value if pair[0].id == "scalar"}
 
 
-def end_of(text: str, key: Any, value: Any) -> int:
+def find_value_end(text: str, key: Any, value: Any) -> int:
     """Return the offset after a value, excluding trailing comments and blank lines."""
     if value is not key and value.start_mark.index < key.end_mark.index:
         # an alias: the node is that of its anchor
@@ -141,10 +147,10 @@ def end_of(text: str, key: Any, value: Any) -> int:
         return int(value.end_mark.index)
     last = value.value[-1]
     if value.id == "mapping":
-        return end_of(text, *last)
+        return find_value_end(text, *last)
     if last.start_mark.index < value.start_mark.index:
         raise NotEditable
-    return end_of(text, last, last)
+    return find_value_end(text, last, last)
 
 
 def _find_line_start(text: str, index: int) -> int:
@@ -162,13 +168,13 @@ def _measure_indent(line: str) -> int:
     return len(line) - len(line.lstrip(" "))
 
 
-def lines_of(text: str, key: Any, value: Any) -> tuple[int, int]:
+def find_entry_lines(text: str, key: Any, value: Any) -> tuple[int, int]:
     """Return the offsets of an entry's lines, including comments directly above it and indented ones below it."""
     column = key.start_mark.column
     start = key.start_mark.index - column
     if text[start : key.start_mark.index].strip(" "):
         raise NotEditable
-    stop = _find_next_line(text, max(end_of(text, key, value), key.end_mark.index))
+    stop = _find_next_line(text, max(find_value_end(text, key, value), key.end_mark.index))
     while stop < len(text):
         line = text[stop : _find_next_line(text, stop)]
         if not _COMMENT.match(line) or _measure_indent(line) <= column:
@@ -184,20 +190,26 @@ def lines_of(text: str, key: Any, value: Any) -> tuple[int, int]:
     return start, stop
 
 
-def _extract_entry(text: str, path: Path, name: str) -> list[str]:
+def _extract_entry(text: str, path: KeyPath, name: str) -> list[str]:
     """Return an entry's lines, renamed and dedented, for insertion elsewhere."""
-    key, value, parent = entry(composed(text), path)
+    key, value, parent = find_entry(compose_nodes(text), path)
     if parent.flow_style:
-        return [f"{_respell(text, key, _scalar(name))}: {text[value.start_mark.index : end_of(text, key, value)]}\n"]
-    start, stop = lines_of(text, key, value)
-    renamed = text[start : key.start_mark.index] + _respell(text, key, _scalar(name)) + text[key.end_mark.index : stop]
+        return [
+            f"{_replace_scalar_text(text, key, _format_scalar(name))}: {text[value.start_mark.index : find_value_end(text, key, value)]}\n"
+        ]
+    start, stop = find_entry_lines(text, key, value)
+    renamed = (
+        text[start : key.start_mark.index]
+        + _replace_scalar_text(text, key, _format_scalar(name))
+        + text[key.end_mark.index : stop]
+    )
     column = key.start_mark.column
     return [line[min(column, _measure_indent(line)) :] for line in renamed.splitlines(keepends=True)]
 
 
-def _insert_entry(text: str, target: Path, new_lines: list[str], neighbor: Path) -> str:
+def _insert_entry(text: str, target: KeyPath, new_lines: list[str], neighbor: KeyPath) -> str:
     """Insert an entry at `target`: next to `neighbor` if they share a section, otherwise at the section's end."""
-    root = composed(text)
+    root = compose_nodes(text)
     key, node, depth = _find_deepest_section(root, target)
     rest = target[depth:]
     if not rest:
@@ -209,47 +221,47 @@ def _insert_entry(text: str, target: Path, new_lines: list[str], neighbor: Path)
     if node.id == "mapping":
         column = node.value[0][0].start_mark.column
         if depth < len(neighbor) and neighbor[:depth] == target[:depth]:
-            offset = lines_of(text, *entry(root, neighbor[: depth + 1])[:2])[0]
+            offset = find_entry_lines(text, *find_entry(root, neighbor[: depth + 1])[:2])[0]
         else:
-            offset = lines_of(text, *node.value[-1])[1]
+            offset = find_entry_lines(text, *node.value[-1])[1]
     elif node.id == "scalar" and not node.value.strip("~nulNUL") and key is not None:
         # an empty section
         column = key.start_mark.column + step
-        anchor = f" {_respell(text, node, '')}".rstrip()
-        text = _splice(text, text.index(":", key.end_mark.index) + 1, end_of(text, key, node), anchor)
+        anchor = f" {_replace_scalar_text(text, node, '')}".rstrip()
+        text = _splice(text, text.index(":", key.end_mark.index) + 1, find_value_end(text, key, node), anchor)
         offset = _find_next_line(text, key.end_mark.index)
     else:
         raise NotEditable
     return _insert_lines(text, offset, column, step, rest, new_lines)
 
 
-def _find_deepest_section(root: Any, target: Path) -> tuple[Any, Any, int]:
+def _find_deepest_section(root: Any, target: KeyPath) -> tuple[Any, Any, int]:
     """Return the key node, value node and depth of the longest existing prefix of `target`."""
     for depth in range(len(target), 0, -1):
         with suppress(NotEditable):
-            key, node, _ = entry(root, target[:depth])
+            key, node, _ = find_entry(root, target[:depth])
             return key, node, depth
     return None, root, 0
 
 
-def _insert_flow_entry(text: str, node: Any, names: Path, new_lines: list[str]) -> str:
+def _insert_flow_entry(text: str, node: Any, names: KeyPath, new_lines: list[str]) -> str:
     """Append an entry to a flow mapping."""
     if len(new_lines) > 1:
         raise NotEditable
     value = new_lines[0].partition(":")[2].strip()
     for name in reversed(names[1:]):
-        value = f"{{{_scalar(name)}: {value}}}"
+        value = f"{{{_format_scalar(name)}: {value}}}"
     close = int(node.end_mark.index) - 1
     offset = len(text[:close].rstrip())
-    return _splice(text, offset, offset, f"{', ' if node.value else ''}{_scalar(names[0])}: {value}")
+    return _splice(text, offset, offset, f"{', ' if node.value else ''}{_format_scalar(names[0])}: {value}")
 
 
-def _insert_lines(text: str, offset: int, column: int, step: int, names: Path, new_lines: list[str]) -> str:
+def _insert_lines(text: str, offset: int, column: int, step: int, names: KeyPath, new_lines: list[str]) -> str:
     """Insert an entry's lines at an offset, preceded by the keys of its missing parent sections."""
     newline = "\r\n" if "\r\n" in text else "\n"
     lines = []
     for name in names[:-1]:
-        lines.append(" " * column + f"{_scalar(name)}:")
+        lines.append(" " * column + f"{_format_scalar(name)}:")
         column += step
     lines += [" " * column + line if line.strip() else line for line in new_lines]
     insertion = "".join(line.rstrip("\r\n") + newline for line in lines)
@@ -258,16 +270,16 @@ def _insert_lines(text: str, offset: int, column: int, step: int, names: Path, n
     return _splice(text, offset, offset, insertion)
 
 
-def _remove_entry(text: str, path: Path) -> str:
+def _remove_entry(text: str, path: KeyPath) -> str:
     """Remove an entry and any sections left empty."""
-    root = composed(text)
-    key, value, parent = entry(root, path)
+    root = compose_nodes(text)
+    key, value, parent = find_entry(root, path)
     while len(path) > 1 and len(parent.value) == 1:
         path = path[:-1]
-        key, value, parent = entry(root, path)
+        key, value, parent = find_entry(root, path)
     if parent.flow_style:
         return _remove_flow_entry(text, key, value, parent)
-    start, stop = lines_of(text, key, value)
+    start, stop = find_entry_lines(text, key, value)
     before, after = text[:start], text[stop:]
     # there are blank lines above and below
     if (not after.strip() or after[:1] in "\r\n") and before.endswith(("\n\n", "\n\r\n")):
@@ -278,13 +290,13 @@ def _remove_entry(text: str, path: Path) -> str:
 def _remove_flow_entry(text: str, key: Any, value: Any, parent: Any) -> str:
     """Remove an entry from a flow mapping, keeping the comments of its neighbors."""
     position = [pair[0] for pair in parent.value].index(key)
-    start, stop = key.start_mark.index, end_of(text, key, value)
+    start, stop = key.start_mark.index, find_value_end(text, key, value)
     if position + 1 < len(parent.value):
         gap = text[stop : parent.value[position + 1][0].start_mark.index]
         # a comment on a later line belongs to the next entry
         later_comment = re.search(r"\n\s*#", gap)
         stop += later_comment.end() - 1 if later_comment else len(gap)
-    elif position and "#" not in text[(previous := end_of(text, *parent.value[position - 1])) : start]:
+    elif position and "#" not in text[(previous := find_value_end(text, *parent.value[position - 1])) : start]:
         start = previous
     elif comma := re.match(r"\s*,", text[stop:]):
         stop += comma.end()
@@ -300,16 +312,16 @@ def _detect_indent_width(root: Any) -> int:
     return 2
 
 
-def _scalar(value: Any) -> str:
+def _format_scalar(value: Any) -> str:
     """Format a scalar on one line, quoted if necessary."""
-    if isinstance(value, str) and helm_scalar.is_plain(value):
+    if isinstance(value, str) and helm_scalar.can_omit_quotes(value):
         return value
     return json.dumps(value, ensure_ascii=False)
 
 
-def inline(value: Any) -> str:
+def format_inline(value: Any) -> str:
     """Format a scalar or a list of scalars on one line."""
-    return f"[{', '.join(map(_scalar, value))}]" if isinstance(value, list) else _scalar(value)
+    return f"[{', '.join(map(_format_scalar, value))}]" if isinstance(value, list) else _format_scalar(value)
 
 
 def is_json(text: str) -> bool:
@@ -320,7 +332,7 @@ def is_json(text: str) -> bool:
         return False
 
 
-def with_quotes(text: str) -> str:
+def quote_plain_scalars(text: str) -> str:
     """Quote all unquoted keys and strings, so that an edited JSON file remains JSON."""
     for event in reversed([*yaml.parse(text)]):
         is_plain = isinstance(event, yaml.ScalarEvent) and event.style is None

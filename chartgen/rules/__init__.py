@@ -5,8 +5,8 @@ from functools import cache, partial
 from typing import NamedTuple
 
 from chartgen import values
-from chartgen.findings import Finding, Path, bounded
-from chartgen.findings.kinds import KINDS, Kind, Weight
+from chartgen.findings import Finding, KeyPath, limit_findings
+from chartgen.findings.kinds import KINDS, FindingKind, Weight
 from chartgen.rules import (
     agents,
     autoscaling,
@@ -23,11 +23,11 @@ from chartgen.rules import (
     templates,
     unused,
 )
-from chartgen.rules.rule import Rule, RuleFinding, rules_in
+from chartgen.rules.rule import Rule, RuleFinding, get_module_rules
 from chartgen.schema import bundled_paths
 from chartgen.schema.facts import Facts
 from chartgen.validation import embedded
-from chartgen.values.access_tracking import Section, SetAside
+from chartgen.values.access_tracking import InvalidValueError, Section
 from chartgen.values.source import Source
 
 # rules run in this order
@@ -50,71 +50,73 @@ _RULE_MODULES = (
 
 
 @cache
-def kinds() -> Mapping[str, Kind]:
+def list_finding_kinds() -> Mapping[str, FindingKind]:
     """Return every kind of finding, sorted by code: those in `KINDS`, plus one for each rule."""
-    no_effect_rules = rules_in(unused)
+    no_effect_rules = get_module_rules(unused)
     rule_kinds = [
-        Kind(code, weight, "no effect" if code in no_effect_rules else "chart", " ".join((rule.__doc__ or "").split()))
-        for code, (weight, rule) in by_slug().items()
+        FindingKind(
+            code, weight, "no effect" if code in no_effect_rules else "chart", " ".join((rule.__doc__ or "").split())
+        )
+        for code, (weight, rule) in rules_by_code().items()
     ]
     return {kind.code: kind for kind in sorted((*KINDS.values(), *rule_kinds))}
 
 
-def page(code: str) -> str:
+def load_page(code: str) -> str:
     """Return the Markdown documentation of a finding code. The page of a rule includes an example."""
-    if code in by_slug():
+    if code in rules_by_code():
         return (bundled_paths.RULE_PAGES / f"{code}.md").read_text(encoding="utf-8")
-    return f"# {code}\n\n{kinds()[code].text}\n"
+    return f"# {code}\n\n{list_finding_kinds()[code].text}\n"
 
 
 @cache
-def by_slug() -> dict[str, tuple[Weight, Rule]]:
+def rules_by_code() -> dict[str, tuple[Weight, Rule]]:
     """Return the (severity, rule) pair of every rule, by finding code."""
-    return {code: entry for module in _RULE_MODULES for code, entry in rules_in(module).items()}
+    return {code: entry for module in _RULE_MODULES for code, entry in get_module_rules(module).items()}
 
 
-class Result(NamedTuple):
+class RuleResults(NamedTuple):
     """The findings, the paths that each rule read (by code), and the invalid values that caused rules to be skipped."""
 
     findings: tuple[Finding, ...]
-    reads: Mapping[str, frozenset[Path]]
-    waiting: frozenset[Path]
+    reads: Mapping[str, frozenset[KeyPath]]
+    invalid_paths: frozenset[KeyPath]
 
 
-def check(values: Section, facts: Facts, sources: Sequence[Source]) -> Result:
+def check(values: Section, facts: Facts, sources: Sequence[Source]) -> RuleResults:
     """Run all rules on the effective `values`.
 
     A rule that reads an invalid value is skipped, because its result would depend on that value.
     """
     findings: list[Finding] = []
-    reads: dict[str, frozenset[Path]] = {}
-    waiting: set[Path] = set()
-    for code in by_slug():
+    reads: dict[str, frozenset[KeyPath]] = {}
+    waiting: set[KeyPath] = set()
+    for code in rules_by_code():
         try:
-            rule_findings, reads[code] = values.reads.of(partial(run, code, values, facts, sources))
+            rule_findings, reads[code] = values.reads.track(partial(run_rule, code, values, facts, sources))
             findings += rule_findings
-        except SetAside as skipped:
+        except InvalidValueError as skipped:
             waiting.add(skipped.path)
-    return Result(tuple(bounded(findings)), reads, frozenset(waiting))
+    return RuleResults(tuple(limit_findings(findings)), reads, frozenset(waiting))
 
 
-def run(code: str, values: Section, facts: Facts, sources: Sequence[Source]) -> list[Finding]:
-    """Run one rule and return its findings. Raise `SetAside` if it reads a value that is marked invalid."""
-    weight, rule = by_slug()[code]
+def run_rule(code: str, values: Section, facts: Facts, sources: Sequence[Source]) -> list[Finding]:
+    """Run one rule and return its findings. Raise `InvalidValueError` if it reads a value that is marked invalid."""
+    weight, rule = rules_by_code()[code]
     return [_make_finding(code, rule_finding, weight, sources) for rule_finding in rule(values, facts)]
 
 
 def _make_finding(code: str, rule_finding: RuleFinding, weight: Weight, sources: Sequence[Source]) -> Finding:
     paths = [tuple(path.split(".")) if isinstance(path, str) else path for path in rule_finding.paths]
-    spans = tuple(dict.fromkeys(span for path in paths for span in values.spans_of(path, sources, exact=True)))
+    spans = tuple(dict.fromkeys(span for path in paths for span in values.find_key_spans(path, sources, exact=True)))
     if not spans:
-        spans = next((ancestor_spans for path in paths if (ancestor_spans := values.spans_of(path, sources))), ())
-    if rule_finding.inside is not None:
-        spans = embedded.at_offset(paths[0], rule_finding.inside, sources) or spans
+        spans = next((ancestor_spans for path in paths if (ancestor_spans := values.find_key_spans(path, sources))), ())
+    if rule_finding.offset is not None:
+        spans = embedded.locate_string_offset(paths[0], rule_finding.offset, sources) or spans
     return Finding(
         code,
         rule_finding.message,
-        "unwise" if rule_finding.doubtful and weight == "harmful" else weight,
+        "unwise" if rule_finding.is_uncertain and weight == "harmful" else weight,
         paths[0],
         spans,
         expected=rule_finding.expected,

@@ -7,26 +7,26 @@ from contextlib import suppress
 from typing import Any, TypeAlias
 
 from chartgen import bundle, schema
-from chartgen.findings import Hint, Path
+from chartgen.findings import Hint, KeyPath
 from chartgen.findings.caveats import warn_of_disruption
-from chartgen.findings.hints import REMOVED, Edit, choose, remove, set_to, together
+from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to, set_to_choice
 from chartgen.kubernetes import auto_join, formats
-from chartgen.rules.helpers import Values, at, loads_files, names_option, whole_number
+from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config, to_int
 from chartgen.rules.plain_secrets import suggest_config_secret
-from chartgen.rules.rule import RuleFinding, needed_by_tls, rule
+from chartgen.rules.rule import RuleFinding, rule, suggest_tls_prerequisites
 from chartgen.schema import templated
 from chartgen.schema.describe import format_nested
 from chartgen.schema.facts import Facts
 from chartgen.secrets.search import find_secrets
 
-Option: TypeAlias = tuple[Path, Any]
+AgentOption: TypeAlias = tuple[KeyPath, Any]
 
 
 def _parse_extra_config(values: Values, facts: Facts, component: str) -> Mapping[str, Any]:
     """Parse an enabled component's `extraConfig`; return {} if the JSON is invalid or only Helm can expand it."""
-    config = values[component]["extraConfig"] if facts.on(component) else None
+    config = values[component]["extraConfig"] if facts.is_enabled(component) else None
     if isinstance(config, str):
-        expanded = templated.config(facts.written, config)
+        expanded = templated.render_config(facts.raw_values, config)
         try:
             config = json.loads(expanded.text) if expanded is not None else None
         except (ValueError, RecursionError):
@@ -34,18 +34,18 @@ def _parse_extra_config(values: Values, facts: Facts, component: str) -> Mapping
     return config if isinstance(config, dict) else {}
 
 
-def _iter_extra_config(values: Values, facts: Facts, *components: str) -> Iterator[Option]:
+def _iter_extra_config(values: Values, facts: Facts, *components: str) -> Iterator[AgentOption]:
     """Yield (path, value) for each option and section in the `extraConfig` of the given components."""
     for component in components:
         yield from _walk_options(_parse_extra_config(values, facts, component), (component, "extraConfig"))
 
 
-def _named(values: Values, facts: Facts, component: str) -> dict[str, Option]:
+def _index_options(values: Values, facts: Facts, component: str) -> dict[str, AgentOption]:
     """Return the options and sections in a component's `extraConfig`, by dotted name."""
     return {_format_option(path): (path, value) for path, value in _iter_extra_config(values, facts, component)}
 
 
-def _walk_options(config: Any, path: Path) -> Iterator[Option]:
+def _walk_options(config: Any, path: KeyPath) -> Iterator[AgentOption]:
     """Yield (path, value) for each option and section, including sections nested in lists."""
     if isinstance(config, Mapping):
         for key, value in config.items():
@@ -56,14 +56,14 @@ def _walk_options(config: Any, path: Path) -> Iterator[Option]:
             yield from _walk_options(value, (*path, position))
 
 
-def _format_option(path: Path) -> str:
+def _format_option(path: KeyPath) -> str:
     """Return an option's name as Consul documents it: without the component, `extraConfig` and list indexes."""
     return ".".join(str(key) for key in path[2:] if not isinstance(key, int))
 
 
-def _suggest_removal(path: Path) -> Hint:
+def _suggest_removal(path: KeyPath) -> Hint:
     """Return a hint to remove the option that a finding points to."""
-    return Hint("remove it", remove(path).ways)
+    return Hint("remove it", remove(path).alternatives)
 
 
 # the chart value for each kind of `prefix_filter` entry, with the sign that starts such an entry
@@ -76,7 +76,7 @@ def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key:
     config = values["server"]["extraConfig"]
     if option not in (config if isinstance(config, str) else json.dumps(config)):
         return
-    config_path: Path = ("server", "extraConfig")
+    config_path: KeyPath = ("server", "extraConfig")
     path, value = next(
         (entry for entry in _iter_extra_config(values, facts, "server") if entry[0][-1] == option),
         (config_path, None),
@@ -84,7 +84,7 @@ def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key:
     replacement = set_to(chart_key, value)
     if option == "prefix_filter" and isinstance(value, list):
         lists = {key: [text[1:] for text in map(str, value) if text[:1] == sign] for key, sign in _FILTERS}
-        replacement = together(
+        replacement = combine_hints(
             *([set_to(f"{chart_key}.{key}", names) for key, names in lists.items() if names] or [replacement])
         )
     message = f"server.extraConfig sets {option}, which the chart manages through {chart_key}"
@@ -95,7 +95,7 @@ def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key:
 
 
 def _has_statsd(values: Values, facts: Facts) -> bool:
-    return bool(facts.agent_metrics and at(values, f"{_STATSD}.enabled"))
+    return bool(facts.agent_metrics and get_value(values, f"{_STATSD}.enabled"))
 
 
 @rule("invalid")
@@ -143,11 +143,13 @@ def extra_config_repeats_statsd_address(values: Values, facts: Facts) -> Iterato
 @rule("broken")
 def extra_config_not_json(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """This value is written to a JSON config file. With invalid JSON, the program that reads it will not start."""
-    for path in schema.texts_of("json"):
-        config = at(values, path)
+    for path in schema.list_embedded_paths("json"):
+        config = get_value(values, path)
         # the Vault value is under `global`, but it configures the servers
-        is_enabled = facts.server and facts.vault if path.startswith("global.") else facts.on(path.partition(".")[0])
-        expanded = templated.config(facts.written, config) if is_enabled and isinstance(config, str) else None
+        is_enabled = (
+            facts.server and facts.vault if path.startswith("global.") else facts.is_enabled(path.partition(".")[0])
+        )
+        expanded = templated.render_config(facts.raw_values, config) if is_enabled and isinstance(config, str) else None
         if expanded is None or not expanded.text:
             continue
         try:
@@ -157,7 +159,7 @@ def extra_config_not_json(values: Values, facts: Facts) -> Iterator[RuleFinding]
             continue
         except json.JSONDecodeError as error:
             message = f"{path} is not valid JSON: {_describe_json_error(error)}"
-            yield RuleFinding(message, (path,), _suggest_json(expanded.text), inside=expanded.origin(error.pos))
+            yield RuleFinding(message, (path,), _suggest_json(expanded.text), offset=expanded.origin(error.pos))
             continue
         if not isinstance(parsed, dict):
             yield RuleFinding(f"{path} is not a JSON object", (path,), expected="{...}")
@@ -193,7 +195,7 @@ def token_in_extra_config(values: Values, facts: Facts) -> Iterator[RuleFinding]
 def renamed_agent_option(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Agents still accept the deprecated option and log a warning. A later Consul version will reject it."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
-        new_name = bundle.table("renamed_options").get(_format_option(path))
+        new_name = bundle.load_table("renamed_options").get(_format_option(path))
         # extra-config-hides-api and extra-config-without-ca report these
         if value is True and (_format_option(path) in _VERIFY_OPTIONS if facts.tls else _is_missing_ca(values, path)):
             continue
@@ -209,7 +211,7 @@ def renamed_agent_option(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 
 
 # the ports that the chart's Services and probes use
-_PORTS = {"http": 8500, "https": 8501, "grpc": 8502, "grpc_tls": 8502, "dns": 8600, "server": 8300,
+_CHART_PORTS = {"http": 8500, "https": 8501, "grpc": 8502, "grpc_tls": 8502, "dns": 8600, "server": 8300,
           "serf_lan": 8301, "serf_wan": 8302}  # fmt: skip
 
 
@@ -218,9 +220,9 @@ def extra_config_moves_port(values: Values, facts: Facts) -> Iterator[RuleFindin
     """Services, probes and other agents keep using the chart's ports when `extraConfig` overrides them."""
     for path, value in _iter_extra_config(values, facts, "server", "client"):
         port_name = _format_option(path).removeprefix("ports.")
-        chart_port = _PORTS.get(port_name) if _format_option(path).startswith("ports.") else None
+        chart_port = _CHART_PORTS.get(port_name) if _format_option(path).startswith("ports.") else None
         if path[0] == "server" and port_name == "serf_lan":
-            chart_port = whole_number(values["server"]["ports"]["serflan"]["port"])
+            chart_port = to_int(values["server"]["ports"]["serflan"]["port"])
         if chart_port and isinstance(value, int) and value > 0 and value not in (chart_port, 8503):
             yield RuleFinding(
                 f"extraConfig changes the {port_name} port to {value}, but Services and probes use {chart_port}",
@@ -251,7 +253,7 @@ def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding
     """
     scheme = "https" if facts.tls else "http"
     for component in ("server", "client"):
-        options = _named(values, facts, component)
+        options = _index_options(values, facts, component)
         if options and component == "client" and values["client"]["readinessProbe"]:
             continue
         # client agents get client_addr from their command line, which overrides extraConfig
@@ -263,7 +265,7 @@ def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding
                     "the agents will never become ready: the readiness probe uses 127.0.0.1, but they listen only on "
                     f"{value}",
                     (path,),
-                    _suggest_removal(path).but(", or add 127.0.0.1 to it"),
+                    _suggest_removal(path).with_suffix(", or add 127.0.0.1 to it"),
                 )
             elif all(re.match(_LOOPBACK, address) for address in value.split()):
                 yield RuleFinding(
@@ -280,14 +282,14 @@ def extra_config_hides_api(values: Values, facts: Facts) -> Iterator[RuleFinding
             yield RuleFinding(
                 "the agents will never become ready: the readiness probe has no client certificate for the HTTPS API",
                 (path, "global.tls.verify"),
-                _suggest_removal(path).but("; global.tls.verify already enables mutual TLS between agents"),
+                _suggest_removal(path).with_suffix("; global.tls.verify already enables mutual TLS between agents"),
             )
 
 
-def _is_missing_ca(values: Values, path: Path) -> bool:
+def _is_missing_ca(values: Values, path: KeyPath) -> bool:
     """Return whether `path` is a certificate verification option in an `extraConfig` that specifies no CA."""
     verifies = re.fullmatch(r"(tls\.(defaults|grpc|https|internal_rpc)\.)?verify_\w+", _format_option(path))
-    return bool(verifies) and not names_option(values, str(path[0]), "ca_file", "ca_path")
+    return bool(verifies) and not has_agent_option(values, str(path[0]), "ca_file", "ca_path")
 
 
 @rule("broken")
@@ -296,8 +298,12 @@ def extra_config_without_ca(values: Values, facts: Facts) -> Iterator[RuleFindin
     for path, value in _iter_extra_config(values, facts, "server", "client") if not facts.tls else ():
         if value is True and _is_missing_ca(values, path):
             message = f"the agents will not start: {_format_option(path)} requires a CA, but TLS is disabled"
-            hint = together(set_to("global.tls.enabled", True), *needed_by_tls(values, facts), remove(path))
-            yield RuleFinding(message, (path, "global.tls.enabled"), hint, doubtful=loads_files(values, str(path[0])))
+            hint = combine_hints(
+                set_to("global.tls.enabled", True), *suggest_tls_prerequisites(values, facts), remove(path)
+            )
+            yield RuleFinding(
+                message, (path, "global.tls.enabled"), hint, is_uncertain=has_external_config(values, str(path[0]))
+            )
 
 
 @rule("broken")
@@ -310,8 +316,8 @@ def extra_config_port_taken(values: Values, facts: Facts) -> Iterator[RuleFindin
     if not isinstance(ports, dict):
         return
     disabled = {"grpc", *([] if facts.plain_http else ["http"])} if facts.tls else {"grpc_tls", "https"}
-    chart_ports = {name: number for name, number in _PORTS.items() if name not in disabled}
-    chart_ports["serf_lan"] = whole_number(values["server"]["ports"]["serflan"]["port"])
+    chart_ports = {name: number for name, number in _CHART_PORTS.items() if name not in disabled}
+    chart_ports["serf_lan"] = to_int(values["server"]["ports"]["serflan"]["port"])
     for name, number in ports.items():
         other = next(
             (
@@ -321,7 +327,13 @@ def extra_config_port_taken(values: Values, facts: Facts) -> Iterator[RuleFindin
             ),
             "",
         )
-        if name in _PORTS and other and isinstance(number, int) and number > 0 and chart_ports.get(name) != number:
+        if (
+            name in _CHART_PORTS
+            and other
+            and isinstance(number, int)
+            and number > 0
+            and chart_ports.get(name) != number
+        ):
             path = ("server", "extraConfig", "ports", name)
             yield RuleFinding(
                 f"the servers will not start: port {number} is already used for {other}",
@@ -334,7 +346,7 @@ def extra_config_port_taken(values: Values, facts: Facts) -> Iterator[RuleFindin
 def extra_config_undoes_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """`extraConfig` is loaded last, so it overrides the options that the chart derives from other values."""
     global_values, server = values["global"], values["server"]
-    expect = whole_number(server["bootstrapExpect"] or server["replicas"])
+    expect = to_int(server["bootstrapExpect"] or server["replicas"])
     for path, value in _iter_extra_config(values, facts, "server"):
         name = _format_option(path)
         chart_value, chart_key = {
@@ -362,7 +374,9 @@ def extra_config_bootstrap(values: Values, facts: Facts) -> Iterator[RuleFinding
     if _parse_extra_config(values, facts, "server").get("bootstrap") is True:
         path = ("server", "extraConfig", "bootstrap")
         message = "the servers will not start: bootstrap conflicts with bootstrap_expect, which the chart sets"
-        yield RuleFinding(message, (path,), _suggest_removal(path).but("; the servers elect a leader automatically"))
+        yield RuleFinding(
+            message, (path,), _suggest_removal(path).with_suffix("; the servers elect a leader automatically")
+        )
 
 
 @rule("warning")
@@ -371,7 +385,7 @@ def acl_deny_without_tokens(values: Values, facts: Facts) -> Iterator[RuleFindin
 
     This setup works if the anonymous token has the required permissions, or if each component has its own token.
     """
-    options = _named(values, facts, "server") if facts.server and not facts.acls else {}
+    options = _index_options(values, facts, "server") if facts.server and not facts.acls else {}
     option_values = {name: value for name, (_, value) in options.items()}
     policy = next(
         (name for name in ("acl.default_policy", "acl_default_policy") if option_values.get(name) == "deny"), ""
@@ -385,7 +399,7 @@ def acl_deny_without_tokens(values: Values, facts: Facts) -> Iterator[RuleFindin
     without_token = [
         name
         for name in components
-        if facts.on(name) and not (name in tokens and values[name][tokens[name]]["secretName"])
+        if facts.is_enabled(name) and not (name in tokens and values[name][tokens[name]]["secretName"])
     ]
     if policy and is_enabled and without_token:
         acl_paths = dict.fromkeys(path[:3] for name, (path, _) in options.items() if name.startswith("acl"))
@@ -393,7 +407,7 @@ def acl_deny_without_tokens(values: Values, facts: Facts) -> Iterator[RuleFindin
             "the servers will deny requests without an ACL token, but no token is created for "
             f"{', '.join(without_token)}"
         )
-        hint = together(set_to("global.acls.manageSystemACLs", True), *map(remove, acl_paths))
+        hint = combine_hints(set_to("global.acls.manageSystemACLs", True), *map(remove, acl_paths))
         yield RuleFinding(message, (options[policy][0], "global.acls.manageSystemACLs"), hint)
 
 
@@ -402,21 +416,21 @@ def extra_config_same_node_name(values: Values, facts: Facts) -> Iterator[RuleFi
     """Each server needs a unique node name. Consul rejects a second agent with the same name."""
     name = (
         _parse_extra_config(values, facts, "server").get("node_name")
-        if facts.server and whole_number(values["server"]["replicas"]) > 1
+        if facts.server and to_int(values["server"]["replicas"]) > 1
         else None
     )
     # the image's entrypoint replaces these words with per-pod values
     words = ("HOSTNAME", "POD_IP", "HOST_IP", "{{")
     if isinstance(name, str) and name and not any(word in name for word in words):
         message = f"all servers will have the same node name, {name}"
-        hint = _suggest_removal(("server", "extraConfig", "node_name")).but(
+        hint = _suggest_removal(("server", "extraConfig", "node_name")).with_suffix(
             " to name each server after its pod, or include HOSTNAME, which expands to the pod name"
         )
         yield RuleFinding(message, (("server", "extraConfig", "node_name"), "server.replicas"), hint)
 
 
 # options set on the agents' command line, which overrides configuration files
-_FLAGS = {
+_COMMAND_LINE_OPTIONS = {
     "server": {"advertise_addr": ""},
     "client": {
         "advertise_addr": "", "bind_addr": "", "client_addr": "", "data_dir": "", "node_name": "",
@@ -428,38 +442,38 @@ _FLAGS = {
 @rule("warning")
 def extra_config_option_without_effect(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The chart passes this option on the agent's command line, which overrides config files."""
-    for component, options in _FLAGS.items():
+    for component, options in _COMMAND_LINE_OPTIONS.items():
         config = _parse_extra_config(values, facts, component)
         for option, chart_key in options.items():
             path = (component, "extraConfig", option)
             if config.get(option) is not None:
-                hint = _suggest_removal(path).but(f"; the agents use {chart_key}" if chart_key else "")
+                hint = _suggest_removal(path).with_suffix(f"; the agents use {chart_key}" if chart_key else "")
                 yield RuleFinding(f"{option} has no effect: the agent's command line overrides it", (path,), hint)
 
 
-def _joined(values: Values, facts: Facts, chart_key: str) -> Iterator[tuple[Path, str]]:
+def _iter_join_addresses(values: Values, facts: Facts, chart_key: str) -> Iterator[tuple[KeyPath, str]]:
     """Yield (path, address) for each join address in the client value `chart_key` and in `extraConfig`."""
-    for position, text in enumerate((at(values, chart_key) or []) if facts.client else []):
+    for position, text in enumerate((get_value(values, chart_key) or []) if facts.client else []):
         yield (*chart_key.split("."), position), text
     for component in ("server", "client"):
-        for option_path, text in auto_join.texts(_parse_extra_config(values, facts, component)):
+        for option_path, text in auto_join.iter_join_strings(_parse_extra_config(values, facts, component)):
             yield (component, "extraConfig", *option_path), text
 
 
 @rule("warning")
 def auto_join_finds_nothing(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Agents will find no servers if an auto-join string (`provider=…`) is malformed or has an invalid namespace."""
-    for path, text in _joined(values, facts, "client.join"):
+    for path, text in _iter_join_addresses(values, facts, "client.join"):
         try:
-            namespace = auto_join.searched_namespace(auto_join.entries(text))
-        except auto_join.Unreadable as rest:
+            namespace = auto_join.get_search_namespace(auto_join.parse_auto_join(text))
+        except auto_join.AutoJoinSyntaxError as rest:
             yield RuleFinding(
                 f"agents will find no servers: cannot parse {rest} in the auto-join string",
                 (path,),
                 'double-quote values that contain a space or "=", such as label_selector="app=consul"',
             )
             continue
-        if namespace and not formats.unknown(namespace) and (expected := formats.dns_label(namespace)):
+        if namespace and not formats.has_placeholder(namespace) and (expected := formats.dns_label(namespace)):
             message = f"agents will find no servers: {namespace} is not a valid namespace name"
             yield RuleFinding(message, (path,), expected=expected)
 
@@ -471,12 +485,12 @@ def wan_auto_join_with_moved_lan_port(values: Values, facts: Facts) -> Iterator[
     The chart omits the annotation, which keeps WAN joins on port 8302 and LAN joins on port 8301.
     """
     path, annotation = "server.ports.serflan.port", "consul.hashicorp.com/auto-join-port"
-    is_moved = whole_number(at(values, path)) != _PORTS["serf_lan"] and annotation not in str(
+    is_moved = to_int(get_value(values, path)) != _CHART_PORTS["serf_lan"] and annotation not in str(
         values["server"]["annotations"]
     )
     if is_moved and auto_join.has_wan_pod_discovery(_parse_extra_config(values, facts, "server")):
         yield RuleFinding(
-            f"agents that find these servers with provider=k8s will try port 8301, not {at(values, path)}, "
+            f"agents that find these servers with provider=k8s will try port 8301, not {get_value(values, path)}, "
             "because retry_join_wan uses provider=k8s too",
             (("server", "extraConfig", "retry_join_wan"), path),
             "list DNS names in retry_join_wan in every datacenter; or, if no agent joins these servers with "
@@ -512,15 +526,15 @@ def secondary_without_federation(values: Values, facts: Facts) -> Iterator[RuleF
 @rule("warning")
 def auto_join_without_namespace(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With `provider=k8s`, agents search a single namespace for servers: `default`, unless `namespace=` is given."""
-    for path, text in _joined(values, facts, "client.join"):
-        with suppress(auto_join.Unreadable):
-            entries = auto_join.entries(text)
-            if auto_join.searched_namespace(entries) and not entries.get("namespace"):
+    for path, text in _iter_join_addresses(values, facts, "client.join"):
+        with suppress(auto_join.AutoJoinSyntaxError):
+            entries = auto_join.parse_auto_join(text)
+            if auto_join.get_search_namespace(entries) and not entries.get("namespace"):
                 yield RuleFinding(
                     "the auto-join string has no namespace, so agents will search only the default namespace",
                     (path,),
                     Hint(
                         "add namespace=NAME with the servers' namespace, or namespace=default to confirm the default",
-                        choose(path, f"{text} namespace=consul").ways,
+                        set_to_choice(path, f"{text} namespace=consul").alternatives,
                     ),
                 )

@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from chartgen.findings import Path
-from chartgen.findings.hints import choose
-from chartgen.rules.helpers import Values, gateways, whole_number
+from chartgen.findings import KeyPath
+from chartgen.findings.hints import set_to_choice
+from chartgen.rules.helpers import Values, iter_gateways, to_int
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
@@ -17,20 +17,24 @@ _SCALING_PATHS: tuple[tuple[str, ...], ...] = (
 )  # fmt: skip
 
 
-def _iter_autoscaled_gateways(values: Values, facts: Facts) -> Iterator[tuple[Mapping[str, Any], Mapping[str, Path]]]:
+def _iter_autoscaled_gateways(
+    values: Values, facts: Facts
+) -> Iterator[tuple[Mapping[str, Any], Mapping[str, KeyPath]]]:
     """Yield the effective values of each autoscaled gateway, and the path at which each value is set."""
-    mesh_path: Path = ("meshGateway",)
+    mesh_path: KeyPath = ("meshGateway",)
     gateway_paths = [(mesh_path, mesh_path)] if facts.mesh_gateway else []
     for key in ("ingressGateways", "terminatingGateways"):
-        gateway_paths += [(path, (key, "defaults")) for path, _ in gateways(values, key)] if facts.on(key) else []
+        gateway_paths += (
+            [(path, (key, "defaults")) for path, _ in iter_gateways(values, key)] if facts.is_enabled(key) else []
+        )
     for gateway_path, defaults_path in gateway_paths:
-        paths: dict[str, Path] = {}
+        paths: dict[str, KeyPath] = {}
         for relative_path in _SCALING_PATHS:
-            value = tree.at(values, (*gateway_path, *relative_path))
+            value = tree.get_value(values, (*gateway_path, *relative_path))
             # an empty string and 0 replicas count as unset
             is_overridden = bool(value) if len(relative_path) == 1 else value is not None
             paths[relative_path[-1]] = (*(gateway_path if is_overridden else defaults_path), *relative_path)
-        gateway = {key: tree.at(values, path) for key, path in paths.items()}
+        gateway = {key: tree.get_value(values, path) for key, path in paths.items()}
         if gateway["enabled"]:
             yield gateway, paths
 
@@ -40,10 +44,10 @@ def autoscaling_min_above_max(values: Values, facts: Facts) -> Iterator[RuleFind
     """Kubernetes rejects a HorizontalPodAutoscaler whose `minReplicas` exceeds its `maxReplicas`."""
     for gateway, paths in _iter_autoscaled_gateways(values, facts):
         key = "minReplicas" if gateway["minReplicas"] else "replicas"
-        minimum, maximum = whole_number(gateway[key]), whole_number(gateway["maxReplicas"])
+        minimum, maximum = to_int(gateway[key]), to_int(gateway["maxReplicas"])
         if minimum > maximum:
             message = f"the autoscaler's minimum of {minimum} replicas exceeds its maximum of {maximum}"
-            hint = choose(paths["maxReplicas"], minimum).in_words(f"set maxReplicas to {minimum} or more")
+            hint = set_to_choice(paths["maxReplicas"], minimum).with_text(f"set maxReplicas to {minimum} or more")
             yield RuleFinding(message, (paths[key], paths["maxReplicas"]), hint)
 
 
@@ -64,7 +68,7 @@ def autoscaling_without_request(values: Values, facts: Facts) -> Iterator[RuleFi
             ):
                 message = f"the autoscaler will not work: the pods have no {name} request"
                 example = "128Mi" if name == "memory" else "100m"
-                hint = choose((*paths["resources"], "requests", name), example).in_words(
+                hint = set_to_choice((*paths["resources"], "requests", name), example).with_text(
                     f"set resources.requests.{name}, or choose a different metric"
                 )
                 yield RuleFinding(message, (paths["metrics"], paths["resources"]), hint)

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from chartgen import schema
-from chartgen.findings.hints import choose, remove, set_to, together
-from chartgen.rules.helpers import Values, at, loads_files, names_option
+from chartgen.findings.hints import combine_hints, remove, set_to, set_to_choice
+from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
@@ -29,11 +29,11 @@ def not_built_yet(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     This keeps a full copy of the official values valid. Images may differ from the defaults, because `--mirror`
     rewrites them.
     """
-    for path in schema.not_built():
-        changed = tree.different(at(values, path) or {}, at(schema.defaults(), path))
-        if changed and any(leaf_path[-1] != "image" for leaf_path in tree.leaves(changed)):
+    for path in schema.list_unsupported_sections():
+        changed = tree.diff_from_defaults(get_value(values, path) or {}, get_value(schema.load_defaults(), path))
+        if changed and any(leaf_path[-1] != "image" for leaf_path in tree.collect_leaves(changed)):
             advice = "remove it and add the feature with --patches, or install the official chart"
-            hint = remove(path).in_words(advice)
+            hint = remove(path).with_text(advice)
             yield RuleFinding(f"chartgen does not support {path} yet", (path,), hint)
 
 
@@ -41,7 +41,7 @@ def not_built_yet(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 def multiport_strategy_unknown(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The conversion strategy must be `NONE`, `TRANSLATE` or `DECOMMISSION`, as in the official chart."""
     path = f"{_MULTIPORT}.conversionStrategy"
-    strategy = at(values, path)
+    strategy = get_value(values, path)
     if strategy not in (None, *_STRATEGIES):
         yield RuleFinding(
             f"unknown conversion strategy {strategy}", (path,), expected=f"one of {', '.join(_STRATEGIES)}"
@@ -51,10 +51,10 @@ def multiport_strategy_unknown(values: Values, facts: Facts) -> Iterator[RuleFin
 @rule("invalid")
 def multiport_conversion_while_enabled(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The conversion job makes multiport services single-port, so it requires multiport registration to be disabled."""
-    strategy, enabled = (at(values, f"{_MULTIPORT}.{key}") for key in ("conversionStrategy", "enabled"))
+    strategy, enabled = (get_value(values, f"{_MULTIPORT}.{key}") for key in ("conversionStrategy", "enabled"))
     if enabled and strategy not in (None, "NONE"):
         message = "a conversion strategy is set, but multiport service registration is still enabled"
-        hint = (set_to(f"{_MULTIPORT}.conversionStrategy", "NONE") | set_to(f"{_MULTIPORT}.enabled", False)).in_words(
+        hint = (set_to(f"{_MULTIPORT}.conversionStrategy", "NONE") | set_to(f"{_MULTIPORT}.enabled", False)).with_text(
             "set conversionStrategy: NONE, or enabled: false"
         )
         yield RuleFinding(message, (f"{_MULTIPORT}.conversionStrategy", f"{_MULTIPORT}.enabled"), hint)
@@ -70,7 +70,7 @@ def shared_servers_with_one_name(values: Values, facts: Facts) -> Iterator[RuleF
     if (
         facts.external_servers
         and facts.acls
-        and not (values["global"]["name"] or values.get("fullnameOverride") or at(values, _AUTH_METHOD))
+        and not (values["global"]["name"] or values.get("fullnameOverride") or get_value(values, _AUTH_METHOD))
     ):
         yield RuleFinding(
             "clusters that share these servers will lock each other out if their Helm releases have the same name",
@@ -84,7 +84,7 @@ def shared_servers_with_one_name(values: Values, facts: Facts) -> Iterator[RuleF
 def auth_method_named_twice(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The ACL job creates the auth method under one name, but mesh workloads will log in with the other."""
     override = "connectInject.overrideAuthMethodName"
-    if facts.acls and facts.connect_inject and at(values, _AUTH_METHOD) and at(values, override):
+    if facts.acls and facts.connect_inject and get_value(values, _AUTH_METHOD) and get_value(values, override):
         message = f"{_AUTH_METHOD} and {override} both set the auth method for mesh workloads"
         yield RuleFinding(message, (override, _AUTH_METHOD), remove(override) | remove(_AUTH_METHOD))
 
@@ -94,9 +94,9 @@ def global_registry_incomplete(values: Values, facts: Facts) -> Iterator[RuleFin
     """Consul requires an address, a cluster ID and a token when the global registry is enabled."""
     enabled_path = f"{_REGISTRY}.enabled"
     if (
-        not (facts.server and at(values, enabled_path))
-        or names_option(values, "server", "global_registry")
-        or loads_files(values, "server")
+        not (facts.server and get_value(values, enabled_path))
+        or has_agent_option(values, "server", "global_registry")
+        or has_external_config(values, "server")
     ):
         return
     has_token = any(
@@ -105,10 +105,12 @@ def global_registry_incomplete(values: Values, facts: Facts) -> Iterator[RuleFin
     missing = {
         f"{_REGISTRY}.{key}": example
         for key, example in _REGISTRY_VALUES.items()
-        if not at(values, f"{_REGISTRY}.{key}") and not (has_token and key.startswith("token"))
+        if not get_value(values, f"{_REGISTRY}.{key}") and not (has_token and key.startswith("token"))
     }
     if missing:
-        hint = together(*(choose(path, example) for path, example in missing.items())) | set_to(enabled_path, False)
+        hint = combine_hints(*(set_to_choice(path, example) for path, example in missing.items())) | set_to(
+            enabled_path, False
+        )
         yield RuleFinding(
             f"the global registry is enabled without {', '.join(missing)}", (enabled_path, *missing), hint
         )

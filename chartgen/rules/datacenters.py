@@ -3,14 +3,22 @@
 import re
 from collections.abc import Iterator
 
-from chartgen.findings.hints import choose, remove, run, set_to
-from chartgen.rules.helpers import Values, at, loads_files, names_option
-from chartgen.rules.rule import RuleFinding, needed_by_tls, needs, rule, turned_on
+from chartgen.findings.hints import remove, set_to, set_to_choice, suggest_command
+from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config
+from chartgen.rules.rule import (
+    RuleFinding,
+    report_missing_dependency,
+    rule,
+    suggest_enabling,
+    suggest_tls_prerequisites,
+)
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
 
-RESERVED = ("system", "universal", "operator", "root")
-_DEFAULT_PARTITION = remove("global.adminPartitions.name").but("; servers always run in the default partition")
+_RESERVED_NAMES = ("system", "universal", "operator", "root")
+_DEFAULT_PARTITION_HINT = remove("global.adminPartitions.name").with_suffix(
+    "; servers always run in the default partition"
+)
 
 
 @rule("invalid")
@@ -18,7 +26,7 @@ def peering_without_injector(values: Values, facts: Facts) -> Iterator[RuleFindi
     """Cluster peering requires the injector, which runs the peering controllers."""
     if values["global"]["peering"]["enabled"] and not values["connectInject"]["enabled"]:
         message = "peering requires the injector, which is disabled"
-        yield needs("global.peering.enabled", "connectInject.enabled", message)
+        yield report_missing_dependency("global.peering.enabled", "connectInject.enabled", message)
 
 
 @rule("invalid")
@@ -26,7 +34,9 @@ def peering_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Cluster peering requires TLS, because peered servers communicate over gRPC with TLS."""
     if values["global"]["peering"]["enabled"] and not facts.tls:
         message = "peering requires TLS, which is disabled"
-        yield needs("global.peering.enabled", "global.tls.enabled", message, *needed_by_tls(values, facts))
+        yield report_missing_dependency(
+            "global.peering.enabled", "global.tls.enabled", message, *suggest_tls_prerequisites(values, facts)
+        )
 
 
 @rule("invalid")
@@ -34,8 +44,8 @@ def peering_without_mesh_gateway(values: Values, facts: Facts) -> Iterator[RuleF
     """Cluster peering requires mesh gateways, which carry the traffic between peers."""
     if values["global"]["peering"]["enabled"] and not facts.mesh_gateway:
         message = "peering requires mesh gateways, which are disabled"
-        yield needs(
-            "global.peering.enabled", "meshGateway.enabled", message, *turned_on(values, "connectInject.enabled")
+        yield report_missing_dependency(
+            "global.peering.enabled", "meshGateway.enabled", message, *suggest_enabling(values, "connectInject.enabled")
         )
 
 
@@ -45,9 +55,11 @@ def federation_secret_without_federation(values: Values, facts: Facts) -> Iterat
     federation = values["global"]["federation"]
     if federation["createFederationSecret"] and not federation["enabled"]:
         message = "createFederationSecret requires federation, which is disabled"
-        prerequisites = turned_on(values, "global.tls.enabled", "meshGateway.enabled", "connectInject.enabled")
-        prerequisites += [] if facts.tls else needed_by_tls(values, facts)
-        yield needs("global.federation.createFederationSecret", "global.federation.enabled", message, *prerequisites)
+        prerequisites = suggest_enabling(values, "global.tls.enabled", "meshGateway.enabled", "connectInject.enabled")
+        prerequisites += [] if facts.tls else suggest_tls_prerequisites(values, facts)
+        yield report_missing_dependency(
+            "global.federation.createFederationSecret", "global.federation.enabled", message, *prerequisites
+        )
 
 
 @rule("invalid")
@@ -56,7 +68,9 @@ def federation_secret_without_replication_token(values: Values, facts: Facts) ->
     is_created = values["global"]["federation"]["createFederationSecret"]
     if is_created and facts.acls and not values["global"]["acls"]["createReplicationToken"]:
         message = "ACLs are enabled, but the federation secret will have no replication token"
-        yield needs("global.federation.createFederationSecret", "global.acls.createReplicationToken", message)
+        yield report_missing_dependency(
+            "global.federation.createFederationSecret", "global.acls.createReplicationToken", message
+        )
 
 
 @rule("invalid")
@@ -75,7 +89,9 @@ def federation_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding
     """Federation requires TLS, because mesh gateways route traffic between datacenters by SNI."""
     if facts.server and values["global"]["federation"]["enabled"] and not facts.tls:
         message = "federation requires TLS, which is disabled"
-        yield needs("global.federation.enabled", "global.tls.enabled", message, *needed_by_tls(values, facts))
+        yield report_missing_dependency(
+            "global.federation.enabled", "global.tls.enabled", message, *suggest_tls_prerequisites(values, facts)
+        )
 
 
 @rule("invalid")
@@ -83,8 +99,11 @@ def federation_without_mesh_gateway(values: Values, facts: Facts) -> Iterator[Ru
     """Federation requires mesh gateways, which carry the traffic between datacenters."""
     if facts.server and values["global"]["federation"]["enabled"] and not facts.mesh_gateway:
         message = "federation requires mesh gateways, which are disabled"
-        yield needs(
-            "global.federation.enabled", "meshGateway.enabled", message, *turned_on(values, "connectInject.enabled")
+        yield report_missing_dependency(
+            "global.federation.enabled",
+            "meshGateway.enabled",
+            message,
+            *suggest_enabling(values, "connectInject.enabled"),
         )
 
 
@@ -102,15 +121,15 @@ def secondary_without_replication_token(values: Values, facts: Facts) -> Iterato
         and facts.server
         and not values["global"]["acls"]["replicationToken"]["secretName"]
     ):
-        has_token = names_option(values, "server", "replication") or loads_files(values, "server")
+        has_token = has_agent_option(values, "server", "replication") or has_external_config(values, "server")
         yield RuleFinding(
             "this secondary datacenter has ACLs enabled, but no replication token",
             ("global.federation.primaryDatacenter", "global.acls.replicationToken.secretName"),
-            choose("global.acls.replicationToken.secretName", "consul-federation").but(
+            set_to_choice("global.acls.replicationToken.secretName", "consul-federation").with_suffix(
                 " to the primary's federation secret"
             )
             & set_to("global.acls.replicationToken.secretKey", "replicationToken"),
-            doubtful=has_token or bool(values["global"]["acls"]["bootstrapToken"]["secretName"]),
+            is_uncertain=has_token or bool(values["global"]["acls"]["bootstrapToken"]["secretName"]),
         )
 
 
@@ -127,7 +146,7 @@ def secondary_without_auth_method_host(values: Values, facts: Facts) -> Iterator
             "components in this secondary datacenter will not be able to log in: the primary does not have "
             "this cluster's API server URL",
             ("global.federation.primaryDatacenter", "global.federation.k8sAuthMethodHost"),
-            choose("global.federation.k8sAuthMethodHost", "https://dc2.kubernetes.example.com:6443").but(
+            set_to_choice("global.federation.k8sAuthMethodHost", "https://dc2.kubernetes.example.com:6443").with_suffix(
                 " to a URL at which the primary's servers can reach this cluster's API server"
             ),
         )
@@ -149,10 +168,10 @@ def auth_method_host_inside_cluster(values: Values, facts: Facts) -> Iterator[Ru
             is_used
             and facts.acls
             and not is_in_cluster
-            and re.search(r"//[\w.-]+\.svc(?:[.:/]|$)", str(at(values, path)))
+            and re.search(r"//[\w.-]+\.svc(?:[.:/]|$)", str(get_value(values, path)))
         ):
             message = f"{path} is a cluster-internal name, but the servers that verify logins run outside the cluster"
-            hint = choose(path, "https://kubernetes.example.com:6443").but(
+            hint = set_to_choice(path, "https://kubernetes.example.com:6443").with_suffix(
                 " to the server URL from `kubectl config view --minify`, if the servers can reach it"
             )
             yield RuleFinding(message, (path,), hint)
@@ -190,7 +209,7 @@ def local_address_for_others(values: Values, facts: Facts) -> Iterator[RuleFindi
         ("ui.metrics.baseURL", has_no_sidecars and facts.ui and facts.ui_metrics, "the servers"),
     ):
         # the value is an address or a list of addresses
-        for address_path, address in tree.walk(at(values, path) if is_used else None, tuple(path.split("."))):
+        for address_path, address in tree.walk(get_value(values, path) if is_used else None, tuple(path.split("."))):
             if isinstance(address, str) and re.fullmatch(_LOCAL_ADDRESS, address.strip()):
                 hint = f"use an address that {clients} can reach"
                 yield RuleFinding(
@@ -206,12 +225,12 @@ def secondary_without_primary_gateways(values: Values, facts: Facts) -> Iterator
     `primary_gateways` in server.extraConfig.
     """
     if facts.federation_secondary and facts.server and not values["global"]["federation"]["primaryGateways"]:
-        has_address = names_option(values, "server", "primary_gateways", "retry_join_wan")
-        if not has_address and not loads_files(values, "server"):
+        has_address = has_agent_option(values, "server", "primary_gateways", "retry_join_wan")
+        if not has_address and not has_external_config(values, "server"):
             yield RuleFinding(
                 "this secondary datacenter has no address for the primary datacenter",
                 ("global.federation.primaryDatacenter", "global.federation.primaryGateways"),
-                choose("global.federation.primaryGateways", ["192.0.2.10:443"]).but(
+                set_to_choice("global.federation.primaryGateways", ["192.0.2.10:443"]).with_suffix(
                     " to the addresses of the primary's mesh gateways, or load the federation secret through "
                     "server.extraVolumes"
                 ),
@@ -230,7 +249,7 @@ def partitions_without_namespaces(values: Values, facts: Facts) -> Iterator[Rule
     )
     if has_mesh_workloads and facts.partitions and not facts.namespaces:
         message = "admin partitions require Consul namespaces, which are disabled"
-        yield needs("global.adminPartitions.enabled", "global.enableConsulNamespaces", message)
+        yield report_missing_dependency("global.adminPartitions.enabled", "global.enableConsulNamespaces", message)
 
 
 @rule("invalid")
@@ -238,7 +257,7 @@ def named_partition_in_server_cluster(values: Values, facts: Facts) -> Iterator[
     """Servers are always in the default partition, so client agents in the same release are too."""
     if facts.client and facts.partitions and facts.server and values["global"]["adminPartitions"]["name"] != "default":
         message = "client agents cannot be in a different partition than the servers of the same release"
-        yield RuleFinding(message, ("global.adminPartitions.name", "server.enabled"), _DEFAULT_PARTITION)
+        yield RuleFinding(message, ("global.adminPartitions.name", "server.enabled"), _DEFAULT_PARTITION_HINT)
 
 
 @rule("broken")
@@ -252,10 +271,11 @@ def named_partition_beside_servers(values: Values, facts: Facts) -> Iterator[Rul
         yield RuleFinding(
             "this partition will not be created, because the release runs its own servers",
             ("global.adminPartitions.name", "server.enabled"),
-            _DEFAULT_PARTITION
-            if name in RESERVED
-            else _DEFAULT_PARTITION | run(f"consul partition create -name {name}", "create it manually: "),
-            doubtful=name not in RESERVED,
+            _DEFAULT_PARTITION_HINT
+            if name in _RESERVED_NAMES
+            else _DEFAULT_PARTITION_HINT
+            | suggest_command(f"consul partition create -name {name}", "create it manually: "),
+            is_uncertain=name not in _RESERVED_NAMES,
         )
 
 
@@ -263,8 +283,8 @@ def named_partition_beside_servers(values: Values, facts: Facts) -> Iterator[Rul
 def reserved_partition_name(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Consul reserves the partition names `system`, `universal`, `operator` and `root`."""
     name = values["global"]["adminPartitions"]["name"]
-    if facts.non_default_partition and name in RESERVED:
-        hint = choose("global.adminPartitions.name", "team-a").but(" to a different name")
+    if facts.non_default_partition and name in _RESERVED_NAMES:
+        hint = set_to_choice("global.adminPartitions.name", "team-a").with_suffix(" to a different name")
         yield RuleFinding(f"the partition name {name} is reserved by Consul", ("global.adminPartitions.name",), hint)
 
 
@@ -273,7 +293,7 @@ def named_partition_without_external_servers(values: Values, facts: Facts) -> It
     """A cluster in a non-default admin partition runs no servers, so it must connect to external servers."""
     if facts.non_default_partition and not facts.external_servers:
         message = "a non-default admin partition requires external servers, which are disabled"
-        hint = set_to("externalServers.enabled", True) & choose("externalServers.hosts", ["consul.example.com"])
+        hint = set_to("externalServers.enabled", True) & set_to_choice("externalServers.hosts", ["consul.example.com"])
         yield RuleFinding(message, ("global.adminPartitions.name", "externalServers.enabled"), hint)
 
 
@@ -281,15 +301,17 @@ def named_partition_without_external_servers(values: Values, facts: Facts) -> It
 def vault_partition_without_role(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The job that creates the admin partition needs a Vault role to read its ACL token."""
     role = "global.secretsBackend.vault.adminPartitionsRole"
-    if facts.non_default_partition and facts.vault and facts.acls and not at(values, role):
+    if facts.non_default_partition and facts.vault and facts.acls and not get_value(values, role):
         message = "Vault is enabled, but the job that creates the partition has no Vault role"
-        yield RuleFinding(message, ("global.secretsBackend.vault.enabled", role), choose(role, "consul-partitions"))
+        yield RuleFinding(
+            message, ("global.secretsBackend.vault.enabled", role), set_to_choice(role, "consul-partitions")
+        )
 
 
 def _check_reserved_namespace(values: Values, component: str) -> Iterator[RuleFinding]:
     path = f"{component}.consulNamespaces.consulDestinationNamespace"
-    if (name := at(values, path)) in RESERVED:
-        hint = choose(path, "mesh").but(" to a different namespace")
+    if (name := get_value(values, path)) in _RESERVED_NAMES:
+        hint = set_to_choice(path, "mesh").with_suffix(" to a different namespace")
         yield RuleFinding(f"the namespace name {name} is reserved by Consul", (path,), hint)
 
 

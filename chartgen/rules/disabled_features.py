@@ -4,10 +4,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from chartgen import schema, values
-from chartgen.findings import Finding, Path, dotted
+from chartgen.findings import Finding, KeyPath, format_path
 from chartgen.findings.hints import set_to
 from chartgen.values import tree
-from chartgen.values.access_tracking import touches
+from chartgen.values.access_tracking import paths_overlap
 from chartgen.values.source import Source
 
 # the value that "-" inherits from, for features that are disabled by default
@@ -22,16 +22,20 @@ _INDEPENDENT = ("connectInject", "multiportServiceRegistration")
 
 
 def check(
-    user: Mapping[str, Any], effective: Mapping[str, Any], sources: Sequence[Source], reported: Collection[Path]
+    user: Mapping[str, Any], effective: Mapping[str, Any], sources: Sequence[Source], reported: Collection[KeyPath]
 ) -> Iterator[Finding]:
     """Warn about each section whose values have no effect because `enabled` is not set.
 
     Sections that already have a finding at one of the `reported` paths are skipped.
     """
-    sections = [path[:-1] for path in schema.leaves() if path[-1] == "enabled" and not schema.find_not_built(path)]
+    sections = [
+        path[:-1]
+        for path in schema.index_defaults()
+        if path[-1] == "enabled" and not schema.find_unsupported_section(path)
+    ]
     disabled = [section for section in sections if not _is_enabled(effective, section)]
     for section in disabled:
-        section_values = tree.at(user, section)
+        section_values = tree.get_value(user, section)
         if not isinstance(section_values, Mapping) or "enabled" in section_values or section == _INDEPENDENT:
             continue
         # values in a subsection with its own `enabled` depend on that key, and all values depend on the enclosing
@@ -40,22 +44,22 @@ def check(
         is_parent_disabled = any(section[: len(other)] == other != section for other in disabled)
         changed = [
             path
-            for path, value in tree.leaves(section_values, section).items()
+            for path, value in tree.collect_leaves(section_values, section).items()
             if value not in (None, "", [], {})
-            and not tree.same(value, schema.leaves().get(path))
+            and not tree.is_identical(value, schema.index_defaults().get(path))
             and not any(path[: len(other)] == other for other in subsections)
         ]
-        if changed and not is_parent_disabled and not any(touches(path, section) for path in reported):
-            enabled_path = dotted((*section, "enabled"))
-            message = f"{dotted(section)} is configured but disabled: {enabled_path} is not set"
+        if changed and not is_parent_disabled and not any(paths_overlap(path, section) for path in reported):
+            enabled_path = format_path((*section, "enabled"))
+            message = f"{format_path(section)} is configured but disabled: {enabled_path} is not set"
             alternatives = set_to(enabled_path, True) | set_to(enabled_path, False)
-            hint = alternatives.in_words(f"set {enabled_path}: true, or set it to false if this is intended")
-            spans = values.spans_of(changed[0], sources)
+            hint = alternatives.with_text(f"set {enabled_path}: true, or set it to false if this is intended")
+            spans = values.find_key_spans(changed[0], sources)
             yield Finding("settings-of-what-is-off", message, path=changed[0], spans=spans, hint=hint)
 
 
-def _is_enabled(effective: Mapping[str, Any], section: Path) -> bool:
-    state = tree.at(effective, (*section, "enabled"))
-    if state == "-" and dotted(section) in _INHERITED_FROM:
-        state = tree.at(effective, _INHERITED_FROM[dotted(section)].split("."))
+def _is_enabled(effective: Mapping[str, Any], section: KeyPath) -> bool:
+    state = tree.get_value(effective, (*section, "enabled"))
+    if state == "-" and format_path(section) in _INHERITED_FROM:
+        state = tree.get_value(effective, _INHERITED_FROM[format_path(section)].split("."))
     return bool(state)

@@ -8,15 +8,15 @@ from typing import Any, TypeAlias
 
 from chartgen import bundle, schema
 from chartgen.kubernetes import image_name
-from chartgen.rules.helpers import at
+from chartgen.rules.helpers import get_value
 from chartgen.schema import consul_versions
 
 # a (major, minor) version and a (major, minor, patch) version
-Line: TypeAlias = tuple[int, int]
-Version: TypeAlias = tuple[int, int, float]
-UNKNOWN: Line = (0, 0)
+MinorVersion: TypeAlias = tuple[int, int]
+PatchVersion: TypeAlias = tuple[int, int, float]
+UNKNOWN_VERSION: MinorVersion = (0, 0)
 # the values that specify an image; component values come after the global ones that they override
-IMAGE_SETTINGS = (
+IMAGE_KEYS = (
     "global.image",
     "global.imageK8S",
     "global.imageConsulDataplane",
@@ -33,29 +33,29 @@ _VARIANT = re.compile(r"v?\d+\.\d+(?:\.\d+)?(?:-(?:alpha|beta|rc)\d*)?((?:[-.+_]
 
 def find_kind_name(image: str) -> str | None:
     """Return the key of an image in `schema/_versions.yaml`; None if it is not one of Consul's."""
-    name = image_name.short(image)
-    return next((key for key, kind in bundle.table("versions")["images"].items() if name in kind["names"]), None)
+    name = image_name.get_short_name(image)
+    return next((key for key, kind in bundle.load_table("versions")["images"].items() if name in kind["names"]), None)
 
 
-def kind_of(image: str) -> Mapping[str, Any] | None:
+def find_kind(image: str) -> Mapping[str, Any] | None:
     """Return an image's entry in `schema/_versions.yaml`; None if it is not one of Consul's images."""
-    kind: Mapping[str, Any] | None = bundle.table("versions")["images"].get(find_kind_name(image))
+    kind: Mapping[str, Any] | None = bundle.load_table("versions")["images"].get(find_kind_name(image))
     return kind
 
 
-def line(version: str) -> tuple[int, int]:
+def parse_minor_version(version: str) -> tuple[int, int]:
     """Parse the (major, minor) version of a tag; return (0, 0) if there is none."""
     match = re.match(r"v?(\d+)\.(\d+)(?:\.\d+)?(?:[-_+.].*)?$", version)
     return (int(match[1]), int(match[2])) if match else (0, 0)
 
 
-def number(version: str) -> tuple[int, int, float]:
+def parse_version(version: str) -> tuple[int, int, float]:
     """Parse a (major, minor, patch) version. A missing patch number is infinity, so `2.0` means the latest 2.0.x."""
     patch = re.match(r"v?\d+\.\d+\.(\d+)", version)
-    return *line(version), int(patch[1]) if patch else math.inf
+    return *parse_minor_version(version), int(patch[1]) if patch else math.inf
 
 
-def format_line(version: Line) -> str:
+def format_minor_version(version: MinorVersion) -> str:
     """Format a (major, minor) version, such as `2.0`."""
     return f"{version[0]}.{version[1]}"
 
@@ -65,42 +65,49 @@ def is_release_tag(tag: str) -> bool:
     return _VARIANT.fullmatch(tag) is not None and not re.search("alpha|beta|rc", tag)
 
 
-def find_consul_line(image: str) -> Line:
-    """Return the Consul version that an image belongs to, or `UNKNOWN`.
+def infer_consul_version(image: str) -> MinorVersion:
+    """Return the Consul version that an image belongs to, or `UNKNOWN_VERSION`.
 
     Before 2.0, the control plane and the dataplane had version numbers of their own.
     """
-    kind, version = find_kind_name(image), line(image_name.tag(image))
-    if kind is None or version == UNKNOWN:
-        return UNKNOWN
+    kind, version = find_kind_name(image), parse_minor_version(image_name.get_tag(image))
+    if kind is None or version == UNKNOWN_VERSION:
+        return UNKNOWN_VERSION
     if kind == "consul" or version >= (2, 0):
         return version
-    table = bundle.table("versions")["consul_of_control_plane"]
-    return line(table.get(format_line(version), "")) if version >= (1, 0) else line(table["0"])
+    table = bundle.load_table("versions")["consul_of_control_plane"]
+    return (
+        parse_minor_version(table.get(format_minor_version(version), ""))
+        if version >= (1, 0)
+        else parse_minor_version(table["0"])
+    )
 
 
-def find_first_version(first_versions: Sequence[str], version: Version) -> Version:
+def find_first_version(first_versions: Sequence[str], version: PatchVersion) -> PatchVersion:
     """Return the first version with a change: the backport to the same minor version, or else the last listed."""
-    numbers = [number(first) for first in first_versions]
+    numbers = [parse_version(first) for first in first_versions]
     return next((first for first in numbers if first[:2] == version[:2]), numbers[-1])
 
 
 def is_enterprise(image: str) -> bool:
     """Return whether an image's name or tag identifies it as Consul Enterprise."""
-    return "ent" in re.split(r"[-+.]", image_name.tag(image)) or image_name.short(image) == "consul-enterprise"
+    return (
+        "ent" in re.split(r"[-+.]", image_name.get_tag(image))
+        or image_name.get_short_name(image) == "consul-enterprise"
+    )
 
 
 @cache
-def holes(image: str) -> Mapping[str, Mapping[str, Any]]:
+def find_vulnerabilities(image: str) -> Mapping[str, Mapping[str, Any]]:
     """Return the known vulnerabilities of an image by CVE ID, most severe first."""
-    kind, version = kind_of(image), number(image_name.tag(image))
+    kind, version = find_kind(image), parse_version(image_name.get_tag(image))
     if kind is None or version[:2] == (0, 0):
         return {}
     vulnerabilities = {
         cve: vulnerability
-        for cve, vulnerability in bundle.table("vulnerabilities").items()
-        if bundle.table("versions")["images"][vulnerability["image"]] is kind
-        and number(vulnerability["from"])
+        for cve, vulnerability in bundle.load_table("vulnerabilities").items()
+        if bundle.load_table("versions")["images"][vulnerability["image"]] is kind
+        and parse_version(vulnerability["from"])
         <= version
         < _find_fixed_version(vulnerability["fixed"], version, is_enterprise(image))
     }
@@ -114,26 +121,32 @@ def _find_fixed_version(
     return find_first_version([release for release in fixed if enterprise or not release.endswith("-ent")], version)
 
 
-def own(kind: Mapping[str, Any]) -> str:
+def get_default_image(kind: Mapping[str, Any]) -> str:
     """Return the chart's default image of a kind."""
-    return str(at(schema.defaults(), kind["key"]))
+    return str(get_value(schema.load_defaults(), kind["key"]))
 
 
 def find_newest_patch(image: str) -> str:
     """Return HashiCorp's image with the newest known patch release of an image's minor version and edition."""
-    kind, tag = find_kind_name(image), image_name.tag(image)
-    kind_entry, release = bundle.table("versions")["images"][kind], format_line(find_consul_line(image))
+    kind, tag = find_kind_name(image), image_name.get_tag(image)
+    kind_entry, release = (
+        bundle.load_table("versions")["images"][kind],
+        format_minor_version(infer_consul_version(image)),
+    )
     known = [
         fix
-        for vulnerability in bundle.table("vulnerabilities").values()
+        for vulnerability in bundle.load_table("vulnerabilities").values()
         if vulnerability["image"] == kind
         for fix in vulnerability["fixed"]
     ]
     known = [fix for fix in known if is_enterprise(image) or not fix.endswith("-ent")]
-    if release in consul_versions.all_releases():
-        with consul_versions.use(release):
-            known.append(image_name.tag(own(kind_entry)))
-    newest = max((tag, *(version for version in known if line(version) == line(tag))), key=number)
+    if release in consul_versions.load_supported_versions():
+        with consul_versions.use_consul_version(release):
+            known.append(image_name.get_tag(get_default_image(kind_entry)))
+    newest = max(
+        (tag, *(version for version in known if parse_minor_version(version) == parse_minor_version(tag))),
+        key=parse_version,
+    )
     name = "consul-enterprise" if is_enterprise(image) else kind_entry["names"][0]
     return f"hashicorp/{name}:{re.split('[-+_]', newest.removeprefix('v'))[0]}"
 
@@ -142,18 +155,18 @@ def find_enterprise_fix(image: str, cves: Iterable[str]) -> str:
     """Return the Enterprise patch release of a community image that fixes all `cves`; "" if there is none."""
     if find_kind_name(image) != "consul" or is_enterprise(image):
         return ""
-    patch = find_newest_patch(f"hashicorp/consul-enterprise:{image_name.tag(image)}")
-    return "" if holes(patch).keys() & set(cves) else image_name.tag(patch)
+    patch = find_newest_patch(f"hashicorp/consul-enterprise:{image_name.get_tag(image)}")
+    return "" if find_vulnerabilities(patch).keys() & set(cves) else image_name.get_tag(patch)
 
 
-def advised(image: str, release: str) -> str:
+def recommend_image(image: str, release: str) -> str:
     """Return the image to use instead of one of Consul's in a chart for `release`."""
-    kind = kind_of(image)
+    kind = find_kind(image)
     assert kind is not None
-    with consul_versions.use(release):
-        version = image_name.tag(own(kind))
+    with consul_versions.use_consul_version(release):
+        version = image_name.get_tag(get_default_image(kind))
     if is_enterprise(image):
-        version = image_name.tag(find_newest_patch(f"hashicorp/consul-enterprise:{version}"))
+        version = image_name.get_tag(find_newest_patch(f"hashicorp/consul-enterprise:{version}"))
     return replace_version(image, version)
 
 
@@ -162,9 +175,9 @@ def replace_version(image: str, version: str) -> str:
 
     If no such image is known to exist, as with the tags of other publishers, describe the version in words.
     """
-    kind = kind_of(image)
+    kind = find_kind(image)
     assert kind is not None
-    tag = image_name.tag(image)
+    tag = image_name.get_tag(image)
     variant = _VARIANT.fullmatch(version if tag in ("", "latest") else tag)
     if variant is None:
         return f"an image with {kind['what']} {version}"
@@ -178,7 +191,7 @@ def replace_version(image: str, version: str) -> str:
 
 def rename_image(image: str) -> str:
     """Return an image under the name that its repository has today, with the same tag and digest."""
-    repository = image.partition("@")[0].removesuffix(f":{image_name.tag(image)}")
+    repository = image.partition("@")[0].removesuffix(f":{image_name.get_tag(image)}")
     return _resolve_repository(repository) + image.removeprefix(repository)
 
 

@@ -5,11 +5,11 @@ from collections.abc import Callable, Iterator, Mapping
 from typing import Any, TypeAlias
 
 from chartgen import schema
-from chartgen.findings import Hint, Path, dotted
-from chartgen.findings.hints import choose, remove, set_to
-from chartgen.kubernetes.accessors import mapped
-from chartgen.kubernetes.formats import amount
-from chartgen.rules.helpers import Values, at, list_ingress_services, whole_number
+from chartgen.findings import Hint, KeyPath, format_path
+from chartgen.findings.hints import remove, set_to, set_to_choice
+from chartgen.kubernetes.accessors import as_map
+from chartgen.kubernetes.formats import parse_quantity
+from chartgen.rules.helpers import Values, get_value, iter_ingress_services, to_int
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema import names
 from chartgen.schema.facts import Facts
@@ -20,7 +20,7 @@ _MIB = 1024**2
 _CONTAINER_ONLY = ("allowPrivilegeEscalation", "capabilities", "privileged", "procMount", "readOnlyRootFilesystem")
 
 
-def switches(values: Values, facts: Facts) -> Mapping[Path, Callable[[], Any]]:
+def build_usage_predicates(values: Values, facts: Facts) -> Mapping[KeyPath, Callable[[], Any]]:
     """Map sections of the values to predicates that return whether the chart uses them."""
     return {
         ("global", "acls"): lambda: facts.acl_init,
@@ -50,11 +50,11 @@ def switches(values: Values, facts: Facts) -> Mapping[Path, Callable[[], Any]]:
     }  # fmt: skip
 
 
-_Resources: TypeAlias = tuple[tuple[Path, Mapping[str, Any]], ...]
+_Resources: TypeAlias = tuple[tuple[KeyPath, Mapping[str, Any]], ...]
 
 
-def _iter_used_resources(values: Values, facts: Facts) -> Iterator[tuple[Path, Mapping[str, Any]]]:
-    predicates, is_used = switches(values, facts), dict[Path, bool]()
+def _iter_used_resources(values: Values, facts: Facts) -> Iterator[tuple[KeyPath, Mapping[str, Any]]]:
+    predicates, is_used = build_usage_predicates(values, facts), dict[KeyPath, bool]()
     for path, resources in facts.resources:
         parent = path[:-1]
         if parent not in is_used:
@@ -71,14 +71,14 @@ def requests_above_limits(values: Values, facts: Facts) -> Iterator[RuleFinding]
     for path, resources in _iter_used_resources(values, facts):
         requests, limits = resources.get("requests") or {}, resources.get("limits") or {}
         for name in requests if isinstance(limits, Mapping) and isinstance(requests, Mapping) else ():
-            requested, limit = amount(requests[name]), amount(limits.get(name))
+            requested, limit = parse_quantity(requests[name]), parse_quantity(limits.get(name))
             if name == "memory" and limit and limit < _MIB:
                 # memory-without-unit reports this
                 continue
             if requested is not None and limit is not None and requested > limit:
-                message = f"{dotted(path)} requests more {name} ({requests[name]}) than its limit ({limits[name]})"
+                message = f"{format_path(path)} requests more {name} ({requests[name]}) than its limit ({limits[name]})"
                 request_path, limit_path = (*path, "requests", name), (*path, "limits", name)
-                hint = (set_to(limit_path, requests[name]) | set_to(limit_path, None)).in_words(
+                hint = (set_to(limit_path, requests[name]) | set_to(limit_path, None)).with_text(
                     f"raise limits.{name} too, or set it to null for no limit"
                 )
                 yield RuleFinding(message, (request_path, limit_path), hint)
@@ -96,11 +96,11 @@ def memory_without_unit(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A memory quantity without a unit is in bytes, and `m` means millibytes. No container starts with so little."""
     for path, resources in _iter_used_resources(values, facts):
         for kind in ("requests", "limits"):
-            memory = mapped(resources.get(kind)).get("memory")
-            size = amount(memory)
+            memory = as_map(resources.get(kind)).get("memory")
+            size = parse_quantity(memory)
             if size is not None and 0 < size < _MIB:
-                message = f"{dotted((*path, kind, 'memory'))} is less than 1 MiB"
-                hint = choose((*path, kind, "memory"), _guess_memory_quantity(memory)).in_words(
+                message = f"{format_path((*path, kind, 'memory'))} is less than 1 MiB"
+                hint = set_to_choice((*path, kind, "memory"), _guess_memory_quantity(memory)).with_text(
                     f"use {_guess_memory_quantity(memory)}"
                 )
                 yield RuleFinding(message, ((*path, kind, "memory"),), hint)
@@ -109,9 +109,11 @@ def memory_without_unit(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 @rule("broken")
 def server_storage_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The servers' PVCs need a storage size, or Kubernetes rejects them."""
-    if facts.server and not amount(values["server"]["storage"] or 0):
+    if facts.server and not parse_quantity(values["server"]["storage"] or 0):
         yield RuleFinding(
-            "server.storage is unset or zero", ("server.storage",), set_to("server.storage", "10Gi").but(" or more")
+            "server.storage is unset or zero",
+            ("server.storage",),
+            set_to("server.storage", "10Gi").with_suffix(" or more"),
         )
 
 
@@ -127,22 +129,22 @@ def container_security_in_pod(values: Values, facts: Facts) -> Iterator[RuleFind
                     f"{field} is only valid for containers, but the chart also sets it on the job's pod, which "
                     "Kubernetes will reject",
                     (path,),
-                    remove(path).in_words("remove it; the job's container does not need it"),
+                    remove(path).with_text("remove it; the job's container does not need it"),
                 )
 
 
 @rule("warning")
 def server_storage_too_small(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A single Raft log segment takes 64 MiB. A quantity without a unit is in bytes."""
-    size = amount(values["server"]["storage"])
+    size = parse_quantity(values["server"]["storage"])
     if facts.server and size and size < 64 * _MIB:
-        hint = set_to("server.storage", "10Gi").in_words("use 10Gi or more")
+        hint = set_to("server.storage", "10Gi").with_text("use 10Gi or more")
         yield RuleFinding(f"{values['server']['storage']} is too small for a server volume", ("server.storage",), hint)
 
 
 # the API server's default range
 _NODE_PORTS = range(30000, 32768)
-NodePort: TypeAlias = tuple[Path, Any, str]
+NodePort: TypeAlias = tuple[KeyPath, Any, str]
 
 
 def _iter_node_ports(values: Values, facts: Facts) -> Iterator[NodePort]:
@@ -159,11 +161,11 @@ def _iter_node_ports(values: Values, facts: Facts) -> Iterator[NodePort]:
     if facts.mesh_gateway:
         paths.append("meshGateway.service.nodePort")
     for path in paths:
-        if number := at(values, path):
-            service_type = at(values, f"{path.partition('.nodePort')[0]}.type")
+        if number := get_value(values, path):
+            service_type = get_value(values, f"{path.partition('.nodePort')[0]}.type")
             yield tuple(path.split(".")), number, service_type or "ClusterIP"
     if facts.ingress_gateways:
-        for service in list_ingress_services(values):
+        for service in iter_ingress_services(values):
             for position, port in enumerate(service.ports):
                 if isinstance(port, Mapping) and port.get("nodePort"):
                     yield (*service.ports_path, position, "nodePort"), port["nodePort"], service.type
@@ -172,12 +174,12 @@ def _iter_node_ports(values: Values, facts: Facts) -> Iterator[NodePort]:
 @rule("broken")
 def node_port_repeated(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A node port can be used by only one Service port."""
-    taken: dict[Any, Path] = {}
+    taken: dict[Any, KeyPath] = {}
     node_ports = [*_iter_node_ports(values, facts)]
     for path, number, service_type in node_ports:
         if service_type != "ClusterIP" and number in taken:
             free_port = next(port for port in _NODE_PORTS if port not in [other for _, other, _ in node_ports])
-            hint = choose(path, free_port).in_words("choose a different port")
+            hint = set_to_choice(path, free_port).with_text("choose a different port")
             if path == taken[number]:
                 hint = Hint("several gateways inherit this port; give each gateway its own service.ports")
             yield RuleFinding(f"node port {number} is used twice", (path, taken[number]), hint)
@@ -192,9 +194,11 @@ def node_port_out_of_range(values: Values, facts: Facts) -> Iterator[RuleFinding
         if isinstance(number, int) and number not in _NODE_PORTS:
             # gateways advertise their node port, so it must be fixed
             is_needed = path[0] in ("meshGateway", "ingressGateways")
-            hint = choose(path, _NODE_PORTS[number % len(_NODE_PORTS)]).in_words("use a port from 30000 to 32767")
+            hint = set_to_choice(path, _NODE_PORTS[number % len(_NODE_PORTS)]).with_text(
+                "use a port from 30000 to 32767"
+            )
             if not is_needed:
-                hint |= set_to(path, None).in_words("null to let Kubernetes choose")
+                hint |= set_to(path, None).with_text("null to let Kubernetes choose")
             yield RuleFinding(f"node port {number} is outside the default range", (path,), hint)
 
 
@@ -210,11 +214,13 @@ def node_port_of_cluster_ip(values: Values, facts: Facts) -> Iterator[RuleFindin
             section = path[: path.index("service") + 1] if "service" in path else path[:2]
             # an ingress gateway of type NodePort advertises the node port of its first port
             first_port = (
-                tree.at(values, (*path[:-2], 0)) if path[0] == "ingressGateways" else {"port": 443, "nodePort": number}
+                tree.get_value(values, (*path[:-2], 0))
+                if path[0] == "ingressGateways"
+                else {"port": 443, "nodePort": number}
             )
             is_complete = first_port.get("port") and first_port.get("nodePort")
             type_path = (*section, "type")
-            hint = set_to(type_path, "NodePort") if is_complete else remove(path).in_words("remove it")
+            hint = set_to(type_path, "NodePort") if is_complete else remove(path).with_text("remove it")
             message = f"node port {number} has no effect on a ClusterIP Service"
             yield RuleFinding(message, (path, type_path), hint)
 
@@ -226,13 +232,13 @@ _SELECTOR_LABELS = ("app", "component", "release", "chart")
 @rule("broken")
 def label_of_the_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Services and controllers select their pods by these labels. If one is overridden, they match no pods."""
-    for section in (section for section, default in schema.defaults().items() if "extraLabels" in default):
-        labels = values[section]["extraLabels"] if section == "global" or facts.on(section) else None
+    for section in (section for section, default in schema.load_defaults().items() if "extraLabels" in default):
+        labels = values[section]["extraLabels"] if section == "global" or facts.is_enabled(section) else None
         for key in _SELECTOR_LABELS:
             if isinstance(labels, Mapping) and key in labels:
                 path, prefixed_key = (section, "extraLabels", key), f"example.com/{key}"
                 message = f"the label {key} is reserved for the chart's selectors"
-                hint = (remove(path) & set_to((section, "extraLabels", prefixed_key), labels[key])).in_words(
+                hint = (remove(path) & set_to((section, "extraLabels", prefixed_key), labels[key])).with_text(
                     f"choose a different name, such as {prefixed_key}"
                 )
                 yield RuleFinding(message, (path,), hint)
@@ -241,15 +247,15 @@ def label_of_the_chart(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 @rule("warning")
 def server_budget_below_quorum(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The PodDisruptionBudget must keep a quorum of servers running, because Consul needs it for every write."""
-    budget, replicas = values["server"]["disruptionBudget"], whole_number(values["server"]["replicas"])
-    max_unavailable = whole_number(budget["maxUnavailable"])
+    budget, replicas = values["server"]["disruptionBudget"], to_int(values["server"]["replicas"])
+    max_unavailable = to_int(budget["maxUnavailable"])
     if facts.server and budget["enabled"] and replicas > 1 and max_unavailable > (replicas - 1) // 2:
         path, tolerated = "server.disruptionBudget.maxUnavailable", (replicas - 1) // 2
         message = (
             f"the disruption budget allows {max_unavailable} of {replicas} servers to be unavailable, which "
             "loses quorum"
         )
-        hint = (remove(path) | set_to(path, tolerated)).in_words(f"remove it, or set it to {tolerated}")
+        hint = (remove(path) | set_to(path, tolerated)).with_text(f"remove it, or set it to {tolerated}")
         yield RuleFinding(message, (path, "server.replicas"), hint)
 
 
@@ -265,7 +271,7 @@ def injector_budget_given_twice(values: Values, facts: Facts) -> Iterator[RuleFi
         yield RuleFinding(
             "the injector's disruption budget sets both minAvailable and maxUnavailable; only minAvailable is used",
             (max_path, min_path),
-            (remove(max_path) | remove(min_path)).in_words("remove one of them"),
+            (remove(max_path) | remove(min_path)).with_text("remove one of them"),
         )
 
 
@@ -298,14 +304,16 @@ def gossip_host_ports_clash(values: Values, facts: Facts) -> Iterator[RuleFindin
     """
     client, server = values["client"], values["server"]
     if facts.server and facts.client and server["exposeGossipAndRPCPorts"]:
-        has_gossip_clash = client["exposeGossipPorts"] and whole_number(server["ports"]["serflan"]["port"]) == 8301
+        has_gossip_clash = client["exposeGossipPorts"] and to_int(server["ports"]["serflan"]["port"]) == 8301
         yield RuleFinding(
             f"servers and client agents both use host {'ports 8502 and 8301' if has_gossip_clash else 'port 8502'}",
             ("server.exposeGossipAndRPCPorts", "client.enabled"),
-            (set_to("client.enabled", False) | set_to("server.exposeGossipAndRPCPorts", False)).but(
+            (set_to("client.enabled", False) | set_to("server.exposeGossipAndRPCPorts", False)).with_suffix(
                 "; or keep them on different nodes with client.nodeSelector and server.nodeSelector"
             ),
-            doubtful=any((client["nodeSelector"], client["affinity"], server["nodeSelector"], server["tolerations"])),
+            is_uncertain=any(
+                (client["nodeSelector"], client["affinity"], server["nodeSelector"], server["tolerations"])
+            ),
         )
 
 
@@ -314,12 +322,12 @@ def exposed_servers_on_one_node(values: Values, facts: Facts) -> Iterator[RuleFi
     """Exposed servers all use the same host ports, so each needs its own node even without anti-affinity."""
     server = values["server"]
     exposed = facts.server and server["exposeGossipAndRPCPorts"]
-    if exposed and not server["affinity"] and whole_number(server["replicas"]) > 1:
+    if exposed and not server["affinity"] and to_int(server["replicas"]) > 1:
         yield RuleFinding(
             f"{server['replicas']} exposed servers need {server['replicas']} nodes, because they all use the "
             "same host ports",
             ("server.exposeGossipAndRPCPorts", "server.affinity", "server.replicas"),
-            set_to("server.exposeGossipAndRPCPorts", False).but(
+            set_to("server.exposeGossipAndRPCPorts", False).with_suffix(
                 " if there are fewer nodes; otherwise remove server.affinity, whose default keeps the servers apart"
             ),
         )
@@ -330,14 +338,14 @@ def pod_security_policies_gone(values: Values, facts: Facts) -> Iterator[RuleFin
     """PodSecurityPolicy was removed in Kubernetes 1.25, and later versions reject these objects."""
     if facts.pod_security_policies:
         message = "PodSecurityPolicy was removed in Kubernetes 1.25"
-        hint = remove("global.enablePodSecurityPolicies").in_words(
+        hint = remove("global.enablePodSecurityPolicies").with_text(
             "remove it, and use Pod Security Admission: label the namespace with pod-security.kubernetes.io/enforce"
         )
         yield RuleFinding(message, ("global.enablePodSecurityPolicies",), hint)
 
 
 # the chart's name without quotes, as in the servers' default affinity
-_BARE_NAME = r':[ \t]+\{\{-?\s*(?:template|include)\s+"consul\.name"'
+_UNQUOTED_CHART_NAME = r':[ \t]+\{\{-?\s*(?:template|include)\s+"consul\.name"'
 
 
 @rule("broken")
@@ -349,11 +357,13 @@ def name_read_as_number(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     name = values.get("nameOverride")
     if not facts.server or not isinstance(name, str) or not name:
         return
-    affinity = facts.written["server"]["affinity"]
-    is_string = isinstance(helm_scalar.plain(names.short(name)), str)
-    if not is_string and isinstance(affinity, str) and re.search(_BARE_NAME, affinity):
+    affinity = facts.raw_values["server"]["affinity"]
+    is_string = isinstance(helm_scalar.parse_plain_scalar(names.truncate_name(name)), str)
+    if not is_string and isinstance(affinity, str) and re.search(_UNQUOTED_CHART_NAME, affinity):
         message = f"server.affinity contains nameOverride without quotes, and YAML does not parse {name} as a string"
-        hint = choose("nameOverride", f"consul-{name}").in_words(f"choose a different name, such as consul-{name}")
+        hint = set_to_choice("nameOverride", f"consul-{name}").with_text(
+            f"choose a different name, such as consul-{name}"
+        )
         yield RuleFinding(
             message, ("nameOverride", "server.affinity"), hint, expected="a name that YAML parses as a string"
         )
@@ -363,5 +373,5 @@ def name_read_as_number(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 def mesh_gateway_port_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The mesh gateway needs a container port, and Kubernetes rejects a port without a number."""
     if facts.mesh_gateway and values["meshGateway"].get("containerPort") is None:
-        hint = remove("meshGateway.containerPort").but(" to use the default, 8443")
+        hint = remove("meshGateway.containerPort").with_suffix(" to use the default, 8443")
         yield RuleFinding("the mesh gateway has no container port", ("meshGateway.containerPort",), hint)

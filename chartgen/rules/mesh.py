@@ -5,10 +5,10 @@ from itertools import count
 from typing import Any
 
 from chartgen import bundle, schema
-from chartgen.findings import Hint, Path
-from chartgen.findings.hints import choose, remove, set_to, together, turn_on
-from chartgen.rules.helpers import Values, at, gateways, list_ingress_services, off, whole_number
-from chartgen.rules.rule import RuleFinding, needs, rule
+from chartgen.findings import Hint, KeyPath
+from chartgen.findings.hints import combine_hints, enable, remove, set_to, set_to_choice
+from chartgen.rules.helpers import Values, filter_disabled, get_value, iter_gateways, iter_ingress_services, to_int
+from chartgen.rules.rule import RuleFinding, report_missing_dependency, rule
 from chartgen.schema import consul_versions
 from chartgen.schema.facts import Facts
 
@@ -18,7 +18,7 @@ def cni_without_injector(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The CNI plugin requires the injector, because it acts only on injected pods."""
     if facts.cni and not values["connectInject"]["enabled"]:
         message = "the CNI plugin requires the injector, which is disabled"
-        yield needs("connectInject.cni.enabled", "connectInject.enabled", message)
+        yield report_missing_dependency("connectInject.cni.enabled", "connectInject.enabled", message)
 
 
 @rule("warning")
@@ -35,7 +35,7 @@ def cni_on_some_nodes(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 def _check_injector_enabled(values: Values, key: str, subject: str) -> Iterator[RuleFinding]:
     if not values["connectInject"]["enabled"]:
         message = f"{subject} the injector, which is disabled"
-        yield needs(f"{key}.enabled", "connectInject.enabled", message)
+        yield report_missing_dependency(f"{key}.enabled", "connectInject.enabled", message)
 
 
 @rule("invalid")
@@ -74,14 +74,14 @@ def gateways_with_dash_injector(values: Values, facts: Facts) -> Iterator[RuleFi
     register the gateways.
     """
     enabled_gateways = [
-        section for section in ("meshGateway", "ingressGateways", "terminatingGateways") if facts.on(section)
+        section for section in ("meshGateway", "ingressGateways", "terminatingGateways") if facts.is_enabled(section)
     ]
     if enabled_gateways and values["connectInject"]["enabled"] == "-" and not values["global"]["enabled"]:
         yield RuleFinding(
             'gateways require the injector, which is disabled: "-" inherits global.enabled',
             (f"{enabled_gateways[0]}.enabled", "connectInject.enabled", "global.enabled"),
             set_to("connectInject.enabled", True),
-            doubtful=facts.external_servers,
+            is_uncertain=facts.external_servers,
         )
 
 
@@ -92,10 +92,10 @@ def component_with_dash_injector(values: Values, facts: Facts) -> Iterator[RuleF
     It is disabled here, because `connectInject.enabled: "-"` inherits `global.enabled`, which is false.
     """
     for path in ("connectInject.cni.enabled", "telemetryCollector.enabled"):
-        if at(values, path) and values["connectInject"]["enabled"] == "-" and not facts.connect_inject:
+        if get_value(values, path) and values["connectInject"]["enabled"] == "-" and not facts.connect_inject:
             message = f'{path} requires the injector, which is disabled: "-" inherits global.enabled'
             yield RuleFinding(
-                message, (path, "connectInject.enabled"), set_to(path, False).but(", or enable the injector")
+                message, (path, "connectInject.enabled"), set_to(path, False).with_suffix(", or enable the injector")
             )
 
 
@@ -105,7 +105,7 @@ def mesh_gateway_renamed_with_acls(values: Values, facts: Facts) -> Iterator[Rul
     path, name = "meshGateway.consulServiceName", values["meshGateway"]["consulServiceName"]
     if facts.mesh_gateway and facts.acls and name not in ("", "mesh-gateway", None):
         message = "with ACLs enabled, the mesh gateway must use its default service name"
-        hint = (set_to(path, "mesh-gateway") | remove(path)).in_words("set it to mesh-gateway, or remove it")
+        hint = (set_to(path, "mesh-gateway") | remove(path)).with_text("set it to mesh-gateway, or remove it")
         yield RuleFinding(message, (path, "global.acls.manageSystemACLs"), hint)
 
 
@@ -113,7 +113,7 @@ def mesh_gateway_renamed_with_acls(values: Values, facts: Facts) -> Iterator[Rul
 def mesh_service_name_empty(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The mesh gateway needs a service name to register in Consul."""
     if facts.mesh_gateway and not values["meshGateway"]["consulServiceName"]:
-        hint = remove("meshGateway.consulServiceName").in_words("remove it to use the default, mesh-gateway")
+        hint = remove("meshGateway.consulServiceName").with_text("remove it to use the default, mesh-gateway")
         yield RuleFinding("the mesh gateway's service name is empty", ("meshGateway.consulServiceName",), hint)
 
 
@@ -124,7 +124,7 @@ def mesh_wan_static_without_address(values: Values, facts: Facts) -> Iterator[Ru
     is_used = facts.mesh_gateway or values["connectInject"]["enabled"]
     if is_used and wan["source"] == "Static" and wan["static"] == "":
         message = "the mesh gateway's WAN address source is Static, but no address is set"
-        hint = choose("meshGateway.wanAddress.static", "203.0.113.10")
+        hint = set_to_choice("meshGateway.wanAddress.static", "203.0.113.10")
         yield RuleFinding(message, ("meshGateway.wanAddress.source", "meshGateway.wanAddress.static"), hint)
 
 
@@ -145,7 +145,7 @@ def mesh_wan_service_nodeport_unset(values: Values, facts: Facts) -> Iterator[Ru
     if advertises_service and gateway["service"]["type"] == "NodePort" and not gateway["service"]["nodePort"]:
         port = "meshGateway.service.nodePort"
         message = "the mesh gateway advertises its node port, but no node port is set"
-        yield RuleFinding(message, ("meshGateway.service.type", port), choose(port, 30443))
+        yield RuleFinding(message, ("meshGateway.service.type", port), set_to_choice(port, 30443))
 
 
 @rule("invalid")
@@ -156,10 +156,10 @@ def removed_mesh_global_mode(values: Values, facts: Facts) -> Iterator[RuleFindi
 
 
 def _check_gateway_names(values: Values, key: str) -> Iterator[RuleFinding]:
-    seen: dict[Any, Path] = {}
-    for path, gateway in gateways(values, key):
+    seen: dict[Any, KeyPath] = {}
+    for path, gateway in iter_gateways(values, key):
         name = gateway.get("name")
-        hint = choose((*path, "name"), f"gateway-{path[-1]}").in_words("give each gateway a different name")
+        hint = set_to_choice((*path, "name"), f"gateway-{path[-1]}").with_text("give each gateway a different name")
         if not name:
             yield RuleFinding("the gateway has no name", (path,), hint)
         elif name in seen:
@@ -184,11 +184,11 @@ def terminating_names(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 @rule("invalid")
 def terminating_name_taken_by_ingress(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An ingress gateway and a terminating gateway with the same name overwrite each other's objects."""
-    ingress_paths = {gateway.get("name"): path for path, gateway in gateways(values, "ingressGateways")}
-    for path, gateway in gateways(values, "terminatingGateways") if facts.terminating_gateways else ():
+    ingress_paths = {gateway.get("name"): path for path, gateway in iter_gateways(values, "ingressGateways")}
+    for path, gateway in iter_gateways(values, "terminatingGateways") if facts.terminating_gateways else ():
         name, name_path = gateway.get("name"), (*path, "name")
         if name and name in ingress_paths:
-            hint = choose(name_path, f"{name}-out").in_words("rename one of them")
+            hint = set_to_choice(name_path, f"{name}-out").with_text("rename one of them")
             yield RuleFinding(
                 f"the name {name} is already used by an ingress gateway",
                 (name_path, (*ingress_paths[name], "name")),
@@ -200,10 +200,10 @@ def terminating_name_taken_by_ingress(values: Values, facts: Facts) -> Iterator[
 def gateway_name_collides_with_component(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A gateway named after a chart component overwrites that component's objects."""
     for key in ("ingressGateways", "terminatingGateways"):
-        for path, gateway in gateways(values, key) if facts.on(key) else ():
+        for path, gateway in iter_gateways(values, key) if facts.is_enabled(key) else ():
             name, name_path = gateway.get("name"), (*path, "name")
-            if name in bundle.table("object_names"):
-                hint = choose(name_path, f"{name}-gateway").in_words("choose a different name")
+            if name in bundle.load_table("object_names"):
+                hint = set_to_choice(name_path, f"{name}-gateway").with_text("choose a different name")
                 yield RuleFinding(f"the name {name} is reserved for a chart component", (name_path,), hint)
 
 
@@ -219,18 +219,18 @@ def _fill_example_port(ports: list[dict[str, Any] | None], position: int, key: s
 @rule("invalid")
 def ingress_ports(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An ingress gateway advertises its first port, so that port must have a number."""
-    for service in list_ingress_services(values) if facts.ingress_gateways else ():
+    for service in iter_ingress_services(values) if facts.ingress_gateways else ():
         port_key, ports = "nodePort" if service.type == "NodePort" else "port", service.ports
         ports_path = (*service.gateway, "service", "ports")
         if not ports:
-            hint = choose(ports_path, [{"port": _EXAMPLE_PORTS["port"], port_key: _EXAMPLE_PORTS[port_key]}]).but(
-                " to at least one port"
-            )
+            hint = set_to_choice(
+                ports_path, [{"port": _EXAMPLE_PORTS["port"], port_key: _EXAMPLE_PORTS[port_key]}]
+            ).with_suffix(" to at least one port")
             yield RuleFinding(
                 f"ingress gateway {service.name} has no ports", (service.ports_path, service.gateway), hint
             )
         elif not (ports[0] or {}).get(port_key):
-            hint = choose(ports_path, _fill_example_port(ports, 0, port_key)).but(
+            hint = set_to_choice(ports_path, _fill_example_port(ports, 0, port_key)).with_suffix(
                 f" to a list whose first entry has a {port_key}, which the gateway advertises"
             )
             message = f"the first port of ingress gateway {service.name} has no {port_key}"
@@ -240,10 +240,10 @@ def ingress_ports(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 @rule("broken")
 def ingress_later_port_unset(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Kubernetes rejects a Service port without a port number."""
-    for service in list_ingress_services(values) if facts.ingress_gateways else ():
+    for service in iter_ingress_services(values) if facts.ingress_gateways else ():
         for position, port in enumerate(service.ports):
             if position and not (port or {}).get("port"):
-                hint = choose(service.ports_path, _fill_example_port(service.ports, position, "port")).in_words(
+                hint = set_to_choice(service.ports_path, _fill_example_port(service.ports, position, "port")).with_text(
                     "set port"
                 )
                 message = f"a port of ingress gateway {service.name} has no port number"
@@ -254,7 +254,7 @@ def ingress_later_port_unset(values: Values, facts: Facts) -> Iterator[RuleFindi
 def collector_without_image(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The telemetry collector requires an image, and does not fall back to a global one."""
     if facts.telemetry_collector and not values["telemetryCollector"]["image"]:
-        hint = choose("telemetryCollector.image", schema.defaults()["telemetryCollector"]["image"])
+        hint = set_to_choice("telemetryCollector.image", schema.load_defaults()["telemetryCollector"]["image"])
         yield RuleFinding("the telemetry collector has no image", ("telemetryCollector.image",), hint, "an image")
 
 
@@ -265,7 +265,9 @@ def hide_hostname_without_agent_metrics(values: Values, facts: Facts) -> Iterato
     hides_hostname = facts.server and metrics["enabled"] and metrics["disableAgentHostName"]
     if hides_hostname and not metrics["enableAgentMetrics"]:
         message = "disableAgentHostName requires agent metrics, which are disabled"
-        yield needs("global.metrics.disableAgentHostName", "global.metrics.enableAgentMetrics", message)
+        yield report_missing_dependency(
+            "global.metrics.disableAgentHostName", "global.metrics.enableAgentMetrics", message
+        )
 
 
 @rule("invalid")
@@ -275,12 +277,12 @@ def hide_hostname_without_metrics(values: Values, facts: Facts) -> Iterator[Rule
     hides_hostname = facts.server and not metrics["enabled"] and metrics["disableAgentHostName"]
     if hides_hostname and metrics["enableAgentMetrics"]:
         message = "agent metrics are enabled, but global.metrics.enabled is false"
-        yield needs("global.metrics.enableAgentMetrics", "global.metrics.enabled", message)
+        yield report_missing_dependency("global.metrics.enableAgentMetrics", "global.metrics.enabled", message)
 
 
 def _suggest_agent_metrics(values: Values) -> Hint:
     """Return a hint to enable the values that agent metrics require."""
-    return turn_on(*off(values, "global.metrics.enabled", "global.metrics.enableAgentMetrics"))
+    return enable(*filter_disabled(values, "global.metrics.enabled", "global.metrics.enableAgentMetrics"))
 
 
 @rule("warning")
@@ -311,7 +313,7 @@ def datadog_two_collection_methods(values: Values, facts: Facts) -> Iterator[Rul
         dogstatsd_path, openmetrics_path = (
             f"global.metrics.datadog.{method}.enabled" for method in ("dogstatsd", "openMetricsPrometheus")
         )
-        hint = (set_to(dogstatsd_path, False) | set_to(openmetrics_path, False)).in_words("disable one of them")
+        hint = (set_to(dogstatsd_path, False) | set_to(openmetrics_path, False)).with_text("disable one of them")
         yield RuleFinding(
             "DogStatsD and OpenMetrics are both enabled, so Datadog will receive each metric twice",
             (dogstatsd_path, openmetrics_path),
@@ -324,7 +326,7 @@ def datadog_otlp_without_collector(values: Values, facts: Facts) -> Iterator[Rul
     """OTLP requires the telemetry collector, which sends the metrics to Datadog."""
     if facts.server and values["global"]["metrics"]["datadog"]["otlp"]["enabled"] and not facts.telemetry_collector:
         message = "OTLP requires the telemetry collector, which is disabled"
-        yield needs("global.metrics.datadog.otlp.enabled", "telemetryCollector.enabled", message)
+        yield report_missing_dependency("global.metrics.datadog.otlp.enabled", "telemetryCollector.enabled", message)
 
 
 @rule("invalid")
@@ -341,9 +343,9 @@ def datadog_image_without_tag(values: Values, facts: Facts) -> Iterator[RuleFind
     """The Datadog integration requires a tag on `global.image`, which it reports as the service version."""
     if facts.server and values["global"]["metrics"]["datadog"]["enabled"] and ":" not in str(values["global"]["image"]):
         message = "global.image has no tag, which Datadog needs as the service version"
-        hint = choose("global.image", f"{values['global']['image']}:{consul_versions.current().version}").in_words(
-            "add a tag to global.image"
-        )
+        hint = set_to_choice(
+            "global.image", f"{values['global']['image']}:{consul_versions.get_current_version().version}"
+        ).with_text("add a tag to global.image")
         yield RuleFinding(message, ("global.image", "global.metrics.datadog.enabled"), hint)
 
 
@@ -354,10 +356,10 @@ def injector_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding
     If the disruption budget is disabled, this is only a warning, because the injector may be scaled down on purpose.
     """
     path, inject = "connectInject.replicas", values["connectInject"]
-    if facts.connect_inject and inject["replicas"] is not None and whole_number(inject["replicas"]) < 1:
-        hint = choose(path, 1).but(" to 1 or more") | set_to("connectInject.enabled", False)
+    if facts.connect_inject and inject["replicas"] is not None and to_int(inject["replicas"]) < 1:
+        hint = set_to_choice(path, 1).with_suffix(" to 1 or more") | set_to("connectInject.enabled", False)
         is_stopped = not inject["disruptionBudget"]["enabled"]
-        yield RuleFinding("the injector is enabled, but has no replicas", (path,), hint, doubtful=is_stopped)
+        yield RuleFinding("the injector is enabled, but has no replicas", (path,), hint, is_uncertain=is_stopped)
 
 
 @rule("warning")
@@ -365,7 +367,7 @@ def injector_budget_blocks(values: Values, facts: Facts) -> Iterator[RuleFinding
     """With two replicas, the injector's default PodDisruptionBudget allows no evictions, which blocks node drains."""
     inject = values["connectInject"]
     budget = inject["disruptionBudget"]
-    replicas = whole_number(inject["replicas"])
+    replicas = to_int(inject["replicas"])
     is_explicit = budget["maxUnavailable"] is not None or budget["minAvailable"] is not None
     if facts.connect_inject and budget["enabled"] and not is_explicit and replicas == 2:
         message = "with 2 replicas, the injector's disruption budget allows no evictions and will block node drains"
@@ -378,7 +380,7 @@ def ui_ingress_with_moved_port(values: Values, facts: Facts) -> Iterator[RuleFin
     """The UI Ingress always routes to ports 80 and 443 of the UI Service."""
     port, schemes = values["ui"]["service"]["port"], (("http", 80, facts.plain_http), ("https", 443, facts.tls))
     custom_scheme = next(
-        (name for name, default_port, is_enabled in schemes if is_enabled and whole_number(port[name]) != default_port),
+        (name for name, default_port, is_enabled in schemes if is_enabled and to_int(port[name]) != default_port),
         "",
     )
     if facts.ui and values["ui"]["ingress"]["enabled"] and values["ui"]["service"]["enabled"] and custom_scheme:
@@ -397,7 +399,9 @@ def ui_ingress_without_hosts(values: Values, facts: Facts) -> Iterator[RuleFindi
         yield RuleFinding(
             "the UI Ingress has no hosts, so Kubernetes will reject it",
             ("ui.ingress.enabled", "ui.ingress.hosts"),
-            choose("ui.ingress.hosts", [{"host": "consul.example.com"}]).in_words("list the hosts in ui.ingress.hosts"),
+            set_to_choice("ui.ingress.hosts", [{"host": "consul.example.com"}]).with_text(
+                "list the hosts in ui.ingress.hosts"
+            ),
         )
 
 
@@ -419,7 +423,7 @@ def mesh_gateway_address_of_node_unreachable(values: Values, facts: Facts) -> It
         yield RuleFinding(
             "the mesh gateway advertises its node's address, but is not exposed on any port of the node",
             ("meshGateway.wanAddress.source", "meshGateway.hostPort", "meshGateway.service.type"),
-            set_to("meshGateway.hostPort", wan["port"]).but(", the port that the gateway advertises"),
+            set_to("meshGateway.hostPort", wan["port"]).with_suffix(", the port that the gateway advertises"),
         )
 
 
@@ -439,7 +443,7 @@ def mesh_gateway_advertises_closed_port(values: Values, facts: Facts) -> Iterato
         gateway["hostPort"],
         has_node_port and service["nodePort"],
     )
-    open_ports, advertised = [whole_number(port) for port in ports if port], whole_number(wan["port"])
+    open_ports, advertised = [to_int(port) for port in ports if port], to_int(wan["port"])
     # mesh-gateway-address-of-node-unreachable reports a node without any open port
     if advertised in open_ports or not (open_ports or has_node_port):
         return
@@ -448,7 +452,9 @@ def mesh_gateway_advertises_closed_port(values: Values, facts: Facts) -> Iterato
         actual, hint = f"port {open_ports[0]}", set_to(path, open_ports[0])
     else:
         actual = "a random node port"
-        hint = (choose(node_port, 30443) & choose(path, 30443)).but(" to the same port, such as 30443")
+        hint = (set_to_choice(node_port, 30443) & set_to_choice(path, 30443)).with_suffix(
+            " to the same port, such as 30443"
+        )
     message = f"the mesh gateway advertises port {advertised} on its node, but is exposed on {actual}"
     yield RuleFinding(message, (path, "meshGateway.wanAddress.source"), hint)
 
@@ -462,7 +468,7 @@ def mesh_gateway_inside_only(values: Values, facts: Facts) -> Iterator[RuleFindi
     if advertises_service and gateway["service"]["type"] in ("ClusterIP", "", None):
         type_path, source_path = "meshGateway.service.type", "meshGateway.wanAddress.source"
         message = "other clusters cannot reach the mesh gateway, because its Service is of type ClusterIP"
-        hint = set_to(type_path, "LoadBalancer").but(f", or choose a different {source_path}")
+        hint = set_to(type_path, "LoadBalancer").with_suffix(f", or choose a different {source_path}")
         yield RuleFinding(message, (type_path, source_path), hint)
 
 
@@ -471,21 +477,21 @@ def api_gateway_instances_out_of_order(values: Values, facts: Facts) -> Iterator
     """An API gateway's `defaultInstances` must be between its `minInstances` and `maxInstances`."""
     path = "connectInject.apiGateway.managedGatewayClass.deployment"
     keys = [f"{path}.{key}" for key in ("minInstances", "defaultInstances", "maxInstances")]
-    counts = [at(values, key) for key in keys]
-    minimum, default, maximum = numbers = [*map(whole_number, counts)]
+    counts = [get_value(values, key) for key in keys]
+    minimum, default, maximum = numbers = [*map(to_int, counts)]
     if facts.connect_inject and None not in counts and not minimum <= default <= maximum:
         message = f"defaultInstances ({default}) is not between minInstances ({minimum}) and maxInstances ({maximum})"
-        hint = together(*map(set_to, keys, sorted(numbers))).in_words(
+        hint = combine_hints(*map(set_to, keys, sorted(numbers))).with_text(
             "use minInstances <= defaultInstances <= maxInstances"
         )
         yield RuleFinding(message, (keys[1], keys[0], keys[2]), hint)
 
 
-_CNI_ON_OPENSHIFT = (
-    turn_on("connectInject.cni.enabled", "connectInject.cni.multus")
+_OPENSHIFT_CNI_HINT = (
+    enable("connectInject.cni.enabled", "connectInject.cni.multus")
     & set_to("connectInject.cni.cniBinDir", "/var/lib/cni/bin")
     & set_to("connectInject.cni.cniNetDir", "/etc/kubernetes/cni/net.d")
-).in_words(
+).with_text(
     "set connectInject.cni.enabled: true, with multus: true, cniBinDir: /var/lib/cni/bin and "
     "cniNetDir: /etc/kubernetes/cni/net.d"
 )
@@ -497,10 +503,10 @@ def redirection_on_openshift_without_cni(values: Values, facts: Facts) -> Iterat
     plugin.
     """
     proxy_path = "connectInject.transparentProxy.defaultEnabled"
-    if facts.connect_inject and facts.openshift and not facts.cni and at(values, proxy_path):
+    if facts.connect_inject and facts.openshift and not facts.cni and get_value(values, proxy_path):
         message = "on OpenShift, transparent proxy requires the CNI plugin, which is disabled"
         paths = ("global.openshift.enabled", "connectInject.cni.enabled", proxy_path)
-        yield RuleFinding(message, paths, _CNI_ON_OPENSHIFT)
+        yield RuleFinding(message, paths, _OPENSHIFT_CNI_HINT)
 
 
 @rule("broken")
@@ -516,7 +522,7 @@ def consul_gateway_api_without_definitions(values: Values, facts: Facts) -> Iter
         yield RuleFinding(
             "Consul's Gateway API group is enabled, but on OpenShift this value does not install its CRDs",
             ("global.crds.consulapi.enabled", "global.openshift.crds.consulapi.enabled"),
-            set_to("global.openshift.crds.consulapi.enabled", True).but(" instead"),
+            set_to("global.openshift.crds.consulapi.enabled", True).with_suffix(" instead"),
         )
     else:
         yield RuleFinding(
@@ -541,7 +547,7 @@ def tcp_route_without_definition(values: Values, facts: Facts) -> Iterator[RuleF
         else "connectInject.apiGateway.manageExternalCRDs"
     )
     message = "the injector watches TCPRoute resources, but the chart does not install the TCPRoute CRD"
-    hint = set_to(enable_path, False).but(", or list the cluster's CRDs in global.crds.existing")
+    hint = set_to(enable_path, False).with_suffix(", or list the cluster's CRDs in global.crds.existing")
     yield RuleFinding(message, (cause, enable_path), hint)
 
 
@@ -572,18 +578,18 @@ def sidecar_listeners_on_one_port(values: Values, facts: Facts) -> Iterator[Rule
         "connectInject.metrics.defaultMergedMetricsPort": has_metrics and metrics["defaultEnableMerging"],
         "connectInject.sidecarProxy.lifecycle.defaultGracefulPort": lifecycle["defaultEnabled"],
     }
-    used = [whole_number(at(values, path)) for path in listeners]
+    used = [to_int(get_value(values, path)) for path in listeners]
     taken: dict[int, str] = {}
     for path, is_enabled in listeners.items():
-        port = whole_number(at(values, path))
+        port = to_int(get_value(values, path))
         if not facts.connect_inject or not is_enabled or not port:
             continue
         free_port = next(number for number in count(port + 1) if number not in _SIDECAR_PORTS and number not in used)
         if port in _SIDECAR_PORTS:
-            hint = choose(path, free_port).in_words("choose a free port")
+            hint = set_to_choice(path, free_port).with_text("choose a free port")
             message = f"sidecars already use port {port} {_SIDECAR_PORTS[port]}"
-            yield RuleFinding(message, (path,), hint, doubtful=port not in _ALWAYS_USED_PORTS)
+            yield RuleFinding(message, (path,), hint, is_uncertain=port not in _ALWAYS_USED_PORTS)
         elif port in taken:
-            hint = choose(path, free_port).in_words("choose two different ports")
+            hint = set_to_choice(path, free_port).with_text("choose two different ports")
             yield RuleFinding(f"two sidecar listeners use port {port}", (path, taken[port]), hint)
         taken.setdefault(port, path)

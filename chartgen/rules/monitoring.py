@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from chartgen.findings.hints import choose, set_to, together, turn_on
+from chartgen.findings.hints import combine_hints, enable, set_to, set_to_choice
 from chartgen.rules.helpers import Values
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
@@ -28,7 +28,7 @@ def pod_monitors_without_metrics(values: Values, facts: Facts) -> Iterator[RuleF
     disabled = [f"global.metrics.{key}" for key in needed if not metrics[key]]
     if metrics["podMonitors"]["enabled"] and disabled:
         message = "PodMonitors are enabled, but the metrics that they scrape are disabled"
-        yield RuleFinding(message, (f"{_MONITORS}.enabled", *disabled), turn_on(*disabled))
+        yield RuleFinding(message, (f"{_MONITORS}.enabled", *disabled), enable(*disabled))
 
 
 @rule("warning")
@@ -42,7 +42,7 @@ def pod_monitors_without_token(values: Values, facts: Facts) -> Iterator[RuleFin
         yield RuleFinding(
             "with ACLs enabled, Prometheus needs a token to scrape servers and client agents",
             (f"{_MONITORS}.tokenSecret.secretName", "global.acls.manageSystemACLs", f"{_MONITORS}.enabled"),
-            choose(f"{_MONITORS}.tokenSecret.secretName", "prometheus-token").but(
+            set_to_choice(f"{_MONITORS}.tokenSecret.secretName", "prometheus-token").with_suffix(
                 " to a Secret with a token that has agent:read"
             ),
         )
@@ -56,7 +56,9 @@ def pod_monitors_without_ca(values: Values, facts: Facts) -> Iterator[RuleFindin
         yield RuleFinding(
             "Prometheus cannot verify the server certificates, because the CA is in Vault",
             (f"{_MONITORS}.caSecret.secretName", "global.secretsBackend.vault.enabled", f"{_MONITORS}.enabled"),
-            choose(f"{_MONITORS}.caSecret.secretName", "consul-ca").but(" to a Secret with the CA certificate"),
+            set_to_choice(f"{_MONITORS}.caSecret.secretName", "consul-ca").with_suffix(
+                " to a Secret with the CA certificate"
+            ),
         )
 
 
@@ -73,10 +75,12 @@ def client_metrics_behind_tls(values: Values, facts: Facts) -> Iterator[RuleFind
     annotations = values["client"]["annotations"]
     if "prometheus.io/port" not in str(annotations):
         https_annotations = {"prometheus.io/port": "8501", "prometheus.io/scheme": "https"}
-        edits = together(*(set_to(("client", "annotations", key), value) for key, value in https_annotations.items()))
+        edits = combine_hints(
+            *(set_to(("client", "annotations", key), value) for key, value in https_annotations.items())
+        )
         text = 'add prometheus.io/port: "8501" and prometheus.io/scheme: https to client.annotations'
         yield RuleFinding(
             "Prometheus cannot scrape client agents: it uses port 8500, which is closed when TLS is enabled",
             ("global.metrics.enableAgentMetrics", "client.enabled", "global.tls.httpsOnly"),
-            text if isinstance(annotations, str) else edits.in_words(text),
+            text if isinstance(annotations, str) else edits.with_text(text),
         )

@@ -5,18 +5,17 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from chartgen import values
-from chartgen.findings import Finding, Hint, dotted
-from chartgen.findings import Path as KeyPath
-from chartgen.findings.hints import choose, remove, set_to
+from chartgen.findings import Finding, Hint, KeyPath, format_path
+from chartgen.findings.hints import remove, set_to, set_to_choice
 from chartgen.secrets.redact import is_redacted
 from chartgen.secrets.search import find_secrets
-from chartgen.values import Merged, tree
+from chartgen.values import MergedValues, tree
 from chartgen.values.source import Source
 
 # The name of the Secret in hints.
-_SECRET = "consul-secrets"
+_EXAMPLE_SECRET_NAME = "consul-secrets"
 # Values that refer to a Secret, and that people mistake for the secret itself.
-_REFERENCES = (
+_SECRET_REFERENCES = (
     "connectInject.aclInjectToken",
     "dns.proxy.aclToken",
     "global.acls.bootstrapToken",
@@ -29,22 +28,22 @@ _REFERENCES = (
 )
 
 
-def check_values(merged: Merged, reported: Collection[KeyPath]) -> Iterator[Finding]:
+def check_values(merged: MergedValues, reported: Collection[KeyPath]) -> Iterator[Finding]:
     """Yield a warning for each secret in the user's values, except at the paths that are already `reported`."""
     for path, secrets in _group_by_path(merged.user).items():
         if path not in reported:
             detail = "" if secrets == [path[-1]] else f" ({', '.join(secrets)})"
             yield Finding(
                 "secret-in-values",
-                f"{dotted(path)} contains a secret{detail} in plain text",
+                f"{format_path(path)} contains a secret{detail} in plain text",
                 path=path,
-                spans=values.spans_of(path, merged.sources),
+                spans=values.find_key_spans(path, merged.sources),
                 hint=_suggest_move(merged.user, path),
             )
     for path, value in tree.walk(merged.user):
         if is_redacted(value):
-            message = f"{dotted(path)} contains a placeholder from chartgen's output instead of the secret"
-            yield Finding("redacted-value", message, path=path, spans=values.spans_of(path, merged.sources))
+            message = f"{format_path(path)} contains a placeholder from chartgen's output instead of the secret"
+            yield Finding("redacted-value", message, path=path, spans=values.find_key_spans(path, merged.sources))
 
 
 def check_patches(patches: Source) -> Iterator[Finding]:
@@ -52,24 +51,24 @@ def check_patches(patches: Source) -> Iterator[Finding]:
     for path in _group_by_path(patches.data):
         if str(path[-1]).endswith(".crt"):
             continue
-        if tree.at(patches.data, path[:2]).get("kind") == "Secret":
+        if tree.get_value(patches.data, path[:2]).get("kind") == "Secret":
             hint = (
                 "remove the Secret from this file and create it in the cluster, for example with `kubectl create "
                 "secret`"
             )
         else:
             hint = "store it in a Secret in the cluster, and reference it with `valueFrom.secretKeyRef` or a volume"
-        message = f"{dotted(path)} contains a secret in plain text, and the chart will include this file"
-        yield Finding("secret-in-values", message, path=path, spans=values.spans_of(path, [patches]), hint=hint)
+        message = f"{format_path(path)} contains a secret in plain text, and the chart will include this file"
+        yield Finding("secret-in-values", message, path=path, spans=values.find_key_spans(path, [patches]), hint=hint)
 
 
 def suggest_config_secret(user: Mapping[str, Any], component: str, path: KeyPath, option: str) -> Hint:
     """Return the hint for a secret agent option: load it from a Secret that holds a configuration file."""
     volume = {"type": "secret", "name": f"consul-{component}-secrets", "load": True}
     volumes = (component, "extraVolumes")
-    return (remove(path) & _append(user, volumes, volume)).in_words(
+    return (remove(path) & _suggest_append(user, volumes, volume)).with_text(
         f"move {option} to a JSON file, store the file in a Secret under the key `secrets.json`, "
-        f"and add {json.dumps(volume)} to {dotted(volumes)}"
+        f"and add {json.dumps(volume)} to {format_path(volumes)}"
     )
 
 
@@ -84,13 +83,13 @@ def _group_by_path(data: Any) -> dict[KeyPath, list[str]]:
 def _suggest_move(user: Mapping[str, Any], path: KeyPath) -> Hint | str:
     match path:
         case (str(component), *_, "extraEnvironmentVars", str(name)):
-            variable, env = {"name": name, "valueFrom": _refer_to_key(name)}, ("pods", component, "env")
-            return (remove(path) & _append(user, env, variable)).in_words(
-                f"move it to a Secret, and add {json.dumps(variable)} to {dotted(env)} instead"
+            variable, env = {"name": name, "valueFrom": _make_secret_key_ref(name)}, ("pods", component, "env")
+            return (remove(path) & _suggest_append(user, env, variable)).with_text(
+                f"move it to a Secret, and add {json.dumps(variable)} to {format_path(env)} instead"
             )
         case ("pods", _, "env", int(), "value"):
-            source = _refer_to_key(str(tree.at(user, (*path[:-1], "name"))))
-            return (remove(path) & set_to((*path[:-1], "valueFrom"), source)).in_words(
+            source = _make_secret_key_ref(str(tree.get_value(user, (*path[:-1], "name"))))
+            return (remove(path) & set_to((*path[:-1], "valueFrom"), source)).with_text(
                 f"move it to a Secret, and replace `value` with `valueFrom: {json.dumps(source)}`"
             )
         case ("server" | "client" as component, "extraConfig", *_):
@@ -101,17 +100,21 @@ def _suggest_move(user: Mapping[str, Any], path: KeyPath) -> Hint | str:
             return suggest_config_secret(user, "client", path, "this entry, as the list `retry_join`,")
         case ("telemetryCollector", "customExporterConfig", *_):
             return "use ${env:NAME} instead, and set NAME from a Secret with `valueFrom` in pods.telemetryCollector.env"
-    for reference in _REFERENCES:
-        if reference in map(dotted, tree.upwards(path)):
-            edits = remove(path) & choose(f"{reference}.secretName", _SECRET) & choose(f"{reference}.secretKey", "key")
-            return edits.in_words(f"move it to a Secret, and reference it with {reference}.secretName and secretKey")
+    for reference in _SECRET_REFERENCES:
+        if reference in map(format_path, tree.iter_ancestors(path)):
+            edits = (
+                remove(path)
+                & set_to_choice(f"{reference}.secretName", _EXAMPLE_SECRET_NAME)
+                & set_to_choice(f"{reference}.secretKey", "key")
+            )
+            return edits.with_text(f"move it to a Secret, and reference it with {reference}.secretName and secretKey")
     return "move it to a Secret, and reference it from `pods.<workload>.env` or `pods.<workload>.volumes`"
 
 
-def _refer_to_key(key: str) -> dict[str, Any]:
-    return {"secretKeyRef": {"name": _SECRET, "key": key}}
+def _make_secret_key_ref(key: str) -> dict[str, Any]:
+    return {"secretKeyRef": {"name": _EXAMPLE_SECRET_NAME, "key": key}}
 
 
-def _append(user: Mapping[str, Any], path: KeyPath, item: Any) -> Hint:
-    items = tree.at(user, path)
+def _suggest_append(user: Mapping[str, Any], path: KeyPath, item: Any) -> Hint:
+    items = tree.get_value(user, path)
     return set_to(path, [*(items if isinstance(items, list) else ()), item])

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 from ipaddress import ip_address, ip_network
 from typing import Any, NamedTuple
 
-from chartgen.findings import Hint, Path
-from chartgen.findings.hints import choose
+from chartgen.findings import Hint, KeyPath
+from chartgen.findings.hints import set_to_choice
 from chartgen.rules.helpers import Values
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
@@ -14,12 +14,12 @@ from chartgen.values import tree
 _EXAMPLE_NO_PROXY = "127.0.0.1,10.0.0.0/8,.svc"
 
 
-class _Variable(NamedTuple):
+class _EnvVariable(NamedTuple):
     """An environment variable. `text` is None if the value comes from `valueFrom`."""
 
-    path: Path
+    path: KeyPath
     name: str
-    text: str | None
+    value: str | None
 
 
 @rule("warning")
@@ -32,13 +32,15 @@ def proxy_without_exceptions(values: Values, facts: Facts) -> Iterator[RuleFindi
     reported = set()
     for workload, variables in _iter_environments(values, facts):
         proxies = (
-            variable for variable in variables if variable.name in ("HTTPS_PROXY", "HTTP_PROXY") and variable.text != ""
+            variable
+            for variable in variables
+            if variable.name in ("HTTPS_PROXY", "HTTP_PROXY") and variable.value != ""
         )
         proxy, no_proxy_variables = (
             next(proxies, None),
             [variable for variable in variables if variable.name == "NO_PROXY"],
         )
-        exceptions = [variable.text for variable in no_proxy_variables]
+        exceptions = [variable.value for variable in no_proxy_variables]
         if proxy is None or None in exceptions or proxy.path in reported:
             continue
         missing = [*_find_missing_exceptions(values, facts, workload, proxy, ",".join(filter(None, exceptions)))]
@@ -49,30 +51,32 @@ def proxy_without_exceptions(values: Values, facts: Facts) -> Iterator[RuleFindi
                 f"{proxy.name} is set, but NO_PROXY does not include {destinations}, so that traffic will go "
                 "through the proxy"
             )
-            hint = _suggest_no_proxy(values, proxy.path, [variable.path for variable in no_proxy_variables]).in_words(
+            hint = _suggest_no_proxy(values, proxy.path, [variable.path for variable in no_proxy_variables]).with_text(
                 f'set NO_PROXY to the CIDRs of your cluster, for example "{_EXAMPLE_NO_PROXY}"'
             )
             yield RuleFinding(message, (proxy.path,), hint)
 
 
-def _suggest_no_proxy(values: Values, proxy_path: Path, no_proxy_paths: list[Path]) -> Hint:
+def _suggest_no_proxy(values: Values, proxy_path: KeyPath, no_proxy_paths: list[KeyPath]) -> Hint:
     """Return a hint to update the existing `NO_PROXY`, or else to add it next to the proxy variable."""
     path = no_proxy_paths[-1] if no_proxy_paths else (*proxy_path[:-1], "NO_PROXY")
     if path[0] != "pods":
-        return choose(path, _EXAMPLE_NO_PROXY)
+        return set_to_choice(path, _EXAMPLE_NO_PROXY)
     if no_proxy_paths:
-        return choose((*path, "value"), _EXAMPLE_NO_PROXY)
-    return choose(path[:-1], [*tree.at(values, path[:-1]), {"name": "NO_PROXY", "value": _EXAMPLE_NO_PROXY}])
+        return set_to_choice((*path, "value"), _EXAMPLE_NO_PROXY)
+    return set_to_choice(
+        path[:-1], [*tree.get_value(values, path[:-1]), {"name": "NO_PROXY", "value": _EXAMPLE_NO_PROXY}]
+    )
 
 
 def _find_missing_exceptions(
-    values: Values, facts: Facts, workload: str, proxy: _Variable, exceptions: str
+    values: Values, facts: Facts, workload: str, proxy: _EnvVariable, exceptions: str
 ) -> Iterator[str]:
     """Yield the destinations that a workload calls and that `NO_PROXY` should list but does not."""
     entries = [entry.strip() for entry in exceptions.split(",")]
     if "*" in entries:
         return
-    networks = [network for network in map(_network, entries) if network]
+    networks = [network for network in map(_parse_network, entries) if network]
     loopback = ip_address("::1" if facts.dual_stack else "127.0.0.1")
     if facts.tls and workload in ("server", "client") and not any(loopback in network for network in networks):
         yield str(loopback)
@@ -82,7 +86,7 @@ def _find_missing_exceptions(
         yield "the pod and Service CIDRs"
 
 
-def _network(text: str) -> Any:
+def _parse_network(text: str) -> Any:
     """Parse a `NO_PROXY` entry as an IP network; return None for a host name."""
     try:
         return ip_network(text, strict=False)
@@ -90,19 +94,19 @@ def _network(text: str) -> Any:
         return None
 
 
-def _iter_environments(values: Values, facts: Facts) -> Iterator[tuple[str, list[_Variable]]]:
+def _iter_environments(values: Values, facts: Facts) -> Iterator[tuple[str, list[_EnvVariable]]]:
     """Yield each workload's key in `pods`, with the environment variables that the values set for it."""
     pods = values.get("pods") or {}
     for workload in dict.fromkeys(("server", "client", *pods)):
         extra_path = (workload, "extraEnvironmentVars")
         extra_variables = (
-            values[workload][extra_path[1]] if workload in ("server", "client") and facts.on(workload) else None
+            values[workload][extra_path[1]] if workload in ("server", "client") and facts.is_enabled(workload) else None
         )
         pairs = extra_variables.items() if isinstance(extra_variables, Mapping) else ()
-        variables = [_Variable((*extra_path, name), name.upper(), str(text or "")) for name, text in pairs]
+        variables = [_EnvVariable((*extra_path, name), name.upper(), str(text or "")) for name, text in pairs]
         for section in dict.fromkeys((workload, "defaults")):
-            for position, env_var in enumerate(tree.at(pods, (section, "env")) or ()):
+            for position, env_var in enumerate(tree.get_value(pods, (section, "env")) or ()):
                 text = None if env_var.get("valueFrom") else str(env_var.get("value") or "")
                 path = ("pods", section, "env", position)
-                variables.append(_Variable(path, str(env_var.get("name")).upper(), text))
+                variables.append(_EnvVariable(path, str(env_var.get("name")).upper(), text))
         yield workload, variables

@@ -2,51 +2,51 @@
 
 from collections.abc import Iterator
 
-from chartgen.rules.helpers import Values, at
+from chartgen.rules.helpers import Values, get_value
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema.facts import Facts
 
 
-def _removed(values: Values, path: str) -> Iterator[RuleFinding]:
+def _check_removed_key(values: Values, path: str) -> Iterator[RuleFinding]:
     """Report a removed key that is set. The schema also rejects it, with the hint from `schema/_removed.yaml`."""
-    if at(values, path):
+    if get_value(values, path):
         yield RuleFinding(f"{path} was removed", (path,))
 
 
 @rule("invalid")
 def removed_lowercase_image_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The key is `global.imageK8S`, with a capital S. With any other spelling, the default image is used."""
-    return _removed(values, "global.imageK8s")
+    return _check_removed_key(values, "global.imageK8s")
 
 
 @rule("invalid")
 def removed_api_gateway_stanza(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The separate API gateway controller was removed. The injector now manages API gateways."""
-    return _removed(values, "apiGateway")
+    return _check_removed_key(values, "apiGateway")
 
 
 @rule("invalid")
 def removed_server_license_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """All agents need the license, so it moved to `global.enterpriseLicense`."""
-    return _removed(values, "server.enterpriseLicense")
+    return _check_removed_key(values, "server.enterpriseLicense")
 
 
 @rule("invalid")
 def removed_bootstrap_acls_key(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """`global.bootstrapACLs` no longer has any effect, so ACLs will stay disabled."""
     if facts.server or facts.external_servers:
-        yield from _removed(values, "global.bootstrapACLs")
+        yield from _check_removed_key(values, "global.bootstrapACLs")
 
 
 @rule("invalid")
 def removed_fsgroup_switch(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The chart now sets `fsGroup` unless `global.openshift.enabled` is true."""
     if facts.server:
-        yield from _removed(values, "server.disableFsGroupSecurityContext")
+        yield from _check_removed_key(values, "server.disableFsGroupSecurityContext")
 
 
 @rule("invalid")
 def removed_lifecycle_sidecar(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The lifecycle sidecar was removed. Consul Dataplane replaces it."""
     if facts.ingress_gateways:
-        yield from _removed(values, "global.lifecycleSidecarContainer")
+        yield from _check_removed_key(values, "global.lifecycleSidecarContainer")

@@ -4,27 +4,27 @@ from collections.abc import Callable, Iterator, Mapping
 from types import ModuleType
 from typing import Literal, NamedTuple
 
-from chartgen.findings import Hint, Path
-from chartgen.findings.hints import choose, set_to, together
+from chartgen.findings import Hint, KeyPath
+from chartgen.findings.hints import combine_hints, set_to, set_to_choice
 from chartgen.findings.kinds import Weight
-from chartgen.rules.helpers import Values, at, off
+from chartgen.rules.helpers import Values, filter_disabled, get_value
 from chartgen.schema.facts import Facts
 
 
 class RuleFinding(NamedTuple):
     """A problem that a rule found in the values.
 
-    `paths` are shown in order, and `hint` says what to write instead. `inside` is an offset into the string at the
-    first path. A `doubtful` finding is only a warning, even in strict mode, because the values may be correct; it stays
+    `paths` are shown in order, and `hint` says what to write instead. `offset` is an offset into the string at the
+    first path. A `is_uncertain` finding is only a warning, even in strict mode, because the values may be correct; it stays
     an error if the official chart rejects them.
     """
 
     message: str
-    paths: tuple[str | Path, ...]
+    paths: tuple[str | KeyPath, ...]
     hint: Hint | str = ""
     expected: str = ""
-    inside: int | None = None
-    doubtful: bool = False
+    offset: int | None = None
+    is_uncertain: bool = False
 
 
 Rule = Callable[[Values, Facts], Iterator[RuleFinding]]
@@ -47,25 +47,27 @@ def rule(severity: RuleSeverity) -> Callable[[Rule], Rule]:
     return register
 
 
-def rules_in(module: ModuleType) -> Mapping[str, tuple[Weight, Rule]]:
+def get_module_rules(module: ModuleType) -> Mapping[str, tuple[Weight, Rule]]:
     """Return the (weight, rule) pairs that a module registers, by finding code, in the order of definition."""
     return _REGISTRY[module.__name__]
 
 
-def needs(path: str, missing: str, message: str, *prerequisites: Hint) -> RuleFinding:
+def report_missing_dependency(path: str, missing: str, message: str, *prerequisites: Hint) -> RuleFinding:
     """Report that the enabled value at `path` requires the disabled value at `missing`.
 
     `prerequisites` are the further changes that enabling `missing` requires.
     """
-    return RuleFinding(message, (path, missing), together(set_to(missing, True), *prerequisites) | set_to(path, False))
+    return RuleFinding(
+        message, (path, missing), combine_hints(set_to(missing, True), *prerequisites) | set_to(path, False)
+    )
 
 
-def turned_on(values: Values, *paths: str) -> list[Hint]:
+def suggest_enabling(values: Values, *paths: str) -> list[Hint]:
     """Return a hint to enable each of the given values that is disabled."""
-    return [set_to(path, True) for path in off(values, *paths)]
+    return [set_to(path, True) for path in filter_disabled(values, *paths)]
 
 
-def needed_by_tls(values: Values, facts: Facts) -> list[Hint]:
+def suggest_tls_prerequisites(values: Values, facts: Facts) -> list[Hint]:
     """Return hints for the unset values that TLS requires when no job creates a CA (Vault or external servers)."""
     needed = {}
     if facts.vault:
@@ -76,14 +78,17 @@ def needed_by_tls(values: Values, facts: Facts) -> list[Hint]:
         needed |= {"server.serverCert.secretName": "pki/issue/consul-server"} if facts.server else {}
     elif facts.external_servers and not facts.system_roots:
         needed = {"global.tls.caCert.secretName": "consul-ca"}
-    missing = [choose(path, example) for path, example in needed.items() if not at(values, path)]
-    return [*missing, *(turned_on(values, "global.tls.enableAutoEncrypt") if facts.vault and facts.client else ())]
+    missing = [set_to_choice(path, example) for path, example in needed.items() if not get_value(values, path)]
+    return [
+        *missing,
+        *(suggest_enabling(values, "global.tls.enableAutoEncrypt") if facts.vault and facts.client else ()),
+    ]
 
 
-def half_given(values: Values, section: str, subject: str) -> Iterator[RuleFinding]:
+def check_secret_reference(values: Values, section: str, subject: str) -> Iterator[RuleFinding]:
     """Report a Secret reference that sets only one of `secretName` and `secretKey`."""
     paths = (f"{section}.secretName", f"{section}.secretKey")
-    missing = [path for path in paths if not at(values, path)]
+    missing = [path for path in paths if not get_value(values, path)]
     if len(missing) == 1:
         message = f"the Secret reference for {subject} is incomplete: {missing[0]} is not set"
-        yield RuleFinding(message, paths, choose(missing[0], "consul").but(" as well"))
+        yield RuleFinding(message, paths, set_to_choice(missing[0], "consul").with_suffix(" as well"))

@@ -3,9 +3,15 @@
 from collections.abc import Iterator
 
 from chartgen.findings import Hint
-from chartgen.findings.hints import choose, remove, set_to, together
-from chartgen.rules.helpers import Values, at, names_option
-from chartgen.rules.rule import RuleFinding, half_given, needed_by_tls, needs, rule
+from chartgen.findings.hints import combine_hints, remove, set_to, set_to_choice
+from chartgen.rules.helpers import Values, get_value, has_agent_option
+from chartgen.rules.rule import (
+    RuleFinding,
+    check_secret_reference,
+    report_missing_dependency,
+    rule,
+    suggest_tls_prerequisites,
+)
 from chartgen.schema.facts import Facts
 
 _VAULT = "global.secretsBackend.vault"
@@ -20,21 +26,21 @@ def replication_token_without_acls(values: Values, facts: Facts) -> Iterator[Rul
         and not facts.acls
     ):
         message = "createReplicationToken requires ACLs, which are disabled"
-        yield needs("global.acls.createReplicationToken", "global.acls.manageSystemACLs", message)
+        yield report_missing_dependency("global.acls.createReplicationToken", "global.acls.manageSystemACLs", message)
 
 
 @rule("invalid")
 def bootstrap_token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The Secret reference for the bootstrap token needs both `secretName` and `secretKey`."""
     if facts.server or (facts.external_servers and facts.acls):
-        yield from half_given(values, "global.acls.bootstrapToken", "the bootstrap token")
+        yield from check_secret_reference(values, "global.acls.bootstrapToken", "the bootstrap token")
 
 
 @rule("invalid")
 def replication_token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The Secret reference for the replication token needs both `secretName` and `secretKey`."""
     if facts.acl_init:
-        yield from half_given(values, "global.acls.replicationToken", "the replication token")
+        yield from check_secret_reference(values, "global.acls.replicationToken", "the replication token")
 
 
 @rule("broken")
@@ -49,8 +55,8 @@ def replication_token_made_and_given(values: Values, facts: Facts) -> Iterator[R
         yield RuleFinding(
             "createReplicationToken is true, but a replication token Secret is also set",
             ("global.acls.createReplicationToken", "global.acls.replicationToken.secretName"),
-            remove("global.acls.replicationToken").but(" in the primary datacenter")
-            | set_to("global.acls.createReplicationToken", False).but(" in a secondary datacenter"),
+            remove("global.acls.replicationToken").with_suffix(" in the primary datacenter")
+            | set_to("global.acls.createReplicationToken", False).with_suffix(" in a secondary datacenter"),
         )
 
 
@@ -63,15 +69,17 @@ def vault_acls_without_token_source(values: Values, facts: Facts) -> Iterator[Ru
         yield RuleFinding(
             "Vault is enabled, but the ACL bootstrap token has no Vault path",
             (f"{_VAULT}.enabled", "global.acls.bootstrapToken.secretName"),
-            choose("global.acls.bootstrapToken.secretName", "consul/data/secret/bootstrap").but(" to a Vault path")
-            & choose("global.acls.bootstrapToken.secretKey", "token").but(" to the key at that path"),
+            set_to_choice("global.acls.bootstrapToken.secretName", "consul/data/secret/bootstrap").with_suffix(
+                " to a Vault path"
+            )
+            & set_to_choice("global.acls.bootstrapToken.secretKey", "token").with_suffix(" to the key at that path"),
         )
 
 
 def _check_vault_role(values: Values, role: str, subject: str) -> Iterator[RuleFinding]:
-    if not at(values, f"{_VAULT}.{role}"):
+    if not get_value(values, f"{_VAULT}.{role}"):
         message = f"Vault is enabled, but no Vault role is set for {subject}"
-        hint = choose(f"{_VAULT}.{role}", "consul").but(" to a role in Vault's Kubernetes auth method")
+        hint = set_to_choice(f"{_VAULT}.{role}", "consul").with_suffix(" to a role in Vault's Kubernetes auth method")
         yield RuleFinding(message, (f"{_VAULT}.enabled", f"{_VAULT}.{role}"), hint)
 
 
@@ -122,7 +130,7 @@ def vault_ca_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Agents ignore Vault's CA unless both `secretName` and `secretKey` are set, and then trust only public CAs."""
     ca = values["global"]["secretsBackend"]["vault"]["ca"]
     if facts.vault and (ca["secretName"] or ca["secretKey"]):
-        yield from half_given(values, f"{_VAULT}.ca", "Vault's CA certificate")
+        yield from check_secret_reference(values, f"{_VAULT}.ca", "Vault's CA certificate")
 
 
 @rule("invalid")
@@ -135,7 +143,9 @@ def vault_tls_without_ca_path(values: Values, facts: Facts) -> Iterator[RuleFind
         and not values["global"]["tls"]["caCert"]["secretName"]
     ):
         message = "Vault is enabled, but the CA certificate has no Vault path"
-        hint = choose("global.tls.caCert.secretName", "pki/cert/ca").but(" to a Vault path, such as pki/cert/ca")
+        hint = set_to_choice("global.tls.caCert.secretName", "pki/cert/ca").with_suffix(
+            " to a Vault path, such as pki/cert/ca"
+        )
         yield RuleFinding(message, (f"{_VAULT}.enabled", "global.tls.caCert.secretName"), hint)
 
 
@@ -146,7 +156,7 @@ def vault_tls_without_server_cert(values: Values, facts: Facts) -> Iterator[Rule
     Alternatively, have Vault Agent write `servercert` through annotations, or set `cert_file` in `server.extraConfig`.
     """
     annotations = (values["server"]["annotations"], values["global"]["secretsBackend"]["vault"]["agentAnnotations"])
-    has_own_certificate = "servercert" in str(annotations) or names_option(values, "server", "cert_file")
+    has_own_certificate = "servercert" in str(annotations) or has_agent_option(values, "server", "cert_file")
     if (
         facts.server
         and facts.vault
@@ -155,7 +165,7 @@ def vault_tls_without_server_cert(values: Values, facts: Facts) -> Iterator[Rule
         and not has_own_certificate
     ):
         message = "Vault is enabled, but the server certificate has no Vault path"
-        hint = choose("server.serverCert.secretName", "pki/issue/consul-server").but(
+        hint = set_to_choice("server.serverCert.secretName", "pki/issue/consul-server").with_suffix(
             " to a Vault path, such as pki/issue/consul-server"
         )
         yield RuleFinding(message, (f"{_VAULT}.enabled", "server.serverCert.secretName"), hint)
@@ -175,13 +185,13 @@ def vault_webhook_certs_partly_given(values: Values, facts: Facts) -> Iterator[R
     """The injector reads its webhook certificate from Vault only if the role, certificate path and CA path are set."""
     keys = ("connectInjectRole", "connectInject.tlsCert.secretName", "connectInject.caCert.secretName")
     paths = [f"{_VAULT}.{key}" for key in keys]
-    missing = [path for path in paths if not at(values, path)]
+    missing = [path for path in paths if not get_value(values, path)]
     if facts.connect_inject and 0 < len(missing) < 3:
         yield RuleFinding(
             "the Vault configuration for the injector's webhook certificate is incomplete",
             tuple(paths),
-            together(*(choose(path, "consul") for path in missing))
-            | together(*(remove(path) for path in paths if path not in missing)),
+            combine_hints(*(set_to_choice(path, "consul") for path in missing))
+            | combine_hints(*(remove(path) for path in paths if path not in missing)),
         )
 
 
@@ -194,10 +204,14 @@ def vault_connect_ca_half_given(values: Values, facts: Facts) -> Iterator[RuleFi
     section = f"{_VAULT}.connectCA"
     paths = [f"{section}.{key}" for key in ("address", "rootPKIPath", "intermediatePKIPath")]
     examples = ("https://vault.vault.svc:8200", "connect_root", "dc1/connect_inter")
-    missing = [choose(path, example) for path, example in zip(paths, examples, strict=True) if not at(values, path)]
+    missing = [
+        set_to_choice(path, example)
+        for path, example in zip(paths, examples, strict=True)
+        if not get_value(values, path)
+    ]
     if facts.server and facts.vault and 0 < len(missing) < len(paths):
         message = "Vault will not be used as the service mesh CA, because connectCA is incomplete"
-        yield RuleFinding(message, tuple(path for path in paths if at(values, path)), together(*missing))
+        yield RuleFinding(message, tuple(path for path in paths if get_value(values, path)), combine_hints(*missing))
 
 
 @rule("warning")
@@ -210,7 +224,7 @@ def token_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         ("dns.proxy.aclToken", facts.dns_proxy),
     ):
         if is_enabled:
-            yield from half_given(values, section, "an ACL token")
+            yield from check_secret_reference(values, section, "an ACL token")
 
 
 @rule("invalid")
@@ -219,7 +233,7 @@ def gossip_key_generated_and_supplied(values: Values, facts: Facts) -> Iterator[
     gossip = values["global"]["gossipEncryption"]
     if gossip["autoGenerate"] and (gossip["secretName"] or gossip["secretKey"]):
         secret_paths = [f"global.gossipEncryption.{key}" for key in ("secretName", "secretKey") if gossip[key]]
-        remove_secret = together(*map(remove, secret_paths))
+        remove_secret = combine_hints(*map(remove, secret_paths))
         message = "autoGenerate is true, but a gossip key Secret is also set"
         hint = (
             remove("global.gossipEncryption.autoGenerate") | remove_secret if len(secret_paths) == 2 else remove_secret
@@ -231,14 +245,14 @@ def gossip_key_generated_and_supplied(values: Values, facts: Facts) -> Iterator[
 def gossip_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The Secret reference for the gossip key needs both `secretName` and `secretKey`."""
     if facts.server:
-        yield from half_given(values, "global.gossipEncryption", "the gossip key")
+        yield from check_secret_reference(values, "global.gossipEncryption", "the gossip key")
 
 
 @rule("broken")
 def client_gossip_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Client agents start without gossip encryption unless both `secretName` and `secretKey` are set."""
     if facts.client and not facts.server:
-        yield from half_given(values, "global.gossipEncryption", "the gossip key")
+        yield from check_secret_reference(values, "global.gossipEncryption", "the gossip key")
 
 
 @rule("broken")
@@ -247,11 +261,13 @@ def gossip_generated_under_vault(values: Values, facts: Facts) -> Iterator[RuleF
     if facts.vault and values["global"]["gossipEncryption"]["autoGenerate"]:
         use_vault_key = (
             remove("global.gossipEncryption.autoGenerate")
-            & choose("global.gossipEncryption.secretName", "consul/data/secret/gossip")
-            & choose("global.gossipEncryption.secretKey", "key")
+            & set_to_choice("global.gossipEncryption.secretName", "consul/data/secret/gossip")
+            & set_to_choice("global.gossipEncryption.secretKey", "key")
         )
         message = "autoGenerate stores the gossip key in a Kubernetes Secret, but the agents read it from Vault"
-        hint = Hint(f"store a key from `openssl rand -base64 32` in Vault, then {use_vault_key}", use_vault_key.ways)
+        hint = Hint(
+            f"store a key from `openssl rand -base64 32` in Vault, then {use_vault_key}", use_vault_key.alternatives
+        )
         yield RuleFinding(message, ("global.gossipEncryption.autoGenerate", f"{_VAULT}.enabled"), hint)
 
 
@@ -267,10 +283,12 @@ def ca_cert_without_ca_key(values: Values, facts: Facts) -> Iterator[RuleFinding
         yield RuleFinding(
             "the CA certificate is set without its key, so the server certificate will be signed by a different CA",
             ("global.tls.caCert.secretName", "global.tls.caKey.secretName"),
-            choose("global.tls.caKey.secretName", "consul-ca-key")
-            | choose("server.serverCert.secretName", "consul-server").but(" to a certificate signed by that CA"),
+            set_to_choice("global.tls.caKey.secretName", "consul-ca-key")
+            | set_to_choice("server.serverCert.secretName", "consul-server").with_suffix(
+                " to a certificate signed by that CA"
+            ),
             # the Secret's name contains the release name, which is unknown until install time
-            doubtful=not name_prefix and ca.endswith("-ca-cert"),
+            is_uncertain=not name_prefix and ca.endswith("-ca-cert"),
         )
 
 
@@ -282,7 +300,7 @@ def tls_off_with_https_ui(values: Values, facts: Facts) -> Iterator[RuleFinding]
         yield RuleFinding(
             "the UI's HTTPS node port is set, but TLS is disabled",
             ("ui.service.nodePort.https", "global.tls.enabled"),
-            together(set_to("global.tls.enabled", True), *needed_by_tls(values, facts))
+            combine_hints(set_to("global.tls.enabled", True), *suggest_tls_prerequisites(values, facts))
             | (set_to("ui.service.nodePort.http", port) & remove("ui.service.nodePort.https")),
         )
 
@@ -294,7 +312,7 @@ def tls_not_verified(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     Disable verification only temporarily, while rolling out TLS.
     """
     if facts.tls and not values["global"]["tls"]["verify"]:
-        hint = set_to("global.tls.verify", True).but(" once all agents have certificates")
+        hint = set_to("global.tls.verify", True).with_suffix(" once all agents have certificates")
         yield RuleFinding("TLS is enabled, but certificate verification is disabled", ("global.tls.verify",), hint)
 
 
@@ -303,5 +321,5 @@ def acls_without_tls(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Without TLS, ACL tokens are sent in plain text, and anyone who can read the traffic can reuse them."""
     if facts.acls and not facts.tls:
         message = "ACLs are enabled without TLS, so tokens will be sent in plain text"
-        hint = together(set_to("global.tls.enabled", True), *needed_by_tls(values, facts))
+        hint = combine_hints(set_to("global.tls.enabled", True), *suggest_tls_prerequisites(values, facts))
         yield RuleFinding(message, ("global.acls.manageSystemACLs", "global.tls.enabled"), hint)

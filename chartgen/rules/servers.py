@@ -8,19 +8,19 @@ from ipaddress import ip_address
 from chartgen import schema
 from chartgen.findings import Hint
 from chartgen.findings.caveats import warn_of_disruption
-from chartgen.findings.hints import Edit, choose, remove, set_to, together
-from chartgen.rules.helpers import Values, at, loads_files, names_option, whole_number
-from chartgen.rules.rule import RuleFinding, half_given, needs, rule
+from chartgen.findings.hints import Edit, combine_hints, remove, set_to, set_to_choice
+from chartgen.rules.helpers import Values, get_value, has_agent_option, has_external_config, to_int
+from chartgen.rules.rule import RuleFinding, check_secret_reference, report_missing_dependency, rule
 from chartgen.schema.facts import Facts
 
-_HOSTS_HINT = choose("externalServers.hosts", ["consul.example.com"])
-_CA_HINT = choose("global.tls.caCert.secretName", "consul-ca")
+_HOSTS_HINT = set_to_choice("externalServers.hosts", ["consul.example.com"])
+_CA_HINT = set_to_choice("global.tls.caCert.secretName", "consul-ca")
 _SERVER_NAME = "externalServers.tlsServerName"
 _AUTOLOAD = "global.enterpriseLicense.enableLicenseAutoload"
-_NO_ADDRESS = RuleFinding(
+_NO_HOSTS_FINDING = RuleFinding(
     "external servers are enabled, but externalServers.hosts is empty",
     ("externalServers.enabled", "externalServers.hosts"),
-    _HOSTS_HINT.but(" to their addresses"),
+    _HOSTS_HINT.with_suffix(" to their addresses"),
 )
 
 
@@ -39,9 +39,9 @@ def both_own_and_external_servers(values: Values, facts: Facts) -> Iterator[Rule
 def bootstrap_expect_below_replicas(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Servers that elect a leader before all have joined can form two separate clusters (split brain)."""
     expect, replicas = values["server"]["bootstrapExpect"], values["server"]["replicas"]
-    if facts.server and expect and whole_number(expect) < whole_number(replicas):
+    if facts.server and expect and to_int(expect) < to_int(replicas):
         message = f"{expect} servers will elect a leader without waiting for all {replicas}"
-        hint = remove("server.bootstrapExpect").but("; it defaults to server.replicas")
+        hint = remove("server.bootstrapExpect").with_suffix("; it defaults to server.replicas")
         yield RuleFinding(message, ("server.bootstrapExpect", "server.replicas"), hint)
 
 
@@ -52,17 +52,17 @@ def bootstrap_expect_above_replicas(values: Values, facts: Facts) -> Iterator[Ru
     If other servers join from outside this Helm release, list them under `retry_join` in `server.extraConfig`.
     """
     expect, replicas = values["server"]["bootstrapExpect"], values["server"]["replicas"]
-    is_above = expect and whole_number(expect) > whole_number(replicas) > 0
-    if facts.server and is_above and not names_option(values, "server", "retry_join"):
+    is_above = expect and to_int(expect) > to_int(replicas) > 0
+    if facts.server and is_above and not has_agent_option(values, "server", "retry_join"):
         yield RuleFinding(
             f"the servers will never elect a leader: bootstrapExpect is {expect}, but replicas is {replicas}",
             ("server.bootstrapExpect", "server.replicas"),
             # older charts defaulted to three servers, which may still be running
-            set_to("server.replicas", whole_number(expect)).but(
+            set_to("server.replicas", to_int(expect)).with_suffix(
                 f", or remove server.bootstrapExpect if you want only {replicas}; if servers join from outside this "
                 "release, list them under retry_join in server.extraConfig"
             ),
-            doubtful=loads_files(values, "server"),
+            is_uncertain=has_external_config(values, "server"),
         )
 
 
@@ -73,21 +73,21 @@ def server_replicas_none(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     If you scaled the servers down on purpose, keep `server.bootstrapExpect` at the usual count to make this only a
     warning.
     """
-    bootstrap_expect = whole_number(values["server"]["bootstrapExpect"])
-    if facts.server and whole_number(values["server"]["replicas"]) < 1:
+    bootstrap_expect = to_int(values["server"]["bootstrapExpect"])
+    if facts.server and to_int(values["server"]["replicas"]) < 1:
         path = "server.replicas"
-        hint = choose(path, 3).but(" to 1, 3 or 5")
+        hint = set_to_choice(path, 3).with_suffix(" to 1, 3 or 5")
         if bootstrap_expect > 0:
-            hint = set_to(path, bootstrap_expect).but(" to start them again")
-        yield RuleFinding("servers are enabled, but have no replicas", (path,), hint, doubtful=bootstrap_expect > 0)
+            hint = set_to(path, bootstrap_expect).with_suffix(" to start them again")
+        yield RuleFinding("servers are enabled, but have no replicas", (path,), hint, is_uncertain=bootstrap_expect > 0)
 
 
 @rule("warning")
 def mesh_disabled_on_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Sidecars and gateways get their certificates from the servers, which issue none while the mesh is disabled."""
-    is_disabled = not values["server"]["connect"] and not names_option(values, "server", "connect")
+    is_disabled = not values["server"]["connect"] and not has_agent_option(values, "server", "connect")
     if facts.server and facts.connect_inject and is_disabled:
-        yield needs(
+        yield report_missing_dependency(
             "connectInject.enabled",
             "server.connect",
             "the injector is enabled, but the servers disable the service mesh; sidecars and gateways will not start",
@@ -97,7 +97,7 @@ def mesh_disabled_on_servers(values: Values, facts: Facts) -> Iterator[RuleFindi
 @rule("warning")
 def server_replicas_even(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An even number of servers tolerates no more failures than the next lower odd number."""
-    replicas = whole_number(values["server"]["replicas"])
+    replicas = to_int(values["server"]["replicas"])
     if facts.server and replicas > 0 and replicas % 2 == 0:
         count_paths = ["server.replicas", *(["server.bootstrapExpect"] if values["server"]["bootstrapExpect"] else [])]
         alternatives = [
@@ -121,7 +121,7 @@ def no_servers_anywhere(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     release in the cluster, put their Service in `externalServers.hosts`.
     """
     gateways = ("meshGateway", "ingressGateways", "terminatingGateways")
-    dependents = [*filter(facts.on, ("connectInject", "syncCatalog", *gateways, "telemetryCollector"))]
+    dependents = [*filter(facts.is_enabled, ("connectInject", "syncCatalog", *gateways, "telemetryCollector"))]
     # named-partition-without-external-servers covers partition clusters
     if dependents and not facts.server and not facts.external_servers and not facts.non_default_partition:
         message = f"{dependents[0]} is enabled, but has no servers to connect to"
@@ -130,7 +130,7 @@ def no_servers_anywhere(values: Values, facts: Facts) -> Iterator[RuleFinding]:
             ("server.enabled", "externalServers.enabled", *(f"{section}.enabled" for section in dependents)),
             (set_to("externalServers.enabled", True) & _HOSTS_HINT)
             | set_to("server.enabled", True)
-            | together(*(set_to(f"{section}.enabled", False) for section in dependents)),
+            | combine_hints(*(set_to(f"{section}.enabled", False) for section in dependents)),
         )
 
 
@@ -141,7 +141,7 @@ def server_cert_without_ca(values: Values, facts: Facts) -> Iterator[RuleFinding
     has_certificate = facts.server and values["server"]["serverCert"]["secretName"] and not (facts.vault and facts.tls)
     if has_certificate and not values["global"]["tls"]["caCert"]["secretName"]:
         message = "a server certificate is set without the CA that signed it"
-        hint = _CA_HINT.but(" (and secretKey) to the CA's Secret")
+        hint = _CA_HINT.with_suffix(" (and secretKey) to the CA's Secret")
         yield RuleFinding(message, ("server.serverCert.secretName", "global.tls.caCert.secretName"), hint)
 
 
@@ -159,21 +159,23 @@ def audit_log_without_acls(values: Values, facts: Facts) -> Iterator[RuleFinding
     """Audit logging requires ACLs, because each entry records the token that made the request."""
     if facts.server and values["server"]["auditLogs"]["enabled"] and not facts.acls:
         message = "audit logs require ACLs, which are disabled"
-        yield needs("server.auditLogs.enabled", "global.acls.manageSystemACLs", message)
+        yield report_missing_dependency("server.auditLogs.enabled", "global.acls.manageSystemACLs", message)
 
 
 @rule("invalid")
 def snapshot_config_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The Secret reference for the snapshot agent's configuration needs both `secretName` and `secretKey`."""
     if facts.server and values["server"]["snapshotAgent"]["enabled"]:
-        yield from half_given(values, "server.snapshotAgent.configSecret", "the snapshot agent's configuration")
+        yield from check_secret_reference(
+            values, "server.snapshotAgent.configSecret", "the snapshot agent's configuration"
+        )
 
 
 @rule("invalid")
 def license_secret_half_given(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The Secret reference for the Enterprise license needs both `secretName` and `secretKey`."""
     if facts.server or facts.client:
-        yield from half_given(values, "global.enterpriseLicense", "the license")
+        yield from check_secret_reference(values, "global.enterpriseLicense", "the license")
 
 
 @rule("warning")
@@ -181,7 +183,7 @@ def license_not_autoloaded(values: Values, facts: Facts) -> Iterator[RuleFinding
     """Consul 1.10 and later read the license only at startup. The job that applies it later is for older versions."""
     if facts.server and facts.has_license and not facts.vault and not facts.license_autoload:
         message = "license autoloading is disabled, and the job that applies the license only works before Consul 1.10"
-        hint = remove(_AUTOLOAD).but(", unless global.image is older than 1.10")
+        hint = remove(_AUTOLOAD).with_suffix(", unless global.image is older than 1.10")
         yield RuleFinding(message, (_AUTOLOAD, "global.image"), hint)
 
 
@@ -190,7 +192,7 @@ def license_job_under_vault(values: Values, facts: Facts) -> Iterator[RuleFindin
     """With Vault, the job that applies the license reads a file that does not exist in its pod."""
     if facts.server and facts.vault and facts.has_license and not facts.license_autoload:
         message = "the license job cannot read the license from Vault, and will fail after 20 minutes"
-        hint = remove(_AUTOLOAD).but("; the servers read the license directly from Vault")
+        hint = remove(_AUTOLOAD).with_suffix("; the servers read the license directly from Vault")
         yield RuleFinding(message, (_AUTOLOAD, "global.secretsBackend.vault.enabled"), hint)
 
 
@@ -200,12 +202,12 @@ def expose_serf_port_moved(values: Values, facts: Facts) -> Iterator[RuleFinding
 
     Only client agents use gossip, so this is only a warning for admin partitions without client agents.
     """
-    if facts.expose_servers and whole_number(values["server"]["ports"]["serflan"]["port"]) != 8301:
+    if facts.expose_servers and to_int(values["server"]["ports"]["serflan"]["port"]) != 8301:
         yield RuleFinding(
             "the Service that exposes the servers uses gossip port 8301, but the servers use a different port",
             ("server.ports.serflan.port", "server.exposeService.enabled"),
             remove("server.ports.serflan.port") | set_to("server.exposeService.enabled", False),
-            doubtful=facts.partitions and not facts.client,
+            is_uncertain=facts.partitions and not facts.client,
         )
 
 
@@ -216,7 +218,7 @@ def external_servers_without_hosts(values: Values, facts: Facts) -> Iterator[Rul
         return
     tls, is_needed = values["global"]["tls"], facts.connect_inject or facts.client or facts.non_default_partition
     if is_needed or (values["tests"]["enabled"] and facts.tls and tls["enableAutoEncrypt"]):
-        yield _NO_ADDRESS
+        yield _NO_HOSTS_FINDING
 
 
 @rule("broken")
@@ -229,7 +231,7 @@ def external_hosts_empty_elsewhere(values: Values, facts: Facts) -> Iterator[Rul
         and not facts.client
         and (facts.acls or facts.sync_catalog or facts.dns_proxy)
     ):
-        yield _NO_ADDRESS
+        yield _NO_HOSTS_FINDING
 
 
 @rule("warning")
@@ -237,7 +239,9 @@ def external_https_port_without_tls(values: Values, facts: Facts) -> Iterator[Ru
     """With TLS disabled, components send plain HTTP to this port, but servers expect HTTPS on port 8501."""
     if facts.external_servers and not facts.tls and values["externalServers"]["httpsPort"] == 8501:
         message = "TLS is disabled, but 8501 is the servers' HTTPS port"
-        hint = set_to("externalServers.httpsPort", 8500).but(", or set global.tls.enabled: true if the servers use TLS")
+        hint = set_to("externalServers.httpsPort", 8500).with_suffix(
+            ", or set global.tls.enabled: true if the servers use TLS"
+        )
         yield RuleFinding(message, ("externalServers.httpsPort", "global.tls.enabled", "externalServers.enabled"), hint)
 
 
@@ -248,7 +252,7 @@ def external_servers_tls_without_ca(values: Values, facts: Facts) -> Iterator[Ru
         yield RuleFinding(
             "the external servers use TLS, but their CA certificate is not set",
             ("externalServers.enabled", "global.tls.caCert.secretName", "externalServers.useSystemRoots"),
-            _CA_HINT | set_to("externalServers.useSystemRoots", True).but(" for a public CA"),
+            _CA_HINT | set_to("externalServers.useSystemRoots", True).with_suffix(" for a public CA"),
         )
 
 
@@ -260,12 +264,16 @@ def external_hosts_only_first(values: Values, facts: Facts) -> Iterator[RuleFind
     """
     hosts = values["externalServers"]["hosts"] if facts.external_servers else None
     if hosts and len(hosts) > 1:
-        hint = choose("externalServers.hosts", ["consul.example.com"]).but(" to one DNS name for all servers")
+        hint = set_to_choice("externalServers.hosts", ["consul.example.com"]).with_suffix(
+            " to one DNS name for all servers"
+        )
         if all(map(_is_ip_address, hosts)):
             suffix = (
-                " together with externalServers.tlsServerName" if facts.tls and not at(values, _SERVER_NAME) else ""
+                " together with externalServers.tlsServerName"
+                if facts.tls and not get_value(values, _SERVER_NAME)
+                else ""
             )
-            hint = hint.but(f', or to ["exec=echo {" ".join(hosts)}"]{suffix}')
+            hint = hint.with_suffix(f', or to ["exec=echo {" ".join(hosts)}"]{suffix}')
         message = f"only the first of the {len(hosts)} entries of externalServers.hosts is used"
         yield RuleFinding(message, (("externalServers", "hosts", 1),), hint)
 
@@ -277,7 +285,7 @@ def external_tls_without_server_name(values: Values, facts: Facts) -> Iterator[R
     An `exec=` command is not a host name, so every TLS handshake fails. With an IP address this is only a warning: it
     works if the certificate lists that address.
     """
-    host = str(facts.external_server_host or "") if facts.tls and not at(values, _SERVER_NAME) else ""
+    host = str(facts.external_server_host or "") if facts.tls and not get_value(values, _SERVER_NAME) else ""
     is_command = host.startswith("exec=")
     if is_command or _is_ip_address(host):
         problem = "will fail: an exec= command provides no server name"
@@ -286,7 +294,7 @@ def external_tls_without_server_name(values: Values, facts: Facts) -> Iterator[R
             f"TLS connections to the external servers {problem}",
             (("externalServers", "hosts", 0), _SERVER_NAME),
             set_to(_SERVER_NAME, f"server.{values['global']['datacenter']}.{values['global']['domain']}"),
-            doubtful=not is_command,
+            is_uncertain=not is_command,
         )
 
 
@@ -322,7 +330,9 @@ def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[Rule
     if is_signing and not facts.tls_init and not facts.has_custom_ca:
         tls = values["global"]["tls"]
         ca_hints = [] if tls["caCert"]["secretName"] else [_CA_HINT]
-        key_hints = [] if tls["caKey"]["secretName"] else [choose("global.tls.caKey.secretName", "consul-ca-key")]
+        key_hints = (
+            [] if tls["caKey"]["secretName"] else [set_to_choice("global.tls.caKey.secretName", "consul-ca-key")]
+        )
         yield RuleFinding(
             "client agents sign their own certificates, which requires both the CA certificate and the CA key",
             (
@@ -331,8 +341,8 @@ def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[Rule
                 "global.tls.caCert.secretName",
                 "global.tls.caKey.secretName",
             ),
-            together(*ca_hints, *key_hints)
-            | together(*ca_hints, set_to("global.tls.enableAutoEncrypt", True)).but(
+            combine_hints(*ca_hints, *key_hints)
+            | combine_hints(*ca_hints, set_to("global.tls.enableAutoEncrypt", True)).with_suffix(
                 " to get certificates from the servers"
             ),
         )
@@ -342,7 +352,7 @@ def outside_agents_without_ca_key(values: Values, facts: Facts) -> Iterator[Rule
 def skip_watch_without_external_servers(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """`skipServerWatch` is for external servers behind a load balancer. In-cluster server addresses change."""
     path = "externalServers.skipServerWatch"
-    if facts.connect_inject and at(values, path) and not facts.external_servers:
+    if facts.connect_inject and get_value(values, path) and not facts.external_servers:
         message = "skipServerWatch requires external servers, which are disabled"
         yield RuleFinding(message, (path, "externalServers.enabled"), remove(path))
 
@@ -363,7 +373,7 @@ def unknown_image_pull_policy(values: Values, facts: Facts) -> Iterator[RuleFind
         "telemetryCollector",
     )
     has_pods = (
-        any(map(facts.on, workloads))
+        any(map(facts.is_enabled, workloads))
         or values["tests"]["enabled"]
         or values["connectInject"]["enabled"]
         or values["syncCatalog"]["cleanupNodeOnRemoval"]
@@ -382,10 +392,10 @@ def unknown_image_pull_policy(values: Values, facts: Facts) -> Iterator[RuleFind
 @rule("broken")
 def enabled_given_as_text(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Helm treats every nonempty string as true, so a quoted `"false"` enables the component."""
-    for path in (*schema.referring("switch"), "global.enabled"):
-        value = at(values, path)
+    for path in (*schema.list_paths_referencing("switch"), "global.enabled"):
+        value = get_value(values, path)
         if isinstance(value, str) and value not in ("-", ""):
-            alternatives = set_to(path, value == "true").ways if value in ("true", "false") else ()
+            alternatives = set_to(path, value == "true").alternatives if value in ("true", "false") else ()
             hint = Hint("use true to keep it enabled, or false without quotes to disable it", alternatives)
             yield RuleFinding(
                 f"{path} is a string, and Helm treats any nonempty string as true", (path,), hint, "true or false"
@@ -408,12 +418,14 @@ def client_agents_without_servers(values: Values, facts: Facts) -> Iterator[Rule
     this is only a warning.
     """
     has_servers = facts.server or facts.external_servers or values["client"]["join"]
-    if facts.client and not has_servers and not names_option(values, "client", "retry_join"):
+    if facts.client and not has_servers and not has_agent_option(values, "client", "retry_join"):
         message = "client agents are enabled, but have no servers to join"
-        hint = choose("client.join", ["consul.example.com"]).but(
+        hint = set_to_choice("client.join", ["consul.example.com"]).with_suffix(
             " to server addresses or a cloud auto-join string (provider=...)"
         )
-        yield RuleFinding(message, ("client.enabled", "client.join"), hint, doubtful=loads_files(values, "client"))
+        yield RuleFinding(
+            message, ("client.enabled", "client.join"), hint, is_uncertain=has_external_config(values, "client")
+        )
 
 
 @rule("broken")
@@ -429,14 +441,14 @@ def agents_without_login(values: Values, facts: Facts) -> Iterator[RuleFinding]:
             ("client.enabled", "global.acls.manageSystemACLs", "externalServers.enabled"),
             (
                 set_to("externalServers.enabled", True)
-                & choose("externalServers.hosts", ["consul-server.consul.svc"])
-                & choose("global.acls.bootstrapToken.secretName", "consul-bootstrap-acl-token")
-                & choose("global.acls.bootstrapToken.secretKey", "token")
-            ).in_words(
+                & set_to_choice("externalServers.hosts", ["consul-server.consul.svc"])
+                & set_to_choice("global.acls.bootstrapToken.secretName", "consul-bootstrap-acl-token")
+                & set_to_choice("global.acls.bootstrapToken.secretKey", "token")
+            ).with_text(
                 "set externalServers.enabled: true, externalServers.hosts to the address of the servers, and "
                 "global.acls.bootstrapToken to a Secret with their bootstrap token"
             ),
-            doubtful=bool(values["global"]["name"] or values.get("fullnameOverride")),
+            is_uncertain=bool(values["global"]["name"] or values.get("fullnameOverride")),
         )
 
 
@@ -445,13 +457,13 @@ def agents_with_own_gossip_key(values: Values, facts: Facts) -> Iterator[RuleFin
     """All agents must share one gossip key. A key generated for this release will not match that of outside servers."""
     path = "global.gossipEncryption.autoGenerate"
     # gossip-generated-under-vault covers Vault
-    if facts.client and not facts.server and not facts.vault and at(values, path):
+    if facts.client and not facts.server and not facts.vault and get_value(values, path):
         message = "the client agents will get a newly generated gossip key that the servers do not have"
         hint = (
             remove(path)
-            & choose("global.gossipEncryption.secretName", "consul-gossip-encryption-key")
-            & choose("global.gossipEncryption.secretKey", "key")
-        ).in_words(
+            & set_to_choice("global.gossipEncryption.secretName", "consul-gossip-encryption-key")
+            & set_to_choice("global.gossipEncryption.secretKey", "key")
+        ).with_text(
             "copy the servers' gossip key Secret into the agents' namespace, and reference it with "
             "global.gossipEncryption.secretName and secretKey instead"
         )
@@ -463,11 +475,11 @@ def stagger_of_start_reversed(values: Values, facts: Facts) -> Iterator[RuleFind
     """The startup delay of client agents is between `minSeconds` and `maxSeconds`, so the two must be in order."""
     stagger = values["client"]["aclInit"]["startupStagger"]
     is_enabled = facts.client and stagger["enabled"]
-    if is_enabled and whole_number(stagger["minSeconds"]) > whole_number(stagger["maxSeconds"]):
+    if is_enabled and to_int(stagger["minSeconds"]) > to_int(stagger["maxSeconds"]):
         yield RuleFinding(
             f"minSeconds ({stagger['minSeconds']}) exceeds maxSeconds ({stagger['maxSeconds']})",
             ("client.aclInit.startupStagger.minSeconds", "client.aclInit.startupStagger.maxSeconds"),
-            choose("client.aclInit.startupStagger.maxSeconds", stagger["minSeconds"]).but(
+            set_to_choice("client.aclInit.startupStagger.maxSeconds", stagger["minSeconds"]).with_suffix(
                 f" to at least {stagger['minSeconds']}"
             ),
         )
@@ -482,5 +494,7 @@ def external_host_with_port(values: Values, facts: Facts) -> Iterator[RuleFindin
         # one colon: an IPv6 address has more
         if isinstance(host, str) and re.fullmatch(r"[^=\s:{]+:[0-9]+", host):
             path = ("externalServers", "hosts", position)
-            hint = set_to(path, host.partition(":")[0]).but("; set ports with externalServers.httpsPort and grpcPort")
+            hint = set_to(path, host.partition(":")[0]).with_suffix(
+                "; set ports with externalServers.httpsPort and grpcPort"
+            )
             yield RuleFinding(f"the host {host} must not include a port", (path,), hint)

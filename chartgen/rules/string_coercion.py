@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from chartgen import values
-from chartgen.findings import Finding, Fix, Path, dotted
+from chartgen.findings import Finding, Fix, KeyPath, format_path
 from chartgen.schema import nodes
 from chartgen.values import helm_scalar, tree
 from chartgen.values.source import Source
@@ -16,19 +16,19 @@ _STRING_MAPS = ("extraEnvironmentVars", "nodeMeta")
 
 def check(user: Mapping[str, Any], sources: Sequence[Source]) -> Iterator[Finding]:
     """Warn about each number or boolean in a string map whose converted form differs from what the file says."""
-    for path, value in _texts(user):
-        spans = values.value_spans_of(path, sources)
+    for path, value in _iter_coerced_values(user):
+        spans = values.find_value_spans(path, sources)
         match = re.match(r"[\w.+-]+", spans[0].text[spans[0].column - 1 :]) if spans and spans[0].text else None
-        written, converted = match[0] if match else "", helm_scalar.go_text(value)
+        written, converted = match[0] if match else "", helm_scalar.format_go_value(value)
         # only if the file has the literal value at this location, not an anchor or alias
-        if written and written != converted and helm_scalar.plain(written) == value:
-            message = f"Helm will change {written} to {converted} when it converts {dotted(path)} to a string"
+        if written and written != converted and helm_scalar.parse_plain_scalar(written) == value:
+            message = f"Helm will change {written} to {converted} when it converts {format_path(path)} to a string"
             hint = f'quote it: "{written}"'
             yield Finding("text-respelt", message, path=path, spans=spans, hint=hint, fix=Fix("replace", path, written))
 
 
-def _texts(user: Mapping[str, Any]) -> Iterator[tuple[Path, Any]]:
+def _iter_coerced_values(user: Mapping[str, Any]) -> Iterator[tuple[KeyPath, Any]]:
     for path, value in tree.walk(user, into_lists=False):
         is_number = isinstance(value, (bool, int, float))
-        if is_number and len(path) > 1 and path[-2] in _STRING_MAPS and nodes.at(path[:-1]) is not None:
+        if is_number and len(path) > 1 and path[-2] in _STRING_MAPS and nodes.find_node(path[:-1]) is not None:
             yield path, value

@@ -3,13 +3,13 @@
 import re
 from collections.abc import Iterator
 
-from chartgen.findings import Path, dotted
-from chartgen.findings.hints import choose
-from chartgen.rules.helpers import Values, at
+from chartgen.findings import KeyPath, format_path
+from chartgen.findings.hints import set_to_choice
+from chartgen.rules.helpers import Values, get_value
 from chartgen.rules.rule import RuleFinding, rule
 from chartgen.schema import templated
 from chartgen.schema.facts import Facts
-from chartgen.values.placeholders import only_names
+from chartgen.values.placeholders import try_replace_name_actions
 
 
 @rule("invalid")
@@ -44,7 +44,7 @@ _PLACEHOLDERS = r"\{\{(Service\.(Name|Namespace|Partition)|Datacenter)\}\}"
 def dashboard_url_unknown_placeholder(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The Consul UI supports four placeholders, written without spaces. Any other placeholder breaks the link."""
     path = "ui.dashboardURLTemplates.service"
-    url = at(values, path)
+    url = get_value(values, path)
     if not facts.server or not isinstance(url, str):
         return
     # blank out the known placeholders with spaces to preserve offsets
@@ -54,25 +54,25 @@ def dashboard_url_unknown_placeholder(values: Values, facts: Facts) -> Iterator[
         message = (
             f"the Consul UI will not substitute {', '.join(dict.fromkeys(occurrence[0] for occurrence in unknown))}"
         )
-        hint = choose(path, "https://grafana.example.com/?service={{Service.Name}}").in_words(
+        hint = set_to_choice(path, "https://grafana.example.com/?service={{Service.Name}}").with_text(
             "use {{Service.Name}}, {{Service.Namespace}}, {{Service.Partition}} or {{Datacenter}}; Helm does "
             "not render templates in this value"
         )
-        yield RuleFinding(message, (path,), hint, inside=unknown[0].start())
+        yield RuleFinding(message, (path,), hint, offset=unknown[0].start())
 
 
-def _templates(facts: Facts) -> list[tuple[Path, str]]:
-    return [*templated.texts(facts.written)]
+def _list_templated_values(facts: Facts) -> list[tuple[KeyPath, str]]:
+    return [*templated.iter_templated_strings(facts.raw_values)]
 
 
 def _check_templates(facts: Facts, kind: str, pattern: str) -> Iterator[RuleFinding]:
-    for path, text in facts.memoize(_templates):
-        if only_names(text) is not None or not templated.is_used(path, facts):
+    for path, text in facts.memoize(_list_templated_values):
+        if try_replace_name_actions(text) is not None or not templated.is_used(path, facts):
             continue
         # imported lazily: few values contain templates, and the evaluator is a fifth of what a check would load
-        from chartgen.validation.template_errors import errors
+        from chartgen.validation.template_errors import find_template_errors
 
-        for error in errors(facts.written, path, text):
+        for error in find_template_errors(facts.raw_values, path, text):
             if error.kind == kind:
-                message = pattern.format(path=dotted(path), message=error.message)
-                yield RuleFinding(message, (path,), error.hint, inside=error.at)
+                message = pattern.format(path=format_path(path), message=error.message)
+                yield RuleFinding(message, (path,), error.hint, offset=error.offset)

@@ -3,26 +3,30 @@
 from collections.abc import Iterator
 
 from chartgen import schema
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.findings.caveats import warn_of_disruption
-from chartgen.findings.hints import choose, remove, set_to, turn_on
-from chartgen.rules.helpers import Values, at, gateways
-from chartgen.rules.rule import RuleFinding, needs, rule
+from chartgen.findings.hints import enable, remove, set_to, set_to_choice
+from chartgen.rules.helpers import Values, get_value, iter_gateways
+from chartgen.rules.rule import RuleFinding, report_missing_dependency, rule
 from chartgen.schema.facts import Facts
 
 
 def _filter_customized(values: Values, *paths: str) -> list[str]:
     """Return the paths whose value is neither empty nor the default."""
-    return [path for path in paths if at(values, path) and at(values, path) != at(schema.defaults(), path)]
+    return [
+        path
+        for path in paths
+        if get_value(values, path) and get_value(values, path) != get_value(schema.load_defaults(), path)
+    ]
 
 
 def _report_unused(enabled_path: str, paths: list[str], message: str, prerequisites: str = "") -> RuleFinding:
     """Report values that have no effect while `enabled_path` is false. Enabling it also requires `prerequisites`."""
     # remove the whole Secret reference, including its secretKey
-    removal = remove(*dict.fromkeys(path.removesuffix(".secretName") for path in paths)).in_words("remove them")
+    removal = remove(*dict.fromkeys(path.removesuffix(".secretName") for path in paths)).with_text("remove them")
     hint = set_to(enabled_path, True) | removal
     if prerequisites:
-        hint = removal.but(f", or set {enabled_path}: true, which requires {prerequisites}")
+        hint = removal.with_suffix(f", or set {enabled_path}: true, which requires {prerequisites}")
         hint = warn_of_disruption(hint, enabled_path)
     return RuleFinding(message, (*paths, enabled_path), hint)
 
@@ -40,7 +44,11 @@ _ENABLED_BY = {
 def settings_of_another_switch(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """These values have no effect until their feature is enabled by a key elsewhere in the values."""
     for path, enabled_path in _ENABLED_BY.items():
-        if _filter_customized(values, path) and not at(values, enabled_path) and (facts.cni or "cni" not in path):
+        if (
+            _filter_customized(values, path)
+            and not get_value(values, enabled_path)
+            and (facts.cni or "cni" not in path)
+        ):
             message = f"{path} has no effect because {enabled_path} is false"
             yield RuleFinding(message, (path, enabled_path), set_to(enabled_path, True) | remove(path))
 
@@ -49,9 +57,9 @@ def settings_of_another_switch(values: Values, facts: Facts) -> Iterator[RuleFin
 def pod_security_context_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Despite its name, `global.podSecurityContext` applies only to the job that saves gateway manifests."""
     path = "global.podSecurityContext.enabled"
-    if at(values, path) and not values["global"]["generateManifests"]:
+    if get_value(values, path) and not values["global"]["generateManifests"]:
         message = "this security context applies only to the global.generateManifests job, which is disabled"
-        hint = remove(path).in_words("remove it; use pods.defaults.securityContext to configure all pods")
+        hint = remove(path).with_text("remove it; use pods.defaults.securityContext to configure all pods")
         yield RuleFinding(message, (path, "global.generateManifests"), hint)
 
 
@@ -59,7 +67,9 @@ def pod_security_context_unused(values: Values, facts: Facts) -> Iterator[RuleFi
 def vault_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Vault values have no effect unless Vault is enabled."""
     vault = "global.secretsBackend.vault"
-    customized = _filter_customized(values, *(path for path in schema.below(vault) if path != f"{vault}.enabled"))
+    customized = _filter_customized(
+        values, *(path for path in schema.list_section_paths(vault) if path != f"{vault}.enabled")
+    )
     if customized and not facts.vault:
         yield _report_unused(
             f"{vault}.enabled", customized, "Vault is configured but disabled", "a Vault role for the servers"
@@ -71,7 +81,7 @@ def external_hosts_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]
     """`externalServers.hosts` has no effect unless external servers are enabled."""
     if values["externalServers"]["hosts"] and not facts.external_servers:
         # no automatic edit for the alternative, which removes servers that may be running
-        hint = remove("externalServers.hosts").but(
+        hint = remove("externalServers.hosts").with_suffix(
             ", or set externalServers.enabled: true and server.enabled: false to use these servers instead"
         )
         yield RuleFinding(
@@ -113,17 +123,21 @@ def federation_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFin
 @rule("warning")
 def namespace_settings_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Unless Consul namespaces are enabled, all services register in the default namespace."""
-    customized: list[str | Path] = []
-    for section in filter(facts.on, ("connectInject", "syncCatalog")):
+    customized: list[str | KeyPath] = []
+    for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         names = ("consulDestinationNamespace", "mirroringK8SPrefix")
         customized += _filter_customized(values, *(f"{section}.consulNamespaces.{name}" for name in names))
-    for section in filter(facts.on, ("ingressGateways", "terminatingGateways")):
+    for section in filter(facts.is_enabled, ("ingressGateways", "terminatingGateways")):
         customized += _filter_customized(values, f"{section}.defaults.consulNamespace")
-        gateway_namespaces = ((path, gateway.get("consulNamespace")) for path, gateway in gateways(values, section))
+        gateway_namespaces = (
+            (path, gateway.get("consulNamespace")) for path, gateway in iter_gateways(values, section)
+        )
         customized += [(*path, "consulNamespace") for path, name in gateway_namespaces if name and name != "default"]
     if customized and not facts.namespaces:
         enabled_path = "global.enableConsulNamespaces"
-        hint = set_to(enabled_path, True).but(" (Consul Enterprise)") | remove(*customized).in_words("remove it")
+        hint = set_to(enabled_path, True).with_suffix(" (Consul Enterprise)") | remove(*customized).with_text(
+            "remove it"
+        )
         yield RuleFinding(
             "a Consul namespace is set, but Consul namespaces are disabled", (*customized, enabled_path), hint
         )
@@ -135,8 +149,8 @@ def partition_name_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]
     customized = _filter_customized(values, "global.adminPartitions.name")
     if customized and not facts.partitions:
         enabled_path = "global.adminPartitions.enabled"
-        enable_hint = turn_on(enabled_path, "global.enableConsulNamespaces").but(" (Consul Enterprise)")
-        hint = enable_hint | remove(*customized).in_words("remove the name")
+        enable_hint = enable(enabled_path, "global.enableConsulNamespaces").with_suffix(" (Consul Enterprise)")
+        hint = enable_hint | remove(*customized).with_text("remove the name")
         yield RuleFinding(
             "an admin partition is set, but admin partitions are disabled", (*customized, enabled_path), hint
         )
@@ -145,9 +159,9 @@ def partition_name_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]
 @rule("warning")
 def destination_namespace_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With namespace mirroring, each service registers in the Consul namespace named after its Kubernetes namespace."""
-    for section in filter(facts.on, ("connectInject", "syncCatalog")):
+    for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         path, mirrored = (f"{section}.consulNamespaces.{key}" for key in ("consulDestinationNamespace", "mirroringK8S"))
-        if _filter_customized(values, path) and facts.namespaces and at(values, mirrored):
+        if _filter_customized(values, path) and facts.namespaces and get_value(values, mirrored):
             hint = set_to(mirrored, False) | remove(path)
             yield RuleFinding(f"{path} has no effect because namespace mirroring is enabled", (path, mirrored), hint)
 
@@ -155,9 +169,9 @@ def destination_namespace_unused(values: Values, facts: Facts) -> Iterator[RuleF
 @rule("warning")
 def no_namespace_allowed(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """An empty `k8sAllowNamespaces` list allows no namespaces. Use `*` to allow all."""
-    for section in filter(facts.on, ("connectInject", "syncCatalog")):
+    for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         path = f"{section}.k8sAllowNamespaces"
-        if not at(values, path):
+        if not get_value(values, path):
             consequence = (
                 "no pods will be injected" if section == "connectInject" else "no Services will be synced to Consul"
             )
@@ -170,7 +184,7 @@ def sync_in_no_direction(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     sync = values["syncCatalog"]
     if facts.sync_catalog and not sync["toConsul"] and not sync["toK8S"]:
         to_consul, to_k8s, enabled_path = "syncCatalog.toConsul", "syncCatalog.toK8S", "syncCatalog.enabled"
-        hint = (set_to(to_consul, True) | set_to(to_k8s, True)).in_words("enable one of them") | set_to(
+        hint = (set_to(to_consul, True) | set_to(to_k8s, True)).with_text("enable one of them") | set_to(
             enabled_path, False
         )
         yield RuleFinding(
@@ -181,13 +195,13 @@ def sync_in_no_direction(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 @rule("warning")
 def namespace_allowed_and_denied(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """A denied namespace is always ignored, even if it is also allowed."""
-    for section in filter(facts.on, ("connectInject", "syncCatalog")):
+    for section in filter(facts.is_enabled, ("connectInject", "syncCatalog")):
         allowed = {name for name in values[section]["k8sAllowNamespaces"] or [] if isinstance(name, str)}
         for index, name in enumerate(values[section]["k8sDenyNamespaces"] or []):
             if name == "*" or (isinstance(name, str) and name in allowed):
                 subject = "all namespaces are" if name == "*" else f"the namespace {name} is both allowed and"
                 path = (section, "k8sDenyNamespaces", index)
-                hint = remove(path).in_words(f"remove it from {section}.k8sDenyNamespaces")
+                hint = remove(path).with_text(f"remove it from {section}.k8sDenyNamespaces")
                 yield RuleFinding(f"{subject} denied", (path, f"{section}.k8sAllowNamespaces"), hint)
 
 
@@ -198,7 +212,7 @@ def request_limits_without_rates(values: Values, facts: Facts) -> Iterator[RuleF
     is_enabled = facts.server and limits["mode"] in ("permissive", "enforce")
     if is_enabled and limits["readRate"] == limits["writeRate"] == -1:
         mode, read, write = (f"server.limits.requestLimits.{key}" for key in ("mode", "readRate", "writeRate"))
-        hint = (choose(read, 500) & choose(write, 100)).in_words("set readRate and writeRate")
+        hint = (set_to_choice(read, 500) & set_to_choice(write, 100)).with_text("set readRate and writeRate")
         yield RuleFinding("request limits are enabled, but no rate is set", (mode, read), hint)
 
 
@@ -207,9 +221,9 @@ def request_rates_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The servers ignore the read and write rates while the request limit mode is `disabled`."""
     section = "server.limits.requestLimits"
     customized = _filter_customized(values, f"{section}.readRate", f"{section}.writeRate")
-    if facts.server and customized and at(values, f"{section}.mode") == "disabled":
+    if facts.server and customized and get_value(values, f"{section}.mode") == "disabled":
         advice = f"set {section}.mode: permissive, which only logs, then enforce"
-        hint = choose(f"{section}.mode", "permissive").in_words(advice) | remove(*customized)
+        hint = set_to_choice(f"{section}.mode", "permissive").with_text(advice) | remove(*customized)
         yield RuleFinding(
             "a request rate is set, but request limits are disabled", (*customized, f"{section}.mode"), hint
         )
@@ -227,7 +241,9 @@ def update_partition_holds_all(values: Values, facts: Facts) -> Iterator[RuleFin
         and partition >= replicas
     ):
         message = "updatePartition prevents every server from being updated"
-        hint = choose("server.updatePartition", replicas - 1).in_words("lower server.updatePartition step by step to 0")
+        hint = set_to_choice("server.updatePartition", replicas - 1).with_text(
+            "lower server.updatePartition step by step to 0"
+        )
         yield RuleFinding(message, ("server.updatePartition", "server.replicas"), hint)
 
 
@@ -236,18 +252,18 @@ def dns_redirection_without_dns(values: Values, facts: Facts) -> Iterator[RuleFi
     """Sidecars can redirect DNS queries only if the Consul DNS Service is enabled."""
     if facts.connect_inject and values["dns"]["enableRedirection"] is True and not facts.dns:
         message = "DNS redirection requires the Consul DNS Service, which is disabled"
-        yield needs("dns.enableRedirection", "dns.enabled", message)
+        yield report_missing_dependency("dns.enableRedirection", "dns.enabled", message)
 
 
 @rule("warning")
 def dns_service_without_pods(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The Consul DNS Service routes to servers and client agents. With neither, DNS queries fail."""
     explicit_path = next(
-        (path for path in ("dns.clusterIP", "dns.enabled") if at(values, path) not in (None, False, "-")), ""
+        (path for path in ("dns.clusterIP", "dns.enabled") if get_value(values, path) not in (None, False, "-")), ""
     )
     if explicit_path and facts.dns and not (facts.dns_proxy or facts.server or facts.client):
         message = "the Consul DNS Service will have no endpoints: this release has neither servers nor client agents"
-        hint = set_to("dns.proxy.enabled", True).but(" to forward queries to the external servers")
+        hint = set_to("dns.proxy.enabled", True).with_suffix(" to forward queries to the external servers")
         yield RuleFinding(message, (explicit_path,), hint)
 
 
@@ -255,7 +271,7 @@ def dns_service_without_pods(values: Values, facts: Facts) -> Iterator[RuleFindi
 def dns_token_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With managed ACLs, the DNS proxy logs in to get its own token and ignores `dns.proxy.aclToken`."""
     path = "dns.proxy.aclToken"
-    if facts.dns_proxy and facts.acls and at(values, f"{path}.secretName"):
+    if facts.dns_proxy and facts.acls and get_value(values, f"{path}.secretName"):
         message = "the DNS proxy ignores this token: with managed ACLs, it gets its own"
         yield RuleFinding(message, (f"{path}.secretName", "global.acls.manageSystemACLs"), remove(path))
 
@@ -264,16 +280,18 @@ def dns_token_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 def gateway_accounts_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The injector creates the ServiceAccount of each API gateway, without annotations from the values."""
     path = "connectInject.apiGateway.serviceAccount.annotations"
-    if facts.connect_inject and at(values, path):
+    if facts.connect_inject and get_value(values, path):
         message = "ServiceAccount annotations for API gateways have no effect"
-        yield RuleFinding(message, (path,), remove(path).but(", and annotate the Gateway's ServiceAccount directly"))
+        yield RuleFinding(
+            message, (path,), remove(path).with_suffix(", and annotate the Gateway's ServiceAccount directly")
+        )
 
 
 @rule("warning")
 def wan_address_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """`meshGateway.wanAddress.source` determines which of the other WAN address values are used."""
     source, section = values["meshGateway"]["wanAddress"]["source"], "meshGateway.wanAddress"
-    if facts.mesh_gateway and source != "Static" and at(values, f"{section}.static"):
+    if facts.mesh_gateway and source != "Static" and get_value(values, f"{section}.static"):
         message = f"the static WAN address has no effect because the source is {source}"
         hint = set_to(f"{section}.source", "Static") | remove(f"{section}.static")
         yield RuleFinding(message, (f"{section}.static", f"{section}.source"), hint)
@@ -281,8 +299,8 @@ def wan_address_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
         yield RuleFinding(
             "the WAN port has no effect: the mesh gateway advertises its Service port",
             (f"{section}.port", f"{section}.source"),
-            remove(f"{section}.port").but(
-                f", and set meshGateway.service.port: {at(values, f'{section}.port')} if you want that port"
+            remove(f"{section}.port").with_suffix(
+                f", and set meshGateway.service.port: {get_value(values, f'{section}.port')} if you want that port"
             ),
         )
 
@@ -291,9 +309,14 @@ def wan_address_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
 def stagger_without_time(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The startup delay of client agents is a random time up to `maxSeconds`, which defaults to 0."""
     path = "client.aclInit.startupStagger"
-    if facts.client and facts.acls and at(values, f"{path}.enabled") and not at(values, f"{path}.maxSeconds"):
+    if (
+        facts.client
+        and facts.acls
+        and get_value(values, f"{path}.enabled")
+        and not get_value(values, f"{path}.maxSeconds")
+    ):
         message = "the startup stagger has no effect because maxSeconds is 0"
-        hint = choose(f"{path}.maxSeconds", 30) | set_to(f"{path}.enabled", False)
+        hint = set_to_choice(f"{path}.maxSeconds", 30) | set_to(f"{path}.enabled", False)
         yield RuleFinding(message, (f"{path}.enabled", f"{path}.maxSeconds"), hint)
 
 
@@ -306,7 +329,9 @@ def telemetry_without_collector(values: Values, facts: Facts) -> Iterator[RuleFi
         and not facts.telemetry_collector
     ):
         message = "sidecars will send metrics to the telemetry collector, which is disabled"
-        yield needs("global.metrics.enableTelemetryCollector", "telemetryCollector.enabled", message)
+        yield report_missing_dependency(
+            "global.metrics.enableTelemetryCollector", "telemetryCollector.enabled", message
+        )
 
 
 @rule("warning")
@@ -319,7 +344,7 @@ def ui_ingress_without_service(values: Values, facts: Facts) -> Iterator[RuleFin
         and not values["ui"]["service"]["enabled"]
     ):
         message = "the UI Ingress requires the UI Service, which is disabled"
-        yield needs("ui.ingress.enabled", "ui.service.enabled", message)
+        yield report_missing_dependency("ui.ingress.enabled", "ui.service.enabled", message)
 
 
 @rule("warning")
@@ -333,7 +358,7 @@ def parts_of_servers_unused(values: Values, facts: Facts) -> Iterator[RuleFindin
         "global.globalRegistry",
     ):
         path = f"{section}.enabled"
-        if not facts.server and at(values, path) is True:
+        if not facts.server and get_value(values, path) is True:
             message = f"{path} has no effect because this release has no servers"
             yield RuleFinding(message, (path, "server.enabled"), set_to(path, False))
 
@@ -343,8 +368,8 @@ def additional_names_unused(values: Values, facts: Facts) -> Iterator[RuleFindin
     """Additional SANs apply only to the generated server certificate, not to a custom certificate."""
     customized = _filter_customized(values, "global.tls.serverAdditionalDNSSANs", "global.tls.serverAdditionalIPSANs")
     certificate_path = "server.serverCert.secretName"
-    if facts.server and facts.tls and not facts.vault and at(values, certificate_path) and customized:
-        hint = remove(*customized).in_words("remove them, and add the SANs to your own certificate")
+    if facts.server and facts.tls and not facts.vault and get_value(values, certificate_path) and customized:
+        hint = remove(*customized).with_text("remove them, and add the SANs to your own certificate")
         yield RuleFinding(
             "additional SANs have no effect on a custom server certificate", (*customized, certificate_path), hint
         )
@@ -354,4 +379,6 @@ def additional_names_unused(values: Values, facts: Facts) -> Iterator[RuleFindin
 def prometheus_without_metrics(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The bundled Prometheus scrapes only Consul, so it collects nothing while metrics are disabled."""
     if values["prometheus"]["enabled"] and not values["global"]["metrics"]["enabled"]:
-        yield needs("prometheus.enabled", "global.metrics.enabled", "Prometheus is enabled, but metrics are disabled")
+        yield report_missing_dependency(
+            "prometheus.enabled", "global.metrics.enabled", "Prometheus is enabled, but metrics are disabled"
+        )

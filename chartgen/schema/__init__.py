@@ -5,173 +5,181 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any
 
 from chartgen import bundle
-from chartgen.findings import Path, dotted
+from chartgen.findings import KeyPath, format_path
 from chartgen.schema import consul_versions
 from chartgen.values import access_tracking, tree
 from chartgen.values.access_tracking import Section
 
 # the first word of `errorMessage` and `patternErrorMessage` in the schema
-EXPECTED = "Expected "
+EXPECTED_PREFIX = "Expected "
 # marks an editor-only subschema; its value holds the keywords that replace the subschema everywhere else
-FOR_EDITORS = "x-for-editors"
+EDITOR_ONLY_KEYWORD = "x-for-editors"
 
 
-def of_release(name: str) -> bytes:
+def read_schema_file(name: str) -> bytes:
     """Read a generated schema file for the current Consul version. Older versions have their own subdirectories."""
-    version = consul_versions.current()
-    directory = "" if version == consul_versions.newest() else f"{version.name}/"
-    return bundle.read(f"schema/{directory}{name}")
+    version = consul_versions.get_current_version()
+    directory = "" if version == consul_versions.get_newest_version() else f"{version.name}/"
+    return bundle.read_bundled_file(f"schema/{directory}{name}")
 
 
-@consul_versions.cached
+@consul_versions.cache_per_version
 def _load_table(name: str) -> dict[str, Any]:
     """Load a generated JSON file for the current Consul version. The result is shared; do not mutate it."""
-    table: dict[str, Any] = json.loads(of_release(f"{name}.json"))
+    table: dict[str, Any] = json.loads(read_schema_file(f"{name}.json"))
     return table
 
 
-def defaults() -> dict[str, Any]:
+def load_defaults() -> dict[str, Any]:
     """Return the default values as a nested map."""
     return _load_table("defaults")
 
 
-def sections() -> dict[str, Any]:
+def load_sections() -> dict[str, Any]:
     """Return the tree of sections. Every key that is not in it holds a value."""
     return _load_table("sections")
 
 
-def shape() -> dict[str, Any]:
+def load_validation_schema() -> dict[str, Any]:
     """Return the JSON Schema without descriptions."""
     return _load_table("shapes")
 
 
-def texts() -> dict[str, str]:
+def load_embedded_formats() -> dict[str, str]:
     """Return the format, `yaml` or `json`, of each value that accepts a string instead of a map or list."""
     return _load_table("texts")
 
 
-@consul_versions.cached
-def document() -> dict[str, Any]:
+@consul_versions.cache_per_version
+def load_full_schema() -> dict[str, Any]:
     """Return the JSON Schema (draft-07) of the values, with descriptions but without editor-only subschemas."""
-    json_schema: dict[str, Any] = json.loads(of_release("values.schema.json"), object_hook=_strip_editor_schemas)
+    json_schema: dict[str, Any] = json.loads(read_schema_file("values.schema.json"), object_hook=_strip_editor_schemas)
     return json_schema
 
 
 def _strip_editor_schemas(node: dict[str, Any]) -> dict[str, Any]:
     for keyword in ("allOf", "anyOf"):
         subschemas = node.get(keyword)
-        if isinstance(subschemas, list) and FOR_EDITORS in subschemas[-1]:
-            node.update(subschemas.pop()[FOR_EDITORS])
+        if isinstance(subschemas, list) and EDITOR_ONLY_KEYWORD in subschemas[-1]:
+            node.update(subschemas.pop()[EDITOR_ONLY_KEYWORD])
             if not subschemas:
                 del node[keyword]
     return node
 
 
-@consul_versions.cached
-def not_built() -> tuple[str, ...]:
+@consul_versions.cache_per_version
+def list_unsupported_sections() -> tuple[str, ...]:
     """Return the dotted paths of the values that chartgen accepts only at their defaults."""
-    return tuple(json.loads(of_release("not_built.json")))
+    return tuple(json.loads(read_schema_file("not_built.json")))
 
 
-def find_not_built(path: Path) -> str | None:
+def find_unsupported_section(path: KeyPath) -> str | None:
     """Return the section of `not_built()` that contains `path`, if any."""
-    return next((name for name in not_built() if path[: name.count(".") + 1] == tuple(name.split("."))), None)
+    return next(
+        (name for name in list_unsupported_sections() if path[: name.count(".") + 1] == tuple(name.split("."))), None
+    )
 
 
-@consul_versions.cached
-def texts_of(format_name: str) -> tuple[str, ...]:
+@consul_versions.cache_per_version
+def list_embedded_paths(format_name: str) -> tuple[str, ...]:
     """Return the dotted paths of the values that accept a string in a format: `yaml` or `json`."""
-    return tuple(path for path, embedded_format in texts().items() if embedded_format == format_name)
+    return tuple(path for path, embedded_format in load_embedded_formats().items() if embedded_format == format_name)
 
 
-@consul_versions.cached
-def below(section: str) -> tuple[str, ...]:
+@consul_versions.cache_per_version
+def list_section_paths(section: str) -> tuple[str, ...]:
     """Return the dotted paths of the values in a section and its subsections."""
     path = tuple(section.split("."))
-    return tuple(map(dotted, tree.leaves(tree.at(defaults(), path), path)))
+    return tuple(map(format_path, tree.collect_leaves(tree.get_value(load_defaults(), path), path)))
 
 
-@consul_versions.cached
-def referring(definition: str) -> tuple[str, ...]:
+@consul_versions.cache_per_version
+def list_paths_referencing(definition: str) -> tuple[str, ...]:
     """Return the dotted paths of the values that reference a shared definition in `schema/_defs.yaml`."""
     reference = {"$ref": f"#/$defs/{definition}"}
 
-    def walk(node: Mapping[str, Any], path: Path) -> Iterator[str]:
+    def walk(node: Mapping[str, Any], path: KeyPath) -> Iterator[str]:
         if reference in (node, *node.get("allOf", ())):
-            yield dotted(path)
+            yield format_path(path)
         for key, child in node.get("properties", {}).items():
             yield from walk(child, (*path, key))
 
-    return tuple(walk(shape(), ()))
+    return tuple(walk(load_validation_schema(), ()))
 
 
-def complete(effective: Mapping[str, Any]) -> dict[str, Any]:
+def fill_removed_defaults(effective: Mapping[str, Any]) -> dict[str, Any]:
     """Return the effective values with None for each default that a null removed, so templates can read the key."""
-    return _fill_missing(effective, defaults(), removed=True)
+    return _fill_missing(effective, load_defaults(), include_removed=True)
 
 
-def settled(effective: Mapping[str, Any]) -> dict[str, Any]:
+def normalize_values(effective: Mapping[str, Any]) -> dict[str, Any]:
     """Return the effective values in the order of the defaults, with None for each omitted key that defaults to null.
 
     Templates treat such a key the same whether it is missing or null.
     """
-    return _fill_missing(effective, defaults(), removed=False)
+    return _fill_missing(effective, load_defaults(), include_removed=False)
 
 
-def _fill_missing(values: Mapping[str, Any], default_values: Mapping[str, Any], *, removed: bool) -> dict[str, Any]:
+def _fill_missing(
+    values: Mapping[str, Any], default_values: Mapping[str, Any], *, include_removed: bool
+) -> dict[str, Any]:
     """Order values like their defaults, adding None for missing keys that default to None.
 
-    With `removed`, add None for all other missing keys too.
+    With `include_removed`, add None for all other missing keys too.
     """
     filled: dict[str, Any] = {}
     for key, default in default_values.items():
         if key in values:
             value = values[key]
-        elif default is None or removed:
+        elif default is None or include_removed:
             # a section without defaults exists even if a null removed it
-            value = {} if unset(default) else None
+            value = {} if is_all_null_section(default) else None
         else:
             continue
         is_section = isinstance(default, dict) and isinstance(value, dict)
-        # a default section is already complete; `settled` still copies it, because callers may mutate the result
-        is_complete = removed and value is default
-        filled[key] = _fill_missing(value, default, removed=removed) if is_section and not is_complete else value
+        # a default section is already complete; `normalize_values` still copies it, because callers may mutate the result
+        is_complete = include_removed and value is default
+        filled[key] = (
+            _fill_missing(value, default, include_removed=include_removed) if is_section and not is_complete else value
+        )
     return {**filled, **{key: value for key, value in values.items() if key not in filled}}
 
 
-def without(effective: Mapping[str, Any], invalid_paths: Iterable[Path]) -> dict[str, Any]:
+def reset_invalid_values(effective: Mapping[str, Any], invalid_paths: Iterable[KeyPath]) -> dict[str, Any]:
     """Reset the values at `invalid_paths` to their defaults, dropping any value that has no default."""
     repaired: dict[str, Any] = dict(effective)
     # later list items first, because removing an item shifts the following ones
     for path in sorted(invalid_paths, key=lambda path: [(isinstance(key, int), key) for key in path], reverse=True):
-        if tree.has(defaults(), path):
-            repaired = tree.replaced(repaired, path, tree.at(defaults(), path))
-        elif tree.at(repaired, path[:-1]) is not None:
-            repaired = tree.removed(repaired, path)
+        if tree.has_path(load_defaults(), path):
+            repaired = tree.replace_value(repaired, path, tree.get_value(load_defaults(), path))
+        elif tree.get_value(repaired, path[:-1]) is not None:
+            repaired = tree.remove_value(repaired, path)
     return repaired
 
 
-def unset(default: Any) -> bool:
+def is_all_null_section(default: Any) -> bool:
     """Return whether `default` is a section in which every value defaults to null."""
     return isinstance(default, dict) and bool(default) and all(value is None for value in default.values())
 
 
-def view(
-    values: Mapping[str, Any], invalid_paths: Collection[Path] = (), reads: access_tracking.Reads | None = None
+def create_values_view(
+    values: Mapping[str, Any], invalid_paths: Collection[KeyPath] = (), reads: access_tracking.ReadTracker | None = None
 ) -> Section:
     """Wrap complete values in the access-tracking view that rules and templates read.
 
     Reading a value in `invalid_paths`, or a section that contains such a value, raises `SetAside`.
     """
-    return access_tracking.view(values, sections(), invalid_paths, reads)
+    return access_tracking.create_view(values, load_sections(), invalid_paths, reads)
 
 
-@consul_versions.cached
-def leaves() -> dict[Path, Any]:
+@consul_versions.cache_per_version
+def index_defaults() -> dict[KeyPath, Any]:
     """Return the default of every value and section, by path."""
-    return {path: default for path, default in tree.walk(defaults(), into_lists=False) if path}
+    return {path: default for path, default in tree.walk(load_defaults(), into_lists=False) if path}
 
 
-def removed_defaults(user: Mapping[str, Any]) -> list[Path]:
+def find_nulled_defaults(user: Mapping[str, Any]) -> list[KeyPath]:
     """Return the paths whose defaults the user removes with null."""
-    return [path for path, value in tree.walk(user) if value is None and tree.at(defaults(), path) is not None]
+    return [
+        path for path, value in tree.walk(user) if value is None and tree.get_value(load_defaults(), path) is not None
+    ]

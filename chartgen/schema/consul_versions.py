@@ -1,6 +1,6 @@
 """The Consul version, such as `2.1`, that values are validated against and charts are built for.
 
-Like a `decimal` context, the version applies to all code inside `use`; the default is the newest version. Markers in
+Like a `decimal` context, the version applies to all code inside `use_consul_version`; the default is the newest version. Markers in
 `schema/` and `templates/` express the differences between versions.
 """
 
@@ -16,7 +16,7 @@ from chartgen.findings import Finding, Rejected
 T = TypeVar("T")
 
 
-class Release(NamedTuple):
+class ConsulVersion(NamedTuple):
     """A Consul minor version, with the oldest and newest supported Kubernetes versions and its image versions.
 
     `version` is the full Consul version. The control plane was versioned separately before 2.0.
@@ -28,30 +28,30 @@ class Release(NamedTuple):
     control_plane: str
 
     @property
-    def number(self) -> tuple[int, ...]:
+    def sort_key(self) -> tuple[int, ...]:
         """The name as a comparable tuple."""
-        return number(self.name)
+        return parse_version_number(self.name)
 
 
 @cache
-def all_releases() -> dict[str, Release]:
+def load_supported_versions() -> dict[str, ConsulVersion]:
     """Return the supported Consul versions by name, oldest first."""
     return {
-        name: Release(
+        name: ConsulVersion(
             name, row["version"], (row["kubernetes"][0], row["kubernetes"][1]), row.get("control_plane", row["version"])
         )
-        for name, row in bundle.table("consul_versions").items()
+        for name, row in bundle.load_table("consul_versions").items()
     }
 
 
-def named(name: str) -> Release:
+def get_supported_version(name: str) -> ConsulVersion:
     """Return the Consul version with this name. Raise `Rejected` if it is not supported."""
-    if name not in all_releases():
-        message, supported = "unsupported Consul version", " or ".join(all_releases())
+    if name not in load_supported_versions():
+        message, supported = "unsupported Consul version", " or ".join(load_supported_versions())
         raise Rejected(
             [Finding("bad-consul-version", message, found=name, expected=supported, hint=describe_upgrade_path(name))]
         )
-    return all_releases()[name]
+    return load_supported_versions()[name]
 
 
 def describe_upgrade_path(version: str) -> str:
@@ -65,67 +65,67 @@ def describe_upgrade_path(version: str) -> str:
     return "upgrade to Consul 1.21 with the official chart first; see docs/guides/adoption.md"
 
 
-def newest() -> Release:
+def get_newest_version() -> ConsulVersion:
     """Return the newest Consul version, which is the default."""
-    return list(all_releases().values())[-1]
+    return list(load_supported_versions().values())[-1]
 
 
-def of_version(version: str) -> str | None:
+def find_minor_version(version: str) -> str | None:
     """Return the minor version of a Consul version such as `2.0.3`, or None if it is not supported."""
     minor_version = ".".join(version.split(".")[:2])
-    return minor_version if minor_version in all_releases() else None
+    return minor_version if minor_version in load_supported_versions() else None
 
 
-def number(version: str) -> tuple[int, ...]:
+def parse_version_number(version: str) -> tuple[int, ...]:
     """Parse a version into a comparable tuple, so that `2.10` sorts after `2.9`."""
     return tuple(int(part) for part in version.split("."))
 
 
-_current_version: ContextVar[Release | None] = ContextVar("consul_version", default=None)
-_is_stated: ContextVar[bool] = ContextVar("is_stated", default=False)
+_current_version: ContextVar[ConsulVersion | None] = ContextVar("consul_version", default=None)
+_is_explicit: ContextVar[bool] = ContextVar("is_stated", default=False)
 
 
-def current() -> Release:
+def get_current_version() -> ConsulVersion:
     """Return the Consul version of the current context."""
-    return _current_version.get() or newest()
+    return _current_version.get() or get_newest_version()
 
 
-def is_stated() -> bool:
+def is_version_explicit() -> bool:
     """Return whether the user specified the current Consul version, rather than an input or the default."""
-    return _is_stated.get()
+    return _is_explicit.get()
 
 
-def at_least(version: str) -> bool:
+def is_at_least(version: str) -> bool:
     """Return whether the current Consul version is `version` or newer."""
-    return current().number >= number(version)
+    return get_current_version().sort_key >= parse_version_number(version)
 
 
 @contextmanager
-def use(version: str | None, *, stated: bool = True) -> Iterator[None]:
-    """Apply a Consul version inside the block; None changes nothing. Raise `Rejected` as `named` does.
+def use_consul_version(version: str | None, *, explicit: bool = True) -> Iterator[None]:
+    """Apply a Consul version inside the block; None changes nothing. Raise `Rejected` as `get_supported_version` does.
 
     Pass `stated=False` for a version that the user did not specify.
     """
     if version is None:
         yield
         return
-    version_token, stated_token = _current_version.set(named(version)), _is_stated.set(stated)
+    version_token, stated_token = _current_version.set(get_supported_version(version)), _is_explicit.set(explicit)
     try:
         yield
     finally:
         _current_version.reset(version_token)
-        _is_stated.reset(stated_token)
+        _is_explicit.reset(stated_token)
 
 
-def cached(function: Callable[..., T]) -> Callable[..., T]:
+def cache_per_version(function: Callable[..., T]) -> Callable[..., T]:
     """Cache a function like `functools.cache`, with separate results for each Consul version."""
 
     @cache
-    def call_for_version(_: Release, *args: Any) -> T:
+    def call_for_version(_: ConsulVersion, *args: Any) -> T:
         return function(*args)
 
     @wraps(function)
     def wrapper(*args: Any) -> T:
-        return call_for_version(current(), *args)
+        return call_for_version(get_current_version(), *args)
 
     return wrapper

@@ -24,7 +24,7 @@ _SCHEMA_TYPE_PHRASES = {
     "null": "null",
 }
 # the phrase that precedes the number of each range keyword
-BOUNDS = {
+BOUND_PHRASES = {
     "minimum": "at least",
     "maximum": "at most",
     "minLength": "a length of at least",
@@ -34,7 +34,7 @@ BOUNDS = {
 _YAML_TYPE_NAMES = {"object": "map", "array": "list"}
 
 
-def shown(value: Any) -> str:
+def format_value(value: Any) -> str:
     """Format a value as JSON, truncated to 80 characters."""
     text = json.dumps(value, ensure_ascii=False, default=str)
     return text if len(text) <= 80 else text[:77] + "..."
@@ -48,45 +48,47 @@ def format_nested(path: Sequence[str | int], value: Any = None) -> str:
     return text
 
 
-def with_type(value: Any) -> str:
+def format_with_type(value: Any) -> str:
     """Format a value with its type, such as `"3" (a string)`."""
-    return f"{shown(value)} ({_PYTHON_TYPE_PHRASES.get(type(value), 'a map')})"
+    return f"{format_value(value)} ({_PYTHON_TYPE_PHRASES.get(type(value), 'a map')})"
 
 
-def types(names: str | Sequence[str]) -> str:
+def describe_types(names: str | Sequence[str]) -> str:
     """Describe the value of a `type` keyword in words."""
     return " or ".join(_SCHEMA_TYPE_PHRASES.get(name, name) for name in ([names] if isinstance(names, str) else names))
 
 
-def expected(node: Mapping[str, Any]) -> str:
+def describe_expected(node: Mapping[str, Any]) -> str:
     """Describe what a schema node accepts."""
-    node = nodes.resolved(node)
+    node = nodes.resolve_refs(node)
     if "enum" in node:
-        return "one of " + ", ".join(map(shown, node["enum"]))
-    return types(node["type"]) if "type" in node else "a different value"
+        return "one of " + ", ".join(map(format_value, node["enum"]))
+    return describe_types(node["type"]) if "type" in node else "a different value"
 
 
-def kind(node: Mapping[str, Any], definitions: Mapping[str, Any]) -> str:
+def format_type_name(node: Mapping[str, Any], definitions: Mapping[str, Any]) -> str:
     """Return a short type name for a schema node. `$ref` is resolved in `definitions`."""
     for subschema in node.get("allOf", ()):
-        return kind(subschema, definitions)
+        return format_type_name(subschema, definitions)
     if "$ref" in node:
         name = node["$ref"].removeprefix("#/$defs/")
-        return name if name == "quantity" else kind(definitions[name], definitions)
+        return name if name == "quantity" else format_type_name(definitions[name], definitions)
     if "anyOf" in node:
-        return " or ".join(dict.fromkeys(kind(choice, definitions) for choice in node["anyOf"]))
+        return " or ".join(dict.fromkeys(format_type_name(choice, definitions) for choice in node["anyOf"]))
     if "enum" in node:
-        labels = [word if word and isinstance(word, str) else json.dumps(word) for word in enum_words(node["enum"])]
+        labels = [
+            word if word and isinstance(word, str) else json.dumps(word) for word in list_display_options(node["enum"])
+        ]
         return ", ".join(f"`{label}`" for label in labels)
     declared = node.get("type", [])
     schema_types = [declared] if isinstance(declared, str) else declared
     names = [_YAML_TYPE_NAMES.get(name, name) for name in schema_types if name != "null"]
     if names == ["list"] and isinstance(node.get("items"), dict):
-        return f"list of {kind(node['items'], definitions)}s"
+        return f"list of {format_type_name(node['items'], definitions)}s"
     return " or ".join(names) or "any"
 
 
-def enum_words(enum: Sequence[Any]) -> list[Any]:
+def list_display_options(enum: Sequence[Any]) -> list[Any]:
     """Return the enum values to display, omitting null and uppercase duplicates."""
     return [
         word

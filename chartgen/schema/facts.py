@@ -6,7 +6,7 @@ from functools import reduce
 from operator import getitem
 from typing import Any, TypeAlias, TypeVar, cast
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.schema import consul_versions
 from chartgen.values import helm_scalar
 from chartgen.values.access_tracking import Section, fact
@@ -14,7 +14,7 @@ from chartgen.values.access_tracking import Section, fact
 T = TypeVar("T")
 
 
-def switched_on(value: Any, parent: Any) -> bool:
+def resolve_enabled(value: Any, parent: Any) -> bool:
     """Resolve a boolean value: `"-"` inherits from `parent`; any other value has Go template truthiness."""
     return bool(parent) if value == "-" else bool(value)
 
@@ -26,7 +26,7 @@ def _make_truthy_fact(*paths: str) -> bool:
 
 def _make_enabled_fact(path: str, parent_path: str) -> bool:
     """Create a fact for the boolean at a dotted path, where `"-"` inherits the value at `parent_path`."""
-    return cast(bool, fact(lambda facts: switched_on(_get_value(facts, path), _get_value(facts, parent_path))))
+    return cast(bool, fact(lambda facts: resolve_enabled(_get_value(facts, path), _get_value(facts, parent_path))))
 
 
 def _make_secret_fact(path: str) -> bool:
@@ -39,7 +39,7 @@ def _get_value(facts: "Facts", path: str) -> Any:
 
 
 # the name suffix of Gateway API CRDs
-_GATEWAY_API = ".gateway.networking.k8s.io"
+_GATEWAY_API_SUFFIX = ".gateway.networking.k8s.io"
 
 
 class Facts:
@@ -51,20 +51,20 @@ class Facts:
     def __init__(self, values: Section, written: Section | None = None) -> None:
         self.values = values
         # rules see YAML strings parsed in `values`; `written` keeps the strings as the user wrote them
-        self.written = values if written is None else written
+        self.raw_values = values if written is None else written
         # each fact's result and the paths that it read, keyed by the function that computes it
-        self._facts: dict[Callable[[Facts], Any], tuple[Any, frozenset[Path]]] = {}
+        self._facts: dict[Callable[[Facts], Any], tuple[Any, frozenset[KeyPath]]] = {}
 
     def memoize(self, function: Callable[["Facts"], T]) -> T:
         """Return the cached result of `function`, and record the values that it read as read by the caller too."""
         if function not in self._facts:
-            self._facts[function] = self.values.reads.of(lambda: function(self))
+            self._facts[function] = self.values.reads.track(lambda: function(self))
         value: T
         value, read_paths = self._facts[function]
         self.values.reads.paths |= read_paths
         return value
 
-    def on(self, section: str) -> bool:
+    def is_enabled(self, section: str) -> bool:
         """Return whether a section's component is enabled. A section without an `enabled` key counts as enabled."""
         name = re.sub("[A-Z]", lambda capital: "_" + capital[0].lower(), section)
         has_fact = isinstance(vars(Facts).get(name), fact)
@@ -96,12 +96,12 @@ class Facts:
     @fact
     def dual_stack(self) -> Any:
         """Whether pods also listen on IPv6, which requires Consul 2.0. May be an install-time value."""
-        return consul_versions.at_least("2.0") and self.values["global"]["dualStack"]["enabled"]
+        return consul_versions.is_at_least("2.0") and self.values["global"]["dualStack"]["enabled"]
 
     @fact
     def expose_servers(self) -> bool:
         exposed = self.values["server"]["exposeService"]["enabled"]
-        return self.server and switched_on(exposed, self.values["global"]["adminPartitions"]["enabled"])
+        return self.server and resolve_enabled(exposed, self.values["global"]["adminPartitions"]["enabled"])
 
     @fact
     def acl_init(self) -> bool:
@@ -188,7 +188,7 @@ class Facts:
     def gateway_pod_monitors(self) -> bool:
         """Whether gateways get PodMonitors. Their proxies expose metrics only if the injector enables them."""
         metrics = self.values["global"]["metrics"]
-        by_default = switched_on(self.values["connectInject"]["metrics"]["defaultEnabled"], metrics["enabled"])
+        by_default = resolve_enabled(self.values["connectInject"]["metrics"]["defaultEnabled"], metrics["enabled"])
         return bool(metrics["podMonitors"]["enabled"] and self.gateway_metrics and by_default)
 
     @fact
@@ -216,7 +216,7 @@ class Facts:
         """
         if not self.primary_datacenter:
             return self.auth_method
-        return f"{self.auth_method}-{helm_scalar.go_text(self.values['global']['datacenter'])}"
+        return f"{self.auth_method}-{helm_scalar.format_go_value(self.values['global']['datacenter'])}"
 
     @fact
     def login_datacenter(self) -> Any:
@@ -244,13 +244,13 @@ class Facts:
     def existing_crds(self) -> frozenset[str]:
         """The Gateway API CRDs that are already in the cluster and managed outside the chart."""
         names = str(self.values["global"]["crds"]["existing"] or "").split()
-        return frozenset(name.rpartition("/")[2] for name in names if name.endswith(_GATEWAY_API))
+        return frozenset(name.rpartition("/")[2] for name in names if name.endswith(_GATEWAY_API_SUFFIX))
 
     @fact
     def has_tcp_route_crd(self) -> bool:
         """Whether the chart installs the TCPRoute CRD or `global.crds.existing` lists it."""
         installed = self.gateway_api_managed and self.values["global"]["installK8sNetworkingCRDs"]
-        return bool(installed) or f"tcproutes{_GATEWAY_API}" in self.existing_crds
+        return bool(installed) or f"tcproutes{_GATEWAY_API_SUFFIX}" in self.existing_crds
 
     @fact
     def watches_tcp_routes(self) -> bool:
@@ -297,21 +297,21 @@ class Facts:
         return bool(multiport["enabled"]) or multiport["conversionStrategy"] not in (None, "NONE")
 
     @fact
-    def resources(self) -> "_Resources":
+    def resources(self) -> "_ResourceEntries":
         """The path and content of every `resources` map in the values, including those of gateways."""
         return _collect_resources(self.values, ())
 
 
-_Resources: TypeAlias = tuple[tuple[Path, Mapping[str, Any]], ...]
+_ResourceEntries: TypeAlias = tuple[tuple[KeyPath, Mapping[str, Any]], ...]
 # besides sections, only these values are or contain `resources`
-_WITH_RESOURCES = frozenset(("extraContainers", "gateways", "initContainer", "pods", "resources"))
+_RESOURCE_KEYS = frozenset(("extraContainers", "gateways", "initContainer", "pods", "resources"))
 
 
-def _collect_resources(node: Any, path: Path) -> _Resources:
-    resources: list[tuple[Path, Mapping[str, Any]]] = []
+def _collect_resources(node: Any, path: KeyPath) -> _ResourceEntries:
+    resources: list[tuple[KeyPath, Mapping[str, Any]]] = []
     entries: Iterable[tuple[Any, Any]]
     if isinstance(node, Section):
-        entries = node.only(_WITH_RESOURCES)
+        entries = node.select_items(_RESOURCE_KEYS)
     else:
         entries = node.items() if isinstance(node, dict) else enumerate(node)
     for key, item in entries:

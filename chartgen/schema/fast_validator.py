@@ -8,29 +8,31 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, TypeAlias
 
-MAX_LENGTH = 10_000
+MAX_PATTERN_INPUT_LENGTH = 10_000
 
-Shape: TypeAlias = Mapping[str, Any] | bool
-Definitions: TypeAlias = Mapping[str, Shape]
+Subschema: TypeAlias = Mapping[str, Any] | bool
+Definitions: TypeAlias = Mapping[str, Subschema]
 
 
-def fits(value: Any, node: Shape, definitions: Definitions) -> bool:
+def matches_schema(value: Any, node: Subschema, definitions: Definitions) -> bool:
     """Return whether a value is valid under a schema. `$ref` is resolved in `definitions`."""
     if isinstance(node, bool):
         return node
     if "$ref" in node:
         # in draft-07, keywords beside a reference have no effect
-        return fits(value, definitions[str(node["$ref"]).removeprefix("#/$defs/")], definitions)
-    return all(KEYWORDS[keyword](value, constraint, node, definitions) for keyword, constraint in node.items())
+        return matches_schema(value, definitions[str(node["$ref"]).removeprefix("#/$defs/")], definitions)
+    return all(
+        KEYWORD_VALIDATORS[keyword](value, constraint, node, definitions) for keyword, constraint in node.items()
+    )
 
 
-def matches(pattern: str, text: str) -> bool:
+def matches_pattern(pattern: str, text: str) -> bool:
     """Return whether a pattern occurs in a string. As in Helm and editors, `$` does not match before a newline.
 
     Patterns are meant for names and quantities. A very long string never matches, because matching would use too much
     memory.
     """
-    if len(text) > MAX_LENGTH:
+    if len(text) > MAX_PATTERN_INPUT_LENGTH:
         return False
     if pattern.endswith("$") and not pattern.endswith("\\$"):
         pattern = pattern[:-1] + r"\Z"
@@ -41,7 +43,7 @@ def _is_number(value: Any) -> bool:
     return isinstance(value, (int, float)) and not isinstance(value, bool)
 
 
-_TYPES: Mapping[str, Callable[[Any], bool]] = {
+_TYPE_PREDICATES: Mapping[str, Callable[[Any], bool]] = {
     "object": lambda value: isinstance(value, dict),
     "array": lambda value: isinstance(value, list),
     "string": lambda value: isinstance(value, str),
@@ -54,39 +56,42 @@ _TYPES: Mapping[str, Callable[[Any], bool]] = {
 
 def has_type(value: Any, type_names: str | Sequence[str], *_: Any) -> bool:
     """Return whether a value has the JSON Schema type, or one of the types, in `type_names`."""
-    return any(_TYPES[type_name](value) for type_name in ([type_names] if isinstance(type_names, str) else type_names))
+    return any(
+        _TYPE_PREDICATES[type_name](value)
+        for type_name in ([type_names] if isinstance(type_names, str) else type_names)
+    )
 
 
-def _check_properties(value: Any, properties: Mapping[str, Shape], _: Any, definitions: Definitions) -> bool:
+def _check_properties(value: Any, properties: Mapping[str, Subschema], _: Any, definitions: Definitions) -> bool:
     known_keys = value.keys() & properties.keys() if isinstance(value, dict) else ()
-    return all(fits(value[key], properties[key], definitions) for key in known_keys)
+    return all(matches_schema(value[key], properties[key], definitions) for key in known_keys)
 
 
 def _check_pattern_properties(
-    value: Any, schemas_by_pattern: Mapping[str, Shape], _: Any, definitions: Definitions
+    value: Any, schemas_by_pattern: Mapping[str, Subschema], _: Any, definitions: Definitions
 ) -> bool:
     return not isinstance(value, dict) or all(
-        fits(item, node, definitions)
+        matches_schema(item, node, definitions)
         for pattern, node in schemas_by_pattern.items()
         for key, item in value.items()
-        if matches(pattern, key)
+        if matches_pattern(pattern, key)
     )
 
 
 def _check_additional_properties(
-    value: Any, additional_schema: Shape, node: Mapping[str, Any], definitions: Definitions
+    value: Any, additional_schema: Subschema, node: Mapping[str, Any], definitions: Definitions
 ) -> bool:
     properties, patterns = node.get("properties", {}), node.get("patternProperties", {})
     return not isinstance(value, dict) or all(
-        fits(item, additional_schema, definitions)
+        matches_schema(item, additional_schema, definitions)
         for key, item in value.items()
-        if key not in properties and not any(matches(pattern, key) for pattern in patterns)
+        if key not in properties and not any(matches_pattern(pattern, key) for pattern in patterns)
     )
 
 
-def _check_members(container_type: type[Any], value: Any, node: Shape, definitions: Definitions) -> bool:
+def _check_members(container_type: type[Any], value: Any, node: Subschema, definitions: Definitions) -> bool:
     """Return whether all list items or map keys are valid. A value that is not a `container_type` always passes."""
-    return not isinstance(value, container_type) or all(fits(item, node, definitions) for item in value)
+    return not isinstance(value, container_type) or all(matches_schema(item, node, definitions) for item in value)
 
 
 def _skip_keyword(*_: Any) -> bool:
@@ -94,7 +99,7 @@ def _skip_keyword(*_: Any) -> bool:
     return True
 
 
-KEYWORDS: Mapping[str, Callable[[Any, Any, Mapping[str, Any], Definitions], bool]] = {
+KEYWORD_VALIDATORS: Mapping[str, Callable[[Any, Any, Mapping[str, Any], Definitions], bool]] = {
     "$defs": _skip_keyword,
     "$ref": _skip_keyword,
     "$schema": _skip_keyword,
@@ -104,16 +109,20 @@ KEYWORDS: Mapping[str, Callable[[Any, Any, Mapping[str, Any], Definitions], bool
     "const": lambda value, constraint, *_: type(value) is type(constraint) and value == constraint,
     "minItems": lambda value, constraint, *_: not isinstance(value, list) or len(value) >= constraint,
     "minProperties": lambda value, constraint, *_: not isinstance(value, dict) or len(value) >= constraint,
-    "allOf": lambda value, constraint, _, definitions: all(fits(value, node, definitions) for node in constraint),
-    "anyOf": lambda value, constraint, _, definitions: any(fits(value, node, definitions) for node in constraint),
-    "not": lambda value, constraint, _, definitions: not fits(value, constraint, definitions),
+    "allOf": lambda value, constraint, _, definitions: all(
+        matches_schema(value, node, definitions) for node in constraint
+    ),
+    "anyOf": lambda value, constraint, _, definitions: any(
+        matches_schema(value, node, definitions) for node in constraint
+    ),
+    "not": lambda value, constraint, _, definitions: not matches_schema(value, constraint, definitions),
     "properties": _check_properties,
     "patternProperties": _check_pattern_properties,
     "additionalProperties": _check_additional_properties,
     "propertyNames": lambda value, constraint, _, definitions: _check_members(dict, value, constraint, definitions),
     "required": lambda value, constraint, *_: not isinstance(value, dict) or all(key in value for key in constraint),
     "items": lambda value, constraint, _, definitions: _check_members(list, value, constraint, definitions),
-    "pattern": lambda value, constraint, *_: not isinstance(value, str) or matches(constraint, value),
+    "pattern": lambda value, constraint, *_: not isinstance(value, str) or matches_pattern(constraint, value),
     "minLength": lambda value, constraint, *_: not isinstance(value, str) or len(value) >= constraint,
     "maxLength": lambda value, constraint, *_: not isinstance(value, str) or len(value) <= constraint,
     "minimum": lambda value, constraint, *_: not _is_number(value) or value >= constraint,

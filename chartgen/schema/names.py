@@ -3,24 +3,24 @@
 from collections.abc import Mapping
 from typing import Any
 
-from chartgen.values.helm_scalar import go_text
-from chartgen.values.placeholders import OPEN
+from chartgen.values.helm_scalar import format_go_value
+from chartgen.values.placeholders import PLACEHOLDER_START
 
 # the chart's name, unless it is an aliased subchart
-CHART = "consul"
+CHART_NAME = "consul"
 
 
-def short(text: object) -> str:
+def truncate_name(text: object) -> str:
     """Truncate a name to the Kubernetes limit of 63 characters and remove a trailing hyphen."""
-    return go_text(text)[:63].removesuffix("-")
+    return format_go_value(text)[:63].removesuffix("-")
 
 
-def app(values: Mapping[str, Any]) -> str:
-    """Return the `app` label that the values specify, or "" if it is the chart's name or is set at install time."""
+def get_app_label(values: Mapping[str, Any]) -> str:
+    """Return the `get_app_label` label that the values specify, or "" if it is the chart's name or is set at install time."""
     return _pick_static_name(values.get("nameOverride"))
 
 
-def given(values: Mapping[str, Any]) -> str:
+def get_static_fullname(values: Mapping[str, Any]) -> str:
     """Return the name prefix that the values specify, or "" if it is only known at install time."""
     section = values.get("global")
     # a null in a values file has removed the default
@@ -30,10 +30,12 @@ def given(values: Mapping[str, Any]) -> str:
 
 def _pick_static_name(*candidates: Any) -> str:
     """Return the first non-empty name, truncated, or "" if any candidate is an install-time value."""
-    names = [go_text(candidate or "") for candidate in candidates]
-    return "" if any(OPEN in name for name in names) else short(next(filter(None, names), ""))
+    names = [format_go_value(candidate or "") for candidate in candidates]
+    return "" if any(PLACEHOLDER_START in name for name in names) else truncate_name(next(filter(None, names), ""))
 
 
-def full(values: Mapping[str, Any], release: str) -> str:
+def get_fullname(values: Mapping[str, Any], release: str) -> str:
     """Return the name prefix for a Helm release of the chart, assuming that the chart has no alias."""
-    return given(values) or short(f"{release}-{go_text(values.get('nameOverride') or CHART)}")
+    return get_static_fullname(values) or truncate_name(
+        f"{release}-{format_go_value(values.get('nameOverride') or CHART_NAME)}"
+    )

@@ -7,7 +7,7 @@ from enum import IntEnum
 from typing import Any, cast
 
 from chartgen import schema
-from chartgen.findings import Path, dotted
+from chartgen.findings import KeyPath, format_path
 from chartgen.schema import consul_versions, fast_validator
 
 Node = Mapping[str, Any]
@@ -15,7 +15,7 @@ Node = Mapping[str, Any]
 _SNIPPET_PLACEHOLDER = r"(?<!\\)\$\{\d+[:|]([^}|,]*)[^}]*\}"
 
 
-def resolved(node: Node, definitions: Node | None = None) -> Node:
+def resolve_refs(node: Node, definitions: Node | None = None) -> Node:
     """Merge a schema node with its `allOf` and `$ref` subschemas. The node's own keywords take precedence.
 
     References resolve in `definitions`, which defaults to the `$defs` with descriptions.
@@ -24,132 +24,132 @@ def resolved(node: Node, definitions: Node | None = None) -> Node:
         return node
     merged: dict[str, Any] = {}
     for subschema in node.get("allOf", ()):
-        merged |= resolved(subschema, definitions)
+        merged |= resolve_refs(subschema, definitions)
     if "$ref" in node:
-        targets = definitions if definitions is not None else schema.document()["$defs"]
-        merged |= resolved(targets[node["$ref"].rpartition("/")[2]], definitions)
+        targets = definitions if definitions is not None else schema.load_full_schema()["$defs"]
+        merged |= resolve_refs(targets[node["$ref"].rpartition("/")[2]], definitions)
     return merged | {key: value for key, value in node.items() if key not in ("allOf", "$ref")}
 
 
-def types_of(node: Node) -> list[str]:
+def get_types(node: Node) -> list[str]:
     """Return the types that a node accepts. An empty list means any type."""
-    types = resolved(node).get("type", [])
+    types = resolve_refs(node).get("type", [])
     return [types] if isinstance(types, str) else list(types)
 
 
-def named(key: str) -> list[Path]:
+def find_paths_named(key: str) -> list[KeyPath]:
     """Return the paths that end in `key`."""
-    return [path for path, _ in places(()).get(key, ())]
+    return [path for path, _ in index_by_key(()).get(key, ())]
 
 
-def known(path: Path, base: Path = ()) -> Node | None:
+def find_documented_node(path: KeyPath, base: KeyPath = ()) -> Node | None:
     """Return the schema at a path below `base`, with descriptions, or None if the path is unknown."""
-    return next((node for other, node in places(base).get(str(path[-1]), ()) if other == path), None)
+    return next((node for other, node in index_by_key(base).get(str(path[-1]), ()) if other == path), None)
 
 
-def settings(base: Path = ()) -> Iterator[tuple[Path, Node]]:
+def walk_schema(base: KeyPath = ()) -> Iterator[tuple[KeyPath, Node]]:
     """Yield the path and schema of every value and section below `base`."""
-    node: Node = schema.document()
+    node: Node = schema.load_full_schema()
     for key in base:
-        node = resolved(node)["properties"][key]
+        node = resolve_refs(node)["properties"][key]
     # shared definitions are referenced from many keys, so follow references only inside an agent configuration
     return _walk_properties(node, base, follow_refs=bool(base))
 
 
-def _walk_properties(node: Node, path: Path, *, follow_refs: bool) -> Iterator[tuple[Path, Node]]:
-    for key, child in (resolved(node) if follow_refs else node).get("properties", {}).items():
+def _walk_properties(node: Node, path: KeyPath, *, follow_refs: bool) -> Iterator[tuple[KeyPath, Node]]:
+    for key, child in (resolve_refs(node) if follow_refs else node).get("properties", {}).items():
         yield (*path, key), child
         yield from _walk_properties(child, (*path, key), follow_refs=follow_refs)
 
 
-@consul_versions.cached
-def places(base: Path) -> dict[str, list[tuple[Path, Node]]]:
+@consul_versions.cache_per_version
+def index_by_key(base: KeyPath) -> dict[str, list[tuple[KeyPath, Node]]]:
     """Group the results of `settings(base)` by their last key."""
-    by_key: dict[str, list[tuple[Path, Node]]] = {}
-    for path, node in settings(base):
+    by_key: dict[str, list[tuple[KeyPath, Node]]] = {}
+    for path, node in walk_schema(base):
         by_key.setdefault(str(path[-1]), []).append((path, node))
     return by_key
 
 
-class Fit(IntEnum):
+class MatchQuality(IntEnum):
     """How well a value matches a schema node: fully, in type only, or not at all."""
 
-    RIGHT = 0
-    NEARLY = 1
-    WRONG = 2
+    FULL = 0
+    PARTIAL = 1
+    NONE = 2
 
 
-def how_well_fits(node: Node, value: Any) -> Fit:
+def rate_match(node: Node, value: Any) -> MatchQuality:
     """Rate how well a value matches a schema node, based on types, known keys and enums."""
     if value is None or not node:
-        return Fit.RIGHT
-    node = resolved(node)
-    types = types_of(node)
+        return MatchQuality.FULL
+    node = resolve_refs(node)
+    types = get_types(node)
     if isinstance(value, Mapping):
         properties = node.get("properties")
         if properties is None:
-            return Fit.RIGHT if "object" in types else Fit.WRONG
+            return MatchQuality.FULL if "object" in types else MatchQuality.NONE
         is_open = node.get("additionalProperties") is not False or "patternProperties" in node
         if is_open or value.keys() <= properties.keys():
-            return Fit.RIGHT
-        return Fit.NEARLY if value.keys() & properties.keys() else Fit.WRONG
+            return MatchQuality.FULL
+        return MatchQuality.PARTIAL if value.keys() & properties.keys() else MatchQuality.NONE
     if isinstance(value, list) and value and isinstance(node.get("items"), Mapping) and "array" in types:
-        return how_well_fits(node["items"], value[0])
+        return rate_match(node["items"], value[0])
     if "enum" in node:
-        return Fit.RIGHT if value in node["enum"] else Fit.NEARLY
+        return MatchQuality.FULL if value in node["enum"] else MatchQuality.PARTIAL
     if not types or fast_validator.has_type(value, types):
-        return Fit.RIGHT
-    return Fit.NEARLY if isinstance(value, str) and not {"object", "array"} & {*types} else Fit.WRONG
+        return MatchQuality.FULL
+    return MatchQuality.PARTIAL if isinstance(value, str) and not {"object", "array"} & {*types} else MatchQuality.NONE
 
 
-def takes(node: Node, value: Any) -> bool:
+def is_plausible_value(node: Node, value: Any) -> bool:
     """Return whether a node roughly accepts the value, either directly or as a list item."""
-    is_list = "array" in types_of(resolved(node))
-    return how_well_fits(node, value) != Fit.WRONG or (is_list and how_well_fits(node, [value]) == Fit.RIGHT)
+    is_list = "array" in get_types(resolve_refs(node))
+    return rate_match(node, value) != MatchQuality.NONE or (is_list and rate_match(node, [value]) == MatchQuality.FULL)
 
 
-def at(path: Path) -> Node | None:
+def find_node(path: KeyPath) -> Node | None:
     """Return the schema at a path, without descriptions, or None if the path is unknown."""
-    child: Any = schema.shape()
+    child: Any = schema.load_validation_schema()
     for key in path:
-        node = resolved(child, schema.shape()["$defs"])
+        node = resolve_refs(child, schema.load_validation_schema()["$defs"])
         child = node.get("items") if isinstance(key, int) else node.get("properties", {}).get(key)
         if not isinstance(child, Mapping):
             return None
     return cast(Node, child)
 
 
-def keywords(path: Path) -> Node:
+def get_keywords(path: KeyPath) -> Node:
     """Return the resolved schema at a path, or an empty map if the path is unknown."""
-    return resolved(at(path) or {}, schema.shape()["$defs"])
+    return resolve_refs(find_node(path) or {}, schema.load_validation_schema()["$defs"])
 
 
-def accepts(path: Path, value: Any) -> bool:
+def is_valid_at(path: KeyPath, value: Any) -> bool:
     """Return whether the value is valid at a path as it is."""
-    node = at(path)
-    return node is not None and fast_validator.fits(value, node, schema.shape()["$defs"])
+    node = find_node(path)
+    return node is not None and fast_validator.matches_schema(value, node, schema.load_validation_schema()["$defs"])
 
 
-def fits_at(path: Path, value: Any) -> bool:
+def is_valid_when_unquoted(path: KeyPath, value: Any) -> bool:
     """Return whether the value is valid at a path, either as it is or after unquoting numbers and booleans.
 
     A string with embedded YAML or JSON is not validated here and always yields False.
     """
-    if isinstance(value, str) and dotted(path) in schema.texts():
+    if isinstance(value, str) and format_path(path) in schema.load_embedded_formats():
         return False
-    return accepts(path, value) or accepts(path, bare(value))
+    return is_valid_at(path, value) or is_valid_at(path, unquote_scalars(value))
 
 
-def bare(value: Any) -> Any:
+def unquote_scalars(value: Any) -> Any:
     """Convert quoted integers and booleans to their types, recursing into maps."""
     if isinstance(value, Mapping):
-        return {key: bare(item) for key, item in value.items()}
+        return {key: unquote_scalars(item) for key, item in value.items()}
     if value in ("true", "false"):
         return value == "true"
     return int(value) if isinstance(value, str) and re.fullmatch("-?[0-9]{1,18}", value) else value
 
 
-def snippets(node: Node) -> list[Any]:
+def expand_snippets(node: Node) -> list[Any]:
     """Return the values that a node's editor snippets insert, with each placeholder set to its default."""
     examples = []
     for snippet in node.get("defaultSnippets", ()):

@@ -8,97 +8,99 @@ from functools import cache
 from typing import Any, Literal, NamedTuple, TypeAlias
 
 from chartgen import bundle, schema, values
-from chartgen.findings import Finding, Fix, Hint, Path, dotted, single
-from chartgen.findings.hints import REMOVED, Edit, on_files, remove
+from chartgen.findings import Finding, Fix, Hint, KeyPath, flatten_findings, format_path
+from chartgen.findings.hints import REMOVED, Edit, format_file_command, remove
 from chartgen.findings.kinds import Weight
 from chartgen.schema import chart_versions, consul_versions
 from chartgen.values import tree
-from chartgen.values.access_tracking import touches
+from chartgen.values.access_tracking import paths_overlap
 from chartgen.values.source import Source
 
 _EMPTY_VALUES: tuple[Any, ...] = (None, "", [], {})
 
 
-def _parse_path(name: str) -> Path:
+def _parse_path(name: str) -> KeyPath:
     return tuple(name.split("."))
 
 
-class Removed(NamedTuple):
+class RemovedValue(NamedTuple):
     """A removed value, with the fields documented in `schema/_removed.yaml`."""
 
-    entry: Path
+    path: KeyPath
     last: str
     why: str
     advice: str = ""
-    to: Path = ()
-    also: tuple[tuple[Path, Any], ...] = ()
+    to: KeyPath = ()
+    also: tuple[tuple[KeyPath, Any], ...] = ()
     list: bool = False
-    becomes: tuple[tuple[Any, tuple[tuple[Path, Any], ...]], ...] = ()
+    becomes: tuple[tuple[Any, tuple[tuple[KeyPath, Any], ...]], ...] = ()
     no_effect: tuple[Any, ...] = ()
     drop: bool = False
     requested: bool = False
     default_pattern: str = ""
     enabled_key: str = ""
-    needs: Path = ()
-    unless: Mapping[Path, Any] = {}
+    needs: KeyPath = ()
+    unless: Mapping[KeyPath, Any] = {}
 
 
-def _pairs(assignments: Mapping[str, Any]) -> tuple[tuple[Path, Any], ...]:
+def _parse_assignments(assignments: Mapping[str, Any]) -> tuple[tuple[KeyPath, Any], ...]:
     return tuple((_parse_path(name), value) for name, value in assignments.items())
 
 
-# converters from `schema/removed.json` to the fields of `Removed`; other fields are used as they are
+# converters from `schema/removed.json` to the fields of `RemovedValue`; other fields are used as they are
 _FIELD_PARSERS: Mapping[str, Callable[[Any], Any]] = {
     "to": _parse_path,
-    "also": _pairs,
-    "becomes": lambda rows: tuple((value, _pairs(assignments)) for value, assignments in rows),
+    "also": _parse_assignments,
+    "becomes": lambda rows: tuple((value, _parse_assignments(assignments)) for value, assignments in rows),
     "no_effect": tuple,
     "needs": _parse_path,
-    "unless": lambda values: dict(_pairs(values)),
+    "unless": lambda values: dict(_parse_assignments(values)),
 }
 
 
 @cache
-def entries() -> dict[Path, Removed]:
+def load_removed_values() -> dict[KeyPath, RemovedValue]:
     """Return all removed values by path."""
-    by_path: dict[Path, Removed] = {}
-    for name, entry in bundle.table("removed").items():
+    by_path: dict[KeyPath, RemovedValue] = {}
+    for name, entry in bundle.load_table("removed").items():
         fields = {key: _FIELD_PARSERS[key](value) if key in _FIELD_PARSERS else value for key, value in entry.items()}
-        by_path[_parse_path(name)] = Removed(_parse_path(name), **fields)
+        by_path[_parse_path(name)] = RemovedValue(_parse_path(name), **fields)
     return by_path
 
 
-def removed(path: Path) -> Removed | None:
+def find_removal(path: KeyPath) -> RemovedValue | None:
     """Return the nearest removal entry at or above a path, or None."""
     return next(iter(_find_entries_above(path)), None)
 
 
-def _find_entries_above(path: Path) -> list[Removed]:
+def _find_entries_above(path: KeyPath) -> list[RemovedValue]:
     """Return the removal entries at or above a path, nearest first."""
-    return [entries()[ancestor] for ancestor in tree.upwards(path) if ancestor in entries()]
+    return [
+        load_removed_values()[ancestor] for ancestor in tree.iter_ancestors(path) if ancestor in load_removed_values()
+    ]
 
 
-def _get_entry(path: Path) -> Removed:
+def _get_entry(path: KeyPath) -> RemovedValue:
     return _find_entries_above(path)[0]
 
 
-def finding(path: Path, effective: Mapping[str, Any], user: Mapping[str, Any] | None = None) -> Finding:
+def report_removed_value(path: KeyPath, effective: Mapping[str, Any], user: Mapping[str, Any] | None = None) -> Finding:
     """Build the finding for a removed value, with `parts` if its nested keys have different replacements.
 
     The finding is a warning if the value had no effect. `user` holds the values without defaults: a component that is
     only disabled by default may be enabled in another file, so its removed values are not dropped.
     """
-    leaves = tree.leaves(tree.at(effective, path), path)
+    leaves = tree.collect_leaves(tree.get_value(effective, path), path)
     required_paths = {
         removal.needs for leaf in leaves for removal in _find_entries_above(leaf) if removal.needs and user is not None
     }
     disabled_by_default = [
         enabled_path
         for enabled_path in sorted(required_paths)
-        if not _is_enabled(effective, enabled_path) and not tree.has(user, enabled_path)
+        if not _is_enabled(effective, enabled_path) and not tree.has_path(user, enabled_path)
     ]
     for enabled_path in disabled_by_default:
-        effective = tree.replaced(effective, enabled_path, True)
+        effective = tree.replace_value(effective, enabled_path, True)
     part_findings = [
         _build_part_finding(part, part_leaves, effective, user)
         for part, part_leaves in _split_by_entry(path, leaves, effective)
@@ -107,7 +109,7 @@ def finding(path: Path, effective: Mapping[str, Any], user: Mapping[str, Any] | 
     if len(part_findings) > 1:
         removal, is_unused = _get_entry(path), all(part.weight == "unwise" for part in part_findings)
         combined = _report_removal(
-            path, is_unused, hint=removal.advice or f"set {dotted(removal.to)}", parts=tuple(part_findings)
+            path, is_unused, hint=removal.advice or f"set {format_path(removal.to)}", parts=tuple(part_findings)
         )
     for enabled_path in reversed(disabled_by_default):
         combined = _make_conditional(combined, enabled_path)
@@ -115,8 +117,8 @@ def finding(path: Path, effective: Mapping[str, Any], user: Mapping[str, Any] | 
 
 
 def _split_by_entry(
-    path: Path, leaves: Mapping[Path, Any], effective: Mapping[str, Any]
-) -> Iterator[tuple[Path, Mapping[Path, Any]]]:
+    path: KeyPath, leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any]
+) -> Iterator[tuple[KeyPath, Mapping[KeyPath, Any]]]:
     """Yield the path and leaves of each part of a removed value that is reported separately.
 
     Each entry of `schema/_removed.yaml` is one part. If an entry has nested entries, its remaining leaves are reported
@@ -125,9 +127,9 @@ def _split_by_entry(
     if _can_remove(leaves, effective):
         yield path, leaves
         return
-    by_entry: dict[Path, dict[Path, Any]] = {}
+    by_entry: dict[KeyPath, dict[KeyPath, Any]] = {}
     for leaf, value in leaves.items():
-        by_entry.setdefault(max(_get_entry(leaf).entry, path, key=len), {})[leaf] = value
+        by_entry.setdefault(max(_get_entry(leaf).path, path, key=len), {})[leaf] = value
     for entry, entry_leaves in by_entry.items():
         if any(other != entry and other[: len(entry)] == entry for other in by_entry):
             yield from ((leaf, {leaf: value}) for leaf, value in entry_leaves.items())
@@ -135,98 +137,102 @@ def _split_by_entry(
             yield entry, entry_leaves
 
 
-def _make_conditional(finding: Finding, enabled_path: Path) -> Finding:
+def _make_conditional(finding: Finding, enabled_path: KeyPath) -> Finding:
     """Downgrade a finding to a warning, for a value that only matters if another file enables `enabled_path`."""
     parts = tuple(_make_conditional(part, enabled_path) for part in finding.parts)
     finding = replace(finding, weight="unwise", parts=parts)
     removal = remove(finding.path)
-    is_only_removed = isinstance(finding.hint, Hint) and finding.hint.ways == removal.ways
+    is_only_removed = isinstance(finding.hint, Hint) and finding.hint.alternatives == removal.alternatives
     if parts or (finding.fix and finding.fix.action == "remove") or is_only_removed:
         return finding
     # a check of this file alone does not need the other alternatives
-    text = f"if another values file enables {dotted(enabled_path)}, {finding.hint}; otherwise, remove it"
-    return replace(finding, fix=None, hint=Hint(text, removal.ways))
+    text = f"if another values file enables {format_path(enabled_path)}, {finding.hint}; otherwise, remove it"
+    return replace(finding, fix=None, hint=Hint(text, removal.alternatives))
 
 
-def switches() -> dict[str, Any]:
+def collect_prerequisite_defaults() -> dict[str, Any]:
     """Return the current defaults of the booleans that some removed values need in order to have an effect."""
     defaults: dict[str, Any] = {}
-    for enabled_path in sorted({entry.needs for entry in entries().values() if entry.needs}):
-        defaults = tree.replaced(defaults, enabled_path, schema.leaves()[enabled_path])
+    for enabled_path in sorted({entry.needs for entry in load_removed_values().values() if entry.needs}):
+        defaults = tree.replace_value(defaults, enabled_path, schema.index_defaults()[enabled_path])
     return defaults
 
 
-def _report_removal(path: Path, is_unused: bool, **details: Any) -> Finding:
+def _report_removal(path: KeyPath, is_unused: bool, **details: Any) -> Finding:
     removal = _get_entry(path)
-    message = f"{dotted(path)} was removed after chart {removal.last}: {removal.why}"
+    message = f"{format_path(path)} was removed after chart {removal.last}: {removal.why}"
     weight: Weight = "unwise" if is_unused else "harmful"
-    return Finding("removed-value", message, weight, path=path, found=dotted(path), **details)
+    return Finding("removed-value", message, weight, path=path, found=format_path(path), **details)
 
 
 def _build_part_finding(
-    path: Path, leaves: Mapping[Path, Any], effective: Mapping[str, Any], user: Mapping[str, Any] | None
+    path: KeyPath, leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any], user: Mapping[str, Any] | None
 ) -> Finding:
     """Build the finding for a removed value that has no separately reported parts."""
     removal = _get_entry(path)
-    target = (*removal.to, *path[len(removal.entry) :]) if removal.to else ()
-    replacements = _find_replacements(removal, next(iter(leaves.values())), effective) if path == removal.entry else ()
-    value = tree.at(effective, path)
+    target = (*removal.to, *path[len(removal.path) :]) if removal.to else ()
+    replacements = _find_replacements(removal, next(iter(leaves.values())), effective) if path == removal.path else ()
+    value = tree.get_value(effective, path)
     hint, fix = Hint(removal.advice), None
     if _can_remove(leaves, effective) and not (target and _has_only_defaults(leaves, effective)):
-        hint = Hint(removal.advice if removal.drop else "remove it: it has no effect", remove(path).ways)
+        hint = Hint(removal.advice if removal.drop else "remove it: it has no effect", remove(path).alternatives)
         fix = Fix("remove", path)
     elif replacements:
-        text = " and ".join(f"{dotted(new_path)}: {json.dumps(item)}" for new_path, item in replacements)
+        text = " and ".join(f"{format_path(new_path)}: {json.dumps(item)}" for new_path, item in replacements)
         hint, fix = (
             Hint(f"set {text}", [_build_replacement_edits(path, replacements)]),
             Fix("become", path, replacements),
         )
     elif target:
         hint, fix = (
-            Hint(f"set {dotted(target)}", [_build_replacement_edits(path, [(target, value)])]),
+            Hint(f"set {format_path(target)}", [_build_replacement_edits(path, [(target, value)])]),
             Fix("move", path, target),
         )
-        if user is not None and tree.has(user, target) and tree.same(tree.at(user, target), value):
-            hint = Hint(f"remove it: {dotted(target)} has the same value", remove(path).ways)
+        if user is not None and tree.has_path(user, target) and tree.is_identical(tree.get_value(user, target), value):
+            hint = Hint(f"remove it: {format_path(target)} has the same value", remove(path).alternatives)
     elif removal.drop:
-        hint = Hint(removal.advice, remove(path).ways)
-    if fix and fix.action != "remove" and not _is_certain(removal, replacements, effective):
+        hint = Hint(removal.advice, remove(path).alternatives)
+    if fix and fix.action != "remove" and not _is_fix_unambiguous(removal, replacements, effective):
         fix = None
     is_unused = all(_is_unused(leaf, value, effective) for leaf, value in leaves.items())
     return _report_removal(path, is_unused, hint=hint, fix=fix, meant=target)
 
 
-def _build_replacement_edits(path: Path, replacements: Iterable[tuple[Path, Any]]) -> tuple[Edit, ...]:
+def _build_replacement_edits(path: KeyPath, replacements: Iterable[tuple[KeyPath, Any]]) -> tuple[Edit, ...]:
     """Return the edits that delete a removed value and set its replacements."""
     return (Edit(path, REMOVED), *(Edit(new_path, value) for new_path, value in replacements))
 
 
-def _find_replacements(removal: Removed, value: Any, effective: Mapping[str, Any]) -> tuple[tuple[Path, Any], ...]:
+def _find_replacements(
+    removal: RemovedValue, value: Any, effective: Mapping[str, Any]
+) -> tuple[tuple[KeyPath, Any], ...]:
     """Return the assignments that replace a removed value, or () if it only moves to a new path."""
     for old_value, replacements in removal.becomes:
-        if tree.same(old_value, value):
+        if tree.is_identical(old_value, value):
             return replacements
     if not removal.list and not removal.also:
         return ()
-    move_targets = {other.to for other in entries().values() if tree.has(effective, other.entry)}
+    move_targets = {other.to for other in load_removed_values().values() if tree.has_path(effective, other.path)}
     extra_assignments = (pair for pair in removal.also if pair[0] not in move_targets)
     return ((removal.to, [value] if removal.list else value), *extra_assignments)
 
 
-def _is_certain(removal: Removed, replacements: tuple[tuple[Path, Any], ...], effective: Mapping[str, Any]) -> bool:
+def _is_fix_unambiguous(
+    removal: RemovedValue, replacements: tuple[tuple[KeyPath, Any], ...], effective: Mapping[str, Any]
+) -> bool:
     """Return whether the removed value had an effect and no other removed value conflicts with its replacement."""
     # the key that enables the section may be in another file
     enabled_paths = [
-        (*ancestor.entry, ancestor.enabled_key)
-        for ancestor in _find_entries_above(removal.entry)
-        if ancestor.enabled_key
+        (*ancestor.path, ancestor.enabled_key) for ancestor in _find_entries_above(removal.path) if ancestor.enabled_key
     ]
-    if _is_unless_condition_met(removal.entry, effective) or not all(
-        tree.has(effective, enabled_path) for enabled_path in enabled_paths
+    if _is_unless_condition_met(removal.path, effective) or not all(
+        tree.has_path(effective, enabled_path) for enabled_path in enabled_paths
     ):
         return False
     by_path = dict(replacements)
-    others = ((other, tree.at(effective, other.entry)) for other in entries().values() if other != removal)
+    others = (
+        (other, tree.get_value(effective, other.path)) for other in load_removed_values().values() if other != removal
+    )
     return not any(
         by_path.get(new_path, new_value) != new_value
         for other, value in others
@@ -235,7 +241,7 @@ def _is_certain(removal: Removed, replacements: tuple[tuple[Path, Any], ...], ef
     )
 
 
-def _can_remove(leaves: Mapping[Path, Any], effective: Mapping[str, Any]) -> bool:
+def _can_remove(leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any]) -> bool:
     """Return whether removing the values changes nothing."""
     return all(
         _is_unused(path, value, effective)
@@ -248,59 +254,61 @@ def _can_remove(leaves: Mapping[Path, Any], effective: Mapping[str, Any]) -> boo
     )
 
 
-def _has_only_defaults(leaves: Mapping[Path, Any], effective: Mapping[str, Any]) -> bool:
+def _has_only_defaults(leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any]) -> bool:
     """Return whether at least one value is set and all set values equal the defaults of their replacements."""
     set_paths = [path for path, value in leaves.items() if value not in _EMPTY_VALUES]
     return bool(set_paths) and all(_is_default(path, leaves[path], effective) for path in set_paths)
 
 
-def _is_unless_condition_met(path: Path, effective: Mapping[str, Any]) -> bool:
+def _is_unless_condition_met(path: KeyPath, effective: Mapping[str, Any]) -> bool:
     return any(_is_enabled(effective, enabled_path) == state for enabled_path, state in _get_entry(path).unless.items())
 
 
-def _is_unused(path: Path, value: Any, effective: Mapping[str, Any]) -> bool:
+def _is_unused(path: KeyPath, value: Any, effective: Mapping[str, Any]) -> bool:
     """Return whether the value was a default, matches its replacement, or belongs to a disabled component."""
     removal = _get_entry(path)
     if any(_is_disabled(ancestor, effective) for ancestor in _find_entries_above(path)):
         return True
     return not _is_unless_condition_met(path, effective) and (
         value in _EMPTY_VALUES
-        or any(tree.same(value, unused_value) for unused_value in removal.no_effect)
+        or any(tree.is_identical(value, unused_value) for unused_value in removal.no_effect)
         or (isinstance(value, str) and bool(re.fullmatch(removal.default_pattern, value)))
         or _is_default(path, value, effective)
         or (removal.drop and not removal.requested)
     )
 
 
-def _is_disabled(removal: Removed, effective: Mapping[str, Any]) -> bool:
+def _is_disabled(removal: RemovedValue, effective: Mapping[str, Any]) -> bool:
     """Return whether the removed section itself, or a component that it needs, is disabled."""
-    enabled_path = (*removal.entry, removal.enabled_key)
-    is_set = bool(removal.enabled_key) and tree.has(effective, enabled_path)
+    enabled_path = (*removal.path, removal.enabled_key)
+    is_set = bool(removal.enabled_key) and tree.has_path(effective, enabled_path)
     return (is_set and not _is_enabled(effective, enabled_path)) or (
         bool(removal.needs) and not _is_enabled(effective, removal.needs)
     )
 
 
-def _is_default(path: Path, value: Any, effective: Mapping[str, Any]) -> bool:
+def _is_default(path: KeyPath, value: Any, effective: Mapping[str, Any]) -> bool:
     """Return whether the value equals both the default and the current value of its replacement."""
     removal = _get_entry(path)
-    target = (*removal.to, *path[len(removal.entry) :])
-    if not removal.to or removal.list or removal.also or target not in schema.leaves():
+    target = (*removal.to, *path[len(removal.path) :])
+    if not removal.to or removal.list or removal.also or target not in schema.index_defaults():
         return False
-    return tree.same(schema.leaves()[target], value) and tree.same(tree.at(effective, target), value)
-
-
-def is_needed_by_removed(enabled_path: Path, user: Mapping[str, Any]) -> bool:
-    """Return whether the values enable a removed component whose successor requires `enabled_path` to be true."""
-    return any(
-        removal.unless.get(enabled_path) is False and tree.at(user, removal.entry) is True
-        for removal in entries().values()
+    return tree.is_identical(schema.index_defaults()[target], value) and tree.is_identical(
+        tree.get_value(effective, target), value
     )
 
 
-def _is_enabled(effective: Mapping[str, Any], path: Path) -> bool:
-    value = tree.at(effective, path)
-    return bool(tree.at(effective, ("global", "enabled")) if value == "-" else value)
+def is_needed_by_removed(enabled_path: KeyPath, user: Mapping[str, Any]) -> bool:
+    """Return whether the values enable a removed component whose successor requires `enabled_path` to be true."""
+    return any(
+        removal.unless.get(enabled_path) is False and tree.get_value(user, removal.path) is True
+        for removal in load_removed_values().values()
+    )
+
+
+def _is_enabled(effective: Mapping[str, Any], path: KeyPath) -> bool:
+    value = tree.get_value(effective, path)
+    return bool(tree.get_value(effective, ("global", "enabled")) if value == "-" else value)
 
 
 # ---------------------------------------------------------------- chart versions that still have the key
@@ -308,21 +316,21 @@ def _is_enabled(effective: Mapping[str, Any], path: Path) -> bool:
 
 def find_conversions(user: Mapping[str, Any], effective: Mapping[str, Any]) -> Iterator[Finding]:
     """Yield the finding for each removed key in the values, with the fix that converts it for the current chart."""
-    for path in entries():
-        if len(_find_entries_above(path)) == 1 and tree.has(user, path):
-            yield finding(path, effective, user)
+    for path in load_removed_values():
+        if len(_find_entries_above(path)) == 1 and tree.has_path(user, path):
+            yield report_removed_value(path, effective, user)
 
 
-def is_read_by(path: Path, version: str) -> bool:
+def is_read_by(path: KeyPath, version: str) -> bool:
     """Return whether a chart version still has a removed key."""
-    return chart_versions.has_key(_get_entry(path).entry, version)
+    return chart_versions.has_key(_get_entry(path).path, version)
 
 
-def is_overriding(path: Path, set_elsewhere: Collection[Path]) -> bool:
+def is_overriding(path: KeyPath, set_elsewhere: Collection[KeyPath]) -> bool:
     """Return whether another values file sets the same removed key, or a boolean that gives the key an effect."""
-    enabled_paths = {removal.needs for removal in entries().values() if touches(removal.entry, path)}
-    enabled_paths |= {(*removal.entry, removal.enabled_key) for removal in _find_entries_above(path)}
-    return any(touches(other, path) or other in enabled_paths for other in set_elsewhere)
+    enabled_paths = {removal.needs for removal in load_removed_values().values() if paths_overlap(removal.path, path)}
+    enabled_paths |= {(*removal.path, removal.enabled_key) for removal in _find_entries_above(path)}
+    return any(paths_overlap(other, path) or other in enabled_paths for other in set_elsewhere)
 
 
 def restrict_fix(finding: Finding, effective: Mapping[str, Any], since: str | None = None) -> Finding:
@@ -334,21 +342,21 @@ def restrict_fix(finding: Finding, effective: Mapping[str, Any], since: str | No
     if finding.parts:
         return replace(finding, parts=tuple(restrict_fix(part, effective, since) for part in finding.parts))
     if needed := [*_find_needed_entries(finding.path, effective, since)]:
-        last = max((removal.last for removal in needed), key=consul_versions.number)
+        last = max((removal.last for removal in needed), key=consul_versions.parse_version_number)
         text = f"keep it for chart {last} or earlier; for later charts, {finding.hint}"
         return replace(finding, fix=None, hint=Hint(text, _get_alternatives(finding)))
     return replace(finding, fix=None) if _changes_replacement(finding.fix, effective, since) else finding
 
 
 def _get_alternatives(finding: Finding) -> tuple[tuple[Edit, ...], ...]:
-    return finding.hint.ways if isinstance(finding.hint, Hint) else ()
+    return finding.hint.alternatives if isinstance(finding.hint, Hint) else ()
 
 
-def _find_needed_entries(path: Path, effective: Mapping[str, Any], since: str | None) -> Iterator[Removed]:
+def _find_needed_entries(path: KeyPath, effective: Mapping[str, Any], since: str | None) -> Iterator[RemovedValue]:
     """Yield the entry of each value at or below a path that is not the default in some chart version that reads it."""
-    for leaf, value in tree.leaves(tree.at(effective, path), path).items():
+    for leaf, value in tree.collect_leaves(tree.get_value(effective, path), path).items():
         is_unused = any(_is_disabled(ancestor, effective) for ancestor in _find_entries_above(leaf))
-        if not is_unused and chart_versions.list_affected_versions(leaf, value, _get_entry(leaf).entry, since):
+        if not is_unused and chart_versions.list_affected_versions(leaf, value, _get_entry(leaf).path, since):
             yield _get_entry(leaf)
 
 
@@ -356,7 +364,7 @@ def _changes_replacement(fix: Fix | None, effective: Mapping[str, Any], since: s
     """Return whether a fix sets a replacement key to something other than its default in some chart version."""
     if fix is None or fix.action == "remove":
         return False
-    assignments = fix.to if fix.action == "become" else [(fix.to, tree.at(effective, fix.path))]
+    assignments = fix.to if fix.action == "become" else [(fix.to, tree.get_value(effective, fix.path))]
     return any(chart_versions.list_affected_versions(path, value, path, since) for path, value in assignments)
 
 
@@ -368,36 +376,36 @@ _MAX_SEPARATE = 2
 _MAX_NAMED = 8
 
 # whether the removed values had an effect, had none, or have one only with an older chart or a different values file
-Effect: TypeAlias = Literal["none", "conditional", "some"]
-_MESSAGES: dict[Effect, str] = {
+RemovalEffect: TypeAlias = Literal["none", "conditional", "some"]
+_SUMMARY_PHRASES: dict[RemovalEffect, str] = {
     "none": "that had no effect",
     "conditional": "that only older chart versions may need",
     "some": "that had an effect in older chart versions",
 }
 # the purpose of a command, and the command
-_HINTS: dict[Effect, tuple[str, str]] = {
+_SUMMARY_COMMANDS: dict[RemovalEffect, tuple[str, str]] = {
     "none": ("to remove them", "fix"),
     "conditional": ("to remove them, passing any other values files with -f", "migrate --from CHART_VERSION"),
     "some": ("to convert the keys that have a clear replacement", "migrate --from CHART_VERSION"),
 }
 
 
-def is_about(finding: Finding) -> bool:
+def is_removed_value_finding(finding: Finding) -> bool:
     """Return whether a finding is about a removed value. Their codes share a prefix so users can ignore them all."""
     return finding.code.startswith("removed-")
 
 
-def summarized(findings: Sequence[Finding], sources: Sequence[Source]) -> list[Finding]:
+def summarize_removed_values(findings: Sequence[Finding], sources: Sequence[Source]) -> list[Finding]:
     """If there are many findings about removed values, merge those with the same effect into one summary each."""
-    others = [finding for finding in findings if not is_about(finding)]
-    about_removed = [_add_line_count(finding, sources) for finding in findings if is_about(finding)]
+    others = [finding for finding in findings if not is_removed_value_finding(finding)]
+    about_removed = [_add_line_count(finding, sources) for finding in findings if is_removed_value_finding(finding)]
     if len(about_removed) <= _MAX_SEPARATE:
         return [*others, *about_removed]
     effects = [*map(_classify_effect, about_removed)]
     if "conditional" in effects:
         # one command removes both kinds
         effects = ["conditional" if effect == "none" else effect for effect in effects]
-    for effect in _MESSAGES:
+    for effect in _SUMMARY_PHRASES:
         group = [
             finding for finding, finding_effect in zip(about_removed, effects, strict=True) if finding_effect == effect
         ]
@@ -405,38 +413,38 @@ def summarized(findings: Sequence[Finding], sources: Sequence[Source]) -> list[F
     return others
 
 
-def _classify_effect(finding: Finding) -> Effect:
+def _classify_effect(finding: Finding) -> RemovalEffect:
     if finding.weight != "unwise":
         return "some"
-    return "none" if all(part.fix for part in single([finding])) else "conditional"
+    return "none" if all(part.fix for part in flatten_findings([finding])) else "conditional"
 
 
-def _build_summary(effect: Effect, group: Sequence[Finding], sources: Sequence[Source]) -> Finding:
-    lines = {line for finding in group for line in values.lines_of(finding.path, sources)}
-    purpose, command = _HINTS[effect]
+def _build_summary(effect: RemovalEffect, group: Sequence[Finding], sources: Sequence[Source]) -> Finding:
+    lines = {line for finding in group for line in values.find_source_lines(finding.path, sources)}
+    purpose, command = _SUMMARY_COMMANDS[effect]
     files = [span.source for finding in group for span in finding.spans]
-    found, hint = f"{len(lines)} line{'s' * (len(lines) != 1)}", f"{purpose}, run {on_files(command, files)}"
+    found, hint = f"{len(lines)} line{'s' * (len(lines) != 1)}", f"{purpose}, run {format_file_command(command, files)}"
     if effect != "none":
         hint = f"keep them while you deploy a chart version that reads them; {hint}"
     if effect != "some":
         names = [_format_key_with_line(finding) for finding in group]
         more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""
         found += f": {', '.join(names[:_MAX_NAMED])}{more}"
-    elif not any(map(_get_alternatives, single(group))):
+    elif not any(map(_get_alternatives, flatten_findings(group))):
         hint = ""
     weight: Weight = "harmful" if effect == "some" else "unwise"
     if any(finding.weight == "refused" for finding in group):
         weight = "refused"
-    message, first = f"the chart no longer has {len(group)} keys {_MESSAGES[effect]}", group[0]
+    message, first = f"the chart no longer has {len(group)} keys {_SUMMARY_PHRASES[effect]}", group[0]
     parts = tuple(group)
     return Finding("removed-value", message, weight, first.path, first.spans, found=found, hint=hint, parts=parts)
 
 
 def _add_line_count(finding: Finding, sources: Sequence[Source]) -> Finding:
-    line_count = len(values.lines_of(finding.path, sources))
-    return replace(finding, found=f"{dotted(finding.path)}, {line_count} lines") if line_count > 1 else finding
+    line_count = len(values.find_source_lines(finding.path, sources))
+    return replace(finding, found=f"{format_path(finding.path)}, {line_count} lines") if line_count > 1 else finding
 
 
 def _format_key_with_line(finding: Finding) -> str:
     line = finding.spans[0].line if finding.spans else 0
-    return dotted(finding.path) + (f" (line {line})" if line else "")
+    return format_path(finding.path) + (f" (line {line})" if line else "")

@@ -7,22 +7,22 @@ from functools import cache
 _DISTANCE_LIMITS = ((8, 1), (12, 2), (1_000_000, 3))
 
 
-def closest(name: str, names: Sequence[str]) -> str:
+def find_closest(name: str, names: Sequence[str]) -> str:
     """Return the most similar name, or "" if none is similar."""
-    return next((candidate for _, candidate in similar(name, names)), "")
+    return next((candidate for _, candidate in find_similar(name, names)), "")
 
 
-def similar(name: str, names: Iterable[str]) -> list[tuple[int, str]]:
+def find_similar(name: str, names: Iterable[str]) -> list[tuple[int, str]]:
     """Return (edit distance, name) for each similar name, nearest first. Longer names allow a larger distance."""
     matches = [
         (distance, abs(len(candidate) - len(name)), candidate)
-        for candidate, distance in near(name, names, _DISTANCE_LIMITS[-1][1])
+        for candidate, distance in find_within_distance(name, names, _DISTANCE_LIMITS[-1][1])
         if distance <= next(limit for length, limit in _DISTANCE_LIMITS if len(candidate) <= length)
     ]
     return [(distance, candidate) for distance, _, candidate in sorted(matches)]
 
 
-def near(name: str, names: Iterable[str], max_distance: int) -> list[tuple[str, int]]:
+def find_within_distance(name: str, names: Iterable[str], max_distance: int) -> list[tuple[str, int]]:
     """Return (name, edit distance) for each name within `max_distance`. A case-only difference has distance 1."""
     from rapidfuzz import process
     from rapidfuzz.distance import OSA

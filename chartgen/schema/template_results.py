@@ -3,23 +3,29 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from chartgen.findings import Path
-from chartgen.gotemplate.errors import CannotEvaluate, HelmFails, Malformed
-from chartgen.gotemplate.evaluate import Expansion, HelmData, expand
-from chartgen.gotemplate.parser import parse
+from chartgen.findings import KeyPath
+from chartgen.gotemplate.errors import GoTemplateSyntaxError, HelmExecutionError, NotEvaluableError
+from chartgen.gotemplate.evaluate import Expansion, HelmContext, expand_template
+from chartgen.gotemplate.parser import parse_template
 from chartgen.schema import consul_versions, names
-from chartgen.values.placeholders import placeholder
+from chartgen.values.placeholders import make_placeholder
 
 
-def compile_data(values: Mapping[str, Any]) -> HelmData:
+def create_compile_context(values: Mapping[str, Any]) -> HelmContext:
     """Return the template context at compile time, with placeholders for what is only known at install time."""
-    release = {name: placeholder(f".Release.{name}") for name in ("Name", "Namespace", "Service")}
-    chart = {name: placeholder(f".Chart.{name}") for name in ("Name", "Version")}
-    app = names.app(values) or placeholder('include "consul.name" .')
-    return _data(values, release, chart, app, names.given(values) or placeholder('include "consul.fullname" .'))
+    release = {name: make_placeholder(f".Release.{name}") for name in ("Name", "Namespace", "Service")}
+    chart = {name: make_placeholder(f".Chart.{name}") for name in ("Name", "Version")}
+    app = names.get_app_label(values) or make_placeholder('include "consul.name" .')
+    return _create_context(
+        values,
+        release,
+        chart,
+        app,
+        names.get_static_fullname(values) or make_placeholder('include "consul.fullname" .'),
+    )
 
 
-def install_data(
+def create_install_context(
     values: Mapping[str, Any],
     release: str,
     namespace: str,
@@ -27,7 +33,7 @@ def install_data(
     upgrade: bool = False,
     chart: str = "consul",
     version: str = "0.1.0",
-) -> HelmData:
+) -> HelmContext:
     """Return the template context that Helm provides during an install or upgrade."""
     release_fields = {
         "Name": release,
@@ -36,44 +42,48 @@ def install_data(
         "IsUpgrade": upgrade,
         "IsInstall": not upgrade,
     }
-    app = names.app(values) or names.CHART
-    return _data(values, release_fields, {"Name": chart, "Version": version}, app, names.full(values, release))
+    app = names.get_app_label(values) or names.CHART_NAME
+    return _create_context(
+        values, release_fields, {"Name": chart, "Version": version}, app, names.get_fullname(values, release)
+    )
 
 
-def _data(
+def _create_context(
     values: Mapping[str, Any], release: Mapping[str, Any], chart: Mapping[str, str], app: str, fullname: str
-) -> HelmData:
+) -> HelmContext:
     named_templates = {"consul.name": app, "consul.fullname": fullname, "consul.chart": "consul-helm"}
-    return HelmData(values, release, {**chart, "AppVersion": consul_versions.current().version}, named_templates)
+    return HelmContext(
+        values, release, {**chart, "AppVersion": consul_versions.get_current_version().version}, named_templates
+    )
 
 
-def expanded(text: str, data: HelmData) -> Expansion | None:
+def try_expand(text: str, data: HelmContext) -> Expansion | None:
     """Render the templates in a string; return None if only Helm can evaluate them or if Helm would fail."""
     try:
-        return expand(parse(text), data)
-    except (Malformed, HelmFails, CannotEvaluate):
+        return expand_template(parse_template(text), data)
+    except (GoTemplateSyntaxError, HelmExecutionError, NotEvaluableError):
         return None
 
 
-def result(text: str, data: HelmData) -> str | None:
-    """Return the rendered string, or equivalent YAML; return None if `expanded` has no result."""
-    expansion = expanded(text, data)
+def try_render(text: str, data: HelmContext) -> str | None:
+    """Return the rendered string, or equivalent YAML; return None if `try_expand` has no result."""
+    expansion = try_expand(text, data)
     return expansion.text if expansion is not None else None
 
 
-def is_at_margin(values: Mapping[str, Any], text: str) -> bool:
+def is_unindented_block(values: Mapping[str, Any], text: str) -> bool:
     """Return whether the rendered string is unindented block YAML that can be appended to other entries as is."""
-    expanded_text = result(text, install_data(values, "consul", "consul")) or ""
+    expanded_text = try_render(text, create_install_context(values, "consul", "consul")) or ""
     first_line = next((line for line in expanded_text.splitlines() if line.strip()), " ")
     return not first_line.startswith((" ", "\t", "{", "["))
 
 
-def used_values(texts: Iterable[str]) -> frozenset[Path]:
+def find_referenced_values(texts: Iterable[str]) -> frozenset[KeyPath]:
     """Return the paths of the values that the templates in the strings read."""
-    paths: set[Path] = set()
+    paths: set[KeyPath] = set()
     for text in texts:
         try:
-            paths.update(parse(text).value_paths())
-        except Malformed:
+            paths.update(parse_template(text).iter_value_paths())
+        except GoTemplateSyntaxError:
             continue
     return frozenset(paths)

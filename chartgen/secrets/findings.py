@@ -15,12 +15,12 @@ from typing import Any
 from chartgen.findings import Finding, Hint, Span
 from chartgen.secrets.policy import MASK
 from chartgen.secrets.redact import describe_length, redact_text
-from chartgen.secrets.search import Secret, find_secrets, name_entry
+from chartgen.secrets.search import Secret, find_secrets, get_entry_names
 
 # A shorter secret could be an ordinary word, so it is only removed from findings about its own key or line.
-_MIN_DISTINCTIVE = 12
+_MIN_DISTINCTIVE_LENGTH = 12
 # A truncated secret is recognized by this many leading characters.
-_PREFIX = 6
+_PREFIX_LENGTH = 6
 
 
 def redact_findings(
@@ -32,16 +32,18 @@ def redact_findings(
     by_line = [row for text in texts for row in _find_by_line(text)]
     secrets = [secret for _, secret in by_line] + [secret for values in data for secret in find_secrets(values)]
     secrets += [secret for finding in findings for values in data for secret in _find_misplaced(finding, values)]
-    distinctive = {part for secret in secrets for part in _split(secret.text) if len(part) >= _MIN_DISTINCTIVE}
+    distinctive = {
+        part for secret in secrets for part in _list_quoted_forms(secret.text) if len(part) >= _MIN_DISTINCTIVE_LENGTH
+    }
 
     def redact_finding(finding: Finding) -> Finding:
         lines = {span.text for span in finding.spans}
         related = [secret for line in lines for secret in find_secrets(line)]
         related += [secret for line, secret in by_line if line in lines]
-        related += [secret for secret in secrets if _is_about(finding, secret)]
+        related += [secret for secret in secrets if _is_about_secret(finding, secret)]
         related += _find_in_hint(finding.hint)
-        parts = distinctive | {part for secret in related for part in _split(secret.text)}
-        redacted = _remove(finding, sorted(parts, key=lambda part: (-len(part), part)))
+        parts = distinctive | {part for secret in related for part in _list_quoted_forms(secret.text)}
+        redacted = _redact_fields(finding, sorted(parts, key=lambda part: (-len(part), part)))
         redacted = replace(redacted, parts=tuple(map(redact_finding, finding.parts)))
         return finding if redacted == finding else redacted
 
@@ -78,25 +80,25 @@ def _find_misplaced(finding: Finding, data: Any) -> Iterator[Secret]:
         entries = dict(enumerate(parent)) if isinstance(parent, list) else parent
         parent = entries.get(step) if isinstance(entries, dict) else None
     if isinstance(parent, dict) and key in parent:
-        keys = (*finding.meant[:-1], *name_entry(parent, finding.meant[-1]))
+        keys = (*finding.meant[:-1], *get_entry_names(parent, finding.meant[-1]))
         for secret in find_secrets(parent[key], keys):
             yield secret._replace(path=(*finding.path, *secret.path))
 
 
 def _find_in_hint(hint: str) -> Iterator[Secret]:
     """Yield the values that are secret at the key to which a hint would move them."""
-    for edits in hint.ways if isinstance(hint, Hint) else ():
+    for edits in hint.alternatives if isinstance(hint, Hint) else ():
         for edit in edits:
             if edit.verb == "set" and not edit.is_example:
                 yield from find_secrets(edit.value, edit.path)
 
 
-def _is_about(finding: Finding, secret: Secret) -> bool:
+def _is_about_secret(finding: Finding, secret: Secret) -> bool:
     shared = min(len(secret.path), len(finding.path))
     return shared > 0 and secret.path[:shared] == finding.path[:shared]
 
 
-def _split(secret: str) -> set[str]:
+def _list_quoted_forms(secret: str) -> set[str]:
     """Return the forms in which a finding may quote a secret: whole or by line, plain or escaped.
 
     YAML and --set give a meaning to commas and some leading characters, so errors may quote the rest alone.
@@ -106,7 +108,7 @@ def _split(secret: str) -> set[str]:
     return parts | {json.dumps(part, ensure_ascii=False)[1:-1] for part in parts}
 
 
-def _remove(finding: Finding, secrets: Sequence[str]) -> Finding:
+def _redact_fields(finding: Finding, secrets: Sequence[str]) -> Finding:
     def redact_known(text: str) -> str:
         return _replace_all(text, secrets, describe_length)
 
@@ -115,7 +117,7 @@ def _remove(finding: Finding, secrets: Sequence[str]) -> Finding:
 
     hint = finding.hint
     if (text := redact_known(hint)) != hint:
-        hint = Hint(text, hint.ways, redact_known(hint.command)) if isinstance(hint, Hint) else text
+        hint = Hint(text, hint.alternatives, redact_known(hint.command)) if isinstance(hint, Hint) else text
     return replace(
         finding,
         message=redact_known(finding.message),
@@ -130,13 +132,15 @@ def _remove(finding: Finding, secrets: Sequence[str]) -> Finding:
 def _replace_all(text: str, secrets: Iterable[str], describe: Callable[[int], str]) -> str:
     """Replace each secret in the text, and each beginning of one at which the text was truncated."""
     for secret in secrets:
-        start = text.find(secret[:_PREFIX])
+        start = text.find(secret[:_PREFIX_LENGTH])
         while start >= 0:
             end = start + sum(takewhile(bool, map(eq, secret, text[start : start + len(secret)])))
             is_truncated = end == len(text) or text.startswith(("...", "…"), end)
             is_inside_word = re.search(r"\w", text[start - 1 : start] + text[end : end + 1]) is not None
-            if (end - start == len(secret) or is_truncated) and (len(secret) >= _MIN_DISTINCTIVE or not is_inside_word):
+            if (end - start == len(secret) or is_truncated) and (
+                len(secret) >= _MIN_DISTINCTIVE_LENGTH or not is_inside_word
+            ):
                 replacement = describe(end - start)
                 text, end = text[:start] + replacement + text[end:], start + len(replacement)
-            start = text.find(secret[:_PREFIX], end)
+            start = text.find(secret[:_PREFIX_LENGTH], end)
     return text

@@ -37,10 +37,10 @@ _OTHER_VARIABLE = (
     r"|TIMEOUT|TTL|TYPE|URI|URL|VERSION)$"
 )
 # Booleans such as createReplicationToken, and mistyped values for them.
-_SWITCH = r"(?:allow|auto|automount|autorotate|create|disable|enable|use)_"
+_BOOLEAN_PREFIX = r"(?:allow|auto|automount|autorotate|create|disable|enable|use)_"
 # These names also have harmless uses, such as `license: Apache-2.0`, so only long values count.
 _AMBIGUOUS_NAMES = ("key", "license", "secret")
-_MIN_AMBIGUOUS = 16
+_MIN_AMBIGUOUS_LENGTH = 16
 
 # Values that stand for a secret: another tool, Helm or a shell replaces them, or chartgen has redacted them.
 _PLACEHOLDER = (
@@ -54,7 +54,7 @@ _HARMLESS = (
 )
 
 # Secrets that are recognizable without a name. The first group of each pattern is the secret.
-_CONTENT = {
+_CONTENT_PATTERNS = {
     "a private key": r"(?s)-----BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----\s*+(.+?)\s*(?:-----END |\Z)",
     "a Base64-encoded private key": r"(LS0tLS1CRUdJTi(?:BQUklWQVRF|BSU0EgUFJJVkFURS|BFQyBQUklWQVRF)[\w+/=]+)",
     "a password in a URL": r"://[^\s/:@\"']*:([^\s/\"']+)@",
@@ -97,13 +97,13 @@ def is_secret(keys: Sequence[str], value: str) -> bool:
         return False
     if name in _AMBIGUOUS_NAMES:
         is_named = name != "key" or re.search("(?i)gossip|encrypt|licen", parent) is not None
-        return is_named and len(value) >= _MIN_AMBIGUOUS
+        return is_named and len(value) >= _MIN_AMBIGUOUS_LENGTH
     return _is_secret_name(name)
 
 
 def find_secret_content(text: str) -> Iterator[tuple[int, int, str]]:
     """Yield the start, end and description of each part of the text that is secret under any name."""
-    for description, pattern in _CONTENT.items():
+    for description, pattern in _CONTENT_PATTERNS.items():
         for match in re.finditer(pattern, text):
             if not _is_placeholder(match[1]):
                 yield *match.span(1), description
@@ -115,7 +115,7 @@ def _is_placeholder(value: str) -> bool:
 
 def _is_secret_name(name: str) -> bool:
     words = re.sub(r"(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|-", "_", name).lower().strip("_0123456789")
-    if re.match(_SWITCH, words) and not name.isupper():
+    if re.match(_BOOLEAN_PREFIX, words) and not name.isupper():
         return False
     if re.search(_SECRET_NAME, words):
         return True

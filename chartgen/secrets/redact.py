@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from chartgen.findings import Path as KeyPath
+from chartgen.findings import KeyPath
 from chartgen.secrets.policy import REDACTED
 from chartgen.secrets.search import Secret, find_secrets
 
@@ -22,7 +22,7 @@ def is_redacted(value: Any) -> bool:
 
 def redact(data: Any, keys: KeyPath = ()) -> Any:
     """Return data or text without its secrets. `keys` lead to the data, and may make all of it secret."""
-    return _replace(data, find_secrets(data, keys), _describe)
+    return _replace_secrets(data, find_secrets(data, keys), _describe_secret)
 
 
 def redact_text(text: str) -> str:
@@ -39,7 +39,7 @@ def redact_words(message: str, words: Iterable[str]) -> str:
 
 def redact_lines(text: str) -> str:
     """Return the text of a file without its secrets, preserving line numbers."""
-    return str(_replace(text, find_secrets(text), _describe_lines))
+    return str(_replace_secrets(text, find_secrets(text), _describe_lines))
 
 
 def redact_change(old: Any, new: Any, keys: KeyPath = ()) -> tuple[Any, Any]:
@@ -52,10 +52,10 @@ def redact_change(old: Any, new: Any, keys: KeyPath = ()) -> tuple[Any, Any]:
         path, name, text, _ = secret
         return describe_length(len(text), changed=(path, name, text) not in kept and (path, name, len(text)) in lengths)
 
-    return _replace(old, before, _describe), _replace(new, find_secrets(new, keys), describe)
+    return _replace_secrets(old, before, _describe_secret), _replace_secrets(new, find_secrets(new, keys), describe)
 
 
-def _describe(secret: Secret) -> str:
+def _describe_secret(secret: Secret) -> str:
     return describe_length(len(secret.text))
 
 
@@ -63,7 +63,7 @@ def _describe_lines(secret: Secret) -> str:
     return re.sub(r"\S(?:.*\S)?", lambda line: describe_length(len(line[0])), secret.text)
 
 
-def _replace(data: Any, secrets: Iterable[Secret], describe: Callable[[Secret], str]) -> Any:
+def _replace_secrets(data: Any, secrets: Iterable[Secret], describe: Callable[[Secret], str]) -> Any:
     by_path: dict[KeyPath, list[Secret]] = defaultdict(list)
     for secret in secrets:
         by_path[secret.path].append(secret)

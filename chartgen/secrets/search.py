@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from chartgen.findings import Path as KeyPath
+from chartgen.findings import KeyPath
 from chartgen.secrets.policy import SECRET_KIND, find_secret_content, is_secret, might_be_secret
 
 # A name and what separates it from its value. The last alternatives accept a missing colon or space.
@@ -23,9 +23,9 @@ _YAML_VALUE = rf"(?m)(?P<value>.*?)(?=[ \t]#|{_NEXT_ENTRY})"
 _SHELL_VALUE = rf"""(?m)(?P<value>.*?)(?=\s|\\{0, 3}["']|{_NEXT_ENTRY})"""
 _BLOCK_HEADER = r"(?m)(?:[&!]\S+[ \t]*)?(?P<style>[|>][-+\d]*)?[ \t]*(?:#.*)?\r?$"
 # Keys that matter for what is nested in them, although they do not name a secret.
-_CONTAINERS = ("data", "json")
+_CONTAINER_KEYS = ("data", "json")
 # How far apart the name and the value of an environment variable may be, in characters.
-_NEARBY = 400
+_MAX_NAME_DISTANCE = 400
 # Each parent costs a search for its end, so more deeply nested entries are classified by their own name only.
 _MAX_PARENTS = 16
 
@@ -45,10 +45,10 @@ class Secret(NamedTuple):
 
 def find_secrets(data: Any, keys: KeyPath = ()) -> Iterator[Secret]:
     """Yield the secrets in data or text. `keys` lead to the data; the paths of the results are relative to it."""
-    return _walk(data, (), tuple(key for key in keys if isinstance(key, str)))
+    return _walk_secrets(data, (), tuple(key for key in keys if isinstance(key, str)))
 
 
-def name_entry(parent: Any, key: str | int) -> tuple[str, ...]:
+def get_entry_names(parent: Any, key: str | int) -> tuple[str, ...]:
     """Return the keys that name an entry of a map or list, which a neighboring entry may provide."""
     if isinstance(parent, list) and isinstance(key, int):
         previous = parent[key - 1] if 0 < key <= len(parent) else None
@@ -60,10 +60,10 @@ def name_entry(parent: Any, key: str | int) -> tuple[str, ...]:
     return (SECRET_KIND, str(name)) if parent.get("kind") == SECRET_KIND else (str(name),)
 
 
-def _walk(node: Any, path: KeyPath, keys: tuple[str, ...]) -> Iterator[Secret]:
+def _walk_secrets(node: Any, path: KeyPath, keys: tuple[str, ...]) -> Iterator[Secret]:
     if isinstance(node, (Mapping, list)):
         for key, item in node.items() if isinstance(node, Mapping) else enumerate(node):
-            yield from _walk(item, (*path, key), (*keys, *name_entry(node, key)))
+            yield from _walk_secrets(item, (*path, key), (*keys, *get_entry_names(node, key)))
     elif node and not isinstance(node, bool) and might_be_secret(" ".join((*keys, text := str(node)))):
         if is_secret(keys, text):
             yield Secret(path, keys[-1], text)
@@ -87,8 +87,8 @@ def _scan_assignments(text: str, keys: tuple[str, ...]) -> Iterator[tuple[int, i
         if match.start() < scanned or not _is_assignment(match):
             continue
         parents = [parent for parent in parents if parent[1] > match.start()]
-        name = _name_value(match)
-        if not parents and name not in _CONTAINERS and not might_be_secret(f"{outer[-1:]} {name}"):
+        name = _get_assignment_name(match)
+        if not parents and name not in _CONTAINER_KEYS and not might_be_secret(f"{outer[-1:]} {name}"):
             continue
         if len(parents) >= _MAX_PARENTS and text.startswith(("{", "["), match.end()):
             continue
@@ -112,7 +112,7 @@ def _is_assignment(match: re.Match[str]) -> bool:
     return name.isupper() and (match["typo"] == ":" or not _read_line_before(text, match.start()).strip())
 
 
-def _name_value(match: re.Match[str]) -> str:
+def _get_assignment_name(match: re.Match[str]) -> str:
     """Return the name of an assignment. For a `value` key, this is the `name` or `path` beside it."""
     text, name = match.string, match["name"]
     if re.search(r"env\[\d+\]\.value$", name):
@@ -121,7 +121,10 @@ def _name_value(match: re.Match[str]) -> str:
     if name != "value":
         return name
     sibling = r"""\b(?:name|path)\\{0,3}["']?: *\\{0,3}["']?([\w./~-]+)"""
-    before, after = text[max(0, match.start() - _NEARBY) : match.start()], text[match.end() : match.end() + _NEARBY]
+    before, after = (
+        text[max(0, match.start() - _MAX_NAME_DISTANCE) : match.start()],
+        text[match.end() : match.end() + _MAX_NAME_DISTANCE],
+    )
     if re.search(r"""[-{]\s*\\{0,3}["']?$""", before):
         return next(iter(re.findall(sibling, after)), name)
     return next(reversed(re.findall(sibling, before)), name)

@@ -1,6 +1,6 @@
 """The target of a command: the Consul version, Helm release name, namespace and install-time values.
 
-Each input that says something about the target contributes a `Candidate`, and `resolve_target` picks the best one for
+Each input that says something about the target contributes a `TargetCandidate`, and `resolve_target` picks the best one for
 each part. `inputs` derives candidates from values and manifests, and `text` describes the result.
 """
 
@@ -12,11 +12,11 @@ from typing import Any, Literal, NamedTuple, TypeAlias
 
 from chartgen.schema import consul_versions
 
-Part: TypeAlias = Literal["consul", "release", "namespace", "install_values"]
-PARTS: tuple[Part, ...] = ("consul", "release", "namespace", "install_values")
+TargetPart: TypeAlias = Literal["consul", "release", "namespace", "install_values"]
+PARTS: tuple[TargetPart, ...] = ("consul", "release", "namespace", "install_values")
 
 
-class Origin(Enum):
+class TargetOrigin(Enum):
     """Where a part of the target comes from, in order of precedence. The values appear in JSON output."""
 
     FLAG = "flag"
@@ -29,13 +29,13 @@ class Origin(Enum):
     DEFAULT = "default"
 
 
-class Candidate(NamedTuple):
+class TargetCandidate(NamedTuple):
     """What one input specifies about the target. Unspecified parts are None.
 
     `location` identifies the input for users, such as a file, an image or a chart version.
     """
 
-    origin: Origin
+    origin: TargetOrigin
     location: str = ""
     consul: str | None = None
     release: str | None = None
@@ -54,30 +54,30 @@ class Target:
     release: str = "consul"
     # as for `helm template`
     namespace: str = "default"
-    consul: str = field(default_factory=lambda: consul_versions.current().name)
+    consul: str = field(default_factory=lambda: consul_versions.get_current_version().name)
     install_values: Mapping[str, Any] | None = field(default=None, hash=False)
-    sources: Mapping[Part, Candidate] = field(default_factory=dict, compare=False)
+    sources: Mapping[TargetPart, TargetCandidate] = field(default_factory=dict, compare=False)
 
-    def get_origin(self, part: Part) -> Origin:
+    def get_origin(self, part: TargetPart) -> TargetOrigin:
         """Return where a part comes from."""
-        return self.sources[part].origin if part in self.sources else Origin.FLAG
+        return self.sources[part].origin if part in self.sources else TargetOrigin.FLAG
 
-    def is_stated(self, part: Part) -> bool:
+    def is_stated(self, part: TargetPart) -> bool:
         """Return whether the user specified a part, with a flag or in `chartgen.yaml`."""
-        return self.get_origin(part) in (Origin.FLAG, Origin.BUILD_FILE)
+        return self.get_origin(part) in (TargetOrigin.FLAG, TargetOrigin.BUILD_FILE)
 
-    def is_known(self, part: Part) -> bool:
+    def is_known(self, part: TargetPart) -> bool:
         """Return whether a part is stated or follows from an input, rather than being the default."""
-        return self.get_origin(part) is not Origin.DEFAULT
+        return self.get_origin(part) is not TargetOrigin.DEFAULT
 
     def with_consul_of(self, other: "Target") -> "Target":
         """Return a copy with another target's Consul version, in which the two sides of an upgrade can differ."""
-        source = other.sources.get("consul", Candidate(Origin.FLAG))
+        source = other.sources.get("consul", TargetCandidate(TargetOrigin.FLAG))
         return replace(self, consul=other.consul, sources={**self.sources, "consul": source})
 
     def use_consul(self) -> AbstractContextManager[None]:
         """Apply the schema, rules and templates of the target's Consul version inside the block."""
-        return consul_versions.use(self.consul, stated=self.is_stated("consul"))
+        return consul_versions.use_consul_version(self.consul, explicit=self.is_stated("consul"))
 
     @property
     def printed_release(self) -> str:
@@ -90,15 +90,15 @@ class Target:
         return self.namespace if self.is_known("namespace") else "NAMESPACE"
 
 
-def resolve_target(candidates: Iterable[Candidate] = ()) -> Target:
+def resolve_target(candidates: Iterable[TargetCandidate] = ()) -> Target:
     """Take each part of the target from the candidate with the highest precedence that knows it.
 
     Of several candidates with the same origin, the first one wins.
     """
-    precedence = list(Origin)
+    precedence = list(TargetOrigin)
     ordered = sorted(candidates, key=lambda candidate: precedence.index(candidate.origin))
-    parts: dict[str, Any] = {"consul": consul_versions.newest().name}
-    sources = dict.fromkeys(PARTS, Candidate(Origin.DEFAULT))
+    parts: dict[str, Any] = {"consul": consul_versions.get_newest_version().name}
+    sources = dict.fromkeys(PARTS, TargetCandidate(TargetOrigin.DEFAULT))
     for part in PARTS:
         source = next((candidate for candidate in ordered if getattr(candidate, part) is not None), None)
         if source is not None:
@@ -106,13 +106,13 @@ def resolve_target(candidates: Iterable[Candidate] = ()) -> Target:
     return Target(**parts, sources=sources)
 
 
-def find_agreement(candidates: Sequence[Candidate]) -> Candidate:
+def find_agreement(candidates: Sequence[TargetCandidate]) -> TargetCandidate:
     """Merge candidates of one origin that apply equally, such as those of all charts that share a values file.
 
     The result knows only the parts on which they all agree.
     """
     if not candidates:
-        return Candidate(Origin.DEFAULT)
+        return TargetCandidate(TargetOrigin.DEFAULT)
     first = candidates[0]
     disputed: dict[str, Any] = {
         part: None for part in PARTS if any(getattr(other, part) != getattr(first, part) for other in candidates)

@@ -7,9 +7,9 @@ from typing import Any
 
 from chartgen import bundle, schema
 from chartgen.kubernetes import image_name, images
-from chartgen.kubernetes.accessors import part
+from chartgen.kubernetes.accessors import get_map
 from chartgen.schema import consul_versions
-from chartgen.target import Candidate, Origin
+from chartgen.target import TargetCandidate, TargetOrigin
 from chartgen.values import tree
 
 _RELEASE_LABELS = ("release", "app.kubernetes.io/instance")
@@ -18,62 +18,65 @@ _MINOR_VERSION = re.compile(r"v?(\d+)\.(\d+)(?:$|[-_+.])")
 _LAST_OFFSET_MINOR, _CONTROL_PLANE_OFFSET = 9, 13
 
 
-def inspect_values(values: Mapping[str, Any]) -> Candidate:
+def inspect_values(values: Mapping[str, Any]) -> TargetCandidate:
     """Return the Consul version that the pinned server and control plane images select.
 
     They select none if they disagree, or if the values need a newer version. Client and dataplane images are ignored,
     because they lag behind during an upgrade.
     """
-    server = tree.at(values, ("server", "image")) or tree.at(values, ("global", "image"))
-    pinned = [image for image in (server, tree.at(values, ("global", "imageK8S"))) if isinstance(image, str)]
+    server = tree.get_value(values, ("server", "image")) or tree.get_value(values, ("global", "image"))
+    pinned = [image for image in (server, tree.get_value(values, ("global", "imageK8S"))) if isinstance(image, str)]
     versions = {version: image for image in reversed(pinned) if (version := parse_consul_version(image))}
     if len(versions) != 1:
-        return Candidate(Origin.PINNED_IMAGES)
+        return TargetCandidate(TargetOrigin.PINNED_IMAGES)
     ((version, image),) = versions.items()
-    is_usable = version in consul_versions.all_releases() and not _has_newer_keys(values, version)
-    return Candidate(Origin.PINNED_IMAGES, image, consul=version if is_usable else None)
+    is_usable = version in consul_versions.load_supported_versions() and not _has_newer_keys(values, version)
+    return TargetCandidate(TargetOrigin.PINNED_IMAGES, image, consul=version if is_usable else None)
 
 
 def _has_newer_keys(values: Mapping[str, Any], version: str) -> bool:
     """Return whether values have a key that only a chart for a newer Consul version accepts."""
-    if version == consul_versions.newest().name:
+    if version == consul_versions.get_newest_version().name:
         return False
-    with consul_versions.use(consul_versions.newest().name):
-        newest = schema.leaves()
-    with consul_versions.use(version):
-        return any(tree.has(values, key_path) for key_path in newest.keys() - schema.leaves().keys())
+    with consul_versions.use_consul_version(consul_versions.get_newest_version().name):
+        newest = schema.index_defaults()
+    with consul_versions.use_consul_version(version):
+        return any(tree.has_path(values, key_path) for key_path in newest.keys() - schema.index_defaults().keys())
 
 
-def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> Candidate:
+def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> TargetCandidate:
     """Return the release name and namespace that most objects have, and the Consul version of their images."""
     # the control plane is released with the chart, while servers are often pinned
     version = find_control_plane_version(objects) or find_consul_version(objects)
-    return Candidate(
-        Origin.MANIFESTS,
-        consul=consul_versions.of_version(version) if version else None,
+    return TargetCandidate(
+        TargetOrigin.MANIFESTS,
+        consul=consul_versions.find_minor_version(version) if version else None,
         release=_find_most_common(_get_release_label(data) for data in objects),
-        namespace=_find_most_common(part(data, "metadata").get("namespace") for data in objects),
+        namespace=_find_most_common(get_map(data, "metadata").get("namespace") for data in objects),
     )
 
 
 def find_consul_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
     """Return the newest Consul version among the images of some objects, even if chartgen builds no charts for it."""
-    versions = (parse_consul_version(use.image) for data in objects for use in images.uses(data))
-    return max(filter(None, versions), key=consul_versions.number, default=None)
+    versions = (parse_consul_version(use.image) for data in objects for use in images.find_images(data))
+    return max(filter(None, versions), key=consul_versions.parse_version_number, default=None)
 
 
 def find_control_plane_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
     """Return the newest Consul version that a control plane image in some objects belongs to."""
-    control_plane = bundle.table("versions")["images"]["control_plane"]["names"]
-    used = {use.image for data in objects for use in images.uses(data)}
-    versions = (parse_consul_version(image) for image in used if image_name.short(image) in control_plane)
-    return max(filter(None, versions), key=consul_versions.number, default=None)
+    control_plane = bundle.load_table("versions")["images"]["control_plane"]["names"]
+    used = {use.image for data in objects for use in images.find_images(data)}
+    versions = (parse_consul_version(image) for image in used if image_name.get_short_name(image) in control_plane)
+    return max(filter(None, versions), key=consul_versions.parse_version_number, default=None)
 
 
 def parse_consul_version(image: str) -> str | None:
     """Return the Consul version, such as `1.21`, of a Consul or control plane image; None for other images."""
-    kinds = bundle.table("versions")["images"]
-    name, match = image_name.short(image).removesuffix("-fips"), _MINOR_VERSION.match(image_name.tag(image))
+    kinds = bundle.load_table("versions")["images"]
+    name, match = (
+        image_name.get_short_name(image).removesuffix("-fips"),
+        _MINOR_VERSION.match(image_name.get_tag(image)),
+    )
     if match is None:
         return None
     major, minor = int(match[1]), int(match[2])
@@ -87,7 +90,7 @@ def parse_consul_version(image: str) -> str | None:
 
 
 def _get_release_label(data: Mapping[str, Any]) -> Any:
-    labels = part(part(data, "metadata"), "labels")
+    labels = get_map(get_map(data, "metadata"), "labels")
     return next((labels[key] for key in _RELEASE_LABELS if labels.get(key)), None)
 
 

@@ -19,7 +19,7 @@ class NameRule(NamedTuple):
         """A description of the constraints, for error messages."""
         return f"at most {self.max_length} lowercase letters, {self.characters}"
 
-    def allows(self, name: str) -> bool:
+    def is_valid(self, name: str) -> bool:
         """Return whether a name is valid."""
         return len(name) <= self.max_length and re.fullmatch(self.pattern, name) is not None
 

@@ -27,4 +27,6 @@ class Placeholders(NamedTuple):
         if (target := self.target) is None:
             return name
         name = name.replace(f"data-{target.namespace}-", f"data-{target.printed_namespace}-", 1)
-        return name.replace(names.full(self.values, target.release), names.full(self.values, target.printed_release), 1)
+        return name.replace(
+            names.get_fullname(self.values, target.release), names.get_fullname(self.values, target.printed_release), 1
+        )

@@ -4,26 +4,26 @@ from collections.abc import Iterable
 from typing import Any
 
 from chartgen.schema import consul_versions
-from chartgen.target import Origin, Part, Target
+from chartgen.target import Target, TargetOrigin, TargetPart
 
-_NAMED_PARTS: tuple[Part, ...] = ("consul", "release", "namespace")
+_NAMED_PARTS: tuple[TargetPart, ...] = ("consul", "release", "namespace")
 _NOUNS = {"consul": "Consul", "release": "release", "namespace": "namespace"}
 _REASONS = {
-    Origin.BUILD_FILE: "from chartgen.yaml",
-    Origin.PINNED_IMAGES: "from pinned images",
-    Origin.MANIFESTS: "from the manifests",
-    Origin.CHART: "from the chart",
-    Origin.BASELINE: "from the baseline",
-    Origin.PREVIOUS_VERSION: "from the previous version",
-    Origin.DEFAULT: "default",
+    TargetOrigin.BUILD_FILE: "from chartgen.yaml",
+    TargetOrigin.PINNED_IMAGES: "from pinned images",
+    TargetOrigin.MANIFESTS: "from the manifests",
+    TargetOrigin.CHART: "from the chart",
+    TargetOrigin.BASELINE: "from the baseline",
+    TargetOrigin.PREVIOUS_VERSION: "from the previous version",
+    TargetOrigin.DEFAULT: "default",
 }
 
 
-def describe_target(target: Target, parts: Iterable[Part] = _NAMED_PARTS, *, with_locations: bool = True) -> str:
+def describe_target(target: Target, parts: Iterable[TargetPart] = _NAMED_PARTS, *, with_locations: bool = True) -> str:
     """Describe the parts that no flag specifies, such as `release mesh, namespace eu (from the manifests)`."""
     by_reason: dict[str, list[str]] = {}
     for part in parts:
-        if (origin := target.get_origin(part)) is not Origin.FLAG:
+        if (origin := target.get_origin(part)) is not TargetOrigin.FLAG:
             location = target.sources[part].location if with_locations else ""
             reason = f"{_REASONS[origin]}: {location}" if location else _REASONS[origin]
             by_reason.setdefault(reason, []).append(f"{_NOUNS[part]} {getattr(target, part)}")
@@ -34,13 +34,13 @@ def describe_newer_consul(target: Target) -> str:
     """Say how to upgrade if the chart stays on an older Consul version that the user did not specify."""
     newer = [
         name
-        for name in consul_versions.all_releases()
-        if consul_versions.number(name) > consul_versions.number(target.consul)
+        for name in consul_versions.load_supported_versions()
+        if consul_versions.parse_version_number(name) > consul_versions.parse_version_number(target.consul)
     ]
     if not newer or target.is_stated("consul"):
         return ""
     action = f"pass --consul {newer[0]}"
-    if target.get_origin("consul") is Origin.PINNED_IMAGES:
+    if target.get_origin("consul") is TargetOrigin.PINNED_IMAGES:
         action = f"pin the images of Consul {newer[0]}, or remove the pins and {action}"
     through = f" (upgrade through {' and '.join(newer[:-1])})" if newer[:-1] else ""
     return f"Consul {newer[-1]} is available{through}; to upgrade, {action}"

@@ -6,38 +6,38 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
-from chartgen.target import Candidate, Origin
-from chartgen.transforms.images import Renaming
-from chartgen.transforms.patch_files import Patches
-from chartgen.transforms.patching import Gone
+from chartgen.target import TargetCandidate, TargetOrigin
+from chartgen.transforms.images import ImageRewrite
+from chartgen.transforms.patch_files import PatchFile
+from chartgen.transforms.patching import RemovedObject
 
 
 class Baseline(NamedTuple):
     """The objects of a release as they run in a cluster, or as a file describes them.
 
-    `is_whole` is false if these are only the objects that an earlier build kept.
+    `is_complete` is false if these are only the objects that an earlier build kept.
     """
 
     release: str
     namespace: str
     objects: tuple[Mapping[str, Any], ...]
-    is_whole: bool = True
+    is_complete: bool = True
 
     @property
-    def helm_release(self) -> Candidate:
+    def helm_release(self) -> TargetCandidate:
         """The release name and namespace, without a Consul version, because a stored baseline outlives upgrades."""
-        return Candidate(Origin.BASELINE, release=self.release, namespace=self.namespace)
+        return TargetCandidate(TargetOrigin.BASELINE, release=self.release, namespace=self.namespace)
 
 
-class Alterations(NamedTuple):
+class Transforms(NamedTuple):
     """The transforms to apply, in this order: patches, image renaming, the baseline.
 
     An object that is equivalent to one in the baseline keeps the baseline's formatting, so that an upgrade changes
     nothing.
     """
 
-    images: Renaming | None = None
-    patches: tuple[Patches, ...] = ()
+    images: ImageRewrite | None = None
+    patches: tuple[PatchFile, ...] = ()
     baseline: Baseline | None = None
 
     @property
@@ -61,7 +61,7 @@ class KeptBaseline(NamedTuple):
     total: int
 
 
-class Done(NamedTuple):
+class TransformResult(NamedTuple):
     """The result of the transforms.
 
     It holds the renamed images (old name → new name), the removed objects, the contents of the patch files, the part of
@@ -69,7 +69,7 @@ class Done(NamedTuple):
     """
 
     renamed: Mapping[str, str] = {}
-    gone: tuple[Gone, ...] = ()
+    removed: tuple[RemovedObject, ...] = ()
     patches: tuple[str, ...] = ()
     kept: KeptBaseline | None = None
     baseline: Baseline | None = None

@@ -11,35 +11,35 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from chartgen import values
-from chartgen.findings import Finding, Path, Rejected, Span
+from chartgen.findings import Finding, KeyPath, Rejected, Span
 from chartgen.kubernetes import images
-from chartgen.kubernetes.image_name import reference
-from chartgen.kubernetes.images import Use
-from chartgen.render.document import Document, Mark
+from chartgen.kubernetes.image_name import parse_reference
+from chartgen.kubernetes.images import ImageOccurrence
+from chartgen.render.document import ChangedField, Document
 from chartgen.schema import suggest
-from chartgen.transforms.patch_files import error_at
+from chartgen.transforms.patch_files import create_input_error
 from chartgen.values import files, source
-from chartgen.values.placeholders import OPEN, PLACEHOLDER
+from chartgen.values.placeholders import PLACEHOLDER, PLACEHOLDER_START
 from chartgen.values.source import Source
 
 _DIGEST = r"sha256:[0-9a-f]{64}"
 _EXAMPLE = "hashicorp/consul:2.1.1: sha256:… (64 hexadecimal digits)"
 # how many characters of a digest are shown
-_SHOWN = len("sha256:") + 12
+_SHORT_DIGEST_LENGTH = len("sha256:") + 12
 # registry, repository, tag
-_Key = tuple[str, str, str]
+_ImageKey = tuple[str, str, str]
 
 
-class Digests(NamedTuple):
-    """A digests file. `of` maps an image (registry, repository, tag) to its digest and its key in the file."""
+class DigestsFile(NamedTuple):
+    """A digests file. `entries` maps an image (registry, repository, tag) to its digest and its key in the file."""
 
     source: Source
-    of: Mapping[_Key, tuple[str, str]]
+    entries: Mapping[_ImageKey, tuple[str, str]]
     # the digest of the file itself
     sha256: str
 
 
-class Renaming(NamedTuple):
+class ImageRewrite(NamedTuple):
     """The options for renaming images: a mirror, digests, or both.
 
     When a chart is recompiled from its archive, `known` maps old names to new ones, and `known_flags` holds the flags
@@ -47,7 +47,7 @@ class Renaming(NamedTuple):
     """
 
     mirror: str = ""
-    digests: Digests | None = None
+    digests: DigestsFile | None = None
     known: Mapping[str, str] = {}
     known_flags: tuple[str, ...] = ()
 
@@ -58,7 +58,7 @@ class Renaming(NamedTuple):
         return self.known_flags or (*mirror, *digests)
 
 
-class Renamed(NamedTuple):
+class ImageRewriteResult(NamedTuple):
     """The documents with renamed images, a map from old names to new ones, and the findings."""
 
     documents: tuple[Document, ...]
@@ -66,7 +66,7 @@ class Renamed(NamedTuple):
     findings: tuple[Finding, ...]
 
 
-def mirror(text: str) -> str:
+def validate_mirror(text: str) -> str:
     """Validate a mirror (a registry with an optional path) and return it without trailing slashes.
 
     Raise `ValueError` if it is invalid.
@@ -74,7 +74,7 @@ def mirror(text: str) -> str:
     bare = text.rstrip("/")
     if "://" in bare:
         raise ValueError(f"specify the registry without {bare.partition('://')[0]}://")
-    parts = reference(f"{bare}/a")
+    parts = parse_reference(f"{bare}/a")
     if not bare or parts is None or parts.tag or not parts.registry:
         raise ValueError(
             "expected a host with a dot or port, and an optional path, such as registry.example.com/mirror"
@@ -82,90 +82,98 @@ def mirror(text: str) -> str:
     return bare
 
 
-def read_digests(path: str) -> Digests:
+def read_digests(path: str) -> DigestsFile:
     """Read a YAML or JSON file that maps tagged images to digests. Raise `Rejected` with all errors in it."""
-    data = files.read(path)
+    data = files.read_input(path)
     parsed = source.read_text(data, path)
-    digests: dict[_Key, tuple[str, str]] = {}
+    digests: dict[_ImageKey, tuple[str, str]] = {}
     errors: list[Finding] = []
     for key, digest in parsed.data.items():
-        parts = reference(key)
+        parts = parse_reference(key)
         if parts is None or parts.digest:
-            errors.append(error_at(parsed, (key,), "key is not a tagged image", "bad-digests", expected=_EXAMPLE))
+            errors.append(
+                create_input_error(parsed, (key,), "key is not a tagged image", "bad-digests", expected=_EXAMPLE)
+            )
         elif not isinstance(digest, str) or not re.fullmatch(_DIGEST, digest):
             message, found_text = f"invalid digest for {key}", str(digest)[:100]
-            errors.append(error_at(parsed, (key,), message, "bad-digests", found=found_text, expected=_EXAMPLE))
-        elif (other := digests.get((*parts.full, parts.tag))) and other[0] != digest:
+            errors.append(
+                create_input_error(parsed, (key,), message, "bad-digests", found=found_text, expected=_EXAMPLE)
+            )
+        elif (other := digests.get((*parts.qualified_name, parts.tag))) and other[0] != digest:
             message = f"{key} is the same image as {other[1]}, but has a different digest"
-            errors.append(error_at(parsed, (key,), message, "bad-digests", expected="one digest for each image"))
+            errors.append(
+                create_input_error(parsed, (key,), message, "bad-digests", expected="one digest for each image")
+            )
         else:
-            digests[(*parts.full, parts.tag)] = (digest, key)
+            digests[(*parts.qualified_name, parts.tag)] = (digest, key)
     if errors:
         raise Rejected(errors)
-    return Digests(parsed, digests, hashlib.sha256(data).hexdigest())
+    return DigestsFile(parsed, digests, hashlib.sha256(data).hexdigest())
 
 
 class _ImageRenamer:
     """A resolver of new image names that records the old names of each."""
 
-    def __init__(self, renaming: Renaming) -> None:
+    def __init__(self, renaming: ImageRewrite) -> None:
         self.renaming = renaming
-        self.old: dict[str, set[str]] = {}
+        self.original_names: dict[str, set[str]] = {}
 
-    def mirrored(self, image: str) -> str:
+    def apply_mirror(self, image: str) -> str:
         """Return the image's known new name, or else its name in the mirror."""
         known_name = self.renaming.known.get(image)
         if known_name is not None:
             return known_name
-        host, parts = self.renaming.mirror, reference(image)
+        host, parts = self.renaming.mirror, parse_reference(image)
         if not host or parts is None or image.startswith(f"{host}/"):
             return image
         registry, _, path = host.partition("/")
-        _, repository = parts.full
+        _, repository = parts.qualified_name
         mirror_repository = f"{path}/{repository}" if path else repository
         return str(parts._replace(registry=registry, repository=mirror_repository))
 
-    def pinned(self, image: str, original: str) -> str:
+    def apply_digest(self, image: str, original: str) -> str:
         """Return the image with its digest. The digests file may list it under its `original` or its mirrored name."""
-        parts, entry = reference(image), self.entry(original, image)
+        parts, entry = parse_reference(image), self.find_digest(original, image)
         return str(parts._replace(digest=entry[0])) if parts and entry and not parts.digest else image
 
-    def entry(self, *names: str) -> tuple[str, str] | None:
+    def find_digest(self, *names: str) -> tuple[str, str] | None:
         """Return the digest and key for the first of the names that the digests file lists."""
-        listed = self.renaming.digests.of if self.renaming.digests is not None else {}
-        known = (listed.get((*parts.full, parts.tag)) for parts in map(reference, names) if parts is not None)
+        listed = self.renaming.digests.entries if self.renaming.digests is not None else {}
+        known = (
+            listed.get((*parts.qualified_name, parts.tag)) for parts in map(parse_reference, names) if parts is not None
+        )
         return next(filter(None, known), None)
 
-    def place(self, image: str) -> Span | None:
+    def locate_digest(self, image: str) -> Span | None:
         """Return the location of an image in the digests file."""
-        entry, digests = self.entry(image, self.mirrored(image)), self.renaming.digests
+        entry, digests = self.find_digest(image, self.apply_mirror(image)), self.renaming.digests
         return digests.source.spans[(entry[1],)] if entry and digests else None
 
-    def new(self, image: str) -> str:
+    def rename(self, image: str) -> str:
         """Return and record an image's new name. A name that depends on install-time values is unchanged."""
-        if OPEN in image:
+        if PLACEHOLDER_START in image:
             return image
-        new_name = self.pinned(self.mirrored(image), image)
+        new_name = self.apply_digest(self.apply_mirror(image), image)
         if new_name != image:
-            self.old.setdefault(new_name, set()).add(image)
+            self.original_names.setdefault(new_name, set()).add(image)
         return new_name
 
 
-def in_values(effective: Mapping[str, Any], renaming: Renaming) -> tuple[Source, ...]:
+def rewrite_in_values(effective: Mapping[str, Any], renaming: ImageRewrite) -> tuple[Source, ...]:
     """Return the renamed images in the effective values, as sources that override all others.
 
     A mirrored name is attributed to the flag, and a pinned name to its line in the digests file.
     """
-    renamer, spans = _ImageRenamer(renaming), dict[Path, Span]()
+    renamer, spans = _ImageRenamer(renaming), dict[KeyPath, Span]()
 
-    def new(use: Use) -> str:
-        mirrored = renamer.mirrored(use.image)
-        pinned = renamer.pinned(mirrored, use.image)
-        if pinned != mirrored and (span := renamer.place(use.image)):
+    def rename(use: ImageOccurrence) -> str:
+        mirrored = renamer.apply_mirror(use.image)
+        pinned = renamer.apply_digest(mirrored, use.image)
+        if pinned != mirrored and (span := renamer.locate_digest(use.image)):
             spans[use.path] = span
         return pinned
 
-    new_values = images.texts(effective, new)
+    new_values = images.rewrite_image_strings(effective, rename)
     mirrored = tuple((path, text) for path, text in new_values.items() if path not in spans)
     pinned = tuple((path, text) for path, text in new_values.items() if path in spans)
     file = renaming.digests.source.name if renaming.digests is not None else ""
@@ -173,18 +181,18 @@ def in_values(effective: Mapping[str, Any], renaming: Renaming) -> tuple[Source,
     return tuple(source for source in sources if source.edits)
 
 
-def old_names(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, tuple[str, ...]]:
+def map_original_names(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, tuple[str, ...]]:
     """Map the new name of each image that was renamed in the values to its old names."""
     names: dict[str, set[str]] = {}
-    for new, old in zip(images.uses(after), images.uses(before), strict=True):
+    for new, old in zip(images.find_images(after), images.find_images(before), strict=True):
         if new.image != old.image:
             names.setdefault(new.image, set()).add(old.image)
     return {new: tuple(sorted(old)) for new, old in names.items()}
 
 
-def in_documents(
-    documents: Sequence[Document], renaming: Renaming, old: Mapping[str, Sequence[str]], sources: Sequence[Source]
-) -> Renamed:
+def rewrite_in_documents(
+    documents: Sequence[Document], renaming: ImageRewrite, old: Mapping[str, Sequence[str]], sources: Sequence[Source]
+) -> ImageRewriteResult:
     """Rename the images in rendered objects. `old` maps the names already rewritten in the values to their old names.
 
     Report images whose new names collide, whose digest is missing from the digests file or contradicts it, or whose
@@ -192,79 +200,83 @@ def in_documents(
     """
     renamer = _ImageRenamer(renaming)
     for new, before in (*old.items(), *((new, (before,)) for before, new in renaming.known.items())):
-        renamer.old.setdefault(new, set()).update(before)
+        renamer.original_names.setdefault(new, set()).update(before)
     new_documents: list[Document] = []
     objects_by_image: dict[str, list[str]] = {}
     for document in documents:
-        data = images.replaced(document.head, lambda use: renamer.new(use.image))
-        marks: list[Mark] = []
-        for use in images.uses(data):
-            if use.image in renamer.old:
-                marks.append(Mark(use.path, *_attribute_rename(renamer, min(renamer.old[use.image]), use.image)))
+        data = images.replace_images(document.head, lambda use: renamer.rename(use.image))
+        marks: list[ChangedField] = []
+        for use in images.find_images(data):
+            if use.image in renamer.original_names:
+                marks.append(
+                    ChangedField(
+                        use.path, *_attribute_rename(renamer, min(renamer.original_names[use.image]), use.image)
+                    )
+                )
             objects_by_image.setdefault(use.image, []).append(
                 f"{document.kind}/{PLACEHOLDER.sub('RELEASE', document.name)}"
             )
         if marks:
-            document = replace(document, head=data, marks=(*document.marks, *marks))
+            document = replace(document, head=data, changed_fields=(*document.changed_fields, *marks))
         new_documents.append(document)
     findings = [] if renaming.known else [*_check_images(objects_by_image, renamer, sources)]
     renamed = renaming.known or {
-        before: new for new in sorted(objects_by_image) for before in sorted(renamer.old.get(new, ()))
+        before: new for new in sorted(objects_by_image) for before in sorted(renamer.original_names.get(new, ()))
     }
-    return Renamed(tuple(new_documents), dict(sorted(renamed.items())), tuple(findings))
+    return ImageRewriteResult(tuple(new_documents), dict(sorted(renamed.items())), tuple(findings))
 
 
 def _attribute_rename(renamer: _ImageRenamer, old: str, new: str) -> tuple[str, Span | None]:
     """Return the flag or digests file line that renamed an image, and its location if it has one."""
     renaming = renamer.renaming
     if renaming.known_flags:
-        return flags_between(old, new, renaming.known_flags), None
-    if span := renamer.place(old):
+        return format_rewrite_flags(old, new, renaming.known_flags), None
+    if span := renamer.locate_digest(old):
         return f"{span.source}:{span.line}", span
     return (f"--mirror {renaming.mirror}" if renaming.mirror else "the chart's own names", None)
 
 
-def flags_between(old: str, new: str, flags: Sequence[str]) -> str:
+def format_rewrite_flags(old: str, new: str, flags: Sequence[str]) -> str:
     """Format the `chartgen build` flags that gave an image its new name, with their arguments."""
-    before, after = reference(old), reference(new)
+    before, after = parse_reference(old), parse_reference(new)
     pinned = before is not None and after is not None and bool(after.digest) and not before.digest
     moved = before is None or after is None or before._replace(digest="") != after._replace(digest="")
     arguments = dict(zip(flags[::2], flags[1::2], strict=False))
     used = [flag for flag, is_used in (("--mirror", moved), ("--digests", pinned)) if is_used and flag in arguments]
-    return " ".join(f"{flag} {shortened(arguments[flag])}" for flag in used or arguments)
+    return " ".join(f"{flag} {abbreviate_digest(arguments[flag])}" for flag in used or arguments)
 
 
-def shortened(text: str) -> str:
+def abbreviate_digest(text: str) -> str:
     """Abbreviate a digest; return any other string unchanged."""
-    return f"{text[:_SHOWN]}…" if re.fullmatch(_DIGEST, text) else text
+    return f"{text[:_SHORT_DIGEST_LENGTH]}…" if re.fullmatch(_DIGEST, text) else text
 
 
 def _check_images(
-    found: Mapping[str, Sequence[str]], renamer: _ImageRenamer, sources: Sequence[Source]
+    objects_by_image: Mapping[str, Sequence[str]], renamer: _ImageRenamer, sources: Sequence[Source]
 ) -> Iterator[Finding]:
     digests = renamer.renaming.digests
     own_sources = (f"--mirror {renamer.renaming.mirror}", digests.source.name if digests is not None else "")
     user_sources = [candidate for candidate in sources if candidate.name not in own_sources]
-    for image, objects in sorted(found.items()):
-        old = sorted(renamer.old.get(image, ()))
+    for image, objects in sorted(objects_by_image.items()):
+        old = sorted(renamer.original_names.get(image, ()))
         original = old[0] if old else image
         value_path = next(
             (value_path for name in (*old, image) if (value_path := _find_value_path(name, user_sources))), ()
         )
-        spans = values.value_spans_of(value_path, user_sources) if value_path else ()
-        if OPEN in image:
+        spans = values.find_value_spans(value_path, user_sources) if value_path else ()
+        if PLACEHOLDER_START in image:
             message = "image was not rewritten because its name is known only at install time"
             text = f"{PLACEHOLDER.sub('…', image)} in {objects[0]}"
             yield Finding("image-not-renamed", message, path=value_path, spans=spans, found=text)
             continue
-        repositories = {parts.full if (parts := reference(name)) else name for name in old}
+        repositories = {parts.qualified_name if (parts := parse_reference(name)) else name for name in old}
         if renamer.renaming.mirror and len(repositories) > 1:
             message = f"{' and '.join(old)} map to the same repository in {renamer.renaming.mirror}"
             yield Finding("mirror-clash", message, path=value_path, spans=spans, found=image)
         if digests is None:
             continue
-        parts = reference(image)
-        entry = renamer.entry(original, image)
+        parts = parse_reference(image)
+        entry = renamer.find_digest(original, image)
         if entry is not None and parts is not None and parts.digest != entry[0]:
             message = f"{original} has a different digest in {digests.source.name}"
             all_spans = (*spans, digests.source.spans[(entry[1],)])
@@ -285,13 +297,13 @@ def _check_images(
             )
 
 
-def _find_value_path(image: str, sources: Sequence[Source]) -> Path:
+def _find_value_path(image: str, sources: Sequence[Source]) -> KeyPath:
     """Return the path of the user's value that specifies an image, or () if there is none."""
-    return next((use.path for use in images.uses(values.layer(sources)) if use.image == image), ())
+    return next((use.path for use in images.find_images(values.merge_sources(sources)) if use.image == image), ())
 
 
-def _suggest_similar_image(image: str, digests: Digests) -> str:
-    closest = suggest.closest(image, [key for _, key in digests.of.values()])
+def _suggest_similar_image(image: str, digests: DigestsFile) -> str:
+    closest = suggest.find_closest(image, [key for _, key in digests.entries.values()])
     return f"; the file lists {closest}" if closest else ""
 
 

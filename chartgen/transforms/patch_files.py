@@ -7,25 +7,25 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple
 
 from chartgen import values
-from chartgen.findings import Finding, Path, Rejected, Span
+from chartgen.findings import Finding, KeyPath, Rejected, Span
 from chartgen.kubernetes import fields
-from chartgen.kubernetes.accessors import part
-from chartgen.kubernetes.formats import unknown
-from chartgen.render.document import Document, Mark, without_nulls
+from chartgen.kubernetes.accessors import get_map
+from chartgen.kubernetes.formats import has_placeholder
+from chartgen.render.document import ChangedField, Document, drop_nulls
 from chartgen.schema import suggest
 from chartgen.secrets.findings import redact_findings
-from chartgen.transforms.json_patch import pointers
+from chartgen.transforms.json_patch import get_pointer_keys
 from chartgen.values import files, source, tree
 from chartgen.values.source import Source
 
 _PATCHES, _OBJECTS = "patches", "objects"
 _KEYS = ("kind", "name", "namespace", "merge", "json")
-_EXAMPLE = "such as {kind: StatefulSet, name: server, merge: {spec: …}}"
-_OBJECT = "such as {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {…}}"
+_PATCH_EXAMPLE = "such as {kind: StatefulSet, name: server, merge: {spec: …}}"
+_OBJECT_EXAMPLE = "such as {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {…}}"
 # the file in the chart's `templates/` that contains the objects
 OBJECTS_FILE = "objects.yaml"
 # metadata that only the API server sets, and that it rejects in a new object
-_BY_SERVER = ("resourceVersion", "uid")
+_SERVER_SET_FIELDS = ("resourceVersion", "uid")
 
 
 class Patch(NamedTuple):
@@ -39,17 +39,17 @@ class Patch(NamedTuple):
     namespace: str | None
     body: Any
     is_json: bool
-    path: Path
+    path: KeyPath
     source: Source
 
-    def span(self, path: Path = ()) -> Span:
+    def locate(self, path: KeyPath = ()) -> Span:
         """Return the location of a path in the body, or of its nearest ancestor with a known location."""
         full_path = (*self.path, "json" if self.is_json else "merge", *path)
         spans = self.source.spans
-        return next(spans[ancestor] for ancestor in tree.upwards(full_path) if ancestor in spans)
+        return next(spans[ancestor] for ancestor in tree.iter_ancestors(full_path) if ancestor in spans)
 
 
-class Patches(NamedTuple):
+class PatchFile(NamedTuple):
     """A patch file: its patches, its content, and the extra manifests that it adds to the chart."""
 
     patches: tuple[Patch, ...]
@@ -59,90 +59,96 @@ class Patches(NamedTuple):
     source: Source = Source("", {})
 
 
-def read(path: str) -> Patches:
+def read_patch_file(path: str) -> PatchFile:
     """Read a file with the lists `patches` and `objects`. Raise `Rejected` with all errors in it."""
-    data = files.read(path)
-    return of(source.read_text(data, path), files.decoded(data, path).removeprefix("\ufeff"))
+    data = files.read_input(path)
+    return parse_patch_file(source.read_text(data, path), files.decode_text(data, path).removeprefix("\ufeff"))
 
 
-def of(parsed: Source, text: str) -> Patches:
+def parse_patch_file(parsed: Source, text: str) -> PatchFile:
     """Validate a parsed patch file and return its patches and objects. Raise `Rejected` with all errors in it."""
     if "kind" in parsed.data:
         message = "expected a patch file, but found a Kubernetes object"
         expected = f"the object as an item of the {_OBJECTS} list"
-        raise Rejected(redact_findings([error_at(parsed, ("kind",), message, expected=expected)], [text]))
+        raise Rejected(redact_findings([create_input_error(parsed, ("kind",), message, expected=expected)], [text]))
     errors = [
-        error_at(parsed, (key,), f"unknown section {key}", expected=f"{_PATCHES} or {_OBJECTS}")
+        create_input_error(parsed, (key,), f"unknown section {key}", expected=f"{_PATCHES} or {_OBJECTS}")
         for key in parsed.data
         if key not in (_PATCHES, _OBJECTS)
     ]
     if _PATCHES in parsed.data or _OBJECTS not in parsed.data:
-        errors += _validate_section(parsed, _PATCHES, _EXAMPLE, _validate_patch)
+        errors += _validate_section(parsed, _PATCHES, _PATCH_EXAMPLE, _validate_patch)
     if _OBJECTS in parsed.data:
-        errors += _validate_section(parsed, _OBJECTS, _OBJECT, _validate_object)
+        errors += _validate_section(parsed, _OBJECTS, _OBJECT_EXAMPLE, _validate_object)
     if errors:
         raise Rejected(redact_findings(errors, [text], [parsed.data]))
     patches = tuple(_create_patch(parsed, (_PATCHES, index)) for index in range(len(parsed.data.get(_PATCHES, ()))))
     objects = tuple(_create_document(parsed, (_OBJECTS, index)) for index in range(len(parsed.data.get(_OBJECTS, ()))))
-    return Patches(patches, text, hashlib.sha256(text.encode()).hexdigest(), objects, parsed)
+    return PatchFile(patches, text, hashlib.sha256(text.encode()).hexdigest(), objects, parsed)
 
 
-def _create_patch(parsed: Source, path: Path) -> Patch:
-    entry = tree.at(parsed.data, path)
+def _create_patch(parsed: Source, path: KeyPath) -> Patch:
+    entry = tree.get_value(parsed.data, path)
     is_json = "json" in entry
     body = entry["json" if is_json else "merge"]
     return Patch(entry["kind"], entry["name"], entry.get("namespace"), body, is_json, path, parsed)
 
 
 def _validate_section(
-    parsed: Source, key: str, example: str, check: Callable[[Source, Path, Any], Iterable[Finding]]
+    parsed: Source, key: str, example: str, check: Callable[[Source, KeyPath, Any], Iterable[Finding]]
 ) -> Iterator[Finding]:
     """Validate that a section is a nonempty list, and validate each entry with `check`."""
     entries = parsed.data.get(key)
     if not isinstance(entries, list) or not entries:
-        yield error_at(parsed, (key,), f"{key} must be a nonempty list", expected=example)
+        yield create_input_error(parsed, (key,), f"{key} must be a nonempty list", expected=example)
         return
     for index, entry in enumerate(entries):
         yield from check(parsed, (key, index), entry)
 
 
-def _validate_object(parsed: Source, path: Path, entry: Any) -> Iterator[Finding]:
+def _validate_object(parsed: Source, path: KeyPath, entry: Any) -> Iterator[Finding]:
     for field_path, message, expected in _find_object_errors(entry):
-        yield error_at(parsed, (*path, *field_path), message, "bad-object", expected=expected)
+        yield create_input_error(parsed, (*path, *field_path), message, "bad-object", expected=expected)
 
 
-def error_at(parsed: Source, path: Path, message: str, code: str = "bad-patch", **details: Any) -> Finding:
+def create_input_error(parsed: Source, path: KeyPath, message: str, code: str = "bad-patch", **details: Any) -> Finding:
     """Create an error in an input file of `chartgen build`, at the value if `found` is passed, or else at its key."""
-    spans = values.value_spans_of(path, (parsed,)) if "found" in details else values.spans_of(path, (parsed,))
+    spans = values.find_value_spans(path, (parsed,)) if "found" in details else values.find_key_spans(path, (parsed,))
     return Finding(code, message, path=path, spans=spans or (Span(parsed.name, 0, 0),), **details)
 
 
-def _validate_patch(parsed: Source, path: Path, entry: Any) -> Iterator[Finding]:
+def _validate_patch(parsed: Source, path: KeyPath, entry: Any) -> Iterator[Finding]:
     """Validate the structure of a patch."""
     if not isinstance(entry, dict):
-        yield error_at(parsed, path, "a patch must be a map", expected=_EXAMPLE)
+        yield create_input_error(parsed, path, "a patch must be a map", expected=_PATCH_EXAMPLE)
         return
     for key in entry:
         if key not in _KEYS:
-            yield error_at(parsed, (*path, key), f"unknown patch key {key}", expected=", ".join(_KEYS))
+            yield create_input_error(parsed, (*path, key), f"unknown patch key {key}", expected=", ".join(_KEYS))
     for key in ("kind", "name"):
         if not isinstance(entry.get(key), str) or not entry[key]:
-            yield error_at(parsed, (*path, key), f"patch must specify the {key} of its target", expected=_EXAMPLE)
+            yield create_input_error(
+                parsed, (*path, key), f"patch must specify the {key} of its target", expected=_PATCH_EXAMPLE
+            )
     if not isinstance(entry.get("namespace", ""), str):
-        yield error_at(parsed, (*path, "namespace"), "namespace must be a string", found=str(entry["namespace"]))
+        yield create_input_error(
+            parsed, (*path, "namespace"), "namespace must be a string", found=str(entry["namespace"])
+        )
     if ("merge" in entry) == ("json" in entry):
-        yield error_at(parsed, path, "patch must have exactly one of merge and json", expected=_EXAMPLE)
+        yield create_input_error(parsed, path, "patch must have exactly one of merge and json", expected=_PATCH_EXAMPLE)
     elif "merge" in entry:
         if not isinstance(entry["merge"], dict) or not entry["merge"]:
-            yield error_at(parsed, (*path, "merge"), "merge must be a partial object", expected="a nonempty map")
+            yield create_input_error(
+                parsed, (*path, "merge"), "merge must be a partial object", expected="a nonempty map"
+            )
     elif not isinstance(entry["json"], list) or not entry["json"]:
         example = "such as [{op: add, path: /spec/x, value: 1}]"
-        yield error_at(parsed, (*path, "json"), "json must be a list of operations", expected=example)
+        yield create_input_error(parsed, (*path, "json"), "json must be a list of operations", expected=example)
     else:
         yield from _validate_operations(parsed, (*path, "json"), entry["json"])
 
 
-def _validate_operations(parsed: Source, path: Path, operations: list[Any]) -> Iterator[Finding]:
+def _validate_operations(parsed: Source, path: KeyPath, operations: list[Any]) -> Iterator[Finding]:
     import jsonpatch
     import jsonpointer
 
@@ -151,12 +157,12 @@ def _validate_operations(parsed: Source, path: Path, operations: list[Any]) -> I
             if not isinstance(operation, dict):
                 raise jsonpatch.InvalidJsonPatch("an operation must be a map")
             jsonpatch.JsonPatch([operation])
-            for key in pointers(operation):
+            for key in get_pointer_keys(operation):
                 if not isinstance(operation.get(key), str):
                     raise jsonpatch.InvalidJsonPatch(f"`{key}` must be a string")
                 jsonpointer.JsonPointer(operation[key])
         except (jsonpatch.JsonPatchException, jsonpointer.JsonPointerException) as error:
-            yield error_at(
+            yield create_input_error(
                 parsed,
                 (*path, index),
                 f"invalid JSON patch operation: {error}",
@@ -167,57 +173,57 @@ def _validate_operations(parsed: Source, path: Path, operations: list[Any]) -> I
 # ---------------------------------------------------------------- objects
 
 
-def _find_object_errors(entry: Any) -> Iterator[tuple[Path, str, str]]:
+def _find_object_errors(entry: Any) -> Iterator[tuple[KeyPath, str, str]]:
     """Yield the path, message and expected value for each reason why an entry is not a valid object."""
     if not isinstance(entry, dict):
-        yield (), "an object must be a map", _OBJECT
+        yield (), "an object must be a map", _OBJECT_EXAMPLE
         return
     for key in ("apiVersion", "kind"):
         if not isinstance(entry.get(key), str) or not entry[key]:
-            yield (key,), f"object is missing {key}", _OBJECT
+            yield (key,), f"object is missing {key}", _OBJECT_EXAMPLE
     if str(entry.get("kind")).endswith("List") and "items" in entry:
         yield ("kind",), "List objects are not supported", f"each item listed separately under {_OBJECTS}"
         return
     yield from _validate_kind(str(entry.get("apiVersion")), str(entry.get("kind")))
-    metadata = part(entry, "metadata")
+    metadata = get_map(entry, "metadata")
     if not isinstance(metadata.get("name"), str) or not metadata["name"]:
         is_other_type = metadata.get("name") not in (None, "")
         yield (
             ("metadata", "name"),
             "metadata.name must be a nonempty string",
-            "a quoted string" if is_other_type else _OBJECT,
+            "a quoted string" if is_other_type else _OBJECT_EXAMPLE,
         )
     if not isinstance(metadata.get("namespace", ""), (str, type(None))):
         yield ("metadata", "namespace"), "namespace must be a string", "a quoted string"
     for key in ("labels", "annotations"):
         if not isinstance(metadata.get(key), (dict, type(None))):
             yield ("metadata", key), f"{key} must be a map", "a map of strings"
-    for key in _BY_SERVER:
+    for key in _SERVER_SET_FIELDS:
         if key in metadata:
             expected = "the object without the fields that the API server sets"
             yield ("metadata", key), f"metadata.{key} must not be set on a new object", expected
 
 
-def _validate_kind(api_version: str, kind: str) -> Iterator[tuple[Path, str, str]]:
+def _validate_kind(api_version: str, kind: str) -> Iterator[tuple[KeyPath, str, str]]:
     """Report a kind that a built-in API version lacks, or a built-in kind with an unknown API version."""
-    known = fields.kinds()
-    if kind in known.get(api_version, ()) or unknown(api_version) or unknown(kind):
+    known = fields.list_built_in_kinds()
+    if kind in known.get(api_version, ()) or has_placeholder(api_version) or has_placeholder(kind):
         return
     versions = [version for version, kinds in known.items() if kind in kinds]
     elsewhere = " or ".join(versions)
     if api_version in known:
         # normalize Unicode lookalikes of ASCII letters
-        closest = suggest.closest(unicodedata.normalize("NFKC", kind), known[api_version])
+        closest = suggest.find_closest(unicodedata.normalize("NFKC", kind), known[api_version])
         expected = f"apiVersion: {elsewhere}" if elsewhere else closest or ", ".join(known[api_version])
         yield ("kind",), f"{api_version} has no kind {kind}", expected
     # the groups of custom resources have a dot in their names
-    elif elsewhere and (re.fullmatch(r"([^./]+/)?v\d+", api_version) or suggest.closest(api_version, versions)):
+    elif elsewhere and (re.fullmatch(r"([^./]+/)?v\d+", api_version) or suggest.find_closest(api_version, versions)):
         yield ("apiVersion",), f"unknown apiVersion {api_version}", elsewhere
 
 
-def _create_document(parsed: Source, path: Path) -> Document:
+def _create_document(parsed: Source, path: KeyPath) -> Document:
     """Create the document for the extra manifest at a path in a patch file."""
     data = parsed.data[path[0]][path[1]]
     spans = {key_path[len(path) :]: span for key_path, span in parsed.spans.items() if key_path[: len(path)] == path}
-    mark = Mark((), f"{spans[()].source}:{spans[()].line}", spans[()])
-    return Document(without_nulls(data), OBJECTS_FILE, marks=(mark,), written=spans)
+    mark = ChangedField((), f"{spans[()].source}:{spans[()].line}", spans[()])
+    return Document(drop_nulls(data), OBJECTS_FILE, changed_fields=(mark,), field_spans=spans)

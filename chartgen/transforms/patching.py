@@ -12,62 +12,68 @@ from dataclasses import replace
 from fnmatch import fnmatchcase
 from typing import Any, NamedTuple
 
-from chartgen.findings import Finding, Path, Rejected
+from chartgen.findings import Finding, KeyPath, Rejected
 from chartgen.kubernetes import merge_keys
-from chartgen.kubernetes.pod_template import template_path
-from chartgen.render.document import Document, Mark, without_nulls
+from chartgen.kubernetes.pod_template import find_template_path
+from chartgen.render.document import ChangedField, Document, drop_nulls
 from chartgen.schema import suggest
-from chartgen.transforms.json_patch import operated
-from chartgen.transforms.patch_files import Patch, Patches
-from chartgen.transforms.strategic_merge import GONE, Origins, PatchFails, merged
+from chartgen.transforms.json_patch import apply_json_patch
+from chartgen.transforms.patch_files import Patch, PatchFile
+from chartgen.transforms.strategic_merge import DELETED, Origins, PatchError, apply_merge_patch
 from chartgen.values import tree
 from chartgen.values.placeholders import (
     FULL_NAME,
-    OPEN,
     PLACEHOLDER,
-    expressions,
-    go_text,
-    placeholder,
-    replaced,
-    with_names,
+    PLACEHOLDER_START,
+    convert_to_go_expression,
+    decode_placeholders,
+    make_placeholder,
+    replace_name_actions,
+    replace_placeholders,
 )
 
 # the prefix of all object names, unless values override it
-_USUAL_NAME = re.compile(rf"{placeholder('.Release.Name')}-consul(?![a-z0-9])")
-_IDENTITY: tuple[Path, ...] = (("apiVersion",), ("kind",), ("metadata", "name"), ("metadata", "namespace"))
+_DEFAULT_PREFIX = re.compile(rf"{make_placeholder('.Release.Name')}-consul(?![a-z0-9])")
+_IDENTITY: tuple[KeyPath, ...] = (("apiVersion",), ("kind",), ("metadata", "name"), ("metadata", "namespace"))
 
 
-class Gone(NamedTuple):
+class RemovedObject(NamedTuple):
     """An object that a patch deleted, with its index among all objects and the mark of that patch."""
 
-    place: int
+    position: int
     document: Document
-    mark: Mark
+    mark: ChangedField
 
 
-class Patched(NamedTuple):
+class PatchResult(NamedTuple):
     """The patched objects, the deleted ones, and the errors in the patches."""
 
     documents: tuple[Document, ...]
-    gone: tuple[Gone, ...]
+    removed: tuple[RemovedObject, ...]
     findings: tuple[Finding, ...]
 
 
-def applied(documents: Sequence[Document], files: Sequence[Patches], names: Mapping[str, str] = {}) -> Patched:
+def apply_patches(
+    documents: Sequence[Document], files: Sequence[PatchFile], names: Mapping[str, str] = {}
+) -> PatchResult:
     """Add the extra manifests of all files, then apply all patches in order.
 
     `names` maps Helm expressions to the literal names used in the chart's objects.
     """
-    added = (replace(document, head=_named(document.head, names)) for file in files for document in file.objects)
+    added = (
+        replace(document, head=_convert_helm_expressions(document.head, names))
+        for file in files
+        for document in file.objects
+    )
     documents = (*documents, *added)
     # by index, without the deleted objects
     current = dict(enumerate(documents))
     # the marks of each patched object
-    marks: dict[int, dict[Path, Mark]] = {}
-    gone: list[Gone] = []
+    marks: dict[int, dict[KeyPath, ChangedField]] = {}
+    removed: list[RemovedObject] = []
     findings: list[Finding] = []
     for patch in (patch for file in files for patch in file.patches):
-        body = _named(patch.body, names)
+        body = _convert_helm_expressions(patch.body, names)
         try:
             indexes = _find_targets(patch, current)
         except Rejected as rejected:
@@ -82,10 +88,10 @@ def applied(documents: Sequence[Document], files: Sequence[Patches], names: Mapp
             except Rejected as rejected:
                 findings += rejected.diagnostics
                 continue
-            if data is GONE:
-                gone.append(Gone(index, current.pop(index), _create_mark(patch, (), ())))
+            if data is DELETED:
+                removed.append(RemovedObject(index, current.pop(index), _create_mark(patch, (), ())))
             elif changed := _map_changed_fields(document.data, data, origins):
-                marked = marks.setdefault(index, {mark.path: mark for mark in document.marks})
+                marked = marks.setdefault(index, {mark.path: mark for mark in document.changed_fields})
                 for path, patch_path in changed.items():
                     # the newest mark is the last
                     marked.pop(path, None)
@@ -95,69 +101,73 @@ def applied(documents: Sequence[Document], files: Sequence[Patches], names: Mapp
                 unchanged += 1
         if unchanged == len(indexes):
             message = "patch has no effect: the object already has these values"
-            findings.append(Finding("patch-changes-nothing", message, spans=(patch.span(),)))
+            findings.append(Finding("patch-changes-nothing", message, spans=(patch.locate(),)))
     for index in marks.keys() & current.keys():
-        current[index] = replace(current[index], marks=tuple(marks[index].values()))
-    return Patched(_update_checksums(current.values(), documents), tuple(sorted(gone)), tuple(findings))
+        current[index] = replace(current[index], changed_fields=tuple(marks[index].values()))
+    return PatchResult(_update_checksums(current.values(), documents), tuple(sorted(removed)), tuple(findings))
 
 
-def _create_mark(patch: Patch, path: Path, patch_path: Path) -> Mark:
+def _create_mark(patch: Patch, path: KeyPath, patch_path: KeyPath) -> ChangedField:
     """Create the mark for a field that was changed by the part of the patch at `patch_path`."""
-    span = patch.span(patch_path)
-    return Mark(path, f"{span.source}:{span.line}", span)
+    span = patch.locate(patch_path)
+    return ChangedField(path, f"{span.source}:{span.line}", span)
 
 
-def _named(node: Any, names: Mapping[str, str]) -> Any:
+def _convert_helm_expressions(node: Any, names: Mapping[str, str]) -> Any:
     """Rewrite Helm expressions such as `{{ .Release.Name }}` in user data to the form used in the chart's objects."""
     if isinstance(node, str):
         if "{{" not in node:
             return node
-        text = replaced(with_names(node), lambda expression: names.get(expression.text, placeholder(expression.text)))
-        return text if names else _USUAL_NAME.sub(placeholder(FULL_NAME), text)
+        text = replace_placeholders(
+            replace_name_actions(node), lambda expression: names.get(expression.text, make_placeholder(expression.text))
+        )
+        return text if names else _DEFAULT_PREFIX.sub(make_placeholder(FULL_NAME), text)
     if isinstance(node, dict):
-        return {_named(key, names): _named(item, names) for key, item in node.items()}
-    return [_named(item, names) for item in node] if isinstance(node, list) else node
+        return {
+            _convert_helm_expressions(key, names): _convert_helm_expressions(item, names) for key, item in node.items()
+        }
+    return [_convert_helm_expressions(item, names) for item in node] if isinstance(node, list) else node
 
 
 def _apply_patch(patch: Patch, body: Any, document: Document, origins: Origins) -> Any:
-    """Return an object's data with a patch applied, or `GONE` if the patch deletes it. Raise `Rejected` on errors."""
+    """Return an object's data with a patch applied, or `DELETED` if the patch deletes it. Raise `Rejected` on errors."""
     name = _format_title(document)
     try:
         if patch.is_json:
-            patched = operated(document.data, body, name, origins)
+            patched = apply_json_patch(document.data, body, name, origins)
         else:
             has_merge_keys = merge_keys.is_built_in(str(document.head.get("apiVersion")))
-            patched = merged(document.data, body, document.kind, origins, lists=has_merge_keys)
-    except PatchFails as error:
-        message = error.what if patch.is_json else f"{name}: {error.what}"
-        spans = (patch.span(error.path),)
+            patched = apply_merge_patch(document.data, body, document.kind, origins, lists=has_merge_keys)
+    except PatchError as error:
+        message = error.message if patch.is_json else f"{name}: {error.message}"
+        spans = (patch.locate(error.path),)
         finding = Finding("patch-fails", message, spans=spans, found=error.found, expected=error.expected)
         raise Rejected([finding]) from None
-    if patched is GONE:
-        return GONE
+    if patched is DELETED:
+        return DELETED
     if isinstance(patched, dict) and any(value is None for _, value in tree.walk(body)):
-        patched = without_nulls(patched)
+        patched = drop_nulls(patched)
     if not isinstance(patched, dict) or any(
-        tree.at(patched, path) != tree.at(document.data, path) for path in _IDENTITY
+        tree.get_value(patched, path) != tree.get_value(document.data, path) for path in _IDENTITY
     ):
         message = f"a patch cannot change the kind or name of {name}"
         expected = "the same apiVersion, kind, name and namespace"
-        raise Rejected([Finding("patch-renames", message, spans=(patch.span(),), expected=expected)])
+        raise Rejected([Finding("patch-renames", message, spans=(patch.locate(),), expected=expected)])
     return patched
 
 
-def _map_changed_fields(old: Any, new: Any, origins: Origins) -> dict[Path, Path]:
+def _map_changed_fields(old: Any, new: Any, origins: Origins) -> dict[KeyPath, KeyPath]:
     """Map the path of each changed field to the path in the patch that changed it."""
     return {
         path: (*patch_path, *path[len(start) :])
         for start, patch_path in origins
         # the contents of a newly added node are attributed to that node
-        if not start or tree.at(old, start[:-1]) is not None
-        for path in _diff_paths(tree.at(old, start), tree.at(new, start), start)
+        if not start or tree.get_value(old, start[:-1]) is not None
+        for path in _diff_paths(tree.get_value(old, start), tree.get_value(new, start), start)
     }
 
 
-def _diff_paths(old: Any, new: Any, path: Path) -> Iterator[Path]:
+def _diff_paths(old: Any, new: Any, path: KeyPath) -> Iterator[KeyPath]:
     """Yield the deepest paths at which two values differ."""
     if old is new:
         return
@@ -166,8 +176,8 @@ def _diff_paths(old: Any, new: Any, path: Path) -> Iterator[Path]:
             yield from _diff_paths(old.get(key), new.get(key), (*path, key))
     elif isinstance(old, list) and isinstance(new, list) and len(old) <= len(new):
         for index, item in enumerate(new):
-            yield from _diff_paths(tree.at(old, (index,)), item, (*path, index))
-    elif not tree.same(old, new):
+            yield from _diff_paths(tree.get_value(old, (index,)), item, (*path, index))
+    elif not tree.is_identical(old, new):
         yield path
 
 
@@ -176,7 +186,7 @@ def _diff_paths(old: Any, new: Any, path: Path) -> Iterator[Path]:
 
 def _list_aliases(name: str) -> set[str]:
     """Return an object's names in patches: with RELEASE or consul as the release name, or without a release name."""
-    if OPEN not in name:
+    if PLACEHOLDER_START not in name:
         return {name, name.removeprefix("consul-")}
     bare = PLACEHOLDER.sub("", name).strip("-")
     return {
@@ -201,12 +211,12 @@ def _find_targets(patch: Patch, documents: Mapping[int, Document]) -> list[int]:
         index: document
         for index, document in of_kind.items()
         if any(fnmatchcase(name, patch.name) for name in _list_aliases(document.name))
-        and patch.namespace in (None, _namespace(document))
+        and patch.namespace in (None, _get_namespace(document))
     }
     if not matches:
         kinds = sorted({document.kind for document in documents.values()})
         names = sorted({_format_title(document).partition("/")[2] for document in of_kind.values()})
-        closest = suggest.closest(patch.name, names) if names else suggest.closest(patch.kind, kinds)
+        closest = suggest.find_closest(patch.name, names) if names else suggest.find_closest(patch.kind, kinds)
         listed = f"objects of this kind: {', '.join(names)}" if names else f"kinds in the chart: {', '.join(kinds)}"
         message = f"patch matches no object: these values render no {patch.kind} named {patch.name}"
         hint = f"did you mean {closest}?" if closest else listed
@@ -217,7 +227,7 @@ def _find_targets(patch: Patch, documents: Mapping[int, Document]) -> list[int]:
     if len(exact) == 1:
         return exact
     candidates = ", ".join(
-        f"{_format_title(document)} in {PLACEHOLDER.sub('the release namespace', _namespace(document))}"
+        f"{_format_title(document)} in {PLACEHOLDER.sub('the release namespace', _get_namespace(document))}"
         for index, document in matches.items()
         if index in exact or not exact
     )
@@ -227,12 +237,12 @@ def _find_targets(patch: Patch, documents: Mapping[int, Document]) -> list[int]:
     )
 
 
-def _namespace(document: Document) -> str:
+def _get_namespace(document: Document) -> str:
     return str(document.head["metadata"].get("namespace") or "")
 
 
 def _create_target_error(patch: Patch, key: str, message: str, found: str, hint: str) -> Rejected:
-    spans = (patch.source.spans.get((*patch.path, key), patch.span()),)
+    spans = (patch.source.spans.get((*patch.path, key), patch.locate()),)
     return Rejected([Finding("patch-without-object", message, spans=spans, found=found, hint=hint)])
 
 
@@ -258,33 +268,33 @@ def _compute_digest(text: str) -> str:
 
 
 def _update_pod_checksums(document: Document, patched: Sequence[tuple[str, str]]) -> Document:
-    template = template_path(document.head)
+    template = find_template_path(document.head)
     if template is None:
         return document
-    text = json.dumps(tree.at(document.head, (*template, "spec")))
+    text = json.dumps(tree.get_value(document.head, (*template, "spec")))
     mounted = "".join(digest for name, digest in patched if json.dumps(name) in text)
     annotations_path = (*template, "metadata", "annotations")
-    annotations = tree.at(document.head, annotations_path)
+    annotations = tree.get_value(document.head, annotations_path)
     if not mounted or not annotations:
         return document
     salted = _salt_checksums(annotations, mounted)
     return (
         document
         if salted == annotations
-        else replace(document, head=tree.replaced(document.head, annotations_path, salted))
+        else replace(document, head=tree.replace_value(document.head, annotations_path, salted))
     )
 
 
 def _salt_checksums(annotations: Any, salt: str) -> Any:
     """Mix a salt into each checksum annotation. Helm does that wherever install-time values are involved."""
     if isinstance(annotations, str):
-        as_map = f"({go_text(annotations)} | fromYaml)"
-        return placeholder(f'include "consul.saltChecksums" (list {as_map} "{salt}")', plain=True, yields="line")
+        as_map = f"({convert_to_go_expression(annotations)} | fromYaml)"
+        return make_placeholder(f'include "consul.saltChecksums" (list {as_map} "{salt}")', plain=True, yields="line")
     return {key: _salt_checksum(value, salt) if "checksum" in key else value for key, value in annotations.items()}
 
 
 def _salt_checksum(checksum: Any, salt: str) -> str:
     # only the checksum of a ConfigMap with install-time values ends like this
-    if any(expression.text.endswith("| sha256sum") for expression in expressions(str(checksum))):
-        return placeholder(f'print {go_text(checksum)} "{salt}" | sha256sum')
+    if any(expression.text.endswith("| sha256sum") for expression in decode_placeholders(str(checksum))):
+        return make_placeholder(f'print {convert_to_go_expression(checksum)} "{salt}" | sha256sum')
     return _compute_digest(f"{checksum}{salt}")

@@ -6,7 +6,7 @@ See "Update API Objects in Place Using kubectl patch" and, in the API convention
 
 from typing import Any, TypeAlias
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.kubernetes import merge_keys
 from chartgen.values import tree
 
@@ -14,23 +14,23 @@ _DIRECTIVE, _RETAIN, _DELETE_FROM = "$patch", "$retainKeys", "$deleteFromPrimiti
 
 
 # (path in the object, path in the patch) for each change; the last entry for a field wins
-Origins: TypeAlias = list[tuple[Path, Path]]
+Origins: TypeAlias = list[tuple[KeyPath, KeyPath]]
 
 
-class PatchFails(Exception):
-    """A patch that cannot be applied to its object. `path` is the location in the patch, and `what` the message."""
+class PatchError(Exception):
+    """A patch that cannot be applied to its object. `path` is the location in the patch, and `message` the message."""
 
-    def __init__(self, path: Path, what: str, expected: str = "", found: str = "") -> None:
-        self.path, self.what, self.expected, self.found = path, what, expected, found
-        super().__init__(what)
+    def __init__(self, path: KeyPath, message: str, expected: str = "", found: str = "") -> None:
+        self.path, self.message, self.expected, self.found = path, message, expected, found
+        super().__init__(message)
 
 
 # the result of a merge that deletes the object, or a part of it
-GONE: Any = object()
+DELETED: Any = object()
 
 
-def merged(data: Any, patch: Any, kind: str, origins: Origins, *, lists: bool) -> Any:
-    """Return the object with a patch merged in, or `GONE` if the patch deletes it. Raise `PatchFails` on errors.
+def apply_merge_patch(data: Any, patch: Any, kind: str, origins: Origins, *, lists: bool) -> Any:
+    """Return the object with a patch merged in, or `DELETED` if the patch deletes it. Raise `PatchError` on errors.
 
     Without `lists`, all lists are replaced, as for custom resources. Changed list items are appended to `origins`,
     because their indexes in the patch differ from those in the object.
@@ -39,23 +39,23 @@ def merged(data: Any, patch: Any, kind: str, origins: Origins, *, lists: bool) -
     return _merge_node(data, patch, (), (), kind if lists else "", origins)
 
 
-def _merge_node(data: Any, patch: Any, path: Path, patch_path: Path, kind: str, origins: Origins) -> Any:
+def _merge_node(data: Any, patch: Any, path: KeyPath, patch_path: KeyPath, kind: str, origins: Origins) -> Any:
     """Merge the node at `patch_path` in the patch into `path` in the object. Without `kind`, replace lists."""
     if isinstance(patch, dict):
         return _merge_map(data if isinstance(data, dict) else {}, patch, path, patch_path, kind, origins)
     if isinstance(patch, list) and kind and path:
         return _merge_list(data if isinstance(data, list) else [], patch, path, patch_path, kind, origins)
-    return tree.copied(patch)
+    return tree.copy_tree(patch)
 
 
 def _merge_map(
-    data: dict[Any, Any], patch: dict[Any, Any], path: Path, patch_path: Path, kind: str, origins: Origins
+    data: dict[Any, Any], patch: dict[Any, Any], path: KeyPath, patch_path: KeyPath, kind: str, origins: Origins
 ) -> Any:
     directive = patch.get(_DIRECTIVE)
     if directive == "delete":
-        return GONE
+        return DELETED
     if directive not in (None, "replace", "merge"):
-        raise PatchFails((*patch_path, _DIRECTIVE), f"unknown patch directive {directive}", "replace, delete or merge")
+        raise PatchError((*patch_path, _DIRECTIVE), f"unknown patch directive {directive}", "replace, delete or merge")
     patch_fields = {key: item for key, item in patch.items() if not str(key).startswith("$")}
     merged_map = dict(data)
     for key, items in patch.items():
@@ -64,19 +64,19 @@ def _merge_map(
         field = str(key).removeprefix(_DELETE_FROM)
         if key not in (_RETAIN, _DELETE_FROM + field):
             expected = f"{_DIRECTIVE}, {_RETAIN} or {_DELETE_FROM}FIELD"
-            raise PatchFails((*patch_path, key), f"unknown patch directive {key}", expected)
+            raise PatchError((*patch_path, key), f"unknown patch directive {key}", expected)
         if not isinstance(items, list):
-            raise PatchFails((*patch_path, key), f"{key} must be a list", "a list such as [name, emptyDir]")
+            raise PatchError((*patch_path, key), f"{key} must be a list", "a list such as [name, emptyDir]")
         if isinstance(merged_map.get(field), list):
             merged_map[field] = [item for item in merged_map[field] if item not in items]
     if directive == "replace" or (kind and path and merge_keys.is_replaced(kind, path)):
-        return tree.copied(patch_fields)
+        return tree.copy_tree(patch_fields)
     for key, item in patch_fields.items():
         if item is None:
             merged_map.pop(key, None)
             continue
         result = _merge_node(merged_map.get(key), item, (*path, key), (*patch_path, key), kind, origins)
-        if result is GONE:
+        if result is DELETED:
             merged_map.pop(key, None)
         else:
             merged_map[key] = result
@@ -86,30 +86,30 @@ def _merge_map(
 
 
 def _merge_list(
-    data: list[Any], patch: list[Any], path: Path, patch_path: Path, kind: str, origins: Origins
+    data: list[Any], patch: list[Any], path: KeyPath, patch_path: KeyPath, kind: str, origins: Origins
 ) -> list[Any]:
     # `- $patch: replace` replaces the whole list with the other items
     if {_DIRECTIVE: "replace"} in patch:
         kept = [patch_index for patch_index, item in enumerate(patch) if item != {_DIRECTIVE: "replace"}]
         origins += [((*path, index), (*patch_path, patch_index)) for index, patch_index in enumerate(kept)]
-        return [tree.copied(patch[patch_index]) for patch_index in kept]
-    if merge_keys.is_joined(path):
+        return [tree.copy_tree(patch[patch_index]) for patch_index in kept]
+    if merge_keys.is_merged_scalar_list(path):
         return [*data, *(item for item in patch if item not in data)]
-    key = merge_keys.key(kind, path)
+    key = merge_keys.find_merge_key(kind, path)
     if key is None:
         for patch_index, item in enumerate(patch):
             if isinstance(item, dict) and item.get(_DIRECTIVE) == "delete":
-                raise PatchFails(
+                raise PatchError(
                     (*patch_path, patch_index),
                     f"{path[-1]} has no merge key, so a merge patch cannot delete individual items",
                     "the whole list, or a JSON patch",
                 )
-        return [tree.copied(item) for item in patch]
+        return [tree.copy_tree(item) for item in patch]
     items = list(data)
     for patch_index, item in enumerate(patch):
         item_path = (*patch_path, patch_index)
         if not isinstance(item, dict) or item.get(key) is None:
-            raise PatchFails(item_path, f"item of {path[-1]} is missing the merge key {key}", f"an item with {key}")
+            raise PatchError(item_path, f"item of {path[-1]} is missing the merge key {key}", f"an item with {key}")
         matches = (
             position for position, other in enumerate(items) if isinstance(other, dict) and other.get(key) == item[key]
         )
@@ -117,7 +117,7 @@ def _merge_list(
         is_new = index == len(items)
         if item.get(_DIRECTIVE) == "delete":
             if is_new:
-                raise PatchFails(item_path, f"no item with {key} {item[key]} to delete", _format_merge_keys(items, key))
+                raise PatchError(item_path, f"no item with {key} {item[key]} to delete", _format_merge_keys(items, key))
             del items[index]
             continue
         if len(items) >= len(data):

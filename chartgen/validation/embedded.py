@@ -12,20 +12,20 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from chartgen import schema, values
-from chartgen.findings import Finding, Path, Rejected, Span, dotted
+from chartgen.findings import Finding, KeyPath, Rejected, Span, format_path
 from chartgen.schema import templated
 from chartgen.validation import validator
 from chartgen.values import merging, placeholders, source, tree
 from chartgen.values.source import Source
 
 # replaces each character of a placeholder (a Unicode private-use character, not expected in values)
-_UNKNOWN = "\ue000"
+_PLACEHOLDER_FILLER = "\ue000"
 
 # maps an offset in a string value to its location in the file
-Place = Callable[[int], Span]
+OffsetLocator = Callable[[int], Span]
 
 
-class Opened(NamedTuple):
+class EmbeddedDocuments(NamedTuple):
     """The user's values with embedded documents parsed.
 
     `effective` is these values merged with the defaults, `sources` holds the locations inside the strings, and
@@ -34,27 +34,29 @@ class Opened(NamedTuple):
 
     values: Mapping[str, Any]
     effective: Mapping[str, Any]
-    paths: frozenset[Path]
+    paths: frozenset[KeyPath]
     sources: tuple[Source, ...]
     findings: tuple[Finding, ...]
 
 
-def opened(user: Mapping[str, Any], effective: Mapping[str, Any], sources: Sequence[Source]) -> Opened:
+def parse_embedded_documents(
+    user: Mapping[str, Any], effective: Mapping[str, Any], sources: Sequence[Source]
+) -> EmbeddedDocuments:
     """Replace each YAML or JSON string in the user's values with its content. Templates in it read `effective`."""
     parsed_values = user
-    sources_by_path: dict[Path, Source] = {}
+    sources_by_path: dict[KeyPath, Source] = {}
     findings: list[Finding] = []
-    for path, text, format_name in _texts(user):
+    for path, text, format_name in _iter_embedded_strings(user):
         try:
             content = _parse_embedded_document(path, text, format_name, effective, sources)
         except Rejected as rejected:
             findings += rejected.diagnostics
             continue
         if content is not None:
-            parsed_values = tree.replaced(parsed_values, path, content.data)
+            parsed_values = tree.replace_value(parsed_values, path, content.data)
             sources_by_path[path] = content._replace(data={})
     paths = frozenset(sources_by_path)
-    return Opened(
+    return EmbeddedDocuments(
         parsed_values,
         _merge_parsed_documents(parsed_values, effective, paths),
         paths,
@@ -64,7 +66,7 @@ def opened(user: Mapping[str, Any], effective: Mapping[str, Any], sources: Seque
 
 
 def _parse_embedded_document(
-    path: Path, original: str, format_name: str, effective: Mapping[str, Any], sources: Sequence[Source]
+    path: KeyPath, original: str, format_name: str, effective: Mapping[str, Any], sources: Sequence[Source]
 ) -> Source | None:
     """Parse a string into a source with file locations, or return None to skip it. Raise `Rejected` on errors."""
     rendered = _render_string(path, original, format_name, effective)
@@ -83,20 +85,23 @@ def _parse_embedded_document(
         )
 
     try:
-        parsed = _read(document, format_name)
+        parsed = _parse_document(document, format_name)
     except Rejected as rejected:
         if "{{" in original and format_name == "yaml":
             # there is a separate rule for templates whose result is not YAML
             return None
         findings = []
         for finding in rejected.diagnostics:
-            message, locations = f"in {dotted(path)}: {finding.message}", tuple(map(locate_span, finding.spans))
+            message, locations = f"in {format_path(path)}: {finding.message}", tuple(map(locate_span, finding.spans))
             findings.append(replace(finding, message=message, path=(*path, *finding.path), spans=locations))
         raise Rejected(findings) from None
     if parsed.data is None:
         return None
     if not isinstance(parsed.data, (dict, list)) and format_name == "yaml":
-        message, found = f"{dotted(path)} must contain a YAML map or list", json.dumps(parsed.data, ensure_ascii=False)
+        message, found = (
+            f"{format_path(path)} must contain a YAML map or list",
+            json.dumps(parsed.data, ensure_ascii=False),
+        )
         expected = "YAML such as `key: value`"
         type_error = Finding(
             "wrong-type", message, path=path, spans=(locate_offset(0),), found=found[:80], expected=expected
@@ -110,37 +115,38 @@ def _parse_embedded_document(
 
 
 def _merge_parsed_documents(
-    parsed_values: Mapping[str, Any], effective: Mapping[str, Any], paths: Collection[Path]
+    parsed_values: Mapping[str, Any], effective: Mapping[str, Any], paths: Collection[KeyPath]
 ) -> Mapping[str, Any]:
     """Return the effective values with the parsed strings at `paths`.
 
     A string replaces its default, whereas a map is merged with it.
     """
     changed_keys = {str(path[0]) for path in paths}
-    defaults = schema.defaults()
+    defaults = schema.load_defaults()
     merged: Mapping[str, Any] = merging.apply_defaults(
         {key: parsed_values[key] for key in changed_keys},
         {key: defaults[key] for key in changed_keys if key in defaults},
     )
     for path in paths:
-        merged = tree.replaced(merged, path, tree.at(parsed_values, path))
+        merged = tree.replace_value(merged, path, tree.get_value(parsed_values, path))
     return {key: merged[key] if key in changed_keys else item for key, item in effective.items()}
 
 
-def check(documents: Opened, sources: Sequence[Source]) -> list[Finding]:
+def check_embedded_documents(documents: EmbeddedDocuments, sources: Sequence[Source]) -> list[Finding]:
     """Return the parse and schema errors in embedded documents, with their locations."""
     findings = [replace(finding, weight="harmful") for finding in documents.findings]
     # all other sections were checked before
-    if validator.fits({key: documents.effective[key] for key in {str(path[0]) for path in documents.paths}}):
+    if validator.is_schema_valid({key: documents.effective[key] for key in {str(path[0]) for path in documents.paths}}):
         return findings
-    for finding in validator.check(documents.effective, [*sources, *documents.sources]):
-        is_embedded = any(path in documents.paths for path in tree.upwards(finding.path))
+    for finding in validator.validate_values(documents.effective, [*sources, *documents.sources]):
+        is_embedded = any(path in documents.paths for path in tree.iter_ancestors(finding.path))
         if is_embedded and not any(
-            _UNKNOWN in str(part) for part in (*finding.path, tree.at(documents.effective, finding.path))
+            _PLACEHOLDER_FILLER in str(part)
+            for part in (*finding.path, tree.get_value(documents.effective, finding.path))
         ):
             # `chartgen fix` cannot edit inside a string
             message, found, hint = (
-                re.sub(f"{_UNKNOWN}+", "{{ }}", text) if _UNKNOWN in text else text
+                re.sub(f"{_PLACEHOLDER_FILLER}+", "{{ }}", text) if _PLACEHOLDER_FILLER in text else text
                 for text in (finding.message, finding.found, finding.hint)
             )
             finding = replace(finding, fix=None, weight="harmful", message=message, found=found, hint=hint)
@@ -148,24 +154,28 @@ def check(documents: Opened, sources: Sequence[Source]) -> list[Finding]:
     return findings
 
 
-def select_valid_yaml(documents: Opened, findings: Sequence[Finding]) -> dict[Path, Any]:
+def select_valid_yaml(documents: EmbeddedDocuments, findings: Sequence[Finding]) -> dict[KeyPath, Any]:
     """Return the content of the YAML strings without `findings`, by path."""
-    invalid = {path for finding in findings for path in tree.upwards(finding.path)}
-    paths = (path for path in documents.paths - invalid if schema.texts()[templated.setting(path)] == "yaml")
-    return {path: tree.at(documents.values, path) for path in paths}
+    invalid = {path for finding in findings for path in tree.iter_ancestors(finding.path)}
+    paths = (
+        path
+        for path in documents.paths - invalid
+        if schema.load_embedded_formats()[templated.format_path_pattern(path)] == "yaml"
+    )
+    return {path: tree.get_value(documents.values, path) for path in paths}
 
 
-def at_offset(path: Path, offset: int, sources: Sequence[Source]) -> tuple[Span, ...]:
+def locate_string_offset(path: KeyPath, offset: int, sources: Sequence[Source]) -> tuple[Span, ...]:
     """Return the location of an offset in the string at `path`, or () if no source has the string."""
     owner = _find_defining_source(path, sources)
-    text = tree.at(owner.data, path) if owner else None
+    text = tree.get_value(owner.data, path) if owner else None
     return (_make_locator(path, text, owner)(offset),) if isinstance(text, str) else ()
 
 
-def _texts(user: Mapping[str, Any]) -> Iterator[tuple[Path, str, str]]:
+def _iter_embedded_strings(user: Mapping[str, Any]) -> Iterator[tuple[KeyPath, str, str]]:
     """Yield the path, string and format (`yaml` or `json`) of each string that stands for a map or list."""
     for path, value in tree.walk(user):
-        format_name = schema.texts().get(templated.setting(path))
+        format_name = schema.load_embedded_formats().get(templated.format_path_pattern(path))
         if format_name and isinstance(value, str) and value.strip() not in _EMPTY_DOCUMENTS:
             yield path, value, format_name
 
@@ -175,7 +185,7 @@ _EMPTY_DOCUMENTS = ("", "{}", "[]")
 
 
 def _render_string(
-    path: Path, text: str, format_name: str, effective: Mapping[str, Any]
+    path: KeyPath, text: str, format_name: str, effective: Mapping[str, Any]
 ) -> tuple[str, Callable[[int], int]] | None:
     """Return the string as the chart uses it, and a function that maps its offsets to the original string.
 
@@ -183,19 +193,21 @@ def _render_string(
     """
     rendered: Any
     if format_name == "json":
-        rendered = templated.config(effective, text)
-    elif "{{" not in text or templated.setting(path) not in templated.paths():
+        rendered = templated.render_config(effective, text)
+    elif "{{" not in text or templated.format_path_pattern(path) not in templated.load_templated_paths():
         return text, lambda offset: offset
     else:
         # imported lazily: few values contain templates
         from chartgen.schema import template_results
 
-        rendered = template_results.expanded(text, template_results.compile_data(effective))
+        rendered = template_results.try_expand(text, template_results.create_compile_context(effective))
         rendered = None if rendered and rendered.missing else rendered
     if rendered is None:
         return None
     # the replacement has the same length, to keep the positions
-    return placeholders.PLACEHOLDER.sub(lambda match: _UNKNOWN * len(match[0]), rendered.text), rendered.origin
+    return placeholders.PLACEHOLDER.sub(
+        lambda match: _PLACEHOLDER_FILLER * len(match[0]), rendered.text
+    ), rendered.origin
 
 
 def _find_line_starts(text: str) -> list[int]:
@@ -203,7 +215,7 @@ def _find_line_starts(text: str) -> list[int]:
     return [0, *(match.end() for match in re.finditer("\n", text))]
 
 
-def _read(text: str, format_name: str) -> Source:
+def _parse_document(text: str, format_name: str) -> Source:
     """Parse a YAML or JSON string, with locations relative to the string. Raise `Rejected` on errors."""
     if format_name == "yaml":
         return source.read_text(text, "text", any_shape=True)
@@ -221,15 +233,15 @@ def _read(text: str, format_name: str) -> Source:
         return Source("text", data)
 
 
-def _find_defining_source(path: Path, sources: Sequence[Source]) -> Source | None:
+def _find_defining_source(path: KeyPath, sources: Sequence[Source]) -> Source | None:
     return next((candidate for candidate in reversed(sources) if path in candidate.spans), None)
 
 
-def _make_locator(path: Path, text: str, owner: Source | None) -> Place:
+def _make_locator(path: KeyPath, text: str, owner: Source | None) -> OffsetLocator:
     """Return a function that maps string offsets to file locations, falling back to the whole value's location."""
     if owner is None:
         return lambda offset: Span("<values>", 0, 0)
-    (full_span,), value_span = values.value_spans_of(path, [owner]), owner.value_spans.get(path)
+    (full_span,), value_span = values.find_value_spans(path, [owner]), owner.value_spans.get(path)
     if value_span is None or not owner.lines:
         return lambda offset: full_span
     # the scalar begins after its anchor and tag
@@ -243,7 +255,7 @@ def _make_locator(path: Path, text: str, owner: Source | None) -> Place:
     )
 
 
-def _make_block_locator(text: str, header: Span, owner: Source, full_span: Span) -> Place:
+def _make_block_locator(text: str, header: Span, owner: Source, full_span: Span) -> OffsetLocator:
     """Return the locator for a literal block scalar, whose indented lines follow the header."""
     starts, lines = _find_line_starts(text), text.rstrip("\n").split("\n")
 

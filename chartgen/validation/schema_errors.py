@@ -5,35 +5,37 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, TypeAlias
 
-from chartgen.findings import Finding, Fix, Hint, Path, dotted
-from chartgen.schema import EXPECTED, describe, nodes, suggest
-from chartgen.schema.describe import shown, with_type
+from chartgen.findings import Finding, Fix, Hint, KeyPath, format_path
+from chartgen.schema import EXPECTED_PREFIX, describe, nodes, suggest
+from chartgen.schema.describe import format_value, format_with_type
 from chartgen.validation import value_hints
 from chartgen.values.source import Source
 
 # findings about a key, or about everything below it; all others are about a value
-ABOUT_KEYS = ("other file", "key", "entry")
+KEY_SUBJECTS = ("other file", "key", "entry")
 
 # builds the finding for an unknown key from its path, its known sibling keys, and its value
-UnknownKey: TypeAlias = Callable[[Path, Mapping[str, Any], Any], Finding]
+UnknownKeyReporter: TypeAlias = Callable[[KeyPath, Mapping[str, Any], Any], Finding]
 
 
-def explained(errors: Iterable[Any], report_unknown_key: UnknownKey, sources: Sequence[Source]) -> Iterator[Finding]:
+def explain_schema_errors(
+    errors: Iterable[Any], report_unknown_key: UnknownKeyReporter, sources: Sequence[Source]
+) -> Iterator[Finding]:
     """Yield findings, without locations, for jsonschema errors. Multiple errors about one value become one finding.
 
     `sources` lets a hint repeat a number exactly as it is written in the file.
     """
-    reported: set[tuple[Path, str]] = set()
+    reported: set[tuple[KeyPath, str]] = set()
     # type errors are the least specific, so they come last
     for error in sorted(errors, key=lambda error: error.validator == "type"):
-        for finding in _explain(error, report_unknown_key, sources):
-            identity = (finding.path, finding.message if finding.about in ABOUT_KEYS else "")
+        for finding in _explain_error(error, report_unknown_key, sources):
+            identity = (finding.path, finding.message if finding.about in KEY_SUBJECTS else "")
             if identity not in reported:
                 reported.add(identity)
                 yield finding
 
 
-def _explain(error: Any, report_unknown_key: UnknownKey, sources: Sequence[Source]) -> Iterator[Finding]:
+def _explain_error(error: Any, report_unknown_key: UnknownKeyReporter, sources: Sequence[Source]) -> Iterator[Finding]:
     path = tuple(error.absolute_path)
     if error.validator == "additionalProperties":
         yield from _report_unknown_keys(error, path, report_unknown_key)
@@ -48,29 +50,32 @@ def _explain(error: Any, report_unknown_key: UnknownKey, sources: Sequence[Sourc
         yield _report_invalid_value(error, path, sources)
 
 
-def _report_unknown_keys(error: Any, path: Path, report_unknown_key: UnknownKey) -> Iterator[Finding]:
+def _report_unknown_keys(error: Any, path: KeyPath, report_unknown_key: UnknownKeyReporter) -> Iterator[Finding]:
     properties, patterns = error.schema.get("properties", {}), error.schema.get("patternProperties", {})
     for key, value in error.instance.items():
         if key not in properties and not any(re.search(pattern, key) for pattern in patterns):
             yield report_unknown_key((*path, key), properties, value)
 
 
-def _report_missing_keys(error: Any, path: Path) -> Iterator[Finding]:
+def _report_missing_keys(error: Any, path: KeyPath) -> Iterator[Finding]:
     properties = error.schema.get("properties", {})
     unknown_keys = [key for key in error.instance if key not in properties]
     for key in error.validator_value:
         # a misspelled key already has a finding
-        if key in error.instance or suggest.closest(key, unknown_keys):
+        if key in error.instance or suggest.find_closest(key, unknown_keys):
             continue
         description = properties.get(key, {}).get("description", "").rstrip(".")
         expected = f"{key}: {description[:1].lower()}{description[1:]}" if description else f"a value for {key}"
         yield Finding(
-            "missing-key", f"{dotted(path) or 'the document'} is missing the key {key}", path=path, expected=expected
+            "missing-key",
+            f"{format_path(path) or 'the document'} is missing the key {key}",
+            path=path,
+            expected=expected,
         )
 
 
 def _report_any_of_error(
-    error: Any, path: Path, report_unknown_key: UnknownKey, sources: Sequence[Source]
+    error: Any, path: KeyPath, report_unknown_key: UnknownKeyReporter, sources: Sequence[Source]
 ) -> Iterator[Finding]:
     """Yield the findings for a failed `anyOf`, preferring the subschema that matches the value's type."""
     errors_by_subschema: dict[int, list[Any]] = {}
@@ -85,36 +90,36 @@ def _report_any_of_error(
     ]
     if len(same_type) == 1 or (same_type and isinstance(error.instance, (dict, list))):
         for suberror in min(same_type, key=len):
-            yield from _explain(suberror, report_unknown_key, sources)
+            yield from _explain_error(suberror, report_unknown_key, sources)
         return
     value, subschemas = error.instance, error.validator_value
-    types = [name for node in subschemas for name in nodes.types_of(node)]
+    types = [name for node in subschemas for name in nodes.get_types(node)]
     if value_hints.is_single_item(value, types):
         yield _report_non_list(path, value, error.schema)
         return
-    fix = value_hints.without_quotes(path, value, types)
-    hint = value_hints.of_fix(fix) if fix else value_hints.of_slip(path, value, error.schema)
-    message, found = f"{dotted(path)} cannot be {shown(value)}", shown(value)
-    expected = ", or ".join(dict.fromkeys(map(describe.expected, subschemas)))
+    fix = value_hints.build_unquote_fix(path, value, types)
+    hint = value_hints.describe_quoting_fix(fix) if fix else value_hints.suggest_correction(path, value, error.schema)
+    message, found = f"{format_path(path)} cannot be {format_value(value)}", format_value(value)
+    expected = ", or ".join(dict.fromkeys(map(describe.describe_expected, subschemas)))
     finding = Finding("wrong-type", message, path=path, found=found, expected=expected, hint=hint, fix=fix)
     yield _warn_about_quoted_false(finding)
 
 
 def _warn_about_quoted_false(finding: Finding) -> Finding:
     """Withhold a fix that turns a string into `false`: Helm treats the string as true, so behavior would change."""
-    if finding.fix is None or finding.fix.to is not False or nodes.at(finding.path) is None:
+    if finding.fix is None or finding.fix.to is not False or nodes.find_node(finding.path) is None:
         return finding
     text = (
         "Helm treats every non-empty string as true, so this value is enabled in a running release. "
         "Use true to keep it enabled, or false without quotes to disable it"
     )
-    return replace(finding, fix=None, hint=value_hints.write(finding.path, False, True, text=text))
+    return replace(finding, fix=None, hint=value_hints.suggest_values(finding.path, False, True, text=text))
 
 
-def _report_invalid_value(error: Any, path: Path, sources: Sequence[Source]) -> Finding:
+def _report_invalid_value(error: Any, path: KeyPath, sources: Sequence[Source]) -> Finding:
     """Build the finding for a value that violates one schema keyword."""
     value, constraint, node = error.instance, error.validator_value, error.schema
-    name, found, hint, fix = dotted(path) or "the document", shown(value), value_hints.NONE, None
+    name, found, hint, fix = format_path(path) or "the document", format_value(value), value_hints.NO_HINT, None
     match error.validator:
         case "type":
             if value_hints.is_single_item(value, [constraint] if isinstance(constraint, str) else constraint):
@@ -122,19 +127,23 @@ def _report_invalid_value(error: Any, path: Path, sources: Sequence[Source]) -> 
             code, message, found, expected = (
                 "wrong-type",
                 "has the wrong type",
-                with_type(value),
-                describe.types(constraint),
+                format_with_type(value),
+                describe.describe_types(constraint),
             )
-            fix = value_hints.without_quotes(path, value, constraint) or value_hints.with_quotes(
+            fix = value_hints.build_unquote_fix(path, value, constraint) or value_hints.build_quote_fix(
                 path, value, node, sources
             )
-            hint = value_hints.of_fix(fix) if fix else value_hints.of_slip(path, value, node)
-            hint = hint or value_hints.single_value(path, value, node) or value_hints.list_or_map(path, value, node)
+            hint = value_hints.describe_quoting_fix(fix) if fix else value_hints.suggest_correction(path, value, node)
+            hint = (
+                hint
+                or value_hints.suggest_scalar(path, value, node)
+                or value_hints.suggest_list_or_map(path, value, node)
+            )
         case "enum":
             code, message, expected = (
                 "bad-enum",
                 "has an invalid value",
-                "one of " + ", ".join(map(shown, constraint)),
+                "one of " + ", ".join(map(format_value, constraint)),
             )
             hint, fix = _suggest_enum_value(value, path, constraint, node)
         case "not":
@@ -143,19 +152,23 @@ def _report_invalid_value(error: Any, path: Path, sources: Sequence[Source]) -> 
         case "pattern":
             code, message = "bad-format", "has an invalid format"
             expected = node.get("patternErrorMessage", f"a string that matches {constraint}")
-            hint = value_hints.of_slip(path, value, node)
+            hint = value_hints.suggest_correction(path, value, node)
         case keyword:
-            code, message, expected = "out-of-range", "is out of range", f"{describe.BOUNDS[keyword]} {constraint}"
-    expected = expected.removeprefix(EXPECTED)
+            code, message, expected = (
+                "out-of-range",
+                "is out of range",
+                f"{describe.BOUND_PHRASES[keyword]} {constraint}",
+            )
+    expected = expected.removeprefix(EXPECTED_PREFIX)
     finding = Finding(code, f"{name} {message}", path=path, found=found, expected=expected, hint=hint, fix=fix)
     return _warn_about_quoted_false(finding)
 
 
-def _report_non_list(path: Path, value: Any, node: Mapping[str, Any]) -> Finding:
-    name, found, items = dotted(path), with_type(value), value_hints.items_in(value)
+def _report_non_list(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Finding:
+    name, found, items = format_path(path), format_with_type(value), value_hints.parse_quoted_list(value)
     if items is None:
-        hint = value_hints.how_it_happened(path, value, node) or value_hints.write(
-            path, value_hints.as_items(value, node)
+        hint = value_hints.diagnose_misread_value(path, value, node) or value_hints.suggest_values(
+            path, value_hints.convert_to_list(value, node)
         )
         return Finding("not-a-list", f"{name} must be a list", path=path, found=found, hint=hint)
     message, expected, fix = (
@@ -163,27 +176,31 @@ def _report_non_list(path: Path, value: Any, node: Mapping[str, Any]) -> Finding
         "a list",
         Fix("replace", path, items),
     )
-    hint = value_hints.write(path, items, text=f"remove the quotes: {shown(items)}")
+    hint = value_hints.suggest_values(path, items, text=f"remove the quotes: {format_value(items)}")
     return Finding("wrong-type", message, path=path, found=found, expected=expected, hint=hint, fix=fix)
 
 
-def _suggest_enum_value(value: Any, path: Path, allowed: list[Any], node: Mapping[str, Any]) -> tuple[Hint, Fix | None]:
+def _suggest_enum_value(
+    value: Any, path: KeyPath, allowed: list[Any], node: Mapping[str, Any]
+) -> tuple[Hint, Fix | None]:
     """Return a hint and, if it is unambiguous, a fix for the enum value that was probably intended."""
     if not isinstance(value, str):
-        return value_hints.NONE, None
+        return value_hints.NO_HINT, None
     allows_boolean = any(isinstance(option, bool) for option in allowed)
-    if allows_boolean and (fix := value_hints.without_quotes(path, value, "boolean")):
-        return value_hints.of_fix(fix), fix
+    if allows_boolean and (fix := value_hints.build_unquote_fix(path, value, "boolean")):
+        return value_hints.describe_quoting_fix(fix), fix
     strings = [option for option in allowed if isinstance(option, str)]
     case_variants = [option for option in strings if option.lower() == value.lower()]
     if case_variants:
         fix = Fix("replace", path, case_variants[0]) if len(case_variants) == 1 else None
-        return _suggest_word(path, case_variants[0]), fix
-    if meanings := value_hints.usual_words(value, node):
-        return value_hints.as_usual(path, meanings), Fix("replace", path, meanings[0]) if len(meanings) == 1 else None
-    suggestion = suggest.closest(value, strings)
-    return _suggest_word(path, suggestion) if suggestion else value_hints.NONE, None
+        return _suggest_option(path, case_variants[0]), fix
+    if meanings := value_hints.find_intended_values(value, node):
+        return value_hints.suggest_intended_values(path, meanings), Fix("replace", path, meanings[0]) if len(
+            meanings
+        ) == 1 else None
+    suggestion = suggest.find_closest(value, strings)
+    return _suggest_option(path, suggestion) if suggestion else value_hints.NO_HINT, None
 
 
-def _suggest_word(path: Path, word: str) -> Hint:
-    return value_hints.write(path, word, text=f'did you mean "{word}"?')
+def _suggest_option(path: KeyPath, word: str) -> Hint:
+    return value_hints.suggest_values(path, word, text=f'did you mean "{word}"?')

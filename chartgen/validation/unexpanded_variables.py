@@ -6,25 +6,25 @@ from dataclasses import replace
 from typing import Any
 
 from chartgen.findings import Finding, Hint
-from chartgen.schema.describe import shown
+from chartgen.schema.describe import format_value
 from chartgen.values import tree
 
 # placeholders of Terraform and envsubst
-VARIABLE = r"\$\{[\w.]+\}"
-HINT = Hint("another tool must substitute ${…} first; pass its output instead")
+VARIABLE_PATTERN = r"\$\{[\w.]+\}"
+UNEXPANDED_HINT = Hint("another tool must substitute ${…} first; pass its output instead")
 _MAX_NAMED = 4
 _SUMMARY_CODE = "unrendered-template"
 
 
-def summarized(findings: Sequence[Finding], user: Mapping[str, Any]) -> tuple[Finding, ...]:
+def summarize_unexpanded_variables(findings: Sequence[Finding], user: Mapping[str, Any]) -> tuple[Finding, ...]:
     """Merge each file's errors about values with unexpanded variables into one finding."""
     # keyed by file, or by index for a finding that is not merged
     groups: dict[str | int, list[Finding]] = {}
     for index, finding in enumerate(findings):
-        value = tree.at(user, finding.path)
-        if finding.severity == "error" and isinstance(value, str) and re.search(VARIABLE, value):
+        value = tree.get_value(user, finding.path)
+        if finding.severity == "error" and isinstance(value, str) and re.search(VARIABLE_PATTERN, value):
             file = finding.spans[0].source if finding.spans else ""
-            groups.setdefault(file, []).append(replace(finding, hint=HINT))
+            groups.setdefault(file, []).append(replace(finding, hint=UNEXPANDED_HINT))
         else:
             groups[index] = [finding]
     return tuple(_merge_findings(group, user) for group in groups.values())
@@ -37,7 +37,8 @@ def _merge_findings(group: Sequence[Finding], user: Mapping[str, Any]) -> Findin
         return first
     # the group may include an earlier summary, because rendered objects can reveal more placeholders
     unexpanded = dict.fromkeys(
-        finding.found if finding.code == _SUMMARY_CODE else shown(tree.at(user, finding.path)) for finding in group
+        finding.found if finding.code == _SUMMARY_CODE else format_value(tree.get_value(user, finding.path))
+        for finding in group
     )
     more = f" and {len(unexpanded) - _MAX_NAMED} more" if len(unexpanded) > _MAX_NAMED else ""
     return replace(

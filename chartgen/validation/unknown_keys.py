@@ -16,13 +16,13 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from chartgen import bundle, schema
-from chartgen.findings import Finding, Fix, Hint, Path, dotted, shortened
+from chartgen.findings import Finding, Fix, Hint, KeyPath, format_path, truncate_text
 from chartgen.findings.hints import REMOVED, Edit, remove
 from chartgen.schema import consul_versions, nodes, removed, suggest
 from chartgen.schema.describe import format_nested
-from chartgen.schema.nodes import Fit, Node
+from chartgen.schema.nodes import MatchQuality, Node
 from chartgen.values import tree
-from chartgen.values.access_tracking import touches
+from chartgen.values.access_tracking import paths_overlap
 
 # longer keys get no suggestion
 _MAX_LENGTH = 200
@@ -38,7 +38,7 @@ _IMMUTABLE_KEYS = frozenset((
 class _UnknownKey(NamedTuple):
     """An unknown key with its value, the schemas of its valid siblings, and the user's values."""
 
-    path: Path
+    path: KeyPath
     value: Any
     siblings: Mapping[str, Node]
     user: Mapping[str, Any]
@@ -48,38 +48,38 @@ class _UnknownKey(NamedTuple):
         return str(self.path[-1])
 
     @property
-    def parent(self) -> Path:
+    def parent(self) -> KeyPath:
         return self.path[:-1]
 
     @property
-    def base(self) -> Path:
+    def agent_config_path(self) -> KeyPath:
         """The path of the agent configuration that contains the key, or () for a chart value."""
-        node: Node = schema.document()
+        node: Node = schema.load_full_schema()
         for length, key in enumerate(self.parent, 1):
-            node = nodes.resolved(node).get("properties", {}).get(key, {})
-            if "x-holds" in nodes.resolved(node):
+            node = nodes.resolve_refs(node).get("properties", {}).get(key, {})
+            if "x-holds" in nodes.resolve_refs(node):
                 return self.path[:length]
         return ()
 
 
-class _Candidate(NamedTuple):
+class _KeyCandidate(NamedTuple):
     """A key that may have been intended, with its schema, the value meant for it, and whether the match is certain."""
 
-    path: Path
+    path: KeyPath
     node: Node
     value: Any
-    certain: bool = False
+    is_certain: bool = False
 
 
-def finding(
-    path: Path, properties: Mapping[str, Node], value: Any = None, user: Mapping[str, Any] | None = None
+def explain_unknown_key(
+    path: KeyPath, properties: Mapping[str, Node], value: Any = None, user: Mapping[str, Any] | None = None
 ) -> Finding:
     """Build the finding for a key that is not in `properties`.
 
     A key that `user` already sets is suggested only for a misspelled sibling.
     """
     key = _UnknownKey(path, value, properties, user or {})
-    parent, base = key.parent, key.base
+    parent, base = key.parent, key.agent_config_path
     candidate = _find_candidate(key)
     fix = _build_fix(key, candidate) if candidate is not None else None
     if candidate is None:
@@ -87,38 +87,40 @@ def finding(
     elif not _is_set(key.user, candidate.path, candidate.value):
         hint = _suggest_candidate(key, candidate)
     else:
-        is_sibling = candidate.certain and candidate.path[:-1] == parent
+        is_sibling = candidate.is_certain and candidate.path[:-1] == parent
         hint = (
-            Hint(f"this looks like a typo for {dotted(candidate.path)}, which is already set")
+            Hint(f"this looks like a typo for {format_path(candidate.path)}, which is already set")
             if is_sibling
             else _build_fallback_hint(key)
         )
         if all(
-            tree.same(tree.at(key.user, leaf_path), leaf)
-            for leaf_path, leaf in tree.leaves(candidate.value, candidate.path).items()
+            tree.is_identical(tree.get_value(key.user, leaf_path), leaf)
+            for leaf_path, leaf in tree.collect_leaves(candidate.value, candidate.path).items()
         ):
-            hint = Hint(f"remove it: {dotted(candidate.path)} has the same value", remove(path).ways)
+            hint = Hint(f"remove it: {format_path(candidate.path)} has the same value", remove(path).alternatives)
             fix = Fix("remove", path)
         candidate = None
-    if candidate is not None and (section := schema.find_not_built(candidate.path)):
-        hint, fix, candidate = remove(path).in_words(f"remove it: chartgen does not support {section} yet"), None, None
+    if candidate is not None and (section := schema.find_unsupported_section(candidate.path)):
+        hint, fix, candidate = remove(path).with_text(f"remove it: chartgen does not support {section} yet"), None, None
     if alternative := _suggest_alternative(key):
         hint, fix, candidate = alternative, None, None
-    message = f"unknown key {dotted(path)}"
-    expected = f"a key under {dotted(parent)}" if parent else "a top-level key"
+    message = f"unknown key {format_path(path)}"
+    expected = f"a key under {format_path(parent)}" if parent else "a top-level key"
     if base:
-        message = f"unknown Consul agent option {dotted(path[len(base) :])}"
-        expected = f"an option under {dotted(parent[len(base) :])}" if parent != base else "a top-level agent option"
-    meant, found = () if base or candidate is None else candidate.path, shortened(key.name)
+        message = f"unknown Consul agent option {format_path(path[len(base) :])}"
+        expected = (
+            f"an option under {format_path(parent[len(base) :])}" if parent != base else "a top-level agent option"
+        )
+    meant, found = () if base or candidate is None else candidate.path, truncate_text(key.name)
     return Finding("unknown-key", message, path=path, found=found, expected=expected, hint=hint, fix=fix, meant=meant)
 
 
-def _build_fix(key: _UnknownKey, candidate: _Candidate) -> Fix | None:
+def _build_fix(key: _UnknownKey, candidate: _KeyCandidate) -> Fix | None:
     """Return a fix that renames or moves the key, if the match is certain and the value is valid there."""
     if (
-        not candidate.certain
-        or tree.has(key.user, candidate.path)
-        or not nodes.fits_at(candidate.path, candidate.value)
+        not candidate.is_certain
+        or tree.has_path(key.user, candidate.path)
+        or not nodes.is_valid_when_unquoted(candidate.path, candidate.value)
     ):
         return None
     if candidate.path[:-1] == key.parent:
@@ -129,34 +131,41 @@ def _build_fix(key: _UnknownKey, candidate: _Candidate) -> Fix | None:
 # ---------------------------------------------------------------- hints
 
 
-def _suggest_candidate(key: _UnknownKey, candidate: _Candidate) -> Hint:
+def _suggest_candidate(key: _UnknownKey, candidate: _KeyCandidate) -> Hint:
     """Build the hint for an unknown key that has a likely match."""
     target = candidate.path
     alternatives = []
     # the key had no effect so far, and a different image runs different code, so leave that change to the user
-    if nodes.fits_at(target, candidate.value) and dotted(target) not in schema.referring("imageReference"):
-        value = candidate.value if nodes.accepts(target, candidate.value) else nodes.bare(candidate.value)
+    if nodes.is_valid_when_unquoted(target, candidate.value) and format_path(
+        target
+    ) not in schema.list_paths_referencing("imageReference"):
+        value = (
+            candidate.value if nodes.is_valid_at(target, candidate.value) else nodes.unquote_scalars(candidate.value)
+        )
         alternatives = [
-            (Edit(key.path, REMOVED), *(Edit(path, leaf) for path, leaf in tree.leaves(value, target).items()))
+            (Edit(key.path, REMOVED), *(Edit(path, leaf) for path, leaf in tree.collect_leaves(value, target).items()))
         ]
-    relative_path = target[len(key.base) :]
-    if key.base and len(relative_path) > 1 and ("." in key.name or target[:-1] != key.parent):
+    relative_path = target[len(key.agent_config_path) :]
+    if key.agent_config_path and len(relative_path) > 1 and ("." in key.name or target[:-1] != key.parent):
         return Hint(f"did you mean {format_nested(relative_path)}?", alternatives)
     if "." in key.name:
-        return Hint(f"dotted keys only work with --set; nest {target[-1]} under {dotted(target[:-1])}", alternatives)
+        return Hint(
+            f"dotted keys only work with --set; nest {target[-1]} under {format_path(target[:-1])}", alternatives
+        )
     if target == (key.name,):
-        return Hint(f"{key.name} belongs at the top level, not under {dotted(key.parent)}", alternatives)
-    question = f"did you mean {dotted(_extend_candidate_path(candidate))}?"
+        return Hint(f"{key.name} belongs at the top level, not under {format_path(key.parent)}", alternatives)
+    question = f"did you mean {format_path(_extend_candidate_path(candidate))}?"
     if _changes_immutable_value(target, candidate.value):
         return Hint(f"{question} It cannot change after the first install")
     return Hint(question, alternatives)
 
 
-def _changes_immutable_value(path: Path, value: Any) -> bool:
+def _changes_immutable_value(path: KeyPath, value: Any) -> bool:
     """Return whether the value, or a part of it, would change something that a running installation has to keep."""
-    leaves = tree.leaves(value, path)
+    leaves = tree.collect_leaves(value, path)
     return any(
-        dotted(leaf_path) in _IMMUTABLE_KEYS and not tree.same(leaf, schema.leaves().get(leaf_path))
+        format_path(leaf_path) in _IMMUTABLE_KEYS
+        and not tree.is_identical(leaf, schema.index_defaults().get(leaf_path))
         for leaf_path, leaf in leaves.items()
     )
 
@@ -164,10 +173,10 @@ def _changes_immutable_value(path: Path, value: Any) -> bool:
 def _suggest_alternative(key: _UnknownKey) -> Hint | None:
     """Return a hint for a key that users often expect but the chart lacks (`schema/_words.yaml`)."""
     for path, value in reversed(_unwrap_single_keys(key.path, key.value)):
-        if dotted(path) in bundle.table("words")["paths"]:
+        if format_path(path) in bundle.load_table("words")["paths"]:
             # the chart has this key under another name
             return None
-        entry = bundle.table("words")["instead"].get(dotted(path))
+        entry = bundle.load_table("words")["instead"].get(format_path(path))
         if entry is None:
             continue
         targets = [tuple(target.split(".")) for target in entry.get("to", ())]
@@ -175,54 +184,56 @@ def _suggest_alternative(key: _UnknownKey) -> Hint | None:
         edits = [
             edit
             for edit in (*(Edit(target, value) for target in targets), *extra_edits)
-            if not tree.same(tree.at(key.user, edit.path), edit.value)
+            if not tree.is_identical(tree.get_value(key.user, edit.path), edit.value)
         ]
         text = " and ".join(map(str, edits))
         if not edits or value in entry.get("no_effect", ()):
-            return Hint(f"remove it: {entry['why']}", remove(key.path).ways)
+            return Hint(f"remove it: {entry['why']}", remove(key.path).alternatives)
         return Hint(f"set {text}: {entry['why']}", [(Edit(key.path, REMOVED), *edits)])
     return None
 
 
 def _build_fallback_hint(key: _UnknownKey) -> Hint:
     name, parent = key.name, key.parent
-    hint = "" if key.base else _suggest_image_string(key) or _describe_removed_key(name)
+    hint = "" if key.agent_config_path else _suggest_image_string(key) or _describe_removed_key(name)
     if not hint and not parent and name[:1] in ("_", "."):
-        return anchor_hint(name)
+        return suggest_anchor_key(name)
     if not hint and 0 < len(key.siblings) <= _MAX_CANDIDATES:
         hint = "available keys: " + ", ".join(key.siblings)
-    has_pods = parent and not key.base and dotted(parent) not in bundle.table("words")["without_pods"]
-    if has_pods and name in bundle.table("words")["fields"]:
+    has_pods = (
+        parent and not key.agent_config_path and format_path(parent) not in bundle.load_table("words")["without_pods"]
+    )
+    if has_pods and name in bundle.load_table("words")["fields"]:
         patch = f"to set {name} on the Kubernetes object, use a patch (--patches)"
         hint = f"{hint}; {patch}" if hint else patch
     return Hint(hint)
 
 
-def anchor_hint(key: str) -> Hint:
+def suggest_anchor_key(key: str) -> Hint:
     """Return the hint for an unknown top-level key that only holds a YAML anchor."""
     return Hint(f"rename it to x-{key.lstrip('_.')}: keys that only hold anchors must start with x-")
 
 
 def _suggest_image_string(key: _UnknownKey) -> str:
     """Return the hint for an image that is split into parts as in other charts, or "" for other values."""
-    target = bundle.table("words")["paths"].get(dotted(key.path), "")
-    default = schema.leaves().get(tuple(target.split(".")))
+    target = bundle.load_table("words")["paths"].get(format_path(key.path), "")
+    default = schema.index_defaults().get(tuple(target.split(".")))
     is_image = isinstance(key.value, Mapping) and {"repository", "tag", "registry"} & key.value.keys()
     return f"{target} is a single string, such as {default}" if is_image and isinstance(default, str) else ""
 
 
 def _describe_removed_key(name: str) -> str:
     """Describe what replaced a removed key of this name, or return "" if that is ambiguous."""
-    removals = [entry for path, entry in removed.entries().items() if path[-1] == name]
+    removals = [entry for path, entry in removed.load_removed_values().items() if path[-1] == name]
     # among several matches, use the one under `global`
-    removals = removals if len(removals) == 1 else [entry for entry in removals if entry.entry[:-1] == ("global",)]
-    if len(removals) != 1 or name in nodes.places(()):
+    removals = removals if len(removals) == 1 else [entry for entry in removals if entry.path[:-1] == ("global",)]
+    if len(removals) != 1 or name in nodes.index_by_key(()):
         return ""
-    advice = removals[0].advice or f"set {dotted(removals[0].to)}"
-    return f"{dotted(removals[0].entry)} was removed after chart {removals[0].last}: {advice}"
+    advice = removals[0].advice or f"set {format_path(removals[0].to)}"
+    return f"{format_path(removals[0].path)} was removed after chart {removals[0].last}: {advice}"
 
 
-def _unwrap_single_keys(path: Path, value: Any) -> list[tuple[Path, Any]]:
+def _unwrap_single_keys(path: KeyPath, value: Any) -> list[tuple[KeyPath, Any]]:
     """Return (path, value) for a value and each level of single-key maps in it: a, a.b, a.b.c for `a: {b: {c: 1}}`."""
     levels = [(path, value)]
     while isinstance(value, Mapping) and len(value) == 1:
@@ -232,11 +243,11 @@ def _unwrap_single_keys(path: Path, value: Any) -> list[tuple[Path, Any]]:
     return levels
 
 
-def _extend_candidate_path(candidate: _Candidate) -> Path:
+def _extend_candidate_path(candidate: _KeyCandidate) -> KeyPath:
     """Extend the candidate's path through single-key maps in its value, as far as the schema has the keys."""
     deepest, node = candidate.path, candidate.node
     for path, _ in _unwrap_single_keys(candidate.path, candidate.value)[1:]:
-        properties = nodes.resolved(node).get("properties", {})
+        properties = nodes.resolve_refs(node).get("properties", {})
         if path[-1] not in properties:
             break
         deepest, node = path, properties[path[-1]]
@@ -246,7 +257,7 @@ def _extend_candidate_path(candidate: _Candidate) -> Path:
 # ---------------------------------------------------------------- finding the intended key
 
 
-def _find_candidate(key: _UnknownKey) -> _Candidate | None:
+def _find_candidate(key: _UnknownKey) -> _KeyCandidate | None:
     """Return the key that was probably intended, or None if that is unclear.
 
     Each `_match_*` function below detects one kind of mistake and has the same return type.
@@ -254,7 +265,7 @@ def _find_candidate(key: _UnknownKey) -> _Candidate | None:
     if len(key.name) > _MAX_LENGTH:
         return None
     misspelled = _match_spelling(key)
-    if misspelled is not None and misspelled.certain:
+    if misspelled is not None and misspelled.is_certain:
         return misspelled
     candidate = (
         _match_dotted_key(key)
@@ -266,85 +277,89 @@ def _find_candidate(key: _UnknownKey) -> _Candidate | None:
     return candidate or misspelled or _match_passthrough_option(key) or _match_words(key)
 
 
-def _match_dotted_key(key: _UnknownKey) -> _Candidate | None:
+def _match_dotted_key(key: _UnknownKey) -> _KeyCandidate | None:
     """Match a key such as `server.replicas`, which is a path in a flag but not in a file."""
     path = (*key.parent, *key.name.split("."))
-    node = nodes.known(path, key.base) if "." in key.name else None
-    return _Candidate(path, node, key.value, certain=True) if node is not None else None
+    node = nodes.find_documented_node(path, key.agent_config_path) if "." in key.name else None
+    return _KeyCandidate(path, node, key.value, is_certain=True) if node is not None else None
 
 
-def _match_alias(key: _UnknownKey) -> _Candidate | None:
+def _match_alias(key: _UnknownKey) -> _KeyCandidate | None:
     """Match a name that other charts use, if the value fits."""
     for path, value in reversed(_unwrap_single_keys(key.path, key.value)):
-        target = tuple(bundle.table("words")["paths"].get(dotted(path), "").split("."))
-        node = nodes.known(target)
-        if node is not None and nodes.takes(node, value):
-            return _Candidate(target, node, value)
-    name = bundle.table("words")["names"].get(key.name)
-    if name not in key.siblings or not nodes.takes(key.siblings[name], key.value):
+        target = tuple(bundle.load_table("words")["paths"].get(format_path(path), "").split("."))
+        node = nodes.find_documented_node(target)
+        if node is not None and nodes.is_plausible_value(node, value):
+            return _KeyCandidate(target, node, value)
+    name = bundle.load_table("words")["names"].get(key.name)
+    if name not in key.siblings or not nodes.is_plausible_value(key.siblings[name], key.value):
         return None
-    return _Candidate((*key.parent, name), key.siblings[name], key.value)
+    return _KeyCandidate((*key.parent, name), key.siblings[name], key.value)
 
 
-def _match_spelling(key: _UnknownKey) -> _Candidate | None:
+def _match_spelling(key: _UnknownKey) -> _KeyCandidate | None:
     """Match the most similar sibling. The match is certain if one letter differs and no other name is similar."""
     similar = sorted(
-        (distance, nodes.how_well_fits(key.siblings[name], key.value), name)
-        for distance, name in suggest.similar(key.name, key.siblings)
+        (distance, nodes.rate_match(key.siblings[name], key.value), name)
+        for distance, name in suggest.find_similar(key.name, key.siblings)
     )
-    similar = [match for match in similar if match[0] == 1 or match[1] != Fit.WRONG]
+    similar = [match for match in similar if match[0] == 1 or match[1] != MatchQuality.NONE]
     if not similar:
         return None
     distance, rating, name = similar[0]
     # http and https differ in a letter, and in their meaning
-    is_typo = distance == 1 and rating != Fit.WRONG and ("https" in name.lower()) == ("https" in key.name.lower())
+    is_typo = (
+        distance == 1 and rating != MatchQuality.NONE and ("https" in name.lower()) == ("https" in key.name.lower())
+    )
     is_unique = len(similar) == 1 or name.lower() == key.name.lower()
-    return _Candidate((*key.parent, name), key.siblings[name], key.value, certain=is_typo and is_unique)
+    return _KeyCandidate((*key.parent, name), key.siblings[name], key.value, is_certain=is_typo and is_unique)
 
 
-def _match_nesting(key: _UnknownKey) -> _Candidate | None:
+def _match_nesting(key: _UnknownKey) -> _KeyCandidate | None:
     """Find the key with the same words but different nesting: `serviceType` for `service.type`, or the reverse."""
     depth = len(key.parent)
-    descendants = _index_descendants(key.base, key.parent)
+    descendants = _index_descendants(key.agent_config_path, key.parent)
     for path, value in reversed(_unwrap_single_keys(key.path, key.value)):
         match = descendants.get(_join_keys(path[depth:]))
-        if match and len(match[0]) != len(path) and nodes.takes(match[1], value):
-            return _Candidate(*match, value)
+        if match and len(match[0]) != len(path) and nodes.is_plausible_value(match[1], value):
+            return _KeyCandidate(*match, value)
     return None
 
 
-@consul_versions.cached
-def _index_descendants(base: Path, parent: Path) -> Mapping[str, tuple[Path, nodes.Node]]:
+@consul_versions.cache_per_version
+def _index_descendants(base: KeyPath, parent: KeyPath) -> Mapping[str, tuple[KeyPath, nodes.Node]]:
     """Map the joined keys of each value below `parent` to its path and schema."""
     depth = len(parent)
-    return {_join_keys(path[depth:]): (path, node) for path, node in nodes.settings(base) if path[:depth] == parent}
+    return {_join_keys(path[depth:]): (path, node) for path, node in nodes.walk_schema(base) if path[:depth] == parent}
 
 
-def _join_keys(path: Path) -> str:
+def _join_keys(path: KeyPath) -> str:
     return re.sub("[_-]", "", "".join(map(str, path))).lower()
 
 
-def _match_content(key: _UnknownKey) -> _Candidate | None:
+def _match_content(key: _UnknownKey) -> _KeyCandidate | None:
     """Find the only section of this name that has all the keys in the value."""
     # every component has objects with a field such as updateStrategy, so another component's key was not meant
-    if not isinstance(key.value, Mapping) or not key.value or key.name in bundle.table("words")["fields"]:
+    if not isinstance(key.value, Mapping) or not key.value or key.name in bundle.load_table("words")["fields"]:
         return None
     candidates = [
-        _Candidate(path, node, key.value)
-        for path, node in nodes.places(key.base).get(key.name, ())
-        if key.value.keys() <= nodes.resolved(node).get("properties", {}).keys()
+        _KeyCandidate(path, node, key.value)
+        for path, node in nodes.index_by_key(key.agent_config_path).get(key.name, ())
+        if key.value.keys() <= nodes.resolve_refs(node).get("properties", {}).keys()
     ]
     return candidates[0] if len(candidates) == 1 else None
 
 
-def _match_words(key: _UnknownKey) -> _Candidate | None:
+def _match_words(key: _UnknownKey) -> _KeyCandidate | None:
     """Find the only key in the section that has all the words of the unknown key, and more."""
     words = _split_words(key.name)
     names = [
-        name for name, node in key.siblings.items() if words <= _split_words(name) and nodes.takes(node, key.value)
+        name
+        for name, node in key.siblings.items()
+        if words <= _split_words(name) and nodes.is_plausible_value(node, key.value)
     ]
     return (
-        _Candidate((*key.parent, names[0]), key.siblings[names[0]], key.value)
+        _KeyCandidate((*key.parent, names[0]), key.siblings[names[0]], key.value)
         if len(words) > 1 and len(names) == 1
         else None
     )
@@ -355,32 +370,38 @@ def _split_words(name: str) -> set[str]:
     return {word.lower().rstrip("sd") for word in re.findall("[A-Z]?[a-z]+|[A-Z0-9]+(?![a-z])", name)}
 
 
-def _match_passthrough_option(key: _UnknownKey) -> _Candidate | None:
+def _match_passthrough_option(key: _UnknownKey) -> _KeyCandidate | None:
     """Match an agent option in the section's `extraConfig`, or a Service field in its `additionalSpec`."""
     for parent_key in ("extraConfig", "additionalSpec"):
-        node = nodes.resolved(key.siblings.get(parent_key, {})).get("properties", {}).get(key.name)
-        if node is not None and nodes.how_well_fits(node, key.value) == Fit.RIGHT:
-            return _Candidate((*key.parent, parent_key, key.name), node, key.value)
+        node = nodes.resolve_refs(key.siblings.get(parent_key, {})).get("properties", {}).get(key.name)
+        if node is not None and nodes.rate_match(node, key.value) == MatchQuality.FULL:
+            return _KeyCandidate((*key.parent, parent_key, key.name), node, key.value)
     return None
 
 
-def _match_other_section(key: _UnknownKey) -> _Candidate | None:
+def _match_other_section(key: _UnknownKey) -> _KeyCandidate | None:
     """Match a key of the same name in another section, such as global.tls.httpsOnly for `server.httpsOnly`.
 
     Prefer a top-level section, then a key above or below the unknown key in its component, then a global key.
     """
     same_name = [
-        _Candidate(*entry, key.value) for entry in nodes.places(key.base).get(key.name, ()) if entry[0] != key.path
+        _KeyCandidate(*entry, key.value)
+        for entry in nodes.index_by_key(key.agent_config_path).get(key.name, ())
+        if entry[0] != key.path
     ]
     if len(same_name) > _MAX_CANDIDATES:
         return None
-    fitting = [candidate for candidate in same_name if nodes.how_well_fits(candidate.node, key.value) != Fit.WRONG]
+    fitting = [candidate for candidate in same_name if nodes.rate_match(candidate.node, key.value) != MatchQuality.NONE]
     # all components have objects with such a field
-    is_common = key.name in bundle.table("words")["fields"]
+    is_common = key.name in bundle.load_table("words")["fields"]
     for candidates in (
         [candidate for candidate in fitting if len(candidate.path) == 1],
         # in `global`, sections have nothing in common
-        [candidate for candidate in fitting if key.parent != ("global",) and touches(candidate.path[:-1], key.parent)],
+        [
+            candidate
+            for candidate in fitting
+            if key.parent != ("global",) and paths_overlap(candidate.path[:-1], key.parent)
+        ],
         [
             candidate
             for candidate in fitting
@@ -396,13 +417,13 @@ def _match_other_section(key: _UnknownKey) -> _Candidate | None:
             )
             # a whole component with keys that no other section of this name has
             is_component = len(candidates[0].path) == 1 and candidates[0] == _match_content(key)
-            return candidates[0]._replace(certain=is_component or (len(same_name) == 1 and is_distinct))
+            return candidates[0]._replace(is_certain=is_component or (len(same_name) == 1 and is_distinct))
     return None
 
 
-def _is_set(user: Any, path: Path, value: Any) -> bool:
+def _is_set(user: Any, path: KeyPath, value: Any) -> bool:
     """Return whether the user already sets the path, or any part of `value` below it."""
-    existing = tree.at(user, path)
+    existing = tree.get_value(user, path)
     if isinstance(value, Mapping):
         return existing is not None and any(_is_set(user, (*path, key), item) for key, item in value.items())
     return existing is not None and not (value is None and isinstance(existing, Mapping))

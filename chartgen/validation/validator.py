@@ -7,22 +7,26 @@ from itertools import chain, islice
 from typing import Any
 
 from chartgen import schema, values
-from chartgen.findings import MAX_FINDINGS, Finding, Hint, Path, bounded, dotted
+from chartgen.findings import MAX_FINDINGS, Finding, Hint, KeyPath, format_path, limit_findings
 from chartgen.findings.hints import remove, set_to
 from chartgen.schema import consul_versions, fast_validator, nodes, removed, templated
-from chartgen.schema.describe import with_type
+from chartgen.schema.describe import format_with_type
 from chartgen.validation import unknown_keys, value_hints
-from chartgen.validation.schema_errors import ABOUT_KEYS, explained
+from chartgen.validation.schema_errors import KEY_SUBJECTS, explain_schema_errors
 from chartgen.values import tree
 from chartgen.values.source import Source
 
 # the schema of any section
-_MAP = {"type": "object"}
+_SECTION_SCHEMA = {"type": "object"}
 
 
-def fits(effective: Mapping[str, Any]) -> bool:
+def is_schema_valid(effective: Mapping[str, Any]) -> bool:
     """Return whether the effective values match the schema. Defaults are always valid and are skipped."""
-    return fast_validator.fits(_strip_defaults(effective, schema.defaults()), schema.shape(), schema.shape()["$defs"])
+    return fast_validator.matches_schema(
+        _strip_defaults(effective, schema.load_defaults()),
+        schema.load_validation_schema(),
+        schema.load_validation_schema()["$defs"],
+    )
 
 
 def _strip_defaults(effective: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
@@ -36,7 +40,7 @@ def _strip_defaults(effective: Mapping[str, Any], defaults: Mapping[str, Any]) -
     }
 
 
-def check(effective: Mapping[str, Any], sources: Sequence[Source]) -> list[Finding]:
+def validate_values(effective: Mapping[str, Any], sources: Sequence[Source]) -> list[Finding]:
     """Return the schema errors in the effective values, with their locations."""
     return [locate_with_hints(finding, sources) for finding in find_schema_errors(effective, sources)]
 
@@ -48,11 +52,11 @@ def find_schema_errors(
 
     An unknown key is allowed if a template in the user's values reads it.
     """
-    section_findings = [*_check_sections(effective, schema.defaults(), schema.sections(), ())]
-    errors = [] if fits(effective) else [*islice(_build_validator().iter_errors(effective), limit + 1)]
+    section_findings = [*_check_sections(effective, schema.load_defaults(), schema.load_sections(), ())]
+    errors = [] if is_schema_valid(effective) else [*islice(_build_validator().iter_errors(effective), limit + 1)]
     if not errors and not section_findings:
         return []
-    user = values.layer(sources)
+    user = values.merge_sources(sources)
     in_templates = _find_template_reads(effective)
     reported = {finding.path for finding in section_findings}
     findings = (
@@ -60,86 +64,91 @@ def find_schema_errors(
         for finding in _explain_errors(errors, effective, user, sources)
         if finding.path not in reported and not (finding.code == "unknown-key" and finding.path in in_templates)
     )
-    return bounded(chain(findings, section_findings), limit)
+    return limit_findings(chain(findings, section_findings), limit)
 
 
-@consul_versions.cached
+@consul_versions.cache_per_version
 def _build_validator() -> Any:
     import jsonschema
 
     def check_pattern(_: Any, regex: str, instance: Any, __: Any) -> Iterator[Any]:
-        if isinstance(instance, str) and not fast_validator.matches(regex, instance):
+        if isinstance(instance, str) and not fast_validator.matches_pattern(regex, instance):
             yield jsonschema.ValidationError(f"{instance!r} does not match {regex!r}")
 
-    return jsonschema.validators.extend(jsonschema.Draft7Validator, {"pattern": check_pattern})(schema.document())
+    return jsonschema.validators.extend(jsonschema.Draft7Validator, {"pattern": check_pattern})(
+        schema.load_full_schema()
+    )
 
 
-def _find_template_reads(effective: Mapping[str, Any]) -> frozenset[Path]:
+def _find_template_reads(effective: Mapping[str, Any]) -> frozenset[KeyPath]:
     """Return the paths that templates in the values read, and their ancestors."""
-    texts = [text for _, text in templated.texts(effective)]
+    texts = [text for _, text in templated.iter_templated_strings(effective)]
     if not texts:
         return frozenset()
     from chartgen.schema import template_results
 
-    return frozenset(chain.from_iterable(map(tree.upwards, template_results.used_values(texts))))
+    return frozenset(chain.from_iterable(map(tree.iter_ancestors, template_results.find_referenced_values(texts))))
 
 
 def _check_sections(
-    effective: Mapping[str, Any], defaults: Mapping[str, Any], sections: Mapping[str, Any], path: Path
+    effective: Mapping[str, Any], defaults: Mapping[str, Any], sections: Mapping[str, Any], path: KeyPath
 ) -> Iterator[Finding]:
     """Yield a finding for each section that is not a map. All three maps are the subtrees at `path`."""
     for key, subsections in sections.items():
         value, section_path = effective.get(key), (*path, key)
         if isinstance(value, dict):
             yield from _check_sections(value, defaults[key], subsections, section_path)
-        elif key in effective or not schema.unset(defaults[key]):
+        elif key in effective or not schema.is_all_null_section(defaults[key]):
             yield Finding(
                 "section-set-to-null" if value is None else "section-not-a-map",
-                f"{dotted(section_path)} is a section and must be a map",
+                f"{format_path(section_path)} is a section and must be a map",
                 path=section_path,
-                found="" if value is None else with_type(value),
+                found="" if value is None else format_with_type(value),
                 expected="a map, or {} for the defaults",
-                hint=value_hints.how_it_happened(section_path, value, _MAP)
-                or value_hints.inside_section(section_path, value)
-                or value_hints.list_or_map(section_path, value, _MAP)
-                or Hint(f"remove the line, or use {key}: {{}}", (remove(section_path) | set_to(section_path, {})).ways),
+                hint=value_hints.diagnose_misread_value(section_path, value, _SECTION_SCHEMA)
+                or value_hints.suggest_section_key(section_path, value)
+                or value_hints.suggest_list_or_map(section_path, value, _SECTION_SCHEMA)
+                or Hint(
+                    f"remove the line, or use {key}: {{}}",
+                    (remove(section_path) | set_to(section_path, {})).alternatives,
+                ),
             )
 
 
 def _explain_errors(
     errors: Sequence[Any], effective: Mapping[str, Any], user: Mapping[str, Any], sources: Sequence[Source]
 ) -> Iterator[Finding]:
-    def report_unknown_key(path: Path, known: Mapping[str, Any], value: Any) -> Finding:
-        return unknown_keys.finding(path, known, value, user)
+    def report_unknown_key(path: KeyPath, known: Mapping[str, Any], value: Any) -> Finding:
+        return unknown_keys.explain_unknown_key(path, known, value, user)
 
-    for finding in explained(errors, report_unknown_key, sources):
-        if finding.code == "unknown-key" and removed.removed(finding.path):
-            yield removed.restrict_fix(removed.finding(finding.path, effective, user), effective)
+    for finding in explain_schema_errors(errors, report_unknown_key, sources):
+        if finding.code == "unknown-key" and removed.find_removal(finding.path):
+            yield removed.restrict_fix(removed.report_removed_value(finding.path, effective, user), effective)
         elif finding.code == "unknown-key" and (version := _find_consul_version_with(finding.path)):
-            current = consul_versions.current()
-            direction = "later" if consul_versions.number(version) > current.number else "earlier"
-            with consul_versions.use(version):
-                is_built = schema.find_not_built(finding.path) is None
+            current = consul_versions.get_current_version()
+            direction = "later" if consul_versions.parse_version_number(version) > current.sort_key else "earlier"
+            with consul_versions.use_consul_version(version):
+                is_built = schema.find_unsupported_section(finding.path) is None
             alternative = f", or build the chart with --consul {version}" if is_built else ""
             yield Finding(
                 "setting-of-other-release",
-                f"{dotted(finding.path)} requires Consul {version} or {direction}, "
+                f"{format_path(finding.path)} requires Consul {version} or {direction}, "
                 f"but this chart is for {current.name}",
                 path=finding.path,
-                hint=remove(finding.path).but(alternative),
+                hint=remove(finding.path).with_suffix(alternative),
             )
         else:
             yield finding
 
 
-def _find_consul_version_with(path: Path) -> str | None:
+def _find_consul_version_with(path: KeyPath) -> str | None:
     """Return the next Consul version that has a key, or else the last one that had it; None if no version does."""
     supporting = []
-    for version in consul_versions.all_releases().values():
-        with consul_versions.use(version.name):
-            if path in schema.leaves():
+    for version in consul_versions.load_supported_versions().values():
+        with consul_versions.use_consul_version(version.name):
+            if path in schema.index_defaults():
                 supporting.append(version)
-    later = [version for version in supporting if version.number > consul_versions.current().number]
+    later = [version for version in supporting if version.sort_key > consul_versions.get_current_version().sort_key]
     return (later or supporting[-1:])[0].name if supporting else None
 
 
@@ -147,16 +156,19 @@ def locate_with_hints(finding: Finding, sources: Sequence[Source]) -> Finding:
     """Attach locations to a finding and its parts, adapting hints to how the value was set."""
     if hint := _suggest_escaping_dots(finding, sources) or _suggest_anchor_prefix(finding, sources):
         finding = replace(finding, hint=hint, meant=())
-    return replace(placed(finding, sources), parts=tuple(locate_with_hints(part, sources) for part in finding.parts))
+    return replace(
+        locate_finding(finding, sources), parts=tuple(locate_with_hints(part, sources) for part in finding.parts)
+    )
 
 
-def placed(finding: Finding, sources: Sequence[Source]) -> Finding:
+def locate_finding(finding: Finding, sources: Sequence[Source]) -> Finding:
     """Attach the source location of the offending key or value."""
-    spans_of = values.spans_of if finding.about in ABOUT_KEYS else values.value_spans_of
+    spans_of = values.find_key_spans if finding.about in KEY_SUBJECTS else values.find_value_spans
     spans = spans_of(finding.path, sources)
     if spans and spans[0].source.startswith("--set") and not spans[0].source.startswith("--set-json"):
         finding = replace(
-            finding, hint=value_hints.in_flag(finding.hint, finding.path, spans[0].text[spans[0].column - 1 :])
+            finding,
+            hint=value_hints.adapt_hint_to_flag(finding.hint, finding.path, spans[0].text[spans[0].column - 1 :]),
         )
     return replace(finding, spans=spans)
 
@@ -166,13 +178,13 @@ def _suggest_escaping_dots(finding: Finding, sources: Sequence[Source]) -> str:
     if finding.code not in ("wrong-type", "unknown-key"):
         return ""
     depth = len(finding.path) - 1
-    allows_any_key = isinstance(nodes.keywords(finding.path[:depth]).get("additionalProperties"), dict)
+    allows_any_key = isinstance(nodes.get_keywords(finding.path[:depth]).get("additionalProperties"), dict)
     for source in reversed(sources):
         for path, _ in source.edits:
             is_below = path[: depth + 1] == finding.path and len(path) > depth + 1
             if is_below and allows_any_key:
                 name = "\\.".join(map(str, path[depth:]))
-                return f"escape each dot in the key: {dotted(finding.path[:depth])}.{name}=…"
+                return f"escape each dot in the key: {format_path(finding.path[:depth])}.{name}=…"
     return ""
 
 
@@ -183,5 +195,5 @@ def _suggest_anchor_prefix(finding: Finding, sources: Sequence[Source]) -> str:
     key = str(finding.path[0])
     lines = [source.spans[finding.path].text for source in sources if finding.path in source.spans]
     if key and any(re.match(r"[\"']?\s*:\s*&\S", line.partition(key)[2]) for line in lines):
-        return unknown_keys.anchor_hint(key)
+        return unknown_keys.suggest_anchor_key(key)
     return ""

@@ -11,58 +11,60 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from chartgen import bundle, values
-from chartgen.findings import Fix, Hint, Path, Rejected, dotted
+from chartgen.findings import Fix, Hint, KeyPath, Rejected, format_path
 from chartgen.findings.hints import REMOVED, Edit
-from chartgen.schema import defaults, document, fast_validator, nodes
-from chartgen.schema.describe import shown
-from chartgen.schema.nodes import Fit, resolved, types_of
+from chartgen.schema import fast_validator, load_defaults, load_full_schema, nodes
+from chartgen.schema.describe import format_value
+from chartgen.schema.nodes import MatchQuality, get_types, resolve_refs
 from chartgen.validation import unexpanded_variables
 from chartgen.values import helm_scalar, source
 from chartgen.values.source import Source
 
 # placeholders of helmfile, Jinja and others
-_ACTION = r"\{\{.*\}\}|\{%.*%\}|<%.*%>"
+_TEMPLATE_PATTERN = r"\{\{.*\}\}|\{%.*%\}|<%.*%>"
 # longer strings are not looked up as words
 _MAX_LENGTH = 200
 # keys that contain the value itself in other charts
 _VALUE_KEYS = ("size", "value", "enabled", "name")
-NONE = Hint()
+NO_HINT = Hint()
 
 
-def write(path: Path, *candidates: Any, text: str = "") -> Hint:
+def suggest_values(path: KeyPath, *candidates: Any, text: str = "") -> Hint:
     """Build a hint that sets `path` to one of the candidates. `text` overrides the default `use …` message.
 
     A candidate that is itself invalid is mentioned but gets no edit; the next check reports its errors.
     """
-    text = text or "use " + " or ".join(map(shown, candidates))
-    return Hint(text, [(Edit(path, value),) for value in candidates if _is_valid(path, value)]) if candidates else NONE
+    text = text or "use " + " or ".join(map(format_value, candidates))
+    return (
+        Hint(text, [(Edit(path, value),) for value in candidates if _is_valid(path, value)]) if candidates else NO_HINT
+    )
 
 
-def _is_valid(path: Path, value: Any) -> bool:
+def _is_valid(path: KeyPath, value: Any) -> bool:
     """Return whether the schema accepts the value. Paths outside the schema, such as build file keys, always pass."""
-    return nodes.at(path) is None or nodes.accepts(path, value)
+    return nodes.find_node(path) is None or nodes.is_valid_at(path, value)
 
 
-def how_it_happened(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
+def diagnose_misread_value(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Hint:
     """Return a hint for a value that another tool left unexpanded or that YAML misread; otherwise an empty hint."""
-    types = types_of(node)
-    if isinstance(value, str) and re.search(unexpanded_variables.VARIABLE, value):
-        return unexpanded_variables.HINT
-    if isinstance(value, str) and re.search(_ACTION, value):
+    types = get_types(node)
+    if isinstance(value, str) and re.search(unexpanded_variables.VARIABLE_PATTERN, value):
+        return unexpanded_variables.UNEXPANDED_HINT
+    if isinstance(value, str) and re.search(_TEMPLATE_PATTERN, value):
         return Hint("Helm does not render templates in this value; another tool must substitute {{ … }} first")
     if isinstance(value, str) and "\n" in value and "object" in types and "string" not in types:
         content = _parse_yaml(value)
         text = "remove the | after the key: these lines must be a map, not a string"
-        return write(path, content, text=text) if isinstance(content, dict) else NONE
+        return suggest_values(path, content, text=text) if isinstance(content, dict) else NO_HINT
     if isinstance(value, dict) and list(value.values()) == [None] and "string" in types:
         name = f"{{{next(iter(value))}}}"
         if _is_valid(path, name):
-            return write(path, name, text=f"quote it: YAML reads {name} as a map")
+            return suggest_values(path, name, text=f"quote it: YAML reads {name} as a map")
         return Hint(f"another tool must substitute {name} first; pass its output instead")
-    return NONE
+    return NO_HINT
 
 
-def without_quotes(path: Path, value: Any, types: str | Sequence[str]) -> Fix | None:
+def build_unquote_fix(path: KeyPath, value: Any, types: str | Sequence[str]) -> Fix | None:
     """Return a fix that unquotes a number or boolean, if `types` allows the result."""
     if not isinstance(value, str):
         return None
@@ -74,30 +76,32 @@ def without_quotes(path: Path, value: Any, types: str | Sequence[str]) -> Fix | 
     return None
 
 
-def with_quotes(path: Path, value: Any, node: Mapping[str, Any], sources: Sequence[Source]) -> Fix | None:
+def build_quote_fix(path: KeyPath, value: Any, node: Mapping[str, Any], sources: Sequence[Source]) -> Fix | None:
     """Return a fix that quotes a number or boolean that is valid as a string, keeping its spelling, such as 1.20."""
-    if not isinstance(value, (bool, int, float)) or "string" not in types_of(node):
+    if not isinstance(value, (bool, int, float)) or "string" not in get_types(node):
         return None
     # Helm reads 2.0 as 2
-    if not any(fast_validator.matches(node.get("pattern", ""), text) for text in (shown(value), f"{value}.0")):
+    if not any(
+        fast_validator.matches_pattern(node.get("pattern", ""), text) for text in (format_value(value), f"{value}.0")
+    ):
         return None
-    return Fix("replace", path, _get_source_literal(path, sources) or shown(value))
+    return Fix("replace", path, _get_source_literal(path, sources) or format_value(value))
 
 
-def _get_source_literal(path: Path, sources: Sequence[Source]) -> str:
+def _get_source_literal(path: KeyPath, sources: Sequence[Source]) -> str:
     """Return a number or boolean as it is written in the file, or "" if it is not found."""
-    spans = values.value_spans_of(path, sources)
+    spans = values.find_value_spans(path, sources)
     match = re.match(r"[\w.+-]+", spans[0].text[spans[0].column - 1 :]) if spans else None
-    return match[0] if match and helm_scalar.plain(match[0]) != match[0] else ""
+    return match[0] if match and helm_scalar.parse_plain_scalar(match[0]) != match[0] else ""
 
 
-def of_fix(fix: Fix) -> Hint:
-    """Build the hint for a fix from `without_quotes` or `with_quotes`."""
+def describe_quoting_fix(fix: Fix) -> Hint:
+    """Build the hint for a fix from `build_unquote_fix` or `build_quote_fix`."""
     text = "quote it" if isinstance(fix.to, str) else "remove the quotes"
-    return write(fix.path, fix.to, text=f"{text}: {shown(fix.to)}")
+    return suggest_values(fix.path, fix.to, text=f"{text}: {format_value(fix.to)}")
 
 
-def usual_words(value: Any, node: Mapping[str, Any]) -> list[Any]:
+def find_intended_values(value: Any, node: Mapping[str, Any]) -> list[Any]:
     """Return the valid values that a common spelling, such as `on` or `10 GB`, may stand for."""
     return [meaning for meaning in _guess_meanings(value) if _is_valid_under(meaning, node)]
 
@@ -106,7 +110,7 @@ def _guess_meanings(value: Any) -> list[Any]:
     """Return the values that an invalid string may stand for, based on common words and units."""
     if not isinstance(value, str) or len(value) > _MAX_LENGTH:
         return []
-    text, vocabulary = value.strip(), bundle.table("words")
+    text, vocabulary = value.strip(), bundle.load_table("words")
     candidates: list[Any] = [word for word in (vocabulary["values"].get(text.lower()),) if isinstance(word, str)]
     candidates += [
         state == "true" for state in ("true", "false") if text.lower() in (state, *vocabulary["values"][state])
@@ -119,84 +123,90 @@ def _guess_meanings(value: Any) -> list[Any]:
     return [word for word in (*candidates, text) if word != value]
 
 
-def as_usual(path: Path, meanings: Sequence[Any]) -> Hint:
-    """Build a hint that suggests the likely intended values from `usual_words`."""
-    return write(path, *meanings, text="use " + " or ".join(shown(meaning).strip('"') for meaning in meanings))
+def suggest_intended_values(path: KeyPath, meanings: Sequence[Any]) -> Hint:
+    """Build a hint that suggests the likely intended values from `find_intended_values`."""
+    return suggest_values(
+        path, *meanings, text="use " + " or ".join(format_value(meaning).strip('"') for meaning in meanings)
+    )
 
 
 def _is_valid_under(value: Any, node: Mapping[str, Any]) -> bool:
     import jsonschema
 
-    return bool(jsonschema.Draft7Validator({**node, "$defs": document()["$defs"]}).is_valid(value))
+    return bool(jsonschema.Draft7Validator({**node, "$defs": load_full_schema()["$defs"]}).is_valid(value))
 
 
-def of_slip(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
+def suggest_correction(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Hint:
     """Return a hint for an unexpanded or misread value, or for a common spelling of a valid value."""
-    return how_it_happened(path, value, node) or as_usual(path, usual_words(value, node))
+    return diagnose_misread_value(path, value, node) or suggest_intended_values(path, find_intended_values(value, node))
 
 
-def list_or_map(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
+def suggest_list_or_map(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Hint:
     """Return a hint for a list without `-`, a map with `-`, or a bare name where a map is expected."""
-    types, items = types_of(node), resolved(node).get("items", {})
+    types, items = get_types(node), resolve_refs(node).get("items", {})
     if isinstance(value, Mapping) and value and "array" in types:
-        if types_of(items) == ["string"]:
+        if get_types(items) == ["string"]:
             return _suggest_names_only(path, [*value], node)
         if {"name", "value"} <= _get_properties(items).keys() and "name" not in value:
-            return write(path, [{"name": name, "value": item} for name, item in value.items()])
-        return write(path, [value], text="make it a list: add a - before the first key and indent the other keys")
+            return suggest_values(path, [{"name": name, "value": item} for name, item in value.items()])
+        return suggest_values(
+            path, [value], text="make it a list: add a - before the first key and indent the other keys"
+        )
     if isinstance(value, list) and value and "object" in types and all(isinstance(item, Mapping) for item in value):
         if all(item.keys() == {"name", "value"} for item in value):
-            return write(path, {str(item["name"]): item["value"] for item in value})
+            return suggest_values(path, {str(item["name"]): item["value"] for item in value})
         merged = {key: part for item in value for key, part in item.items()}
-        return write(path, merged, text="make it a map: remove the -")
-    return write(path, item) if "object" in types and (item := _wrap_scalar(value, node)) != value else NONE
+        return suggest_values(path, merged, text="make it a map: remove the -")
+    return suggest_values(path, item) if "object" in types and (item := _wrap_scalar(value, node)) != value else NO_HINT
 
 
-def _suggest_names_only(path: Path, names: Any, node: Mapping[str, Any]) -> Hint:
+def _suggest_names_only(path: KeyPath, names: Any, node: Mapping[str, Any]) -> Hint:
     """Return a hint for name-value pairs where only names are accepted."""
     if not _is_valid_under(names, node):
-        return NONE
+        return NO_HINT
     key_path = tuple(part for part in path if isinstance(part, str))
-    reason = bundle.table("words")["names_only"].get(dotted(key_path), "")
-    text = f"specify only the name{'s' * isinstance(names, list)}: {shown(names)}"
-    return write(path, names, text=f"{text}; {reason}" if reason else text)
+    reason = bundle.load_table("words")["names_only"].get(format_path(key_path), "")
+    text = f"specify only the name{'s' * isinstance(names, list)}: {format_value(names)}"
+    return suggest_values(path, names, text=f"{text}; {reason}" if reason else text)
 
 
-def single_value(path: Path, value: Any, node: Mapping[str, Any]) -> Hint:
+def suggest_scalar(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Hint:
     """Return a hint for a map where the chart expects a scalar, such as an image split into repository and tag."""
     if not isinstance(value, Mapping):
-        return NONE
+        return NO_HINT
     is_item = len(path) > 1 and isinstance(path[-1], int)
     # for example, an item of `paths` may hold its value under the key `path`
     keys = (*([str(path[-2]).removesuffix("s")] if is_item else []), *_VALUE_KEYS)
     prefix = "use " if is_item else f"use a single value: {path[-1]}: "
     for key in keys:
         if key in value and _is_valid_under(value[key], node):
-            return write(path, value[key], text=prefix + shown(value[key]))
+            return suggest_values(path, value[key], text=prefix + format_value(value[key]))
     if is_item and len(value) == 1:
         return _suggest_names_only(path, next(iter(value)), node)
     if isinstance(value.get("repository"), str) and "tag" in value:
         image = f"{value['repository']}:{value['tag']}"
-        return write(path, image, text=f"use a single string: {path[-1]}: {shown(image)}")
+        return suggest_values(path, image, text=f"use a single string: {path[-1]}: {format_value(image)}")
     if {"repository", "tag", "registry"} & value.keys():
-        return Hint(f"use a single string, such as {defaults()['global']['image']}")
-    return NONE
+        return Hint(f"use a single string, such as {load_defaults()['global']['image']}")
+    return NO_HINT
 
 
-def inside_section(path: Path, value: Any) -> Hint:
+def suggest_section_key(path: KeyPath, value: Any) -> Hint:
     """Return a hint for a scalar that replaces a section but belongs to a key inside it."""
     if not isinstance(value, (bool, int, str)):
-        return NONE
+        return NO_HINT
     # treat a word such as `on` as a boolean
     value = next((meaning for meaning in _guess_meanings(value) if isinstance(meaning, bool)), value)
     edits = [Edit(target, value) for target in _find_candidate_keys(path, value)]
-    text = " or ".join(f"{dotted(edit.path)}: {shown(value)}" for edit in edits)
-    return Hint(f"did you mean {text}?", [(edit,) for edit in edits]) if edits else NONE
+    text = " or ".join(f"{format_path(edit.path)}: {format_value(value)}" for edit in edits)
+    return Hint(f"did you mean {text}?", [(edit,) for edit in edits]) if edits else NO_HINT
 
 
-def _find_candidate_keys(section: Path, value: Any) -> list[Path]:
+def _find_candidate_keys(section: KeyPath, value: Any) -> list[KeyPath]:
     """Return the paths in a section that the value may be meant for, or none if there are more than two."""
-    properties = {name: resolved(child) for name, child in _get_properties(nodes.known(section) or {}).items()}
+    properties = {
+        name: resolve_refs(child) for name, child in _get_properties(nodes.find_documented_node(section) or {}).items()
+    }
     names: list[str]
     if isinstance(value, bool):
         names = [name for name in ("enabled", "defaultEnabled", "manageSystemACLs") if name in properties]
@@ -205,7 +215,7 @@ def _find_candidate_keys(section: Path, value: Any) -> list[Path]:
         names = names or [
             name
             for name, child in properties.items()
-            if nodes.how_well_fits(child, value) == Fit.RIGHT and not {"object", "array"} & {*types_of(child)}
+            if nodes.rate_match(child, value) == MatchQuality.FULL and not {"object", "array"} & {*get_types(child)}
         ]
     return [(*section, name) for name in names] if len(names) <= 2 else []
 
@@ -215,7 +225,7 @@ def is_single_item(value: Any, types: Iterable[str]) -> bool:
     return bool(value) and not isinstance(value, (dict, list)) and {*types} - {"null"} == {"array"}
 
 
-def items_in(text: Any) -> list[Any] | None:
+def parse_quoted_list(text: Any) -> list[Any] | None:
     """Parse a string such as `[a, b]` as a list; return None for any other value."""
     data = _parse_yaml(text) if isinstance(text, str) and text.strip().startswith("[") else None
     return data if isinstance(data, list) else None
@@ -229,7 +239,7 @@ def _parse_yaml(text: str) -> Any:
         return None
 
 
-def as_items(value: Any, node: Mapping[str, Any]) -> list[Any]:
+def convert_to_list(value: Any, node: Mapping[str, Any]) -> list[Any]:
     """Convert a value to a list for a schema node, splitting a string such as `a, b` into items."""
     words = re.split(r"\s*,\s*", value) if isinstance(value, str) else []
     is_word_list = words and all(re.fullmatch(r"[\w.:/*-]+", word) for word in words)
@@ -247,14 +257,14 @@ def _wrap_scalar(value: Any, node: Mapping[str, Any]) -> Any:
 
 def _get_properties(node: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return the properties of a schema node."""
-    properties: Mapping[str, Any] = resolved(node).get("properties", {})
+    properties: Mapping[str, Any] = resolve_refs(node).get("properties", {})
     return properties
 
 
 # ---------------------------------------------------------------- flags
 
 
-def in_flag(hint: str, path: Path, flag_value: str) -> Hint | str:
+def adapt_hint_to_flag(hint: str, path: KeyPath, flag_value: str) -> Hint | str:
     """Adapt a hint to a value from a `--set` flag, suggesting the corrected flag where possible."""
     if path == ("consul",):
         return Hint("omit the consul. prefix, which only a parent chart's values have")
@@ -262,7 +272,9 @@ def in_flag(hint: str, path: Path, flag_value: str) -> Hint | str:
         return Hint("this flag reads braces as a list; use --set-json for a map")
     # no flag removes a value
     alternatives = (
-        [edits for edits in hint.ways if all(edit.value != REMOVED for edit in edits)] if isinstance(hint, Hint) else []
+        [edits for edits in hint.alternatives if all(edit.value != REMOVED for edit in edits)]
+        if isinstance(hint, Hint)
+        else []
     )
     if alternatives and all(len(edits) == 1 and edits[0].path == path for edits in alternatives):
         return Hint("use " + " or ".join(_format_set_flag(edits[0]) for edits in alternatives), alternatives)

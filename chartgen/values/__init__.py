@@ -4,13 +4,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Any, NamedTuple
 
-from chartgen.findings import Path, Span
+from chartgen.findings import KeyPath, Span
 from chartgen.values import set_flag, tree
 from chartgen.values.merging import apply_defaults, merge_layers
 from chartgen.values.source import Source
 
 
-def layer(sources: Sequence[Source]) -> dict[str, Any]:
+def merge_sources(sources: Sequence[Source]) -> dict[str, Any]:
     """Merge the user's sources; later sources win.
 
     Nulls are kept, because they remove defaults later. Top-level `x-` keys only hold YAML anchors and are dropped. The
@@ -22,18 +22,18 @@ def layer(sources: Sequence[Source]) -> dict[str, Any]:
             merged = merge_layers(merged, source.data)
             continue
         # assignments replace values instead of merging
-        merged = tree.copied(merged)
+        merged = tree.copy_tree(merged)
         for path, value in source.edits:
-            set_flag.assign(merged, (path, tree.copied(value)))
+            set_flag.assign_value(merged, (path, tree.copy_tree(value)))
     return {key: value for key, value in merged.items() if not key.startswith("x-")}
 
 
-def spans_of(path: Path, sources: Sequence[Source], *, exact: bool = False) -> tuple[Span, ...]:
+def find_key_spans(path: KeyPath, sources: Sequence[Source], *, exact: bool = False) -> tuple[Span, ...]:
     """Return the location of `path` in the last source that sets it, or that of its nearest parent section.
 
     With `exact`, consider only the path itself and its descendants.
     """
-    for candidate in (path,) if exact else tree.upwards(path):
+    for candidate in (path,) if exact else tree.iter_ancestors(path):
         for source in reversed(sources):
             if candidate in source.spans:
                 return (source.spans[candidate],)
@@ -43,16 +43,16 @@ def spans_of(path: Path, sources: Sequence[Source], *, exact: bool = False) -> t
     return tuple(islice(descendant_spans, 1)) if exact else ()
 
 
-def value_spans_of(path: Path, sources: Sequence[Source]) -> tuple[Span, ...]:
+def find_value_spans(path: KeyPath, sources: Sequence[Source]) -> tuple[Span, ...]:
     """Return the location of the value at `path` if it is on its key's line, otherwise the location of the key."""
     for source in reversed(sources):
         if path in source.spans:
             key, value = source.spans[path], source.value_spans.get(path)
             return (value if value is not None and value.line == key.line else key,)
-    return spans_of(path, sources)
+    return find_key_spans(path, sources)
 
 
-def lines_of(path: Path, sources: Sequence[Source]) -> set[tuple[str, int]]:
+def find_source_lines(path: KeyPath, sources: Sequence[Source]) -> set[tuple[str, int]]:
     """Return the (source, line) of each key and value at or below `path`."""
     return {
         (span.source, span.line)
@@ -63,13 +63,13 @@ def lines_of(path: Path, sources: Sequence[Source]) -> set[tuple[str, int]]:
     }
 
 
-def texts(data: Any) -> Iterator[tuple[Path, str]]:
+def iter_strings(data: Any) -> Iterator[tuple[KeyPath, str]]:
     """Yield (path, string) for each string in the data, including map keys."""
     for path, value in tree.walk(data):
         yield from ((path, text) for text in (*path[-1:], value) if isinstance(text, str))
 
 
-class Merged(NamedTuple):
+class MergedValues(NamedTuple):
     """The sources, the user's values merged from them, and the effective values (including defaults)."""
 
     sources: tuple[Source, ...]
@@ -77,13 +77,13 @@ class Merged(NamedTuple):
     effective: dict[str, Any]
 
 
-def merge(sources: Sequence[Source], defaults: Mapping[str, Any]) -> Merged:
+def merge_values(sources: Sequence[Source], defaults: Mapping[str, Any]) -> MergedValues:
     """Merge the sources over the defaults by Helm's rules."""
-    user = layer(sources)
-    return Merged(tuple(sources), user, apply_defaults(user, defaults))
+    user = merge_sources(sources)
+    return MergedValues(tuple(sources), user, apply_defaults(user, defaults))
 
 
-class Origin(NamedTuple):
+class ValueOrigin(NamedTuple):
     """The source and location that determine a value.
 
     `exact` is False if a null at a parent path removed the value.
@@ -98,7 +98,7 @@ class Origin(NamedTuple):
         return name if self.span is None or name.startswith("--") else f"{self.span.source}:{self.span.line}"
 
 
-def origin(path: Path, sources: Sequence[Source]) -> Origin | None:
+def find_origin(path: KeyPath, sources: Sequence[Source]) -> ValueOrigin | None:
     """Return the source that set or removed the value at `path`, or None for a default."""
     for source in reversed(sources):
         for target, data in reversed(source.edits or (((), source.data),)):
@@ -108,45 +108,46 @@ def origin(path: Path, sources: Sequence[Source]) -> Origin | None:
             reached = path[: len(target) + steps]
             if len(reached) == len(path) or value is None:
                 span = next(
-                    (source.spans[ancestor] for ancestor in tree.upwards(reached) if ancestor in source.spans), None
+                    (source.spans[ancestor] for ancestor in tree.iter_ancestors(reached) if ancestor in source.spans),
+                    None,
                 )
-                return Origin(source, span, len(reached) == len(path))
+                return ValueOrigin(source, span, len(reached) == len(path))
             # an assignment replaces everything before it, and so does a value that is not a map
             if source.edits or not isinstance(value, dict):
                 return None
     return None
 
 
-def origins(merged: Merged, defaults: Mapping[str, Any]) -> Iterator[tuple[Path, Any, str]]:
+def iter_origins(merged: MergedValues, defaults: Mapping[str, Any]) -> Iterator[tuple[KeyPath, Any, str]]:
     """Yield (path, value, origin) for each effective leaf, including list items, in order.
 
     A default that a null removed is yielded as None, with the origin "removed by …".
     """
 
-    def walk(node: Any, default: Any, path: Path) -> Iterator[tuple[Path, Any, str]]:
+    def walk(node: Any, default: Any, path: KeyPath) -> Iterator[tuple[KeyPath, Any, str]]:
         if isinstance(node, dict) and (node or isinstance(default, dict)):
             child_defaults = default if isinstance(default, dict) else {}
             for key in dict.fromkeys((*child_defaults, *node)):
                 if key in node:
                     yield from walk(node[key], child_defaults.get(key), (*path, key))
                 elif child_defaults[key] is not None:
-                    yield (*path, key), None, f"removed by {origin((*path, key), merged.sources)}"
+                    yield (*path, key), None, f"removed by {find_origin((*path, key), merged.sources)}"
         elif isinstance(node, list) and node:
             for index, item in enumerate(node):
                 yield from walk(item, None, (*path, index))
         else:
-            yield path, node, set_by(path, merged.sources)
+            yield path, node, describe_origin(path, merged.sources)
 
     yield from walk(merged.effective, defaults, ())
 
 
-def set_by(path: Path, sources: Sequence[Source]) -> str:
+def describe_origin(path: KeyPath, sources: Sequence[Source]) -> str:
     """Describe what set the effective value at `path`: a file and line, a flag, or "default"."""
-    value_origin = origin(path, sources)
+    value_origin = find_origin(path, sources)
     return str(value_origin) if value_origin is not None and value_origin.exact else "default"
 
 
-def _descend(data: Any, path: Path) -> tuple[int, Any]:
+def _descend(data: Any, path: KeyPath) -> tuple[int, Any]:
     """Follow `path` as far as the data allows; return the number of steps taken and the value reached."""
     for step, key in enumerate(path):
         if isinstance(data, list):

@@ -1,37 +1,37 @@
 """Track which values a rule, template or condition reads.
 
 Rules and templates receive the values as sections. A section records the path of each value read from it, but not
-the paths of parent sections. Reading a value that is marked invalid raises `SetAside`, so only the rules that need it
+the paths of parent sections. Reading a value that is marked invalid raises `InvalidValueError`, so only the rules that need it
 are skipped.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from chartgen.findings import Path, dotted
+from chartgen.findings import KeyPath, format_path
 from chartgen.values import tree
 
 T = TypeVar("T")
 
 # section names, each mapped to its subsections
-Sections = Mapping[str, "Sections"]
+SectionTree = Mapping[str, "SectionTree"]
 
 
-class SetAside(Exception):
+class InvalidValueError(Exception):
     """Raised when a rule or template reads the invalid value at `path`."""
 
-    def __init__(self, path: Path) -> None:
-        super().__init__(f"{dotted(path)} is invalid")
+    def __init__(self, path: KeyPath) -> None:
+        super().__init__(f"{format_path(path)} is invalid")
         self.path = path
 
 
-class Reads:
+class ReadTracker:
     """The recorded paths, shared by all sections of a view."""
 
     def __init__(self) -> None:
-        self.paths: set[Path] = set()
+        self.paths: set[KeyPath] = set()
 
-    def of(self, reader: Callable[[], T]) -> tuple[T, frozenset[Path]]:
+    def track(self, reader: Callable[[], T]) -> tuple[T, frozenset[KeyPath]]:
         """Call `reader`; return its result and the paths it read, which also count as read by the caller."""
         outer, self.paths = self.paths, set()
         try:
@@ -41,7 +41,7 @@ class Reads:
             outer |= self.paths
             self.paths = outer
 
-    def taken(self) -> frozenset[Path]:
+    def pop_paths(self) -> frozenset[KeyPath]:
         """Return and clear the recorded paths."""
         paths = frozenset(self.paths)
         self.paths.clear()
@@ -51,14 +51,14 @@ class Reads:
 class _InvalidValue:
     """A marker that replaces an invalid value."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: KeyPath) -> None:
         self.path = path
 
 
 class Section(Mapping[str, "Any"]):
-    """A section of the values that records each read, and raises `SetAside` when an invalid value is read."""
+    """A section of the values that records each read, and raises `InvalidValueError` when an invalid value is read."""
 
-    def __init__(self, items: Mapping[str, Any], path: Path, reads: Reads) -> None:
+    def __init__(self, items: Mapping[str, Any], path: KeyPath, reads: ReadTracker) -> None:
         self._items, self.path, self.reads = items, path, reads
 
     def __getitem__(self, key: str) -> Any:
@@ -68,7 +68,7 @@ class Section(Mapping[str, "Any"]):
             return item
         self.reads.paths.add((*self.path, key))
         if isinstance(item, _InvalidValue):
-            raise SetAside(item.path)
+            raise InvalidValueError(item.path)
         return item
 
     def get(self, key: str, default: Any = None) -> Any:
@@ -94,7 +94,7 @@ class Section(Mapping[str, "Any"]):
     def __hash__(self) -> int:
         return id(self)
 
-    def only(self, keys: Collection[str]) -> Iterator[tuple[str, Any]]:
+    def select_items(self, keys: Collection[str]) -> Iterator[tuple[str, Any]]:
         """Yield the subsections and the valid values with the given keys. Only those keys count as read."""
         for key, item in self._items.items():
             if type(item) is Section:
@@ -104,7 +104,7 @@ class Section(Mapping[str, "Any"]):
                 if not isinstance(item, _InvalidValue):
                     yield key, item
 
-    def content(self, path: Path) -> Any:
+    def snapshot(self, path: KeyPath) -> Any:
         """Return a comparable snapshot of the section, value or missing key at a path, without recording a read."""
         node: Any = self
         for depth, key in enumerate(path):
@@ -114,34 +114,41 @@ class Section(Mapping[str, "Any"]):
                 return ("missing", depth)
             node = node._items[str(key)]
         if type(node) is Section:
-            return {key: node.content((key,)) for key in node._items}
+            return {key: node.snapshot((key,)) for key in node._items}
         return ("invalid", node.path) if isinstance(node, _InvalidValue) else (node,)
 
-    def changed(self, other: "Section") -> set[Path]:
+    def find_changed_paths(self, other: "Section") -> set[KeyPath]:
         """Return the paths of the values that differ from `other`, without recording a read."""
         paths = {(*self.path, key) for key in self._items.keys() ^ other._items.keys()}
         for key in self._items.keys() & other._items.keys():
             item, other_item = self._items[key], other._items[key]
             if isinstance(item, Section) and isinstance(other_item, Section):
-                paths |= item.changed(other_item)
-            elif not tree.same(item, other_item):
+                paths |= item.find_changed_paths(other_item)
+            elif not tree.is_identical(item, other_item):
                 paths.add((*self.path, key))
         return paths
 
 
-def view(
-    values: Mapping[str, Any], sections: Sections, invalid_paths: Collection[Path] = (), reads: Reads | None = None
+def create_view(
+    values: Mapping[str, Any],
+    sections: SectionTree,
+    invalid_paths: Collection[KeyPath] = (),
+    reads: ReadTracker | None = None,
 ) -> Section:
     """Wrap the values for rules and templates, marking those at or above `invalid_paths` as invalid.
 
-    `values` must have every key of the schema (`schema.complete`). A section that is not a map is always marked
+    `values` must have every key of the schema (`schema.fill_removed_defaults`). A section that is not a map is always marked
     invalid. Pass `reads` to record reads together with another view.
     """
-    return _build_section(values, (), sections, reads or Reads(), frozenset(invalid_paths))
+    return _build_section(values, (), sections, reads or ReadTracker(), frozenset(invalid_paths))
 
 
 def _build_section(
-    values: Mapping[str, Any], path: Path, sections: Sections, reads: Reads, invalid_paths: frozenset[Path]
+    values: Mapping[str, Any],
+    path: KeyPath,
+    sections: SectionTree,
+    reads: ReadTracker,
+    invalid_paths: frozenset[KeyPath],
 ) -> Section:
     items: dict[str, Any] = dict(values)
     for key, item in items.items() if invalid_paths else [(key, items[key]) for key in sections if key in items]:
@@ -160,7 +167,7 @@ def _build_section(
     return Section(items, path, reads)
 
 
-def touches(first: Path, second: Path) -> bool:
+def paths_overlap(first: KeyPath, second: KeyPath) -> bool:
     """Return whether the paths are equal or one is a prefix of the other."""
     shorter = min(len(first), len(second))
     return first[:shorter] == second[:shorter]

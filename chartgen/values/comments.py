@@ -12,14 +12,14 @@ import yaml
 
 from chartgen.findings import Finding, Span
 from chartgen.values.source import Source
-from chartgen.values.yaml_text import parser
+from chartgen.values.yaml_text import YamlLoader
 
 _MARKER = "chartgen:"
 _COMMENT = r"(?:^|\s)(#\s*chartgen:\s*(.*?)\s*)$"
 _IGNORE = r"(ignore|ignore-file)\[\s*([a-z0-9*-]+(?:\s*,\s*[a-z0-9*-]+)*)\s*\](?:\s.*)?"
 
 
-class Ignore(NamedTuple):
+class IgnoreComment(NamedTuple):
     """An ignore comment and its location.
 
     `line` is the line that it applies to, or 0 for the whole file.
@@ -30,17 +30,17 @@ class Ignore(NamedTuple):
     span: Span
 
 
-def ignores(source: Source) -> tuple[list[Ignore], list[Finding]]:
+def parse_ignore_comments(source: Source) -> tuple[list[IgnoreComment], list[Finding]]:
     """Return a source's ignore comments, and warnings about malformed `chartgen:` comments.
 
     A comment on its own line applies to the next line that is not blank or a comment.
     """
     if _MARKER not in "\n".join(source.lines):
         return [], []
-    comments: list[Ignore] = []
+    comments: list[IgnoreComment] = []
     warnings: list[Finding] = []
     next_lines = _find_next_content_lines(source.lines)
-    for span, directive in _comments(source):
+    for span, directive in _iter_directives(source):
         match = re.fullmatch(_IGNORE, directive)
         if match is None:
             message = "invalid chartgen comment"
@@ -49,7 +49,7 @@ def ignores(source: Source) -> tuple[list[Ignore], list[Finding]]:
         follows_value = span.text[: span.column - 1].strip()
         line = span.line if follows_value else next_lines[span.line - 1]
         codes = tuple(code.strip() for code in match[2].split(","))
-        comments.append(Ignore(codes, 0 if match[1] == "ignore-file" else line, span))
+        comments.append(IgnoreComment(codes, 0 if match[1] == "ignore-file" else line, span))
     return comments, warnings
 
 
@@ -64,9 +64,9 @@ def _find_next_content_lines(lines: Sequence[str]) -> list[int]:
     return numbers[::-1]
 
 
-def _comments(source: Source) -> Iterator[tuple[Span, str]]:
+def _iter_directives(source: Source) -> Iterator[tuple[Span, str]]:
     """Yield the location and text of each `chartgen:` comment, skipping any `#` inside a scalar."""
-    scalars = list(_texts("\n".join(source.lines)))
+    scalars = list(_iter_scalar_ranges("\n".join(source.lines)))
     starts = [start for start, _ in scalars]
     for number, line in enumerate(source.lines, 1):
         if _MARKER not in line or (match := re.search(_COMMENT, line.rstrip("\r\n"))) is None:
@@ -79,9 +79,9 @@ def _comments(source: Source) -> Iterator[tuple[Span, str]]:
             yield Span(source.name, number, column, column + len(match[1]), line.rstrip("\r\n")), match[2]
 
 
-def _texts(text: str) -> Iterator[tuple[tuple[int, int], tuple[int, int]]]:
+def _iter_scalar_ranges(text: str) -> Iterator[tuple[tuple[int, int], tuple[int, int]]]:
     """Yield the start and end of each scalar as zero-based (line, column) pairs."""
-    for token in yaml.scan(text, Loader=parser):
+    for token in yaml.scan(text, Loader=YamlLoader):
         if isinstance(token, yaml.ScalarToken):
             start, end = token.start_mark, token.end_mark
             # a block scalar's content starts on the next line

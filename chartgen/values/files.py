@@ -20,13 +20,13 @@ _BINARY_FORMATS = (
     (b"PK\x03\x04", "a ZIP archive or a spreadsheet", "pass a YAML file"),
     (b"\0GITCRYPT\0", "encrypted with git-crypt", "decrypt it first with `git-crypt unlock`"),
 )
-# cached pipe contents, because a pipe can be read only once; None outside `pipes_read_once`
+# cached pipe contents, because a pipe can be read only once; None outside `cache_pipes`
 _pipes: dict[str, bytes] | None = None
 
 
 @contextmanager
-def pipes_read_once() -> Iterator[None]:
-    """Cache pipe contents within the block, so that `read` can read the same pipe again."""
+def cache_pipes() -> Iterator[None]:
+    """Cache pipe contents within the block, so that `read_input` can read the same pipe again."""
     global _pipes
     previous, _pipes = _pipes, {} if _pipes is None else _pipes
     try:
@@ -35,13 +35,13 @@ def pipes_read_once() -> Iterator[None]:
         _pipes = previous
 
 
-def read(path: str) -> bytes:
+def read_input(path: str) -> bytes:
     """Read a file, or standard input for `-`. Raise `Rejected` if it is unreadable or too large."""
-    name = display_name(path)
+    name = get_display_name(path)
     try:
         data = _read_content(path)
     except FileNotFoundError:
-        reject("file-not-found", f"file not found: {path}", name, hint=_hint_for_missing_file(path))
+        reject("file-not-found", f"file not found: {path}", name, hint=_suggest_missing_file_fix(path))
     except IsADirectoryError:
         reject("is-a-directory", f"{name} is a directory", name)
     except OSError as error:
@@ -58,18 +58,18 @@ def check_size(data: bytes, name: str) -> None:
         reject("file-too-large", f"{name} is too large", name, expected=f"at most {MAX_BYTES / 1e6:.0f} MB")
 
 
-def encoding_of(data: bytes) -> str:
+def detect_encoding(data: bytes) -> str:
     """Return "utf-16" if the data starts with a UTF-16 byte order mark, as PowerShell writes, else "utf-8"."""
     return "utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8"
 
 
-def decoded(data: bytes, name: str) -> str:
+def decode_text(data: bytes, name: str) -> str:
     """Decode a file's content, keeping a UTF-8 byte order mark. Raise `Rejected` if it is not text or too large."""
     check_size(data, name)
     for magic, description, hint in _BINARY_FORMATS:
         if data.startswith(magic):
             reject("not-utf-8", f"{name} is {description}, not a text file", name, hint=hint)
-    encoding = encoding_of(data)
+    encoding = detect_encoding(data)
     try:
         text = data.decode(encoding)
         # UTF-16 without a byte order mark decodes as UTF-8 with zeros in it
@@ -90,15 +90,15 @@ def is_pipe(path: str) -> bool:
 
 def is_empty_pipe(path: str) -> bool:
     """Return whether a path is a pipe without content, which usually means that the command before it failed."""
-    return is_pipe(path) and not read(path).strip()
+    return is_pipe(path) and not read_input(path).strip()
 
 
-def display_name(path: str) -> str:
+def get_display_name(path: str) -> str:
     """Return the file name to show in findings."""
     return "<stdin>" if path == "-" else path
 
 
-def portable_names(paths: Iterable[str]) -> tuple[str, ...]:
+def make_portable_names(paths: Iterable[str]) -> tuple[str, ...]:
     """Return machine-independent file names to store in a chart.
 
     Paths that are absolute or outside the current directory are reduced to their base names. Pipes are omitted.
@@ -125,7 +125,7 @@ def _read_content(path: str) -> bytes:
 
 
 def _read_limited(path: str) -> bytes:
-    """Read up to one byte more than `MAX_BYTES`, so that `read` can detect an oversized file."""
+    """Read up to one byte more than `MAX_BYTES`, so that `read_input` can detect an oversized file."""
     if path in _STDIN:
         # sys.stdin is None if the shell closed it
         return sys.stdin.buffer.read(MAX_BYTES + 1) if sys.stdin is not None else b""
@@ -133,7 +133,7 @@ def _read_limited(path: str) -> bytes:
         return file.read(MAX_BYTES + 1)
 
 
-def _hint_for_missing_file(path: str) -> str:
+def _suggest_missing_file_fix(path: str) -> str:
     if re.match(r"[a-z][a-z0-9+.-]*://", path):
         return f"URLs are not supported; download the file first with `curl -fsSLO {shlex.quote(path)}`"
     if any(char in path for char in "*?[{"):
@@ -151,7 +151,7 @@ def _hint_for_missing_file(path: str) -> str:
 
 
 @contextmanager
-def naming(path: str | os.PathLike[str]) -> Iterator[None]:
+def add_filename_to_errors(path: str | os.PathLike[str]) -> Iterator[None]:
     """Add `path` to any OSError that has no file name, such as "No space left on device"."""
     try:
         yield

@@ -3,7 +3,7 @@
 import re
 from typing import Any, NoReturn
 
-from chartgen.findings import Finding, Path, Rejected, Span
+from chartgen.findings import Finding, KeyPath, Rejected, Span
 from chartgen.values import helm_scalar
 
 MAX_DEPTH = 200
@@ -18,21 +18,19 @@ def reject(code: str, message: str, name: str, **details: Any) -> NoReturn:
     raise Rejected([Finding(code, message, spans=spans, **details)])
 
 
-def check_text(text: str, span: Span) -> None:
+def check_characters(text: str, span: Span) -> None:
     """Raise `Rejected` if the string contains a placeholder delimiter or a lone surrogate."""
     if re.search(_FORBIDDEN_CHARACTERS, text):
         message = "the string contains an invalid Unicode character"
         reject("noncharacter", message, span.source, spans=(span,), found=ascii(text)[:80])
 
 
-def too_deep(span: Span) -> Finding:
+def report_too_deep(span: Span) -> Finding:
     """Return the error for values nested deeper than `MAX_DEPTH`."""
     return Finding("nesting-too-deep", f"values are nested more than {MAX_DEPTH} levels deep", spans=(span,))
 
 
-def digits_lost(number: int, spans: tuple[Span, ...], path: Path = ()) -> Finding:
+def report_lost_precision(number: int, spans: tuple[Span, ...], path: KeyPath = ()) -> Finding:
     """Return the warning for an integer that loses precision as a 64-bit float."""
-    message = (
-        f"Helm will round {number} to {helm_scalar.rounded(number)}, because its numbers have 53 bits of precision"
-    )
+    message = f"Helm will round {number} to {helm_scalar.round_to_float64(number)}, because its numbers have 53 bits of precision"
     return Finding("digits-lost", message, path=path, spans=spans)

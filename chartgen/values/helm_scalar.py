@@ -28,26 +28,26 @@ _INTEGERS = (
 )
 _FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
 # a number that starts with a decimal point may have underscores, but only between digits
-_POINT_FIRST = r"\.[0-9]+(?:_[0-9]+)*(?:[eE][-+]?[0-9]+(?:_[0-9]+)*)?"
-_ORDINARY = r"[A-Za-z0-9/][A-Za-z0-9_./:%=!-]*[A-Za-z0-9]"
+_LEADING_DOT_FLOAT = r"\.[0-9]+(?:_[0-9]+)*(?:[eE][-+]?[0-9]+(?:_[0-9]+)*)?"
+_YAML_11_PLAIN = r"[A-Za-z0-9/][A-Za-z0-9_./:%=!-]*[A-Za-z0-9]"
 # decimals that Helm leaves unchanged when they are keys
 _FRACTION = r"-?(?:0|[1-9][0-9]*)\.[0-9]*[1-9]"
 # strings that need no quotes in YAML 1.1 and 1.2, except for the words below
-_BARE = re.compile(r"[A-Za-z/][A-Za-z0-9_./-]*(?:[:=][A-Za-z0-9_./-]+)*")
+_PORTABLE_PLAIN = re.compile(r"[A-Za-z/][A-Za-z0-9_./-]*(?:[:=][A-Za-z0-9_./-]+)*")
 _RESERVED_WORDS = frozenset(["y", "n", "yes", "no", "on", "off", "true", "false", "null", "nan", "inf"])
 
 
-class BadTag(ValueError):
+class YamlTagError(ValueError):
     """A scalar does not match its tag, or Helm does not support the tag."""
 
 
-def plain(text: str) -> Scalar:
+def parse_plain_scalar(text: str) -> Scalar:
     """Parse an unquoted, untagged scalar as null, a boolean, a 64-bit integer, a float (or inf, NaN) or a string."""
     first = text[:1]
     if text in _KEYWORDS:
         return _KEYWORDS[text]
     if first == ".":
-        return _parse_float(text.replace("_", ""), text) if re.fullmatch(_POINT_FIRST, text) else text
+        return _parse_float(text.replace("_", ""), text) if re.fullmatch(_LEADING_DOT_FLOAT, text) else text
     if first not in "+-0123456789":
         return text
     digits = text.replace("_", "")
@@ -67,30 +67,30 @@ def _parse_float(digits: str, text: str) -> float | str:
     return value if math.isfinite(value) else text
 
 
-def is_ordinary(text: str) -> bool:
+def is_plain_in_yaml_11(text: str) -> bool:
     """Return whether an editor can omit quotes because YAML 1.1 reads `text` as a string, as with the quantity 100m."""
-    return re.fullmatch(_ORDINARY, text) is not None and isinstance(plain(text), str)
+    return re.fullmatch(_YAML_11_PLAIN, text) is not None and isinstance(parse_plain_scalar(text), str)
 
 
 # cached, because many objects have the same keys and strings
 @lru_cache(4000)
-def is_plain(text: str) -> bool:
+def can_omit_quotes(text: str) -> bool:
     """Return whether every YAML parser reads `text` as the same string without quotes."""
-    return _BARE.fullmatch(text) is not None and text.lower() not in _RESERVED_WORDS
+    return _PORTABLE_PLAIN.fullmatch(text) is not None and text.lower() not in _RESERVED_WORDS
 
 
-def tagged(text: str, tag: str) -> Scalar:
-    """Parse a scalar with a standard YAML tag, given without its prefix (`int`). Raise `BadTag` on a mismatch."""
+def parse_tagged_scalar(text: str, tag: str) -> Scalar:
+    """Parse a scalar with a standard YAML tag, given without its prefix (`int`). Raise `YamlTagError` on a mismatch."""
     if tag == "str":
         return text
     if tag == "binary":
         return _decode_binary(text)
-    value = plain(text)
+    value = parse_plain_scalar(text)
     kind = {type(None): "null", bool: "bool", int: "int", float: "float"}.get(type(value))
     if tag == "float" and isinstance(value, int) and not isinstance(value, bool) and value < 2**63:
         return float(value)
     if kind is None or kind != tag:
-        raise BadTag(f"{text!r} does not match its tag")
+        raise YamlTagError(f"{text!r} does not match its tag")
     return value
 
 
@@ -98,20 +98,20 @@ def _decode_binary(text: str) -> str:
     try:
         return base64.b64decode(text.replace("\n", "").replace("\r", ""), validate=True).decode()
     except UnicodeDecodeError:
-        raise BadTag("the !!binary value does not decode to valid UTF-8") from None
+        raise YamlTagError("the !!binary value does not decode to valid UTF-8") from None
     except ValueError:
-        raise BadTag("the !!binary value is not valid base64") from None
+        raise YamlTagError("the !!binary value is not valid base64") from None
 
 
-def rounded(number: int | float) -> int | float:
+def round_to_float64(number: int | float) -> int | float:
     """Round a finite number to a 64-bit float, as Helm does. Integral results below 1e21 are returned as int."""
     if isinstance(number, int) and abs(number) <= 2**53:
         return number
     value = float(number)
-    return int(go_number(value, max_exponent=21)) if value.is_integer() and abs(value) < 1e21 else value
+    return int(format_go_number(value, max_exponent=21)) if value.is_integer() and abs(value) < 1e21 else value
 
 
-def key(text: str, value: Scalar) -> str | None:
+def convert_key(text: str, value: Scalar) -> str | None:
     """Return the string that Helm converts a key to, or None if Helm rejects the key or reformats its number."""
     if isinstance(value, str):
         return value
@@ -124,7 +124,7 @@ def key(text: str, value: Scalar) -> str | None:
     return text if is_short and 1e-4 <= abs(float(text)) < 1e6 else None
 
 
-def go_text(value: Any) -> str:
+def format_go_value(value: Any) -> str:
     """Format a value as Go templates print it: `true`, `1e+06`, `[a b]`, or nothing for null.
 
     Helm treats every number as a 64-bit float and prints it with Go's `%v` verb.
@@ -136,7 +136,7 @@ def go_text(value: Any) -> str:
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, (int, float)):
-        return go_number(float(value))
+        return format_go_number(float(value))
     if isinstance(value, dict):
         return "map[" + " ".join(f"{key}:{_format_go_item(item)}" for key, item in sorted(value.items())) + "]"
     if isinstance(value, (list, tuple)):
@@ -145,10 +145,10 @@ def go_text(value: Any) -> str:
 
 
 def _format_go_item(value: Any) -> str:
-    return "<nil>" if value is None else go_text(value)
+    return "<nil>" if value is None else format_go_value(value)
 
 
-def go_number(value: float, *, min_exponent: int = -4, max_exponent: int = 6) -> str:
+def format_go_number(value: float, *, min_exponent: int = -4, max_exponent: int = 6) -> str:
     """Format a float64 with the fewest digits, in scientific notation if its exponent is outside the range."""
     shortest = Decimal(repr(value)).normalize()
     if min_exponent <= shortest.adjusted() < max_exponent:

@@ -4,32 +4,32 @@ import os
 import re
 from collections.abc import Callable, Iterable
 from functools import partial
-from pathlib import Path as FilePath
+from pathlib import Path
 from typing import NamedTuple
 
 from chartgen import values
-from chartgen.findings import Finding, Path, Rejected, Span
+from chartgen.findings import Finding, KeyPath, Rejected, Span
 from chartgen.values import files, set_flag, source
 from chartgen.values.findings import reject
-from chartgen.values.set_flag import Kind
+from chartgen.values.set_flag import FlagKind
 from chartgen.values.source import Source
 
 # Helm applies the flags in this order, regardless of their order on the command line
-FLAGS: tuple[Kind, ...] = ("set-json", "set", "set-string", "set-file", "set-literal")
+FLAGS: tuple[FlagKind, ...] = ("set-json", "set", "set-string", "set-file", "set-literal")
 
 
-class Read(NamedTuple):
+class LoadedValues(NamedTuple):
     """The loaded sources in merge order, and the findings for inputs that failed to load.
 
-    `unread` holds the paths of the unreadable values if all other values were read; otherwise it is None.
+    `unreadable_paths` holds the paths of the unreadable values if all other values were read; otherwise it is None.
     """
 
     sources: tuple[Source, ...]
     findings: tuple[Finding, ...] = ()
-    unread: frozenset[Path] | None = None
+    unreadable_paths: frozenset[KeyPath] | None = None
 
 
-def read_each(readers: Iterable[Callable[[], Source]]) -> Read:
+def load_sources(readers: Iterable[Callable[[], Source]]) -> LoadedValues:
     """Call each reader; return the loaded sources and the findings of the readers that failed."""
     sources: list[Source] = []
     findings: list[Finding] = []
@@ -38,31 +38,31 @@ def read_each(readers: Iterable[Callable[[], Source]]) -> Read:
             sources.append(read())
         except Rejected as rejected:
             findings += rejected.diagnostics
-    return Read(tuple(sources), tuple(findings))
+    return LoadedValues(tuple(sources), tuple(findings))
 
 
-class Inputs(NamedTuple):
+class ValuesArguments(NamedTuple):
     """Values file paths (`-` is standard input) and the (kind, text) of each `--set` flag.
 
     Later files override earlier ones, and flags override files.
     """
 
     files: tuple[str, ...] = ()
-    flags: tuple[tuple[Kind, str], ...] = ()
+    flags: tuple[tuple[FlagKind, str], ...] = ()
 
-    def read(self, *, expected: bool = False) -> Read:
+    def read(self, *, expected: bool = False) -> LoadedValues:
         """Load each file and flag as a source.
 
         Warn about a pipe without values and, with `expected`, about a command line that specifies no values.
         """
-        if expected and self == Inputs():
-            warning = _make_no_values_warning("no values file given", "", _hint_for_no_values())
-            return Read((source.Source("defaults", {}, warnings=(warning,)),))
-        loaded = read_each(partial(self._read_file, number) for number in range(len(self.files)))
+        if expected and self == ValuesArguments():
+            warning = _make_no_values_warning("no values file given", "", _suggest_values_source())
+            return LoadedValues((source.Source("defaults", {}, warnings=(warning,)),))
+        loaded = load_sources(partial(self._read_file, number) for number in range(len(self.files)))
         for kind, text in self.flags:
             # a flag changes the values before it
-            flag = read_each([partial(set_flag.parse, kind, text, values.layer(loaded.sources))])
-            loaded = Read((*loaded.sources, *flag.sources), (*loaded.findings, *flag.findings))
+            flag = load_sources([partial(set_flag.parse_set_flag, kind, text, values.merge_sources(loaded.sources))])
+            loaded = LoadedValues((*loaded.sources, *flag.sources), (*loaded.findings, *flag.findings))
         return loaded
 
     def _read_file(self, index: int) -> Source:
@@ -71,7 +71,7 @@ class Inputs(NamedTuple):
             reject("stdin-twice", "standard input can be read only once", "<stdin>")
         loaded = source.read_file(path)
         warning = (
-            _check_empty_pipe(path, is_only_source=self == Inputs((path,)))
+            _check_empty_pipe(path, is_only_source=self == ValuesArguments((path,)))
             if not loaded.data and files.is_pipe(path)
             else None
         )
@@ -80,8 +80,8 @@ class Inputs(NamedTuple):
 
 def _check_empty_pipe(path: str, *, is_only_source: bool) -> Finding | None:
     """Return a warning if a pipe is empty or contains only null. An empty map is accepted."""
-    text = re.sub(rb"(?m)^\s*#.*$", b"", files.read(path)).strip().removeprefix(b"---").strip()
-    name = files.display_name(path)
+    text = re.sub(rb"(?m)^\s*#.*$", b"", files.read_input(path)).strip().removeprefix(b"---").strip()
+    name = files.get_display_name(path)
     if not text:
         return _make_no_values_warning(
             f"{name} is empty", name, "check the output of the command before the pipe", is_only_source=is_only_source
@@ -98,13 +98,13 @@ def _make_no_values_warning(reason: str, name: str, hint: str, *, is_only_source
     return Finding("no-values", f"{reason}; {consequence}", spans=(Span(name, 0, 0),) if name else (), hint=hint)
 
 
-def _hint_for_no_values() -> str:
+def _suggest_values_source() -> str:
     """Return the hint for a command line that specifies no values."""
-    if FilePath("chartgen.yaml").is_file():
+    if Path("chartgen.yaml").is_file():
         return "chartgen.yaml lists no charts; add a chart under `charts`, or pass a values file with -f"
-    if FilePath("chartgen.yml").is_file():
+    if Path("chartgen.yml").is_file():
         return "rename chartgen.yml to chartgen.yaml"
-    cwd = FilePath.cwd()
+    cwd = Path.cwd()
     for directory in (*cwd.parents, *sorted(path.parent for path in cwd.glob("*/chartgen.yaml"))):
         if (directory / "chartgen.yaml").is_file():
             return f"found chartgen.yaml in {os.path.relpath(directory)}; run the command from that directory"

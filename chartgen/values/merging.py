@@ -38,7 +38,7 @@ def _merge_over_defaults(merger: Merger, path: list[str], defaults: _Map, user: 
     merged = dict(defaults)
     for key in sorted(user, key=str):
         if key not in defaults:
-            merged[key] = tree.ordered(user[key])
+            merged[key] = tree.sort_keys(user[key])
         elif user[key] is None:
             del merged[key]
         else:
@@ -47,7 +47,7 @@ def _merge_over_defaults(merger: Merger, path: list[str], defaults: _Map, user: 
 
 
 def _replace_sorted(_merger: Merger, _path: list[str], _default: Any, value: Any) -> Any:
-    return tree.ordered(value)
+    return tree.sort_keys(value)
 
 
 _LAYERS = Merger([(dict, _merge_maps)], fallback_strategies=["override"], type_conflict_strategies=["override"])

@@ -10,14 +10,14 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, Literal, TypeAlias
 
-from chartgen.findings import Finding, Path, Rejected, Span, dotted, shortened
+from chartgen.findings import Finding, KeyPath, Rejected, Span, format_path, truncate_text
 from chartgen.secrets.findings import redact_findings
 from chartgen.secrets.redact import redact_text
 from chartgen.values import files, tree
-from chartgen.values.findings import MAX_DEPTH, too_deep
-from chartgen.values.source import Edit, Source, from_mapping, read_text
+from chartgen.values.findings import MAX_DEPTH, report_too_deep
+from chartgen.values.source import Assignment, Source, read_mapping, read_text
 
-Kind: TypeAlias = Literal["set", "set-string", "set-json", "set-file", "set-literal"]
+FlagKind: TypeAlias = Literal["set", "set-string", "set-json", "set-file", "set-literal"]
 
 # Helm's own limits.
 MAX_INDEX = 65536
@@ -27,7 +27,7 @@ _INTEGER = re.compile(r"[-+]?[0-9]+", re.ASCII)
 _KEYWORDS = {"true": True, "false": False, "null": None}
 
 
-class Blocked(ValueError):
+class AssignmentConflictError(ValueError):
     """An assignment conflicts with an existing value. `step` is the index in the path where it fails."""
 
     def __init__(self, step: int, found: Any, expected: str) -> None:
@@ -35,7 +35,7 @@ class Blocked(ValueError):
         self.step, self.found, self.expected = step, found, expected
 
 
-def parse(kind: Kind, text: str, base: Mapping[str, Any]) -> Source:
+def parse_set_flag(kind: FlagKind, text: str, base: Mapping[str, Any]) -> Source:
     """Parse one flag as a source. `base` holds the preceding values and is not modified.
 
     Raise `Rejected` (`bad-set-syntax`, or a file error for `--set-file`) with the location in the flag.
@@ -48,10 +48,10 @@ def parse(kind: Kind, text: str, base: Mapping[str, Any]) -> Source:
         raise Rejected(redact_findings(rejected.diagnostics, [text], [base])) from None
 
 
-def assign(data: dict[str, Any], edit: Edit) -> None:
+def assign_value(data: dict[str, Any], edit: Assignment) -> None:
     """Assign a value in `data` as Helm does, creating missing maps and lists and padding lists with nulls.
 
-    Raise `Blocked` if an existing value conflicts with the path.
+    Raise `AssignmentConflictError` if an existing value conflicts with the path.
     """
     path, value = edit
     node: Any = data
@@ -68,10 +68,10 @@ def assign(data: dict[str, Any], edit: Edit) -> None:
         if is_missing:
             child = [] if wants_list else {}
         elif wants_list and not isinstance(child, list):
-            raise Blocked(step, child, "a list")
+            raise AssignmentConflictError(step, child, "a list")
         elif not wants_list and not isinstance(child, dict):
             if not isinstance(part, int):
-                raise Blocked(step, child, "a map")
+                raise AssignmentConflictError(step, child, "a map")
             child = {}  # a map replaces an item of a list
         node[part] = child
         node = child
@@ -80,11 +80,11 @@ def assign(data: dict[str, Any], edit: Edit) -> None:
 class _FlagParser:
     """A left-to-right parser for the text of one flag."""
 
-    def __init__(self, kind: Kind, text: str) -> None:
-        self.kind, self.text, self.name = kind, text, f"--{kind} {shortened(redact_text(text), 120)}"
+    def __init__(self, kind: FlagKind, text: str) -> None:
+        self.kind, self.text, self.name = kind, text, f"--{kind} {truncate_text(redact_text(text), 120)}"
         self.offset = 0
-        self.spans: dict[Path, Span] = {}
-        self.value_spans: dict[Path, Span] = {}
+        self.spans: dict[KeyPath, Span] = {}
+        self.value_spans: dict[KeyPath, Span] = {}
         self.warnings: list[Finding] = []
 
     def make_span(self, start: int, end: int) -> Span:
@@ -112,13 +112,13 @@ class _FlagParser:
         if self.kind == "set-json" and self.text.lstrip().startswith("{"):
             return self.parse_json_object()
         data: dict[str, Any] = {}
-        edits: list[Edit] = []
-        result = tree.copied(base)
+        edits: list[Assignment] = []
+        result = tree.copy_tree(base)
         while self.offset < len(self.text):
             start = self.offset
             path, part_ranges = self.parse_path()
             if len(path) > MAX_DEPTH:
-                raise Rejected([too_deep(self.make_span(*part_ranges[MAX_DEPTH]))])
+                raise Rejected([report_too_deep(self.make_span(*part_ranges[MAX_DEPTH]))])
             value_start = self.offset
             value = self.parse_value(path)
             end = self.offset
@@ -132,29 +132,29 @@ class _FlagParser:
             if value == "" and value_start == len(self.text):
                 self.warn_if_dropped(path, result, start)
             try:
-                assign(result, (path, tree.copied(value)))
-            except Blocked as error:
-                blocked = dotted(path[: error.step + 1])
+                assign_value(result, (path, tree.copy_tree(value)))
+            except AssignmentConflictError as error:
+                blocked = format_path(path[: error.step + 1])
                 raise self.make_error(
-                    f"cannot set {dotted(path)} because {blocked} is not {error.expected}",
+                    f"cannot set {format_path(path)} because {blocked} is not {error.expected}",
                     start,
                     part_ranges[-1][1],
                     path=path,
-                    found=shortened(json.dumps(error.found, ensure_ascii=False), 60),
+                    found=truncate_text(json.dumps(error.found, ensure_ascii=False), 60),
                     expected=error.expected,
                     hint=f"set {blocked} as a whole instead, for example with --set-json",
                 ) from None
-            assign(data, (path, tree.copied(value)))
+            assign_value(data, (path, tree.copy_tree(value)))
             edits.append((path, value))
         return Source(self.name, data, self.spans, self.value_spans, tuple(edits), tuple(self.warnings))
 
-    def warn_if_dropped(self, path: Path, base: Mapping[str, Any], start: int) -> None:
+    def warn_if_dropped(self, path: KeyPath, base: Mapping[str, Any], start: int) -> None:
         """Warn about a trailing empty value that Helm drops because its map is a new list item."""
         if self.kind != "set-literal" and any(
-            isinstance(part, int) and isinstance(following, str) and tree.at(base, path[: step + 1]) is None
+            isinstance(part, int) and isinstance(following, str) and tree.get_value(base, path[: step + 1]) is None
             for step, (part, following) in enumerate(itertools.pairwise(path))
         ):
-            message = f"Helm will drop {dotted(path)} because it is an empty value at the end of the flag"
+            message = f"Helm will drop {format_path(path)} because it is an empty value at the end of the flag"
             spans = (self.make_span(start, len(self.text)),)
             self.warnings.append(Finding("lost-by-helm", message, path=path, spans=spans))
 
@@ -180,7 +180,7 @@ class _FlagParser:
             self.offset += 1
         return "".join(chars)
 
-    def parse_path(self) -> tuple[Path, list[tuple[int, int]]]:
+    def parse_path(self) -> tuple[KeyPath, list[tuple[int, int]]]:
         """Consume a key path and its `=`; return the path and the start and end offsets of each part."""
         path: list[str | int] = []
         parts: list[tuple[int, int]] = []
@@ -228,7 +228,7 @@ class _FlagParser:
         self.offset = end + 1
         return number
 
-    def parse_value(self, path: Path) -> Any:
+    def parse_value(self, path: KeyPath) -> Any:
         """Consume the value for a path, up to the next comma."""
         start = self.offset
         if self.kind == "set-literal":
@@ -241,7 +241,7 @@ class _FlagParser:
         word = self.parse_word(",")
         return "" if self.kind == "set-file" and not word and not self.next_char else self.convert_word(word, start)
 
-    def parse_list(self, path: Path) -> list[Any]:
+    def parse_list(self, path: KeyPath) -> list[Any]:
         """Consume a list in braces."""
         bracket_offset = self.offset
         items: list[Any] = []
@@ -264,7 +264,7 @@ class _FlagParser:
         if self.kind == "set-file":
             try:
                 # Helm does not remove a byte order mark, and programs reject certificates and JSON that begin with one
-                return files.decoded(files.read(word), word).removeprefix("\ufeff")
+                return files.decode_text(files.read_input(word), word).removeprefix("\ufeff")
             except Rejected as rejected:
                 raise Rejected(
                     [replace(rejected.diagnostics[0], spans=(self.make_span(start, self.offset),))]
@@ -291,7 +291,7 @@ class _FlagParser:
             raise self.make_error("the value is not valid JSON", at, len(self.text), found=found, hint=hint) from None
         self.offset = self.find_next_nonspace()
         try:
-            parsed = from_mapping({"value": value}, self.name)
+            parsed = read_mapping({"value": value}, self.name)
         except Rejected as rejected:
             first = rejected.diagnostics[0]
             raise self.make_error(first.message, start, self.offset, found=first.found) from None

@@ -4,14 +4,14 @@ import math
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, TypeAlias
 
-from chartgen.findings import Finding, Path, Rejected, Span, any_error, dotted
+from chartgen.findings import Finding, KeyPath, Rejected, Span, format_path, has_errors
 from chartgen.secrets.findings import redact_findings
 from chartgen.values import files, helm_scalar, yaml_errors
-from chartgen.values.findings import MAX_DEPTH, check_text, digits_lost, reject, too_deep
-from chartgen.values.yaml_reader import MAX_NODES, PlaceholderReader, Reader
+from chartgen.values.findings import MAX_DEPTH, check_characters, reject, report_lost_precision, report_too_deep
+from chartgen.values.yaml_reader import MAX_NODES, PlaceholderReader, YamlReader
 from chartgen.values.yaml_text import YamlText
 
-Edit: TypeAlias = tuple[Path, Any]
+Assignment: TypeAlias = tuple[KeyPath, Any]
 
 
 class Source(NamedTuple):
@@ -22,10 +22,10 @@ class Source(NamedTuple):
 
     name: str
     data: Any
-    spans: Mapping[Path, Span] = {}
-    value_spans: Mapping[Path, Span] = {}
+    spans: Mapping[KeyPath, Span] = {}
+    value_spans: Mapping[KeyPath, Span] = {}
     # the assignments of a flag of the --set family, in order: they replace values instead of merging
-    edits: tuple[Edit, ...] = ()
+    edits: tuple[Assignment, ...] = ()
     # warnings about values that Helm reads differently than they look
     warnings: tuple[Finding, ...] = ()
     # the lines of a file, for locations inside a value
@@ -34,10 +34,10 @@ class Source(NamedTuple):
 
 def read_file(path: str) -> Source:
     """Load a values file, or standard input for `-`. Raise `Rejected` if it is unreadable or invalid."""
-    return read_text(files.read(path), files.display_name(path))
+    return read_text(files.read_input(path), files.get_display_name(path))
 
 
-def from_mapping(mapping: Mapping[str, Any], name: str = "<values>") -> Source:
+def read_mapping(mapping: Mapping[str, Any], name: str = "<values>") -> Source:
     """Copy a Python mapping into a source without locations, converting numbers and keys as Helm does.
 
     Raise `Rejected` for data that JSON cannot represent.
@@ -63,20 +63,20 @@ def read_text(
     Raise `Rejected`, with locations, for text that Helm rejects or would misread.
     """
     if isinstance(text, bytes):
-        text = files.decoded(text, name)
-    reader = Reader(YamlText(text, name), read_placeholder, max_nodes)
+        text = files.decode_text(text, name)
+    reader = YamlReader(YamlText(text, name), read_placeholder, max_nodes)
     try:
         data = reader.read()
-        if any_error(reader.findings):
+        if has_errors(reader.findings):
             raise Rejected(reader.findings)
         return _build_source(reader, data, any_shape=any_shape)
     except Rejected as rejected:
         raise Rejected(redact_findings(rejected.diagnostics, [text])) from None
 
 
-def read_partly(text: str, name: str) -> tuple[Source | None, tuple[Finding, ...]]:
+def read_partial_source(text: str, name: str) -> tuple[Source | None, tuple[Finding, ...]]:
     """Return the readable values and the errors for the rest. The source is None if reading cannot continue."""
-    reader = Reader(YamlText(text, name))
+    reader = YamlReader(YamlText(text, name))
     try:
         source = _build_source(reader, reader.read())
         return source, tuple(finding for finding in reader.findings if finding.severity == "error")
@@ -84,12 +84,12 @@ def read_partly(text: str, name: str) -> tuple[Source | None, tuple[Finding, ...
         return None, redact_findings(rejected.diagnostics, [text])
 
 
-def _build_source(reader: Reader, data: Any, *, any_shape: bool = False) -> Source:
+def _build_source(reader: YamlReader, data: Any, *, any_shape: bool = False) -> Source:
     text = reader.text
     if data is None and not any_shape:
         data = {}
     if not isinstance(data, dict) and not any_shape:
-        if findings := yaml_errors.other_file(text):
+        if findings := yaml_errors.detect_non_values_file(text):
             raise Rejected(findings)
         reject(
             "not-a-mapping",
@@ -107,48 +107,50 @@ def _build_source(reader: Reader, data: Any, *, any_shape: bool = False) -> Sour
 # ---------------------------------------------------------------- Python data
 
 
-def _normalize(value: Any, name: str, path: Path, warnings: list[Finding]) -> Any:
+def _normalize(value: Any, name: str, path: KeyPath, warnings: list[Finding]) -> Any:
     """Copy the data at `path`, converting numbers and keys as Helm does and appending to `warnings`.
 
     Raise `Rejected` for data that JSON cannot represent.
     """
     if len(path) > MAX_DEPTH:
-        raise Rejected([too_deep(Span(name, 0, 0))])
+        raise Rejected([report_too_deep(Span(name, 0, 0))])
     if value is None or isinstance(value, bool):
         return value
     if isinstance(value, str):
-        check_text(value, Span(name, 0, 0))
+        check_characters(value, Span(name, 0, 0))
         return str(value)
     if isinstance(value, (int, float)):
-        return _number(value, name, path, warnings)
+        return _normalize_number(value, name, path, warnings)
     if isinstance(value, Mapping):
         copy = {}
         for key, item in value.items():
-            string_key = _key(key, name, path)
+            string_key = _normalize_key(key, name, path)
             copy[string_key] = _normalize(item, name, (*path, string_key), warnings)
         return copy
     if isinstance(value, (list, tuple)):
         return [_normalize(item, name, (*path, index), warnings) for index, item in enumerate(value)]
-    return reject("bad-value", f"{dotted(path)} is a {type(value).__name__}", name, expected="JSON-compatible data")
+    return reject(
+        "bad-value", f"{format_path(path)} is a {type(value).__name__}", name, expected="JSON-compatible data"
+    )
 
 
-def _number(value: int | float, name: str, path: Path, warnings: list[Finding]) -> int | float:
+def _normalize_number(value: int | float, name: str, path: KeyPath, warnings: list[Finding]) -> int | float:
     try:
-        number = helm_scalar.rounded(value)
+        number = helm_scalar.round_to_float64(value)
     except (OverflowError, ValueError):
         number = math.inf
     if not math.isfinite(number):
-        reject("bad-number", f"{dotted(path)} is not a finite number", name, found=str(value)[:80])
+        reject("bad-number", f"{format_path(path)} is not a finite number", name, found=str(value)[:80])
     if isinstance(value, int) and number != value:
-        warnings.append(digits_lost(value, (), path))
+        warnings.append(report_lost_precision(value, (), path))
     return number
 
 
-def _key(key: Any, name: str, path: Path) -> str:
+def _normalize_key(key: Any, name: str, path: KeyPath) -> str:
     if isinstance(key, str):
-        check_text(key, Span(name, 0, 0))
+        check_characters(key, Span(name, 0, 0))
         return str(key)
-    text = helm_scalar.key(str(key), key) if isinstance(key, (bool, int, float)) else None
+    text = helm_scalar.convert_key(str(key), key) if isinstance(key, (bool, int, float)) else None
     if text is None:
-        reject("bad-key", f"a key in {dotted(path) or 'the values'} is not a string", name, found=repr(key)[:80])
+        reject("bad-key", f"a key in {format_path(path) or 'the values'} is not a string", name, found=repr(key)[:80])
     return text

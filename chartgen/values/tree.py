@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 
 
-def at(data: Any, path: Sequence[str | int]) -> Any:
+def get_value(data: Any, path: Sequence[str | int]) -> Any:
     """Return the value at a path, or None."""
     for key in path:
         if isinstance(data, Mapping):
@@ -18,12 +18,12 @@ def at(data: Any, path: Sequence[str | int]) -> Any:
     return data
 
 
-def upwards(path: Path) -> Iterator[Path]:
+def iter_ancestors(path: KeyPath) -> Iterator[KeyPath]:
     """Yield the path and its ancestors, nearest first: `("dns", "proxy")`, then `("dns",)`."""
     return (path[:length] for length in range(len(path), 0, -1))
 
 
-def has(data: Any, path: Sequence[str | int]) -> bool:
+def has_path(data: Any, path: Sequence[str | int]) -> bool:
     """Return whether a map key exists at the path, even if its value is null. Lists are not entered."""
     for key in path:
         if not isinstance(data, Mapping) or key not in data:
@@ -32,7 +32,7 @@ def has(data: Any, path: Sequence[str | int]) -> bool:
     return True
 
 
-def replaced(data: Any, path: Path, value: Any) -> Any:
+def replace_value(data: Any, path: KeyPath, value: Any) -> Any:
     """Return a copy of `data` with `value` at a path.
 
     A value along the path that cannot hold the next key becomes a map. Everything off the path is shared with `data`.
@@ -45,48 +45,48 @@ def replaced(data: Any, path: Path, value: Any) -> Any:
         copy = list(data)
     elif isinstance(data, Mapping):
         copy = dict(data)
-    copy[key] = replaced(copy[key] if isinstance(copy, list) else copy.get(key), path[1:], value)
+    copy[key] = replace_value(copy[key] if isinstance(copy, list) else copy.get(key), path[1:], value)
     return copy
 
 
-def removed(data: Any, path: Path) -> Any:
+def remove_value(data: Any, path: KeyPath) -> Any:
     """Return a copy of `data` without the entry at a path, which need not exist."""
-    parent = at(data, path[:-1])
+    parent = get_value(data, path[:-1])
     if isinstance(parent, Mapping):
-        return replaced(data, path[:-1], {key: item for key, item in parent.items() if key != path[-1]})
+        return replace_value(data, path[:-1], {key: item for key, item in parent.items() if key != path[-1]})
     if isinstance(parent, list):
-        return replaced(data, path[:-1], [item for index, item in enumerate(parent) if index != path[-1]])
+        return replace_value(data, path[:-1], [item for index, item in enumerate(parent) if index != path[-1]])
     return data
 
 
-def copied(data: Any) -> Any:
+def copy_tree(data: Any) -> Any:
     """Return a deep copy of the maps and lists in `data`."""
     if isinstance(data, dict):
-        return {key: copied(item) for key, item in data.items()}
+        return {key: copy_tree(item) for key, item in data.items()}
     if isinstance(data, list):
-        return [copied(item) for item in data]
+        return [copy_tree(item) for item in data]
     return data
 
 
-def same(left: Any, right: Any) -> bool:
+def is_identical(left: Any, right: Any) -> bool:
     """Return whether data is equal in value and type: true is not 1, 1.0 is not 1, and -0.0 is not 0.0."""
     if isinstance(left, Mapping) and isinstance(right, Mapping):
-        return left.keys() == right.keys() and all(same(item, right[key]) for key, item in left.items())
+        return left.keys() == right.keys() and all(is_identical(item, right[key]) for key, item in left.items())
     if isinstance(left, list) and isinstance(right, list):
-        return len(left) == len(right) and all(map(same, left, right))
+        return len(left) == len(right) and all(map(is_identical, left, right))
     if type(left) is float is type(right):
         return repr(left) == repr(right)
     return type(left) is type(right) and bool(left == right)
 
 
-def ordered(node: Any) -> Any:
+def sort_keys(node: Any) -> Any:
     """Return a copy with the keys of every map sorted."""
     if isinstance(node, Mapping):
-        return {key: ordered(node[key]) for key in sorted(node, key=str)}
-    return [ordered(item) for item in node] if isinstance(node, list) else node
+        return {key: sort_keys(node[key]) for key in sorted(node, key=str)}
+    return [sort_keys(item) for item in node] if isinstance(node, list) else node
 
 
-def different(data: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
+def diff_from_defaults(data: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str, Any]:
     """Return the values of `data` that differ from `defaults`, with None for each key that `data` lacks."""
     differences: dict[str, Any] = {}
     for key in (*data, *(key for key in defaults if key not in data)):
@@ -97,14 +97,14 @@ def different(data: Mapping[str, Any], defaults: Mapping[str, Any]) -> dict[str,
         elif value is default:
             continue
         elif isinstance(value, Mapping) and isinstance(default, Mapping):
-            if nested := different(value, default):
+            if nested := diff_from_defaults(value, default):
                 differences[key] = nested
-        elif not same(value, default):
+        elif not is_identical(value, default):
             differences[key] = value
     return differences
 
 
-def walk(data: Any, path: Path = (), *, into_lists: bool = True) -> Iterator[tuple[Path, Any]]:
+def walk(data: Any, path: KeyPath = (), *, into_lists: bool = True) -> Iterator[tuple[KeyPath, Any]]:
     """Yield (path, value) for the data and everything nested in it. Enter lists only if `into_lists` is true."""
     yield path, data
     items: Iterable[tuple[Any, Any]] = ()
@@ -116,7 +116,7 @@ def walk(data: Any, path: Path = (), *, into_lists: bool = True) -> Iterator[tup
         yield from walk(item, (*path, key), into_lists=into_lists)
 
 
-def leaves(data: Any, path: Path = ()) -> dict[Path, Any]:
+def collect_leaves(data: Any, path: KeyPath = ()) -> dict[KeyPath, Any]:
     """Return the leaf values by path. Lists and empty maps count as leaves."""
     nodes = walk(data, path, into_lists=False)
     return {path: value for path, value in nodes if not (isinstance(value, Mapping) and value)}

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 
 
-def visible(text: str) -> str:
+def replace_nonprintable(text: str) -> str:
     """Replace each nonprintable character with a space or U+FFFD."""
     if text.isprintable():
         return text
@@ -15,28 +15,28 @@ def _get_replacement(char: str) -> str:
     return " " if char in "\t\u00a0\u3000" else "\ufffd"
 
 
-def plain(text: str) -> str:
+def escape_markdown(text: str) -> str:
     """Escape a string for a Markdown paragraph or table cell."""
-    return re.sub(r"[`*|~]|\](?=\()", r"\\\g<0>", visible(text)).replace("<", "&lt;")
+    return re.sub(r"[`*|~]|\](?=\()", r"\\\g<0>", replace_nonprintable(text)).replace("<", "&lt;")
 
 
-def code(text: str) -> str:
+def format_code_span(text: str) -> str:
     """Format one line as a Markdown code span."""
-    text = visible(text)
+    text = replace_nonprintable(text)
     ticks = "`" * (_measure_longest_backtick_run(text) + 1)
     # Markdown removes one space on each side; it separates the text's own backticks from the outer ones
     space = " " if text[:1] in "` " or text[-1:] in "` " else ""
     return f"{ticks}{space}{text}{space}{ticks}"
 
 
-def code_in_cell(text: str) -> str:
+def format_code_cell(text: str) -> str:
     """Format one line as a Markdown code span for a table cell."""
-    return code(text).replace("|", "\\|")
+    return format_code_span(text).replace("|", "\\|")
 
 
-def block(lines: Iterable[str], language: str = "") -> list[str]:
+def format_code_block(lines: Iterable[str], language: str = "") -> list[str]:
     """Format lines as a fenced Markdown code block."""
-    escaped = [visible(line) for line in lines]
+    escaped = [replace_nonprintable(line) for line in lines]
     fence = "`" * max([3, *(_measure_longest_backtick_run(line) + 1 for line in escaped)])
     return [f"{fence}{language}", *escaped, fence]
 

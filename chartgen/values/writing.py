@@ -7,7 +7,7 @@ from contextlib import suppress
 from io import FileIO
 from pathlib import Path
 
-from chartgen.values.files import naming
+from chartgen.values.files import add_filename_to_errors
 
 # The directory is read-only, the file belongs to another user, or the file is a bind mount.
 _CANNOT_RENAME = (errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY)
@@ -15,7 +15,7 @@ _CANNOT_RENAME = (errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY)
 
 def write_file(path: str | os.PathLike[str], content: bytes) -> None:
     """Create or replace a file, keeping its owner, its mode and any links to it. Raise OSError with the file's name."""
-    with naming(path):
+    with add_filename_to_errors(path):
         if is_stream(path):
             with Path(path).open("wb") as stream:
                 stream.write(content)

@@ -13,10 +13,10 @@ from yaml.error import YAMLError
 
 from chartgen import bundle
 from chartgen.findings import Finding, Span, running_command
-from chartgen.values.findings import too_deep
-from chartgen.values.yaml_text import YamlText, parser
+from chartgen.values.findings import report_too_deep
+from chartgen.values.yaml_text import YamlLoader, YamlText
 
-BRACES = "quote strings that start with {{"
+QUOTE_BRACES_HINT = "quote strings that start with {{"
 # a line that is a template action, or has one as its value
 _BARE_ACTION = r"(?P<before>\s*(?:-\s+)?(?:[\w./$\"'-]+:\s+)?)(?:\{(?:\{|%|#)|%\{|\$\{[^{}]*\}\s*$)"
 _ACTION = r"\{\{.*?\}\}|\{%.*?%\}|\{#.*?#\}|[%$]\{.*?\}"
@@ -27,27 +27,27 @@ _HELM_OBJECTS = r"\.(Release|Chart|Capabilities|Template)\b"
 _MISSING_COLON = "could not find expected ':'"
 
 
-def syntax_error(text: YamlText, error: Any) -> list[Finding]:
+def diagnose_syntax_error(text: YamlText, error: Any) -> list[Finding]:
     """Convert a PyYAML `MarkedYAMLError` to findings that identify its likely cause."""
     mark, context_mark = error.problem_mark or error.context_mark, error.context_mark
     if context_mark is not None and _MISSING_COLON in str(error.problem):
         # the parser stops below the offending line
         mark = context_mark
-    span = text.span(mark) if mark is not None else Span(text.name, 1, 1)
+    span = text.make_span(mark) if mark is not None else Span(text.name, 1, 1)
     problem = str(error.problem or error.context)
     if "nesting depth" in problem:
-        return [too_deep(span)]
-    if findings := other_file(text) or unrendered_template(text) or _copied_along(text):
+        return [report_too_deep(span)]
+    if findings := detect_non_values_file(text) or detect_unrendered_template(text) or _detect_pasted_text(text):
         return findings
     if "<document start>" in problem:
         return _check_first_key_indent(text, span) or [
             Finding("several-documents", "unexpected content after the end of the document", spans=(span,))
         ]
-    spans = (span,) if context_mark is None or context_mark.line == mark.line else (span, text.span(context_mark))
-    return [Finding("yaml-syntax", f"invalid YAML: {problem}", spans=spans, hint=_hint_for_syntax_error(problem, span))]
+    spans = (span,) if context_mark is None or context_mark.line == mark.line else (span, text.make_span(context_mark))
+    return [Finding("yaml-syntax", f"invalid YAML: {problem}", spans=spans, hint=_suggest_syntax_fix(problem, span))]
 
 
-def _hint_for_syntax_error(problem: str, span: Span) -> str:
+def _suggest_syntax_fix(problem: str, span: Span) -> str:
     rest = span.text[span.column - 1 :]
     indentation = span.text[: len(span.text) - len(span.text.lstrip())]
     if rest.startswith("\t") or indentation.endswith("\t"):
@@ -57,31 +57,31 @@ def _hint_for_syntax_error(problem: str, span: Span) -> str:
     if rest[:1] in ("@", "`", "%", "|", ">") and "cannot start" in problem:
         return f"quote strings that start with {rest[0]}"
     if "{{" in span.text:
-        return BRACES
+        return QUOTE_BRACES_HINT
     return next(
-        (hint for phrase, hint in bundle.table("yaml_mistakes")["syntax_hints"].items() if phrase in problem), ""
+        (hint for phrase, hint in bundle.load_table("yaml_mistakes")["syntax_hints"].items() if phrase in problem), ""
     )
 
 
-def other_file(text: YamlText) -> list[Finding]:
+def detect_non_values_file(text: YamlText) -> list[Finding]:
     """Return an error if the file is not a values file at all, such as a web page or an encrypted file."""
     file = "FILE" if text.name.startswith("<") else shlex.quote(text.name)
-    for row in bundle.table("yaml_mistakes")["other_files"]:
+    for row in bundle.load_table("yaml_mistakes")["other_files"]:
         if re.match(row["start"], text.text, re.IGNORECASE):
             span, hint = Span(text.name, 1, 1, 0, text.lines[0]), row["hint"]
             if row["code"] == "encrypted-values":
-                hint = running_command.piped(hint.format(file=file), file, "decrypt the values first: ")
+                hint = running_command.suggest_pipe(hint.format(file=file), file, "decrypt the values first: ")
             return [Finding(row["code"], row["message"], spans=(span,), hint=hint)]
     return []
 
 
-def _copied_along(text: YamlText) -> list[Finding]:
+def _detect_pasted_text(text: YamlText) -> list[Finding]:
     """Return errors for stray pasted characters, if the text is valid YAML without them."""
     findings = []
     repaired = text.text
-    for row in bundle.table("yaml_mistakes")["pasted_text"]:
+    for row in bundle.load_table("yaml_mistakes")["pasted_text"]:
         if match := re.search(row["pattern"], text.text):
-            line, column = text.line_and_column(match.start("it"))
+            line, column = text.locate_offset(match.start("it"))
             span = Span(text.name, line, column, column + 1, text.lines[line - 1])
             findings.append(Finding("yaml-syntax", row["message"], spans=(span,), hint=row["hint"]))
             repaired = re.sub(row["pattern"], row["replacement"], repaired)
@@ -101,7 +101,7 @@ def _check_first_key_indent(text: YamlText, span: Span) -> list[Finding]:
     return [Finding("first-key-indented", message, spans=spans)] if indent > span_indent else []
 
 
-def unrendered_template(text: YamlText) -> list[Finding]:
+def detect_unrendered_template(text: YamlText) -> list[Finding]:
     """Return an error if the text is another tool's template that is valid YAML without its actions."""
     lines, action_rows = list(text.lines), []
     for number, line in enumerate(text.lines):
@@ -137,7 +137,7 @@ def unrendered_template(text: YamlText) -> list[Finding]:
     return [Finding("unrendered-template", message, spans=spans, expected=expected, hint=hint)]
 
 
-def placeholder_in_comment(span: Span) -> Finding | None:
+def detect_placeholder_comment(span: Span) -> Finding | None:
     """Return a warning if the value at `span` is `#{x}` or `#{{ x }}`, which YAML reads as a comment.
 
     Azure DevOps and Octopus use these placeholders.
@@ -151,9 +151,9 @@ def placeholder_in_comment(span: Span) -> Finding | None:
     return Finding("unrendered-template", message, "unwise", spans=spans, hint=hint)
 
 
-def look_alike(value: str, span: Span) -> Finding | None:
+def detect_look_alike(value: str, span: Span) -> Finding | None:
     """Return a warning if an unquoted string has a character that only resembles YAML syntax."""
-    for row in bundle.table("yaml_mistakes")["look_alikes"]:
+    for row in bundle.load_table("yaml_mistakes")["look_alikes"]:
         if match := re.match(row["pattern"], value):
             message = f"U+{ord(match['it']):04X} only looks like a {row['name']}; YAML reads it as part of the string"
             hint = f"use {row['replacement']}, or quote the string if the character is intended"
@@ -172,6 +172,6 @@ def _is_yaml(lines: Sequence[str]) -> bool:
         return all(map(has_plain_keys, node.value))
 
     try:
-        return has_plain_keys(parser("\n".join(lines)).get_single_node())
+        return has_plain_keys(YamlLoader("\n".join(lines)).get_single_node())
     except (YAMLError, ValueError, RecursionError):
         return False

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from chartgen import compile
-from chartgen.diagram.svg import svg
-from chartgen.diagram.topology import installation
+from chartgen.diagram.svg import render_svg
+from chartgen.diagram.topology import derive_topology
 from tests.support import compiled
 from tests.support.commands import run_chartgen
 from tests.support.paths import ROOT
@@ -49,7 +49,7 @@ document.getElementById("measured").textContent = JSON.stringify(found);
 pytestmark = pytest.mark.skipif(CHROMIUM is None, reason="there is no Chromium here")
 
 
-def measured(text: str, folder: Path, width: int) -> Any:
+def measure_page(text: str, folder: Path, width: int) -> Any:
     """Return the browser's measurements at a window width. Fail on console output."""
     (folder / "page.html").write_text(text.replace("</body>", f"{MEASURE}</body>"), encoding="utf-8")
     # Chromium does not start for root without this
@@ -68,10 +68,14 @@ def measured(text: str, folder: Path, width: int) -> Any:
 # Chromium's own windows are at least 500 pixels wide
 @pytest.mark.parametrize("width", [500, 1400])
 def test_diagram_text_does_not_overlap(width: int, tmp_path: Path) -> None:
-    states = [installation([data for _, data in compile(path, strict=False).objects()]) for path in compiled.EXAMPLES]
-    pictures = [svg(state) for state in states] + [svg(new, old) for old, new in itertools.pairwise(states)]
+    states = [
+        derive_topology([data for _, data in compile(path, strict=False).objects()]) for path in compiled.EXAMPLES
+    ]
+    pictures = [render_svg(state) for state in states] + [
+        render_svg(new, old) for old, new in itertools.pairwise(states)
+    ]
     rows = "".join(f'<div style="width: 34rem">{picture}</div>' for picture in pictures)
-    found = measured(f"<!doctype html><meta charset=utf-8><body>{rows}</body>", tmp_path, width)
+    found = measure_page(f"<!doctype html><meta charset=utf-8><body>{rows}</body>", tmp_path, width)
     assert (found["out"], found["over"]) == ([], [])
 
 
@@ -83,4 +87,4 @@ def test_report_fits_the_window(more: tuple[str, ...], width: int, tmp_path: Pat
     values.write_bytes((ROOT / "examples" / "gateways.yaml").read_bytes())
     made = run_chartgen("page", "-f", str(values), *more)
     assert made.returncode == 0, made.stderr
-    assert measured(made.stdout, tmp_path, width) == {"wide": 0, "out": [], "over": []}
+    assert measure_page(made.stdout, tmp_path, width) == {"wide": 0, "out": [], "over": []}

@@ -17,7 +17,7 @@ from hypothesis import strategies as st
 import chartgen
 from chartgen import schema
 from chartgen.chart import archive
-from chartgen.chart.archive import gzipped
+from chartgen.chart.archive import compress_gzip
 from tests.support import engine
 from tests.support.paths import ROOT
 from tests.support.sampling import sample_size
@@ -57,23 +57,24 @@ def test_build_is_reproducible_across_environments(example: str, tmp_path: Path)
 def test_helm_renders_archive_and_directory_alike(tmp_path: Path) -> None:
     chart = chartgen.compile(BASE)
     folder, archive = chart.write(tmp_path / "consul"), chart.write_archive(tmp_path / "consul.tgz")
-    assert engine.objects(archive) == engine.objects(folder)
+    assert engine.render_objects(archive) == engine.render_objects(folder)
 
 
 @pytest.mark.parametrize("size", [0, 1, 0xFFFF, 0x10000, 0x1FFFE, 200_000])
 def test_compressed_data_is_gzip(size: int) -> None:
     data = bytes(number * 7 % 251 for number in range(size))
-    assert gzip.decompress(gzipped(data)) == data
+    assert gzip.decompress(compress_gzip(data)) == data
 
 
 def test_compressor_output_is_pinned() -> None:
     """Detect a libdeflate version that produces different bytes."""
     data = b"".join(f"{number % 97} consul {number * number % 1013}\n".encode() for number in range(20_000))
     assert (
-        hashlib.sha256(gzipped(data)).hexdigest() == "364dc6765b64f7eb4beb3d8a7642976579037965c53b9c841b125dabffa14d09"
+        hashlib.sha256(compress_gzip(data)).hexdigest()
+        == "364dc6765b64f7eb4beb3d8a7642976579037965c53b9c841b125dabffa14d09"
     )
     # no name, no time, no operating system
-    assert gzipped(data)[:10] == bytes.fromhex("1f8b08000000000000ff")
+    assert compress_gzip(data)[:10] == bytes.fromhex("1f8b08000000000000ff")
 
 
 def test_key_order_does_not_matter() -> None:
@@ -100,7 +101,7 @@ PATHS = st.lists(NAMES, min_size=1, max_size=4).map("/".join)
 @given(st.dictionaries(PATHS, st.text(st.characters(codec="utf-8"), max_size=1100), max_size=6))
 @example({"templates/" + "a" * 98: "long", "b": "", "c": "\0" * 512, "d": "é" * 512})
 def test_archive_round_trips_any_files(files: dict[str, str]) -> None:
-    with tarfile.open(fileobj=io.BytesIO(archive.tgz("consul", files))) as tar:
+    with tarfile.open(fileobj=io.BytesIO(archive.pack_chart("consul", files))) as tar:
         found = {member.name: tar.extractfile(member).read().decode() for member in tar}  # type: ignore[union-attr]
     assert found == {f"consul/{path}": text for path, text in files.items()}
 
@@ -128,7 +129,7 @@ def test_frozen_values_cannot_be_changed_at_install_time(change: dict[str, Any],
 @pytest.mark.parametrize("release", ["a", "r" * 33, "123", "true", "1e3"])
 def test_object_names_follow_the_release_name(release: str, tmp_path: Path) -> None:
     folder = chartgen.compile({"server": {"replicas": 3}}).write(tmp_path / "consul")
-    service = next(one for one in engine.objects(folder, release=release) if one["kind"] == "StatefulSet")
+    service = next(one for one in engine.render_objects(folder, release=release) if one["kind"] == "StatefulSet")
     assert service["metadata"]["name"] == f"{release}-consul"[:63].removesuffix("-") + "-server"
     assert service["metadata"]["labels"]["release"] == release
 
@@ -138,11 +139,11 @@ def test_overlong_release_name_is_rejected(tmp_path: Path) -> None:
 
     folder = chartgen.compile({"server": {"replicas": 3}}).write(tmp_path / "consul")
     with pytest.raises(helm_python.HelmError, match="at most 33 characters"):
-        engine.objects(folder, release="r" * 34)
+        engine.render_objects(folder, release="r" * 34)
 
 
-def nulls(node: Any) -> Any:
-    return {key: nulls(value) for key, value in node.items()} if isinstance(node, dict) and node else None
+def replace_with_nulls(node: Any) -> Any:
+    return {key: replace_with_nulls(value) for key, value in node.items()} if isinstance(node, dict) and node else None
 
 
 @pytest.mark.parametrize(
@@ -151,7 +152,7 @@ def nulls(node: Any) -> Any:
         {"global": {"name": None}},
         {"server": {"enabled": None}},
         {"server": {"limits": None}},
-        *({section: nulls(standard)} for section, standard in schema.defaults().items()),
+        *({section: replace_with_nulls(standard)} for section, standard in schema.load_defaults().items()),
     ],
     ids=lambda values: ".".join([*values, *(next(iter(values.values())) if len(str(values)) < 40 else "*")]),
 )
@@ -162,5 +163,5 @@ def test_null_removes_a_default_or_is_rejected(values: dict[str, Any], tmp_path:
 
 
 def test_null_name_is_derived_from_the_release(tmp_path: Path) -> None:
-    objects = engine.objects(chartgen.compile({"global": {"name": None}}).write(tmp_path), release="blue")
+    objects = engine.render_objects(chartgen.compile({"global": {"name": None}}).write(tmp_path), release="blue")
     assert "blue-consul-server" in {one["metadata"]["name"] for one in objects}

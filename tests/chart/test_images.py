@@ -20,9 +20,9 @@ def test_sbom_lists_the_images(monkeypatch: pytest.MonkeyPatch) -> None:
             "prometheus": {"enabled": True},
         }
     )
-    found = listing.images(data for _, data in chart.objects())
-    text = sbom.cyclonedx(found, "consul", "1.2.3")
-    assert text == sbom.cyclonedx(found, "consul", "1.2.3")
+    found = listing.collect_images(data for _, data in chart.objects())
+    text = sbom.format_cyclonedx(found, "consul", "1.2.3")
+    assert text == sbom.format_cyclonedx(found, "consul", "1.2.3")
     assert JsonStrictValidator(SchemaVersion.V1_6).validate_str(text) is None
     bill = json.loads(text)
     assert "timestamp" not in bill["metadata"]
@@ -39,9 +39,9 @@ def test_sbom_lists_the_images(monkeypatch: pytest.MonkeyPatch) -> None:
         "name": "chartgen:used-by",
         "value": "StatefulSet/consul-consul-server container consul",
     } in consul["properties"]
-    assert sbom.cyclonedx(found[1:], "consul", "1.2.3") != text
+    assert sbom.format_cyclonedx(found[1:], "consul", "1.2.3") != text
     monkeypatch.setenv("SOURCE_DATE_EPOCH", "1767225600")
-    assert json.loads(sbom.cyclonedx(found, "consul"))["metadata"]["timestamp"].startswith("2026-01-01T00:00:00")
+    assert json.loads(sbom.format_cyclonedx(found, "consul"))["metadata"]["timestamp"].startswith("2026-01-01T00:00:00")
 
 
 def test_images_command_reads_charts_and_values(tmp_path: Path) -> None:

@@ -7,20 +7,20 @@ import pytest
 
 import chartgen
 from chartgen.chart import index
-from chartgen.chart.published import released
+from chartgen.chart.published import read_published_charts
 from chartgen.values import source
 from tests.support import engine
 from tests.support.commands import run_chartgen
 
 
-def published(folder: Path, *versions: str) -> str:
+def publish_versions(folder: Path, *versions: str) -> str:
     for version in versions:
         chartgen.compile({}, version=version).publish(folder)
     return (folder / "index.yaml").read_text(encoding="utf-8")
 
 
 def test_index_matches_helm_except_for_timestamps(tmp_path: Path) -> None:
-    published(tmp_path, "0.1.0", "0.10.0", "0.9.0", "1.0.0-rc.1")
+    publish_versions(tmp_path, "0.1.0", "0.10.0", "0.9.0", "1.0.0-rc.1")
     ours = source.read_file(str(tmp_path / "index.yaml")).data
     (tmp_path / "index.yaml").unlink()
     helm_python.repo_index_generate(str(tmp_path))
@@ -32,18 +32,18 @@ def test_index_matches_helm_except_for_timestamps(tmp_path: Path) -> None:
 
 
 def test_index_does_not_depend_on_build_order(tmp_path: Path) -> None:
-    assert published(tmp_path / "a", "0.1.0", "0.2.0", "0.10.0") == published(
+    assert publish_versions(tmp_path / "a", "0.1.0", "0.2.0", "0.10.0") == publish_versions(
         tmp_path / "b", "0.10.0", "0.1.0", "0.2.0"
     )
 
 
 def test_timestamp_comes_from_source_date_epoch(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert "created" not in published(tmp_path, "0.1.0")
-    monkeypatch.setenv(index.EPOCH, "1767225600")
-    text = published(tmp_path, "0.2.0")
+    assert "created" not in publish_versions(tmp_path, "0.1.0")
+    monkeypatch.setenv(index.EPOCH_VARIABLE, "1767225600")
+    text = publish_versions(tmp_path, "0.2.0")
     assert text.count("created: ") == 1
     assert source.read_text(text, "index").data["generated"] == "2026-01-01T00:00:00Z"
-    monkeypatch.setenv(index.EPOCH, "now")
+    monkeypatch.setenv(index.EPOCH_VARIABLE, "now")
     done = run_chartgen("build", "-f", "-", stdin="{}", cwd=tmp_path)
     assert (done.returncode, "error[bad-epoch]" in done.stderr) == (2, True)
 
@@ -53,7 +53,7 @@ def test_entries_of_other_tools_are_kept(tmp_path: Path) -> None:
     (tmp_path / "index.yaml").write_text(
         f"apiVersion: v1\nserverInfo: {{contextPath: /x}}\nentries:\n  {other}", encoding="utf-8"
     )
-    text = published(tmp_path, "0.1.0")
+    text = publish_versions(tmp_path, "0.1.0")
     read = source.read_text(text, "index").data
     assert list(read["entries"]) == ["consul", "vault"]
     assert read["serverInfo"] == {"contextPath": "/x"}
@@ -72,21 +72,21 @@ def test_invalid_index_is_reported_and_unchanged(text: str, tmp_path: Path) -> N
 
 
 def test_empty_file_counts_as_no_index(tmp_path: Path) -> None:
-    published(tmp_path, "0.1.0")
+    publish_versions(tmp_path, "0.1.0")
     (tmp_path / "index.yaml").write_text("")
-    assert released(tmp_path).entry("consul", "0.1.0") is not None
+    assert read_published_charts(tmp_path).find_entry("consul", "0.1.0") is not None
 
 
 @pytest.mark.slow
 def test_index_with_thousands_of_versions_is_updated(tmp_path: Path) -> None:
-    published(tmp_path, "0.1.0")
-    known = index.read(tmp_path)
+    publish_versions(tmp_path, "0.1.0")
+    known = index.read_index(tmp_path)
     (first,) = known.entries["consul"]
     # more than the size limit for values files
     many = [{**first, "version": f"0.{minor}.{patch}"} for minor in range(50) for patch in range(100)]
-    (tmp_path / "index.yaml").write_text(known.with_entries(many).text(), encoding="utf-8")
-    published(tmp_path, "0.49.100")
-    assert len(index.read(tmp_path).entries["consul"]) == 5001
+    (tmp_path / "index.yaml").write_text(known.with_entries(many).format_yaml(), encoding="utf-8")
+    publish_versions(tmp_path, "0.49.100")
+    assert len(index.read_index(tmp_path).entries["consul"]) == 5001
 
 
 @pytest.mark.parametrize(
@@ -100,18 +100,18 @@ def test_index_with_thousands_of_versions_is_updated(tmp_path: Path) -> None:
 )  # fmt: skip
 def test_index_is_parsed_like_values(text: str, tmp_path: Path) -> None:
     (tmp_path / "index.yaml").write_text(text)
-    found, expected = index.read(tmp_path), source.read_text(text, "index").data
+    found, expected = index.read_index(tmp_path), source.read_text(text, "index").data
     assert {name: list(known) for name, known in found.entries.items()} == expected.pop("entries")
     assert found.other == expected
 
 
 def test_duplicate_chart_key_is_reported(tmp_path: Path) -> None:
-    published(tmp_path, "0.1.0")
+    publish_versions(tmp_path, "0.1.0")
     text = (tmp_path / "index.yaml").read_text("utf-8")
     entries = text.partition("entries:\n")[2]
     (tmp_path / "index.yaml").write_text(text + entries)
     with pytest.raises(chartgen.Rejected) as rejected:
-        index.read(tmp_path)
+        index.read_index(tmp_path)
     assert [found.code for found in rejected.value.diagnostics] == ["duplicate-key", "bad-index"]
 
 
@@ -148,11 +148,11 @@ def test_size_limits_for_values_do_not_apply(tmp_path: Path) -> None:
         for number in range(10_001)
     )
     (tmp_path / "index.yaml").write_text(f"apiVersion: v1\nentries:\n  big:\n{rows}", encoding="utf-8")
-    assert len(index.read(tmp_path).entries["big"]) == 10_001
+    assert len(index.read_index(tmp_path).entries["big"]) == 10_001
 
 
 @pytest.mark.parametrize("text", ["entries:\n  a: []\n  a: []\n", "entries: {a: [], a: []} # *a\n"])
 def test_duplicate_entry_is_reported(text: str, tmp_path: Path) -> None:
     (tmp_path / "index.yaml").write_text(text)
     with pytest.raises(chartgen.Rejected, match="twice"):
-        index.read(tmp_path)
+        index.read_index(tmp_path)

@@ -21,7 +21,7 @@ from tests.support.paths import ROOT
 EXAMPLES = sorted((ROOT / "examples").glob("*.yaml"))
 
 
-def notes(values: Any, folder: Path) -> str:
+def render_notes(values: Any, folder: Path) -> str:
     out = engine.render(chartgen.compile(values).write(folder), release="mesh", namespace="net")
     return out["templates/NOTES.txt"]
 
@@ -29,7 +29,7 @@ def notes(values: Any, folder: Path) -> str:
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.stem)
 def test_notes_refer_only_to_existing_objects(example: Path, tmp_path: Path) -> None:
     """Each object in a command is part of the chart or is created by one of its Jobs."""
-    chart = compiled.chart(example)
+    chart = compiled.get_chart(example)
     text = engine.render(chart.write(tmp_path / "c"), release="mesh", namespace="net")["templates/NOTES.txt"]
     found = {f"{one['kind']}/{one['metadata']['name']}".lower() for _, one in chart.objects("mesh", "net")}
     for kind, name in re.findall(r"(service|statefulset)[ /]([a-z0-9-]+)", text):
@@ -41,17 +41,17 @@ def test_notes_refer_only_to_existing_objects(example: Path, tmp_path: Path) -> 
 
 
 def test_notes_explain_how_to_reach_the_ui(tmp_path: Path) -> None:
-    plain = notes({"server": {"replicas": 1}}, tmp_path / "a")
+    plain = render_notes({"server": {"replicas": 1}}, tmp_path / "a")
     assert "port-forward service/mesh-consul-ui 8500:80 --namespace net" in plain
     assert "helm upgrade mesh" in plain and "bootstrap" not in plain
     tls = {
         "global": {"tls": {"enabled": True}},
         "ui": {"service": {"type": "LoadBalancer", "port": {"https": 8443}}},
     }
-    assert "https://ADDRESS:8443/ui/" in notes(tls, tmp_path / "b")
+    assert "https://ADDRESS:8443/ui/" in render_notes(tls, tmp_path / "b")
     hosts = {"ui": {"ingress": {"enabled": True, "hosts": [{"host": "consul.example.com", "paths": ["/"]}]}}}
-    assert "consul.example.com" in notes(hosts, tmp_path / "c")
-    assert "localhost" not in notes({"server": {"enabled": False}, "ui": {"enabled": False},
+    assert "consul.example.com" in render_notes(hosts, tmp_path / "c")
+    assert "localhost" not in render_notes({"server": {"enabled": False}, "ui": {"enabled": False},
                                      "externalServers": {"enabled": True, "hosts": ["x"]}}, tmp_path / "d")  # fmt: skip
 
 
@@ -85,7 +85,7 @@ def test_manifests_are_in_helm_install_order() -> None:
 def test_manifests_omit_pre_delete_hooks() -> None:
     """A cleanup Job must not be applied together with the objects that it deletes."""
     path = ROOT / "examples/secure.yaml"
-    chart = compiled.chart(path)
+    chart = compiled.get_chart(path)
     plain, everything = chart.manifests(), chart.manifests(every_hook=True)
     assert "pre-delete" not in plain and "pre-delete" in everything
     left_out = everything.count("\n---\n") - plain.count("\n---\n")
@@ -98,21 +98,21 @@ def test_invalid_release_or_namespace_is_rejected(arguments: list[str]) -> None:
     assert run_chartgen("render", *arguments).returncode == 2
 
 
-def leaves(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], Any]]:
+def walk_leaves(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], Any]]:
     if isinstance(node, dict) and node:
         for key, item in node.items():
-            yield from leaves(item, (*path, key))
+            yield from walk_leaves(item, (*path, key))
     else:
         yield path, node
 
 
-def with_changed(values: Any, path: tuple[str, ...], value: Any) -> Any:
+def replace_value(values: Any, path: tuple[str, ...], value: Any) -> Any:
     if not path:
         return value
-    return {**values, path[0]: with_changed(values.get(path[0], {}), path[1:], value)}
+    return {**values, path[0]: replace_value(values.get(path[0], {}), path[1:], value)}
 
 
-def other(value: Any) -> Any:
+def make_different_value(value: Any) -> Any:
     if isinstance(value, bool):
         return not value
     if isinstance(value, (int, float)):
@@ -122,24 +122,24 @@ def other(value: Any) -> Any:
     return {"x": 1} if isinstance(value, dict) else f"{value or ''}x"
 
 
-def refusal(folder: Path, values: dict[str, Any]) -> str:
+def get_helm_error(folder: Path, values: dict[str, Any]) -> str:
     with pytest.raises(helm_python.HelmError) as refused:
         engine.render(folder, values=values)
     return str(refused.value)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("change", [other, lambda value: None], ids=["changed", "removed"])
+@pytest.mark.parametrize("change", [make_different_value, lambda value: None], ids=["changed", "removed"])
 def test_helm_lists_each_changed_value(change: Callable[[Any], Any], tmp_path: Path) -> None:
-    chart = compiled.chart(ROOT / "examples/secure.yaml")
+    chart = compiled.get_chart(ROOT / "examples/secure.yaml")
     given: dict[str, Any] = {}
     changed = []
-    for path, value in leaves(chart.values):
+    for path, value in walk_leaves(chart.values):
         if change(value) != value:
-            given = with_changed(given, path, change(value))
+            given = replace_value(given, path, change(value))
             changed.append(path)
     assert len(changed) > 300
-    text = refusal(chart.write(tmp_path / "consul"), given)
+    text = get_helm_error(chart.write(tmp_path / "consul"), given)
     listed = set(re.findall(r"^  (\S+) is set to", text, re.MULTILINE))
     assert [path for path in changed if not any(".".join(path[:n]) in listed for n in range(1, 9))] == []
 
@@ -160,8 +160,8 @@ def test_helm_lists_each_changed_value(change: Callable[[Any], Any], tmp_path: P
     ids=str,
 )
 def test_helm_reports_that_values_are_frozen(values: dict[str, Any], line: str, tmp_path: Path) -> None:
-    chart = compiled.chart(ROOT / "examples/secure.yaml")
-    text = refusal(chart.write(tmp_path / "consul"), values)
+    chart = compiled.get_chart(ROOT / "examples/secure.yaml")
+    text = get_helm_error(chart.write(tmp_path / "consul"), values)
     assert f"\n  {line}\n" in text
     assert "the values of consul are baked into the chart" in text and "see the chart's README.md" in text
 
@@ -179,7 +179,7 @@ def test_helm_accepts_the_values_file_of_the_chart(tmp_path: Path) -> None:
 
 
 def test_schema_describes_the_values() -> None:
-    chart = compiled.chart(ROOT / "examples/secure.yaml")
+    chart = compiled.get_chart(ROOT / "examples/secure.yaml")
     schema = json.loads(chart.files["values.schema.json"])
     assert schema["properties"]["server"]["properties"]["replicas"] == {"default": 3}
     validator = jsonschema_rs.Draft7Validator(schema)
@@ -189,7 +189,7 @@ def test_schema_describes_the_values() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("path", [*EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
 def test_chart_rebuilds_from_its_own_values(path: Path, tmp_path: Path) -> None:
-    chart = compiled.chart(path)
+    chart = compiled.get_chart(path)
     # the chart names its files of values
     (tmp_path / path.name).write_text(chart.files["values.yaml"], encoding="utf-8")
     assert chartgen.compile(tmp_path / path.name).files == chart.files
@@ -210,4 +210,4 @@ def test_two_releases_share_only_crds() -> None:
 
 def test_chart_requires_the_minimum_kubernetes_version() -> None:
     major, minor = kube_version.OLDEST
-    assert components.chart()["kubeVersion"] == f">={major}.{minor}.0-0"
+    assert components.load_chart_metadata()["kubeVersion"] == f">={major}.{minor}.0-0"

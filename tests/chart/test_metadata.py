@@ -28,7 +28,7 @@ charts:
 """
 
 
-def chart_yaml(folder: Path) -> Any:
+def read_chart_yaml(folder: Path) -> Any:
     return yaml12.parse_yaml((folder / "Chart.yaml").read_text(encoding="utf-8"))
 
 
@@ -39,7 +39,7 @@ def test_build_file_sets_maintainers(tmp_path: Path) -> None:
     done = run_chartgen("build", cwd=tmp_path)
     assert done.returncode == 0, done.stderr
     folder = tmp_path / "charts/consul-eu/0.1.0"
-    about = chart_yaml(folder)
+    about = read_chart_yaml(folder)
     assert about["maintainers"] == [MAINTAINER]
     assert about["sources"] == ["https://git.example.com/eu"]
     assert about["home"] == "https://wiki.example.com/consul"
@@ -59,7 +59,7 @@ def test_options_set_maintainers(tmp_path: Path) -> None:
         "https://git.example.com",
     ]
     assert run_chartgen("build", "--set", "server.replicas=3", *options, cwd=tmp_path).returncode == 0
-    about = chart_yaml(tmp_path / "charts/consul/0.1.0")
+    about = read_chart_yaml(tmp_path / "charts/consul/0.1.0")
     assert about["maintainers"] == [MAINTAINER, {"name": "Ann"}]
     assert about["sources"] == ["https://git.example.com"]
 
@@ -85,7 +85,7 @@ def test_app_version_is_the_deployed_consul_version(image: str, version: str) ->
     assert f"\nConsul {version} for Kubernetes" in chart.files["README.md"]
     # the image does not determine the Consul version of the rebuild
     files = {name: text.encode() for name, text in chart.files.items()}
-    assert recompile.compiled("chart", files, chart.chart_yaml).files == chart.files
+    assert recompile.recompile_chart("chart", files, chart.chart_yaml).files == chart.files
 
 
 def test_readme_command_rebuilds_the_chart(tmp_path: Path) -> None:
@@ -107,5 +107,5 @@ def test_readme_command_rebuilds_the_chart(tmp_path: Path) -> None:
     changed = run_chartgen(*shlex.split(command), cwd=tmp_path)
     assert changed.returncode == 0 and "different-cluster" not in changed.stderr, changed.stderr
     assert [path.name for path in sorted((tmp_path / "charts").glob("*.tgz"))] == ["ours-0.1.0.tgz", "ours-0.1.1.tgz"]
-    assert chart_yaml(tmp_path / "charts/ours/0.1.1")["maintainers"] == [MAINTAINER]
-    assert chart_yaml(tmp_path / "charts/ours/0.1.1")["sources"] == ["https://git.example.com"]
+    assert read_chart_yaml(tmp_path / "charts/ours/0.1.1")["maintainers"] == [MAINTAINER]
+    assert read_chart_yaml(tmp_path / "charts/ours/0.1.1")["sources"] == ["https://git.example.com"]

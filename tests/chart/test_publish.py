@@ -16,16 +16,16 @@ from pathlib import Path
 import pytest
 
 import chartgen
-from chartgen.chart.published import released
+from chartgen.chart.published import read_published_charts
 from chartgen.values import source
 from tests.support.commands import run_process
-from tests.support.directories import names, written
+from tests.support.directories import list_names, read_files
 
 VALUES = {"server": {"replicas": 3}}
 PUBLISHED = {"consul", "consul-0.1.0.tgz", "index.yaml"}
 
 
-def archived(path: Path) -> dict[str, bytes]:
+def read_archive(path: Path) -> dict[str, bytes]:
     with tarfile.open(fileobj=io.BytesIO(path.read_bytes())) as tar:
         return {one.name.partition("/")[2]: tar.extractfile(one).read() for one in tar.getmembers()}  # type: ignore[union-attr]
 
@@ -34,9 +34,9 @@ def test_directory_and_archive_have_the_same_files(tmp_path: Path) -> None:
     chart = chartgen.compile(VALUES)
     for _ in range(2):
         made = chart.publish(tmp_path)
-        assert written(made.folder) == archived(made.archive)
-        assert names(tmp_path) == PUBLISHED
-        assert names(tmp_path / "consul") == {"0.1.0"}
+        assert read_files(made.folder) == read_archive(made.archive)
+        assert list_names(tmp_path) == PUBLISHED
+        assert list_names(tmp_path / "consul") == {"0.1.0"}
 
 
 @pytest.mark.parametrize("what", ["folder", "archive"])
@@ -50,14 +50,14 @@ def test_unrelated_directory_is_not_overwritten(what: str, tmp_path: Path) -> No
     if what == "folder":
         with pytest.raises(FileExistsError):
             chart.write(taken)
-    assert names(taken) == {"thesis.tex"}
+    assert list_names(taken) == {"thesis.tex"}
     assert {path.name for path in tmp_path.rglob("*") if path.name.startswith(".")} == set()
 
 
 def test_failure_restores_the_old_chart(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     made = chartgen.compile(VALUES).publish(tmp_path)
     folder, archive = made.folder, made.archive
-    before = written(folder), archive.read_bytes()
+    before = read_files(folder), archive.read_bytes()
     # versions that are not in the index are unpublished and may be replaced
     index = tmp_path / "index.yaml"
     index.write_text("entries: {}\n")
@@ -71,7 +71,7 @@ def test_failure_restores_the_old_chart(tmp_path: Path, monkeypatch: pytest.Monk
     monkeypatch.setattr(Path, "replace", fails)
     with pytest.raises(KeyboardInterrupt):
         chartgen.compile({"server": {"replicas": 5}}).publish(tmp_path)
-    assert (written(folder), archive.read_bytes()) == before
+    assert (read_files(folder), archive.read_bytes()) == before
     assert index.read_text() == "entries: {}\n"
     archive.unlink()
     (folder / "Chart.yaml").rename(tmp_path / "kept")
@@ -79,7 +79,7 @@ def test_failure_restores_the_old_chart(tmp_path: Path, monkeypatch: pytest.Monk
         chartgen.compile(VALUES).publish(tmp_path)
 
 
-def agreeing(folder: Path) -> list[str]:
+def list_consistent_versions(folder: Path) -> list[str]:
     """Return the indexed versions, asserting that the directory and archive of each are identical."""
     if not (folder / "index.yaml").exists():
         return []
@@ -87,18 +87,18 @@ def agreeing(folder: Path) -> list[str]:
     for one in entries:
         packed = folder / one["urls"][0]
         assert hashlib.sha256(packed.read_bytes()).hexdigest() == one["digest"]
-        assert archived(packed) == written(folder / "consul" / one["version"])
+        assert read_archive(packed) == read_files(folder / "consul" / one["version"])
     return [one["version"] for one in entries]
 
 
-def build(values: Path, out: Path) -> subprocess.Popen[bytes]:
+def start_build(values: Path, out: Path) -> subprocess.Popen[bytes]:
     return subprocess.Popen(
         [sys.executable, "-m", "chartgen", "build", "-f", str(values), "-o", str(out), "--ignore", "different-cluster"],
         stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
     )  # fmt: skip
 
 
-def finished(process: subprocess.Popen[bytes]) -> int:
+def wait_for_exit(process: subprocess.Popen[bytes]) -> int:
     process.communicate()
     return process.returncode
 
@@ -110,23 +110,23 @@ def test_killed_builds_leave_a_consistent_index(ending: str, tmp_path: Path) -> 
     values, out = tmp_path / "values.yaml", tmp_path / "out"
     values.write_text("{}")
     started = time.monotonic()
-    assert finished(build(values, out)) == 0
+    assert wait_for_exit(start_build(values, out)) == 0
     length = time.monotonic() - started
     moments = random.Random(ending)
     for number in range(int(os.environ.get("CHARTGEN_KILLS", "7"))):
         values.write_text(f"server: {{replicas: {3 if number % 2 else 5}}}\n")
-        process = build(values, out)
+        process = start_build(values, out)
         # most files are written at the end
         time.sleep(length * moments.choice((moments.random(), 0.7 + 0.5 * moments.random())))
         process.send_signal(getattr(signal, ending))
         told = process.communicate()[1].decode()
         # Python prints its own message if it is interrupted during startup
         assert "/chartgen/" not in told.partition("Traceback")[2] or process.returncode < 0, told
-        assert agreeing(out)
-        assert ending == "SIGKILL" or not [name for name in names(out) if name.startswith(".")]
-    assert finished(build(values, out)) == 0
-    newest = agreeing(out)[0]
-    assert {f"consul-{newest}.tgz", "index.yaml"} <= names(out)
+        assert list_consistent_versions(out)
+        assert ending == "SIGKILL" or not [name for name in list_names(out) if name.startswith(".")]
+    assert wait_for_exit(start_build(values, out)) == 0
+    newest = list_consistent_versions(out)[0]
+    assert {f"consul-{newest}.tgz", "index.yaml"} <= list_names(out)
 
 
 @pytest.mark.slow
@@ -136,12 +136,12 @@ def test_concurrent_builds_are_all_published(tmp_path: Path) -> None:
     for replicas in (1, 3, 5, 7):
         values = tmp_path / f"{replicas}.yaml"
         values.write_text(f"server: {{replicas: {replicas}}}\n")
-        processes.append(build(values, tmp_path / "out"))
+        processes.append(start_build(values, tmp_path / "out"))
     results = [(one.communicate()[1].decode(), one.returncode) for one in processes]
     assert [re.sub(r"(?m)^(target: |Replace RELEASE).*\n", "", stderr) for stderr, _ in results] == [""] * 4
     assert [exit_code for _, exit_code in results] == [0] * 4
-    assert len(agreeing(tmp_path / "out")) == 4
-    assert names(tmp_path / "out" / "consul") == set(agreeing(tmp_path / "out"))
+    assert len(list_consistent_versions(tmp_path / "out")) == 4
+    assert list_names(tmp_path / "out" / "consul") == set(list_consistent_versions(tmp_path / "out"))
 
 
 def test_threads_publish_one_version_once(tmp_path: Path) -> None:
@@ -160,12 +160,12 @@ def test_threads_publish_one_version_once(tmp_path: Path) -> None:
         one.start()
     for one in threads:
         one.join()
-    assert agreeing(tmp_path) == ["0.1.0"]
+    assert list_consistent_versions(tmp_path) == ["0.1.0"]
     # those that came second, each time
     refused = [error for error in errors if isinstance(error, chartgen.Rejected)]
     assert [error.diagnostics[0].code for error in refused] == ["version-published"] * 10
     assert len(errors) == 10
-    assert names(tmp_path) == PUBLISHED
+    assert list_names(tmp_path) == PUBLISHED
 
 
 def test_published_version_is_not_overwritten(tmp_path: Path) -> None:
@@ -187,7 +187,7 @@ def test_missing_files_of_a_published_chart_are_restored(tmp_path: Path) -> None
     (made.folder / "values.yaml").unlink()
     made.archive.unlink()
     assert chartgen.compile(VALUES).publish(tmp_path).written
-    assert agreeing(tmp_path) == ["0.1.0"]
+    assert list_consistent_versions(tmp_path) == ["0.1.0"]
 
 
 def test_leftovers_of_killed_builds_are_removed(tmp_path: Path) -> None:
@@ -196,7 +196,7 @@ def test_leftovers_of_killed_builds_are_removed(tmp_path: Path) -> None:
         then = time.time() - age
         os.utime(tmp_path / f".chartgen-{name}", (then, then))
     chartgen.compile(VALUES).publish(tmp_path)
-    assert names(tmp_path) == {*PUBLISHED, ".chartgen-" + "b" * 16, ".chartgen-notes"}
+    assert list_names(tmp_path) == {*PUBLISHED, ".chartgen-" + "b" * 16, ".chartgen-notes"}
 
 
 def test_unwritable_output_is_reported(tmp_path: Path) -> None:
@@ -217,7 +217,7 @@ def test_output_directory_can_be_a_symlink(tmp_path: Path) -> None:
     (tmp_path / "disk").mkdir()
     (tmp_path / "charts").symlink_to("disk")
     chartgen.compile(VALUES).publish(tmp_path / "charts")
-    assert names(tmp_path / "disk") == PUBLISHED
+    assert list_names(tmp_path / "disk") == PUBLISHED
 
 
 def test_charts_in_hidden_directories_are_not_published(tmp_path):
@@ -225,6 +225,6 @@ def test_charts_in_hidden_directories_are_not_published(tmp_path):
     chart = chartgen.compile(VALUES)
     for folder in (".chartgen-1/consul", ".git/consul/0.1.0"):
         chart.write(tmp_path / folder)
-    assert released(tmp_path).entries == {}
+    assert read_published_charts(tmp_path).entries == {}
     chart.write(tmp_path / "consul/0.1.0")
-    assert [*released(tmp_path).entries] == ["consul"]
+    assert [*read_published_charts(tmp_path).entries] == ["consul"]

@@ -28,11 +28,11 @@ SETS = {
 }
 
 
-def too_long(chart: chartgen.Chart, release: str) -> set[str]:
+def find_overlong_names(chart: chartgen.Chart, release: str) -> set[str]:
     return {
         text
         for _, data in chart.objects(release, "default", upgrade=True)
-        for text, most in names.lengths(data)
+        for text, most in names.iter_length_limits(data)
         if len(text) > most
     }
 
@@ -42,8 +42,8 @@ def test_length_limit_is_exact(name: str, tmp_path: Path) -> None:
     chart = chartgen.compile(SETS[name])
     assert chart.release_name is not None
     most = chart.release_name.most
-    assert not too_long(chart, "r" * most)
-    assert any(text.endswith(chart.release_name.ending) for text in too_long(chart, "r" * (most + 1)))
+    assert not find_overlong_names(chart, "r" * most)
+    assert any(text.endswith(chart.release_name.ending) for text in find_overlong_names(chart, "r" * (most + 1)))
     folder = chart.write(tmp_path / "consul")
     assert engine.render(folder, release="r" * most)
     with pytest.raises(helm_python.HelmError, match=f"allows at most {most} characters"):

@@ -28,7 +28,9 @@ TWO = [
 ]
 
 
-def umbrella(folder: Path, dependencies: list[dict[str, Any]], values: dict[str, Any], *charts: chartgen.Chart) -> Path:
+def write_umbrella_chart(
+    folder: Path, dependencies: list[dict[str, Any]], values: dict[str, Any], *charts: chartgen.Chart
+) -> Path:
     """Write a parent chart with these dependencies and one object that shows its values."""
     for one in charts:
         one.write(folder / "charts" / one.name)
@@ -43,19 +45,19 @@ def umbrella(folder: Path, dependencies: list[dict[str, Any]], values: dict[str,
     return folder
 
 
-def made(folder: Path, **options: Any) -> list[dict[str, Any]]:
-    objects = engine.objects(folder, release="r", namespace="net", **options)
+def render_subchart_objects(folder: Path, **options: Any) -> list[dict[str, Any]]:
+    objects = engine.render_objects(folder, release="r", namespace="net", **options)
     return [one for one in objects if one["kind"] != "Own"]
 
 
-def identity(one: dict[str, Any]) -> tuple[str, str]:
+def get_identity(one: dict[str, Any]) -> tuple[str, str]:
     return one["kind"], one["metadata"]["name"]
 
 
 def test_two_aliases_share_no_object_names(tmp_path: Path) -> None:
-    folder = umbrella(tmp_path / "platform", TWO, {}, chartgen.compile(SERVERS))
-    objects = made(folder)
-    names = [identity(one) for one in objects]
+    folder = write_umbrella_chart(tmp_path / "platform", TWO, {}, chartgen.compile(SERVERS))
+    objects = render_subchart_objects(folder)
+    names = [get_identity(one) for one in objects]
     assert len(set(names)) == len(names) > 30
     assert {name.split("-")[1] for _, name in names} == {"east", "west"}
     pods = [
@@ -78,8 +80,10 @@ def test_release_independent_names_are_documented(tmp_path: Path) -> None:
     """docs/guides/helm.md lists them."""
     values: Any = yaml12.parse_yaml((TESTS / "cases" / "compiled" / "policies-whole.yaml").read_text(encoding="utf-8"))
     del values["global"]["name"]
-    folder = umbrella(tmp_path / "platform", TWO[:1], {}, chartgen.compile(values))
-    fixed = {identity(one) for one in made(folder) if not identity(one)[1].startswith("r-east-")}
+    folder = write_umbrella_chart(tmp_path / "platform", TWO[:1], {}, chartgen.compile(values))
+    fixed = {
+        get_identity(one) for one in render_subchart_objects(folder) if not get_identity(one)[1].startswith("r-east-")
+    }
     assert {(kind, name) for kind, name in fixed if kind != "CustomResourceDefinition"} == {
         ("ConfigMap", "helm-values"),
         ("Service", "consul-telemetry-collector"),
@@ -89,10 +93,10 @@ def test_release_independent_names_are_documented(tmp_path: Path) -> None:
 
 def test_subchart_without_an_alias_keeps_its_names(tmp_path: Path) -> None:
     chart = chartgen.compile(SERVERS, name="our-consul")
-    folder = umbrella(tmp_path / "platform", [{"name": "our-consul"}], {}, chart)
-    alone = engine.objects(folder / "charts" / "our-consul", release="r", namespace="net")
-    assert made(folder) == alone
-    assert ("StatefulSet", "r-consul-server") in [identity(one) for one in alone]
+    folder = write_umbrella_chart(tmp_path / "platform", [{"name": "our-consul"}], {}, chart)
+    alone = engine.render_objects(folder / "charts" / "our-consul", release="r", namespace="net")
+    assert render_subchart_objects(folder) == alone
+    assert ("StatefulSet", "r-consul-server") in [get_identity(one) for one in alone]
 
 
 def test_subcharts_with_different_values_do_not_interfere(tmp_path: Path) -> None:
@@ -102,12 +106,14 @@ def test_subcharts_with_different_values_do_not_interfere(tmp_path: Path) -> Non
         chartgen.compile({**SERVERS, "fullnameOverride": "second"}, name="second"),
         chartgen.compile({**SERVERS, "nameOverride": "third"}, name="third"),
     ]
-    folder = umbrella(tmp_path / "platform", [{"name": one.name} for one in charts], {}, *charts)
-    alone = [made(folder / "charts" / one.name) for one in charts]
-    assert sorted(map(identity, made(folder))) == sorted(identity(one) for objects in alone for one in objects)
+    folder = write_umbrella_chart(tmp_path / "platform", [{"name": one.name} for one in charts], {}, *charts)
+    alone = [render_subchart_objects(folder / "charts" / one.name) for one in charts]
+    assert sorted(map(get_identity, render_subchart_objects(folder))) == sorted(
+        get_identity(one) for objects in alone for one in objects
+    )
     prefixes = ["r-consul", "second", "r-third"]
     for prefix, objects in zip(prefixes, alone, strict=True):
-        assert {name.startswith(prefix) for _, name in map(identity, objects)} == {True}
+        assert {name.startswith(prefix) for _, name in map(get_identity, objects)} == {True}
 
 
 @pytest.mark.parametrize(
@@ -121,21 +127,25 @@ def test_subcharts_with_different_values_do_not_interfere(tmp_path: Path) -> Non
     ids=lambda given: str(sorted(given)),
 )
 def test_conditions_and_tags_select_subcharts(values: dict[str, Any], there: set[str], tmp_path: Path) -> None:
-    folder = umbrella(tmp_path / "platform", TWO, values, chartgen.compile(SERVERS))
-    assert {name.split("-")[1] for _, name in map(identity, made(folder))} == there
+    folder = write_umbrella_chart(tmp_path / "platform", TWO, values, chartgen.compile(SERVERS))
+    assert {name.split("-")[1] for _, name in map(get_identity, render_subchart_objects(folder))} == there
 
 
 def test_parent_may_import_values(tmp_path: Path) -> None:
-    folder = umbrella(tmp_path / "platform", TWO, {}, chartgen.compile({**SERVERS, "server": {"replicas": 3}}))
-    own = next(one for one in engine.objects(folder) if one["kind"] == "Own")
+    folder = write_umbrella_chart(
+        tmp_path / "platform", TWO, {}, chartgen.compile({**SERVERS, "server": {"replicas": 3}})
+    )
+    own = next(one for one in engine.render_objects(folder) if one["kind"] == "Own")
     assert own["data"]["imported"]["replicas"] == 3
 
 
 def test_unrelated_global_values_are_ignored(tmp_path: Path) -> None:
     shared = {"environment": "test", "storageClass": "fast", "tls": {"issuer": "ours"}, "datacenter": "dc1"}
     chart = chartgen.compile(SERVERS)
-    folder = umbrella(tmp_path / "platform", TWO[:1], {"global": shared}, chart)
-    assert made(folder) == made(umbrella(tmp_path / "plain", TWO[:1], {}, chart))
+    folder = write_umbrella_chart(tmp_path / "platform", TWO[:1], {"global": shared}, chart)
+    assert render_subchart_objects(folder) == render_subchart_objects(
+        write_umbrella_chart(tmp_path / "plain", TWO[:1], {}, chart)
+    )
 
 
 @pytest.mark.parametrize(
@@ -152,9 +162,9 @@ def test_unrelated_global_values_are_ignored(tmp_path: Path) -> None:
     ids=str,
 )
 def test_global_override_of_a_frozen_value_is_rejected(shared: dict[str, Any], told: str, tmp_path: Path) -> None:
-    folder = umbrella(tmp_path / "platform", TWO[:1], {"global": shared}, chartgen.compile(SERVERS))
+    folder = write_umbrella_chart(tmp_path / "platform", TWO[:1], {"global": shared}, chartgen.compile(SERVERS))
     with pytest.raises(helm_python.HelmError) as refused:
-        made(folder)
+        render_subchart_objects(folder)
     assert told in str(refused.value)
     assert "values of east are baked into the chart" in str(refused.value)
     assert "Remove these keys from the values of the parent chart, which passes `global`" in str(refused.value)
@@ -170,7 +180,7 @@ def test_global_override_of_a_frozen_value_is_rejected(shared: dict[str, Any], t
     ids=str,
 )
 def test_parent_cannot_override_frozen_values(values: dict[str, Any], told: str, tmp_path: Path) -> None:
-    folder = umbrella(tmp_path / "platform", TWO[:1], {}, chartgen.compile(SERVERS))
+    folder = write_umbrella_chart(tmp_path / "platform", TWO[:1], {}, chartgen.compile(SERVERS))
     with pytest.raises(helm_python.HelmError) as refused:
-        made(folder, values={"east": values})
+        render_subchart_objects(folder, values={"east": values})
     assert told in str(refused.value) and "values of east are baked into the chart" in str(refused.value)

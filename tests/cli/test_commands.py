@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from chartgen.cli import commands
-from tests.support.command_cases import told
+from tests.support.command_cases import run_case
 from tests.support.paths import TESTS
 
 COMMANDS = sorted((TESTS / "cases" / "commands").iterdir())
@@ -18,7 +18,7 @@ COMMANDS = sorted((TESTS / "cases" / "commands").iterdir())
 
 @pytest.mark.parametrize("folder", COMMANDS, ids=lambda path: path.name)
 def test_command_output_matches_the_case(folder: Path, tmp_path: Path) -> None:
-    said = told(folder, tmp_path / "there")
+    said = run_case(folder, tmp_path / "there")
     assert "a bug in chartgen" not in said
     expected = folder / "output.txt"
     if os.environ.get("CHARTGEN_UPDATE_CASES"):

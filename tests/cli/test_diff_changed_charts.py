@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.commands import run_chartgen
-from tests.support.json_output import shaped
+from tests.support.json_output import parse_json_output
 
 BUILD_FILE = """\
 charts:
@@ -62,7 +62,7 @@ def test_markdown_covers_all_charts_in_one_comment(repository: Path) -> None:
 
 def test_json_has_the_status_of_each_chart(repository: Path) -> None:
     done = run_chartgen("diff", "--changed-since", "HEAD", "--format", "json", cwd=repository)
-    charts = {chart["name"]: chart for chart in shaped("diff", done.stdout)["charts"]}
+    charts = {chart["name"]: chart for chart in parse_json_output("diff", done.stdout)["charts"]}
     assert {name: chart["what"] for name, chart in charts.items()} == {
         "consul-a": "changed", "consul-b": "changed", "consul-c": "wrong", "consul-d": "removed", "consul-e": "changed",
         "consul-f": "changed", "consul-new": "new",

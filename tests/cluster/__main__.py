@@ -31,9 +31,9 @@ from hypothesis import HealthCheck, Phase, given, seed, settings
 
 import chartgen
 from tests.cluster import control_plane, drawing, oracle, programs, upgrades
-from tests.cluster.api import Api, Asker, of_kubeconfig
+from tests.cluster.api import Api, DryRunner, connect_with_kubeconfig
 
-STATE = programs.cache_folder() / "up.json"
+STATE = programs.get_cache_directory() / "up.json"
 
 
 def up(version: str) -> int:
@@ -62,7 +62,7 @@ def down() -> int:
     return 0
 
 
-def cases(files: list[str]) -> Iterator[tuple[str, Any, dict[str, Any]]]:
+def read_cases(files: list[str]) -> Iterator[tuple[str, Any, dict[str, Any]]]:
     """Yield the name, values and other fields of each case in the files."""
     for file in files:
         if ".jsonl" not in Path(file).suffixes:
@@ -74,20 +74,20 @@ def cases(files: list[str]) -> Iterator[tuple[str, Any, dict[str, Any]]]:
             yield str(case.get("id", file)), case["values"], case
 
 
-def asker_of(kubeconfig: str) -> Asker:
-    return Asker(api_of(kubeconfig))
+def make_dry_runner(kubeconfig: str) -> DryRunner:
+    return DryRunner(connect(kubeconfig))
 
 
-def api_of(kubeconfig: str) -> Api:
+def connect(kubeconfig: str) -> Api:
     path = kubeconfig or (json.loads(STATE.read_text())["kubeconfig"] if STATE.exists() else "")
     if not path:
         raise SystemExit("no cluster: `python -m tests.cluster up` starts one")
-    return of_kubeconfig(Path(path))
+    return connect_with_kubeconfig(Path(path))
 
 
-def dry_run(asker: Asker, files: list[str], every: int) -> int:
+def dry_run(asker: DryRunner, files: list[str], every: int) -> int:
     rejected = admitted = refused = elsewhere = guarded = 0
-    for number, (name, values, case) in enumerate(cases(files)):
+    for number, (name, values, case) in enumerate(read_cases(files)):
         if number % every:
             continue
         try:
@@ -113,17 +113,17 @@ def dry_run(asker: Asker, files: list[str], every: int) -> int:
     return 1 if refused else 0
 
 
-def draw(asker: Asker, count: int, number: int) -> int:
+def draw(asker: DryRunner, count: int, number: int) -> int:
     """Dry-run random values; print the rejections and a summary."""
     seen: Counter[str] = Counter()
     drawn_sets: Counter[str] = Counter()
 
-    def ask(drawn: drawing.Drawn) -> None:
+    def ask(drawn: drawing.Sample) -> None:
         drawn_sets["drawn"] += 1
         if drawn_sets["drawn"] % 500 == 0:
             print(dict(drawn_sets), file=sys.stderr, flush=True)
         try:
-            found = oracle.accepted(drawn)
+            found = oracle.keep_accepted_changes(drawn)
         except Exception as failed:
             drawn_sets["failed"] += 1
             if not seen[repr(failed)]:
@@ -134,36 +134,36 @@ def draw(asker: Asker, count: int, number: int) -> int:
             return
         drawn_sets["accepted"] += 1
         kept, chart = found
-        refused = list(oracle.refusals(chart, asker))
+        refused = list(oracle.list_rejections(chart, asker))
         drawn_sets["refused"] += bool(refused)
         for one in refused:
-            if not seen[oracle.kind(one)]:
-                least = oracle.least(kept, one, asker)
+            if not seen[oracle.classify_rejection(one)]:
+                least = oracle.shrink(kept, one, asker)
                 line = {"base": least.drawn.base, "changes": least.drawn.changes, "message": str(least.refusal)}
                 print(json.dumps(line, ensure_ascii=False), flush=True)
-            seen[oracle.kind(one)] += 1
+            seen[oracle.classify_rejection(one)] += 1
 
     drawing.draw_each(count, number, ask)
     print(dict(drawn_sets), file=sys.stderr)
     return 1 if drawn_sets["refused"] or drawn_sets["failed"] else 0
 
 
-def judge(api: Api, count: int, number: int, *, keep: bool = False) -> int:
+def compare_verdicts(api: Api, count: int, number: int, *, keep: bool = False) -> int:
     """Upgrade between random pairs; print each disagreement and a summary. Optionally save the pairs."""
     kept: dict[str, None] = {}
-    asked = upgrades.Asked(api)
+    asked = upgrades.UpgradeChecker(api)
     failed: Counter[str] = Counter()
 
     @seed(number)
     @settings(max_examples=count, database=None, deadline=None, suppress_health_check=list(HealthCheck),
               phases=[Phase.generate])  # fmt: skip
     @given(drawing.pairs())
-    def ask(pair: tuple[drawing.Drawn, drawing.Drawn]) -> None:
+    def ask(pair: tuple[drawing.Sample, drawing.Sample]) -> None:
         asked.counts["drawn"] += 1
         if asked.counts["drawn"] % 200 == 0:
             print(dict(asked.counts), file=sys.stderr, flush=True)
         try:
-            accepted = [found for drawn in pair if (found := oracle.accepted(drawn))]
+            accepted = [found for drawn in pair if (found := oracle.keep_accepted_changes(drawn))]
         except Exception as broken:
             # a compiler bug, which `draw` reports
             failed[repr(broken)] += 1
@@ -184,12 +184,12 @@ def judge(api: Api, count: int, number: int, *, keep: bool = False) -> int:
     return 1 if asked.counts["disagreements"] else 0
 
 
-def keep(count: int, number: int) -> int:
+def save_samples(count: int, number: int) -> int:
     """Draw and save the random values that every test run uses."""
     lines: dict[str, None] = {}
 
-    def ask(drawn: drawing.Drawn) -> None:
-        if found := oracle.accepted(drawn):
+    def ask(drawn: drawing.Sample) -> None:
+        if found := oracle.keep_accepted_changes(drawn):
             kept = {"base": found[0].base, "changes": found[0].changes}
             lines[json.dumps(kept, ensure_ascii=False) + "\n"] = None
 
@@ -227,7 +227,7 @@ def main() -> int:
     serving.add_argument("--detached", action="store_true")
     serving.add_argument("--pods", action="store_true")
     given = parser.parse_args()
-    if given.command in ("build", "up") and (why := programs.missing()):
+    if given.command in ("build", "up") and (why := programs.explain_missing_go()):
         print(why, file=sys.stderr)
         return 2
     if given.command == "build":
@@ -243,13 +243,13 @@ def main() -> int:
     elif given.command == "down":
         return down()
     elif given.command == "dry-run":
-        return dry_run(asker_of(given.kubeconfig), given.files, given.every)
+        return dry_run(make_dry_runner(given.kubeconfig), given.files, given.every)
     elif given.command == "verdict":
-        return judge(api_of(given.kubeconfig), given.count, given.seed, keep=given.keep)
+        return compare_verdicts(connect(given.kubeconfig), given.count, given.seed, keep=given.keep)
     elif given.command == "draw":
-        return draw(asker_of(given.kubeconfig), given.count, given.seed)
+        return draw(make_dry_runner(given.kubeconfig), given.count, given.seed)
     elif given.command == "keep":
-        return keep(given.count, given.seed)
+        return save_samples(given.count, given.seed)
     else:
         control_plane.serve(given.version, given.folder, detached=given.detached, pods=given.pods)
     return 0

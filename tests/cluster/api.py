@@ -28,7 +28,7 @@ _LOCK = threading.Lock()
 
 
 @dataclass(frozen=True)
-class Answer:
+class Response:
     status: int
     data: dict[str, Any]
     warnings: tuple[str, ...]
@@ -39,7 +39,7 @@ class Answer:
 
 
 @dataclass(frozen=True)
-class Refusal:
+class Rejection:
     """An object that the API server rejects, and the server's message."""
 
     kind: str
@@ -70,7 +70,7 @@ class Api:
 
     def request(
         self, path: str, method: str = "GET", body: object = None, content: str = _JSON, accept: str = _JSON
-    ) -> Answer:
+    ) -> Response:
         """Send a request. Raise OSError if the server is unreachable."""
         data = None if body is None else json.dumps(body).encode()
         headers = {"Authorization": f"Bearer {self._token}", "Content-Type": content, "Accept": accept}
@@ -89,8 +89,8 @@ class Api:
             warnings = tuple(got.headers.get_all("Warning") or ())
             with suppress(ValueError):
                 answer = json.loads(text)
-                return Answer(got.status, answer if isinstance(answer, dict) else {}, warnings)
-            return Answer(got.status, {"message": text.decode(errors="replace")}, warnings)
+                return Response(got.status, answer if isinstance(answer, dict) else {}, warnings)
+            return Response(got.status, {"message": text.decode(errors="replace")}, warnings)
         raise AssertionError
 
     def _connection(self) -> http.client.HTTPSConnection:
@@ -193,7 +193,7 @@ class Api:
 
     # ------------------------------------------------------------ dry runs
 
-    def refusal(self, data: dict[str, Any], namespace: str) -> Refusal | None:
+    def refusal(self, data: dict[str, Any], namespace: str) -> Rejection | None:
         """Dry-run a new object with strict field validation.
 
         The object is both posted, as by Helm 3, and applied, as by Helm 4. Only apply rejects duplicate keys in lists.
@@ -202,7 +202,7 @@ class Api:
         try:
             folder, path = self.paths(data, namespace)
         except UnknownKind as unknown:
-            return Refusal(data["kind"], name, str(unknown))
+            return Rejection(data["kind"], name, str(unknown))
         # an invalid namespace makes the POST fail, which is the expected result
         self.make_namespace(data["metadata"].get("namespace") or namespace)
         checked = "dryRun=All&fieldValidation=Strict"
@@ -214,16 +214,16 @@ class Api:
             answer = self.request(f"{path}?{checked}&fieldManager=helm&force=true", "PATCH", data, APPLY)
         if answer.fine:
             return None
-        return Refusal(data["kind"], name, str(answer.data.get("message")))
+        return Rejection(data["kind"], name, str(answer.data.get("message")))
 
 
-class Asker:
+class DryRunner:
     """Dry-runs objects concurrently, and caches the results."""
 
     def __init__(self, api: Api, threads: int = 4) -> None:
         self._api = api
         self._pool = ThreadPoolExecutor(threads)
-        self._known: dict[bytes, Refusal | None] = {}
+        self._known: dict[bytes, Rejection | None] = {}
         # the CRDs that have been posted
         self.texts: set[str] = set()
 
@@ -231,7 +231,7 @@ class Asker:
         self._pool.shutdown()
         self._api.close()
 
-    def refusals(self, objects: Iterable[dict[str, Any]], namespace: str) -> Iterator[Refusal]:
+    def refusals(self, objects: Iterable[dict[str, Any]], namespace: str) -> Iterator[Rejection]:
         """Yield the rejections in order, skipping kinds that Kubernetes has removed."""
         asked = []
         for data in (one for one in objects if one["kind"] not in GONE):
@@ -246,7 +246,7 @@ class Asker:
                 yield found
 
 
-def of_kubeconfig(path: Path) -> Api:
+def connect_with_kubeconfig(path: Path) -> Api:
     """Return a client for the server in a JSON kubeconfig."""
     config = json.loads(path.read_text("utf-8"))
     return Api(config["clusters"][0]["cluster"]["server"], config["users"][0]["user"]["token"])

@@ -10,7 +10,7 @@ from xdist.scheduler import LoadScopeScheduling
 from xdist.workermanage import WorkerController
 
 from tests.cluster import control_plane
-from tests.cluster.api import Asker, of_kubeconfig
+from tests.cluster.api import DryRunner, connect_with_kubeconfig
 from tests.cluster.helm import Helm
 from tests.support.cluster import PAIRS, Cluster
 
@@ -18,7 +18,7 @@ from tests.support.cluster import PAIRS, Cluster
 _DEALT = ("test_lifecycle", "test_releases", "test_takeover", "test_baseline")
 
 
-class _ByPair(LoadScopeScheduling):
+class _PairScheduler(LoadScopeScheduling):
     """Keeps each worker on one pair of versions, so that it starts few control planes."""
 
     def __init__(self, config: pytest.Config, log: Producer | None) -> None:
@@ -44,7 +44,7 @@ class _ByPair(LoadScopeScheduling):
 
 
 def pytest_xdist_make_scheduler(config: pytest.Config, log: Producer) -> LoadScopeScheduling:
-    return _ByPair(config, log)
+    return _PairScheduler(config, log)
 
 
 class _Clusters:
@@ -59,9 +59,9 @@ class _Clusters:
         if pair not in self._running:
             self.close()
             kubernetes, helm = PAIRS[pair]
-            kubeconfig = self._stack.enter_context(control_plane.running(kubernetes))
-            api = of_kubeconfig(kubeconfig)
-            asker = self._stack.enter_context(closing(Asker(api)))
+            kubeconfig = self._stack.enter_context(control_plane.run_control_plane(kubernetes))
+            api = connect_with_kubeconfig(kubeconfig)
+            asker = self._stack.enter_context(closing(DryRunner(api)))
             assert api.version() == f"v{kubernetes}"
             self._running[pair] = Cluster(kubernetes, api, asker, Helm(helm, kubeconfig, self._folder))
         return self._running[pair]

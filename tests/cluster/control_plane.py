@@ -22,7 +22,7 @@ from typing import Any
 import yaml12
 
 from tests.cluster import programs
-from tests.cluster.api import MERGE, Api, of_kubeconfig
+from tests.cluster.api import MERGE, Api, connect_with_kubeconfig
 from tests.consul import kubelet
 
 HERE = Path(__file__).parent
@@ -34,7 +34,7 @@ PATIENCE = 120
 
 
 @contextmanager
-def running(version: str, *, pods: bool = False) -> Iterator[Path]:
+def run_control_plane(version: str, *, pods: bool = False) -> Iterator[Path]:
     """Run a control plane and yield the path of its kubeconfig. Raise RuntimeError on failure.
 
     With `pods`, Consul server pods really run (`tests.consul.kubelet`).
@@ -43,7 +43,7 @@ def running(version: str, *, pods: bool = False) -> Iterator[Path]:
         folder = Path(tempfile.mkdtemp(prefix="chartgen-cluster-"))
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
         process = start(version, folder, pods=pods)
-        stack.callback(_end, process)
+        stack.callback(_stop, process)
         yield wait_for(process, folder)
 
 
@@ -72,7 +72,7 @@ def wait_for(process: subprocess.Popen[bytes], folder: Path) -> Path:
     raise RuntimeError(f"the control plane did not come up:\n{(folder / 'serve.log').read_text()[-3000:]}")
 
 
-def _end(process: subprocess.Popen[bytes]) -> None:
+def _stop(process: subprocess.Popen[bytes]) -> None:
     if process.stdin:
         process.stdin.close()
     process.wait(timeout=60)
@@ -87,24 +87,24 @@ def serve(version: str, folder: Path, *, detached: bool, pods: bool = False) -> 
     for sign in (signal.SIGTERM, signal.SIGINT, signal.SIGHUP):
         signal.signal(sign, lambda *_: over.set())
     if not detached:
-        threading.Thread(target=_when_input_closes, args=(over,), daemon=True).start()
+        threading.Thread(target=_wait_for_end_of_input, args=(over,), daemon=True).start()
     children: list[subprocess.Popen[bytes]] = []
     try:
         if pods:
             kubelet.make_network()
         _start_all(version, folder, children, over, kubelet.HOST if pods else "127.0.0.1")
-        api = of_kubeconfig(folder / "kubeconfig")
+        api = connect_with_kubeconfig(folder / "kubeconfig")
         runner = kubelet.Kubelet(api, folder) if pods else None
         if not over.is_set():
             (folder / "ready").touch()
         turn = 0
         while not over.is_set() and all(one.poll() is None for one in children):
             with suppress(OSError):
-                _stand_in(api)
+                _simulate_infrastructure(api)
                 if runner:
                     runner.once()
                 if turn % 10 == 0:
-                    _hasten(api, turn)
+                    _touch_terminating_crds(api, turn)
             turn += 1
             over.wait(0.2)
         for one in children:
@@ -121,7 +121,7 @@ def serve(version: str, folder: Path, *, detached: bool, pods: bool = False) -> 
                 one.wait()
 
 
-def _when_input_closes(over: threading.Event) -> None:
+def _wait_for_end_of_input(over: threading.Event) -> None:
     sys.stdin.read()
     over.set()
 
@@ -131,7 +131,7 @@ def _start_all(
 ) -> None:
     """Start the programs. If `address` is not loopback, pods really run and kwok is not started."""
     plane = programs.kubernetes(version)
-    server, client, peer, controllers = _free_ports(4)
+    server, client, peer, controllers = _find_free_ports(4)
     for command in (
         ["openssl", "genrsa", "-out", "accounts.key", "2048"],
         ["openssl", "rsa", "-in", "accounts.key", "-pubout", "-out", "accounts.pub"],
@@ -141,7 +141,7 @@ def _start_all(
     (folder / "tokens.csv").write_text(f'{token},admin,admin,"system:masters"\n')
     config = folder / "kubeconfig"
     url = f"https://{address}:{server}"
-    config.write_text(json.dumps(_kubeconfig(url, token)))
+    config.write_text(json.dumps(_make_kubeconfig(url, token)))
 
     # garbage collection would take much of the CPU time
     env = {"GOGC": "200", **os.environ}
@@ -156,7 +156,7 @@ def _start_all(
     store = f"http://127.0.0.1:{client}"
     between = f"http://127.0.0.1:{peer}"
     run(
-        programs.program(programs.kubernetes(programs.ETCD_OF), "etcd"),
+        programs.ensure_program(programs.kubernetes(programs.ETCD_OF), "etcd"),
         "--data-dir=etcd",
         f"--listen-client-urls={store}",
         f"--advertise-client-urls={store}",
@@ -167,7 +167,7 @@ def _start_all(
         "--unsafe-no-fsync",
     )
     run(
-        programs.program(plane, "kube-apiserver"),
+        programs.ensure_program(plane, "kube-apiserver"),
         f"--etcd-servers={store}",
         f"--bind-address={address}",
         f"--advertise-address={address}",
@@ -196,7 +196,7 @@ def _start_all(
     if over.is_set():
         return
     run(
-        programs.program(plane, "kube-controller-manager"),
+        programs.ensure_program(plane, "kube-controller-manager"),
         f"--kubeconfig={config}",
         f"--authentication-kubeconfig={config}",
         f"--authorization-kubeconfig={config}",
@@ -212,17 +212,17 @@ def _start_all(
     )
     if address == "127.0.0.1":
         run(
-            programs.program(programs.kwok(), "kwok"),
+            programs.ensure_program(programs.kwok(), "kwok"),
             f"--kubeconfig={config}",
             "--manage-all-nodes=true",
             f"--config={HERE / 'stages.yaml'}",
             "--node-lease-duration-seconds=0",
             "--server-address=",
         )
-    _furnish(api)
+    _create_base_objects(api)
 
 
-def _kubeconfig(url: str, token: str) -> dict[str, Any]:
+def _make_kubeconfig(url: str, token: str) -> dict[str, Any]:
     return {
         "apiVersion": "v1",
         "kind": "Config",
@@ -233,7 +233,7 @@ def _kubeconfig(url: str, token: str) -> dict[str, Any]:
     }
 
 
-def _free_ports(count: int) -> list[int]:
+def _find_free_ports(count: int) -> list[int]:
     with ExitStack() as stack:
         found = []
         for _ in range(count):
@@ -243,7 +243,7 @@ def _free_ports(count: int) -> list[int]:
         return found
 
 
-def _furnish(api: Api) -> None:
+def _create_base_objects(api: Api) -> None:
     """Create nodes, volumes and third-party CRDs."""
     for name in NODES:
         labels = {"kubernetes.io/os": "linux", "kubernetes.io/hostname": name}
@@ -264,7 +264,7 @@ def _furnish(api: Api) -> None:
         }
         metadata = {"name": f"volume-{number}"}
         api.apply({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": metadata, "spec": spec})
-    for file in (HERE / "foreign.yaml", programs.definition_of_pod_monitors()):
+    for file in (HERE / "foreign.yaml", programs.fetch_pod_monitor_crd()):
         definitions: Any = yaml12.parse_yaml(file.read_text("utf-8"), multi=True)
         for one in definitions:
             api.apply(one)
@@ -273,7 +273,7 @@ def _furnish(api: Api) -> None:
 # ---------------------------------------------------------------- what stands in
 
 
-def _stand_in(api: Api) -> None:
+def _simulate_infrastructure(api: Api) -> None:
     """Act once as the scheduler, cloud provider, storage driver and cleanup Job.
 
     Bind pods to nodes, assign load balancer addresses, recycle released volumes, and delete Jobs that a hook would
@@ -281,10 +281,10 @@ def _stand_in(api: Api) -> None:
     """
     for number, pod in enumerate(api.get("/api/v1/pods?fieldSelector=spec.nodeName%3D").get("items", [])):
         meta = pod["metadata"]
-        if job := _job_to_delete(pod["spec"]):
+        if job := _find_job_to_delete(pod["spec"]):
             path = f"/apis/batch/v1/namespaces/{meta['namespace']}/jobs/{job}?propagationPolicy=Background"
             api.request(path, "DELETE")
-        target = _wanted_node(pod["spec"]) or NODES[number % len(NODES)]
+        target = _find_required_node(pod["spec"]) or NODES[number % len(NODES)]
         binding = {
             "apiVersion": "v1",
             "kind": "Binding",
@@ -304,7 +304,7 @@ def _stand_in(api: Api) -> None:
             api.request(path, "PATCH", {"spec": {"claimRef": None}}, MERGE)
 
 
-def _hasten(api: Api, turn: int) -> None:
+def _touch_terminating_crds(api: Api, turn: int) -> None:
     """Speed up the deletion of CRDs.
 
     The API server retries the cleanup of a CRD's resources with exponential backoff, which can take minutes on a busy
@@ -319,7 +319,7 @@ def _hasten(api: Api, turn: int) -> None:
 _DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 
-def _wanted_node(pod: dict[str, Any]) -> str | None:
+def _find_required_node(pod: dict[str, Any]) -> str | None:
     node_affinity = (pod.get("affinity") or {}).get("nodeAffinity") or {}
     required = node_affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}
     for term in required.get("nodeSelectorTerms", []):
@@ -328,7 +328,7 @@ def _wanted_node(pod: dict[str, Any]) -> str | None:
     return None
 
 
-def _job_to_delete(pod: dict[str, Any]) -> str | None:
+def _find_job_to_delete(pod: dict[str, Any]) -> str | None:
     """Return the Job that `delete-completed-job` or the `server-acl-init-removal` script would delete."""
     for container in pod["containers"]:
         if container["name"] == "server-acl-init-removal":

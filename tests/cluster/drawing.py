@@ -62,7 +62,7 @@ _RARELY = 2
 
 
 @dataclass(frozen=True)
-class Drawn:
+class Sample:
     """The name of a base in `bases`, and the random changes to it."""
 
     base: str
@@ -71,17 +71,17 @@ class Drawn:
     @property
     def values(self) -> list[Mapping[str, Any]]:
         """The layers of values: the base, then one per change."""
-        return [bases()[self.base], *(_nested(path, value) for path, value in self.changes)]
+        return [bases()[self.base], *(_nest(path, value) for path, value in self.changes)]
 
-    def without(self, number: int) -> "Drawn":
-        return Drawn(self.base, self.changes[:number] + self.changes[number + 1 :])
-
-
-def of_json(data: Mapping[str, Any]) -> Drawn:
-    return Drawn(data["base"], tuple((tuple(path), value) for path, value in data["changes"]))
+    def without(self, number: int) -> "Sample":
+        return Sample(self.base, self.changes[:number] + self.changes[number + 1 :])
 
 
-def _nested(path: Path, value: Any) -> dict[str, Any]:
+def parse_sample(data: Mapping[str, Any]) -> Sample:
+    return Sample(data["base"], tuple((tuple(path), value) for path, value in data["changes"]))
+
+
+def _nest(path: Path, value: Any) -> dict[str, Any]:
     for key in reversed(path):
         value = {key: value}
     nested: dict[str, Any] = value
@@ -89,7 +89,7 @@ def _nested(path: Path, value: Any) -> dict[str, Any]:
 
 
 @cache
-def _settings() -> tuple[tuple[Path, Node], ...]:
+def _list_leaves() -> tuple[tuple[Path, Node], ...]:
     """Return every value of the schema that has no named keys below it."""
 
     def below(node: Node, path: Path) -> Iterator[tuple[Path, Node]]:
@@ -100,7 +100,7 @@ def _settings() -> tuple[tuple[Path, Node], ...]:
         elif path:
             yield path, node
 
-    return tuple(below(schema.document(), ()))
+    return tuple(below(schema.load_full_schema(), ()))
 
 
 @cache
@@ -111,10 +111,10 @@ def bases() -> dict[str, Mapping[str, Any]]:
 
 
 @st.composite
-def sets(draw: st.DrawFn) -> Drawn:
+def sets(draw: st.DrawFn) -> Sample:
     base = draw(st.sampled_from(list(bases())))
-    changed = draw(st.lists(st.sampled_from(_settings()), min_size=1, max_size=8, unique_by=lambda one: one[0]))
-    return Drawn(base, tuple((path, draw(_value(node))) for path, node in changed))
+    changed = draw(st.lists(st.sampled_from(_list_leaves()), min_size=1, max_size=8, unique_by=lambda one: one[0]))
+    return Sample(base, tuple((path, draw(_value(node))) for path, node in changed))
 
 
 # values whose change may be rejected or affects rollouts; they make up half of the changes in a pair
@@ -132,34 +132,37 @@ _TELLING = (
 @cache
 def _telling() -> tuple[tuple[Path, Node], ...]:
     return tuple(
-        one for one in _settings() if any(f"{'.'.join(one[0])}.".startswith(f"{start}.") for start in _TELLING)
+        one for one in _list_leaves() if any(f"{'.'.join(one[0])}.".startswith(f"{start}.") for start in _TELLING)
     )
 
 
 @st.composite
-def pairs(draw: st.DrawFn) -> tuple[Drawn, Drawn]:
+def pairs(draw: st.DrawFn) -> tuple[Sample, Sample]:
     """Draw old and new values on one base. The new changes are applied on top of the old changes."""
     first = draw(sets())
-    old = Drawn(first.base, first.changes[:3])
+    old = Sample(first.base, first.changes[:3])
     chosen = draw(
         st.lists(
-            st.one_of(st.sampled_from(_telling()), st.sampled_from(_settings())),
+            st.one_of(st.sampled_from(_telling()), st.sampled_from(_list_leaves())),
             min_size=1, max_size=6, unique_by=lambda one: one[0],
         )
     )  # fmt: skip
     more = tuple((path, draw(_value(node))) for path, node in chosen)
     kept = tuple(one for one in old.changes if one[0] not in {path for path, _ in more})
-    return old, Drawn(first.base, (*kept, *more))
+    return old, Sample(first.base, (*kept, *more))
 
 
-def _folded(node: Any) -> dict[str, Any]:
+def _resolve_node(node: Any) -> dict[str, Any]:
     """Resolve a schema node's references and merge its `allOf`."""
     if isinstance(node, bool):
         return {}
     if "$ref" in node:
-        return _folded(schema.document()["$defs"][node["$ref"].rpartition("/")[2]])
+        return _resolve_node(schema.load_full_schema()["$defs"][node["$ref"].rpartition("/")[2]])
     whole: dict[str, Any] = {}
-    for part in (*(_folded(one) for one in node.get("allOf", ())), {k: v for k, v in node.items() if k != "allOf"}):
+    for part in (
+        *(_resolve_node(one) for one in node.get("allOf", ())),
+        {k: v for k, v in node.items() if k != "allOf"},
+    ):
         for keyword, value in part.items():
             if keyword == "properties":
                 whole["properties"] = {**whole.get("properties", {}), **value}
@@ -170,7 +173,7 @@ def _folded(node: Any) -> dict[str, Any]:
 
 def _value(shape: Any, depth: int = 0) -> st.SearchStrategy[Any]:
     """Return a strategy for a schema node that prefers structured values."""
-    node = _folded(shape)
+    node = _resolve_node(shape)
     for keyword in ("anyOf", "oneOf"):
         if keyword in node:
             return st.one_of([_value(one, depth) for one in node[keyword]])
@@ -203,7 +206,7 @@ def _text(node: Node) -> st.SearchStrategy[str]:
 
     def fits(text: str) -> bool:
         return shortest <= len(text) <= (longest or len(text)) and (
-            pattern is None or fast_validator.matches(pattern, text)
+            pattern is None or fast_validator.matches_pattern(pattern, text)
         )
 
     given = [one for one in (node.get("default"), *node.get("examples", ())) if isinstance(one, str)]
@@ -258,14 +261,14 @@ def _array(draw: st.DrawFn, node: Node, depth: int) -> list[Any]:
     return draw(st.lists(_value(items, depth + 1), min_size=least, max_size=max(least, 2)))
 
 
-def draw_each(count: int, number: int, ask: Callable[[Drawn], None]) -> None:
+def draw_each(count: int, number: int, ask: Callable[[Sample], None]) -> None:
     """Call `ask` with random samples. The same seed and schema produce the same samples."""
 
     @seed(number)
     @settings(max_examples=count, database=None, deadline=None, suppress_health_check=list(HealthCheck),
               phases=[Phase.generate])  # fmt: skip
     @given(sets())
-    def asked(drawn: Drawn) -> None:
+    def asked(drawn: Sample) -> None:
         ask(drawn)
 
     asked()

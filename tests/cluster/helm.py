@@ -13,7 +13,7 @@ from tests.cluster import programs
 PATIENCE = "240s"
 
 
-class Failed(Exception):
+class HelmFailed(Exception):
     """A Helm command failed. The message is Helm's."""
 
 
@@ -27,7 +27,7 @@ class Helm:
 
     @cached_property
     def program(self) -> Path:
-        return programs.program(programs.helm(self.version), "helm")
+        return programs.ensure_program(programs.helm(self.version), "helm")
 
     def run(self, *command: str) -> str:
         """Return Helm's output. Raise an exception with its standard error on failure."""
@@ -39,32 +39,34 @@ class Helm:
             check=False,
         )
         if done.returncode:
-            raise Failed(f"helm {' '.join(command)}: {done.stderr[-4000:]}")
+            raise HelmFailed(f"helm {' '.join(command)}: {done.stderr[-4000:]}")
         return done.stdout
 
     def install(self, release: str, chart: Path, namespace: str, *options: str, wait: bool = True) -> None:
-        self.run("install", release, str(chart), *_in(namespace), "--create-namespace", *_WAIT * wait, *options)
+        self.run(
+            "install", release, str(chart), *_namespace_flags(namespace), "--create-namespace", *_WAIT * wait, *options
+        )
 
     def upgrade(self, release: str, chart: Path, namespace: str, *options: str, wait: bool = True) -> None:
-        self.run("upgrade", release, str(chart), *_in(namespace), *_WAIT * wait, *options)
+        self.run("upgrade", release, str(chart), *_namespace_flags(namespace), *_WAIT * wait, *options)
 
     def rollback(self, release: str, revision: int, namespace: str) -> None:
-        self.run("rollback", release, str(revision), *_in(namespace), *_WAIT)
+        self.run("rollback", release, str(revision), *_namespace_flags(namespace), *_WAIT)
 
     def test(self, release: str, namespace: str, *options: str) -> None:
-        self.run("test", release, *_in(namespace), "--timeout", PATIENCE, *options)
+        self.run("test", release, *_namespace_flags(namespace), "--timeout", PATIENCE, *options)
 
     def uninstall(self, release: str, namespace: str) -> None:
-        self.run("uninstall", release, *_in(namespace), *_WAIT)
+        self.run("uninstall", release, *_namespace_flags(namespace), *_WAIT)
 
     def status(self, release: str, namespace: str) -> dict[str, Any]:
         """Return the release status as JSON data."""
-        told: dict[str, Any] = json.loads(self.run("status", release, *_in(namespace), "-o", "json"))
+        told: dict[str, Any] = json.loads(self.run("status", release, *_namespace_flags(namespace), "-o", "json"))
         return told
 
 
 _WAIT = ("--wait", "--timeout", PATIENCE)
 
 
-def _in(namespace: str) -> tuple[str, str]:
+def _namespace_flags(namespace: str) -> tuple[str, str]:
     return "--namespace", namespace

@@ -9,9 +9,9 @@ WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "Job")
 Name = tuple[str, str]
 
 
-def everything(api: Api, namespace: str) -> set[Name]:
+def list_objects(api: Api, namespace: str) -> set[Name]:
     """Return the kind and name of each object in the namespace and each cluster-scoped object."""
-    return {(kind, name) for kind, name, _ in _all(api, namespace)}
+    return {(kind, name) for kind, name, _ in _walk_objects(api, namespace)}
 
 
 # created by Kubernetes itself, or maintained by controllers for other objects
@@ -20,7 +20,7 @@ _PASSING = {"Event", "Node", "Namespace", "APIService", "Lease", "FlowSchema", "
 _OWN = {("ConfigMap", "kube-root-ca.crt"), ("ServiceAccount", "default")}
 
 
-def _all(api: Api, namespace: str) -> Iterator[tuple[str, str, str]]:
+def _walk_objects(api: Api, namespace: str) -> Iterator[tuple[str, str, str]]:
     """Yield the kind, name and path of each object in the namespace and each cluster-scoped object."""
     for root in api.groups():
         for kind, (pattern, namespaced) in api.kinds(root).items():
@@ -33,7 +33,7 @@ def _all(api: Api, namespace: str) -> Iterator[tuple[str, str, str]]:
                     yield kind, name, f"{folder}/{name}"
 
 
-def settled(look: Callable[[], set[Name]], expected: set[Name]) -> set[Name]:
+def wait_for_objects(look: Callable[[], set[Name]], expected: set[Name]) -> set[Name]:
     """Poll until garbage collection leaves the expected objects or time runs out. Return the last result."""
     for _ in range(60):
         if (found := look()) == expected:
@@ -48,7 +48,7 @@ def wipe(api: Api, namespace: str, before: set[Name]) -> None:
     Workloads go first, because a StatefulSet recreates its PVCs. Objects created meanwhile go in the next round.
     """
     for _ in range(60):
-        left = [each for each in _all(api, namespace) if each[:2] not in before]
+        left = [each for each in _walk_objects(api, namespace) if each[:2] not in before]
         if not left:
             break
         for _, _, path in sorted(left, key=lambda each: each[0] not in WORKLOADS):

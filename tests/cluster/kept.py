@@ -15,25 +15,25 @@ _FACTORS = {
 _QUANTITY = re.compile(r"([+-]?[0-9.]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]+)?")
 
 
-def dropped(wanted: Any, live: Any, path: str = "") -> Iterator[str]:
+def find_dropped_fields(wanted: Any, live: Any, path: str = "") -> Iterator[str]:
     """Yield each location in `wanted` that differs in `live`, with both values."""
     if isinstance(wanted, Mapping) and isinstance(live, Mapping):
         for key, item in wanted.items():
-            yield from dropped(item, live.get(key), f"{path}.{key}")
+            yield from find_dropped_fields(item, live.get(key), f"{path}.{key}")
     elif isinstance(wanted, list) and isinstance(live, list) and len(wanted) == len(live):
         for number, (one, other) in enumerate(zip(wanted, live, strict=True)):
-            yield from dropped(one, other, f"{path}[{number}]")
+            yield from find_dropped_fields(one, other, f"{path}[{number}]")
     elif not (
         wanted == live
         # the server replaces empty values with defaults
         or wanted in (None, "")
-        or (live is None and _says_nothing(wanted))
-        or _same_amount(wanted, live)
+        or (live is None and _is_empty(wanted))
+        or _is_same_quantity(wanted, live)
     ):
         yield f"{path}: {wanted!r} is {live!r}"
 
 
-def as_stored(data: dict[str, Any]) -> dict[str, Any]:
+def normalize_as_stored(data: dict[str, Any]) -> dict[str, Any]:
     """Convert an object to the form that the server stores."""
     if data["kind"] == "Secret" and "stringData" in data:
         coded = {key: base64.b64encode(text.encode()).decode() for key, text in data["stringData"].items()}
@@ -42,19 +42,19 @@ def as_stored(data: dict[str, Any]) -> dict[str, Any]:
     return data
 
 
-def _says_nothing(value: Any) -> bool:
+def _is_empty(value: Any) -> bool:
     """Return whether Kubernetes treats a value as absent, recursively."""
     if isinstance(value, Mapping):
-        return all(_says_nothing(item) for item in value.values())
+        return all(_is_empty(item) for item in value.values())
     return not value
 
 
-def _same_amount(one: Any, other: Any) -> bool:
-    left, right = _amount(one), _amount(other)
+def _is_same_quantity(one: Any, other: Any) -> bool:
+    left, right = _parse_quantity(one), _parse_quantity(other)
     return left is not None and left == right
 
 
-def _amount(value: Any) -> Decimal | None:
+def _parse_quantity(value: Any) -> Decimal | None:
     if isinstance(value, bool) or not isinstance(value, (str, int, float)):
         return None
     found = _QUANTITY.fullmatch(str(value))

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import chartgen
-from tests.cluster.api import Asker, Refusal
-from tests.cluster.drawing import Drawn
+from tests.cluster.api import DryRunner, Rejection
+from tests.cluster.drawing import Sample
 
 RELEASE, NAMESPACE = "consul", "default"
 # saved samples, so that results depend only on the code under test
@@ -18,17 +18,17 @@ DRAWN = Path(__file__).parent / "drawn.jsonl"
 class Found:
     """A rejected object, and the minimal changes that cause the rejection."""
 
-    drawn: Drawn
-    refusal: Refusal
+    drawn: Sample
+    refusal: Rejection
 
 
-def kind(refusal: Refusal) -> str:
+def classify_rejection(refusal: Rejection) -> str:
     """Return a key for a rejection that does not depend on names and values."""
     text = re.sub(r'"[^"]*"|\'[^\']*\'|`[^`]*`|\[\d+\]|\d+', "…", refusal.message)
     return f"{refusal.kind}: {text[:160]}"
 
 
-def accepted(drawn: Drawn) -> tuple[Drawn, chartgen.Chart] | None:
+def keep_accepted_changes(drawn: Sample) -> tuple[Sample, chartgen.Chart] | None:
     """Drop the changes that strict mode rejects. Return None if none remain."""
     for _ in range(4):
         try:
@@ -45,11 +45,11 @@ def accepted(drawn: Drawn) -> tuple[Drawn, chartgen.Chart] | None:
             kept = kept[:-1]
         if not kept:
             return None
-        drawn = Drawn(drawn.base, kept)
+        drawn = Sample(drawn.base, kept)
     return None
 
 
-def refusals(chart: chartgen.Chart, asker: Asker) -> Iterator[Refusal]:
+def list_rejections(chart: chartgen.Chart, asker: DryRunner) -> Iterator[Rejection]:
     """Yield the cluster-independent rejections of a chart's objects, skipping CRDs that were already posted."""
     new = tuple(one for one in chart.documents if one.text not in asker.texts)
     objects = (data for _, data in chart._replace(documents=new).objects(RELEASE, NAMESPACE, upgrade=True))
@@ -57,17 +57,17 @@ def refusals(chart: chartgen.Chart, asker: Asker) -> Iterator[Refusal]:
     asker.texts.update(one.text for one in new if one.text)
 
 
-def least(drawn: Drawn, refusal: Refusal, asker: Asker) -> Found:
+def shrink(drawn: Sample, refusal: Rejection, asker: DryRunner) -> Found:
     """Find the fewest changes that cause the same rejection."""
     found = Found(drawn, refusal)
     number = 0
     while number < len(found.drawn.changes):
         fewer = found.drawn.without(number)
         try:
-            again = list(refusals(chartgen.compile(fewer.values), asker))
+            again = list(list_rejections(chartgen.compile(fewer.values), asker))
         except chartgen.Rejected:
             again = []
-        same = next((one for one in again if kind(one) == kind(refusal)), None)
+        same = next((one for one in again if classify_rejection(one) == classify_rejection(refusal)), None)
         if same is None:
             number += 1
         else:

@@ -49,7 +49,7 @@ class Module:
     @property
     def folder(self) -> Path:
         name = re.sub(r"/v\d+$", "", self.path).rpartition("/")[2]
-        return cache_folder() / f"{name}-{self.version}"
+        return get_cache_directory() / f"{name}-{self.version}"
 
 
 def kubernetes(version: str) -> Module:
@@ -105,12 +105,12 @@ MODULES = (
 )
 
 
-def cache_folder() -> Path:
+def get_cache_directory() -> Path:
     """Return the directory of the programs, under $XDG_CACHE_HOME or ~/.cache."""
     return Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "chartgen-cluster"
 
 
-def missing() -> str:
+def explain_missing_go() -> str:
     """Return an error message if programs must be built and Go is missing, or an empty string."""
     unbuilt = [f"{one.folder.name}" for one in MODULES if not _is_built(one)]
     if not unbuilt or shutil.which("go"):
@@ -127,7 +127,7 @@ def _is_built(module: Module) -> bool:
     return all((module.folder / name).exists() for name in module.programs)
 
 
-def program(module: Module, name: str, say: Say = print) -> Path:
+def ensure_program(module: Module, name: str, say: Say = print) -> Path:
     """Return the path of a program, building it if necessary. Raise RuntimeError if the build fails."""
     if not _is_built(module):
         build(module, say)
@@ -136,7 +136,7 @@ def program(module: Module, name: str, say: Say = print) -> Path:
 
 def build(module: Module, say: Say = print) -> None:
     """Build a module's missing programs. Concurrent callers wait for the first."""
-    with _alone(module):
+    with _lock(module):
         for name, package in module.programs.items():
             made = module.folder / name
             if made.exists():
@@ -145,24 +145,24 @@ def build(module: Module, say: Say = print) -> None:
             _write_module(module)
             new = made.with_suffix(".new")
             flags = " ".join(["-s -w", *(f"-X {at}={text}" for at, text in module.versions.items())])
-            _go(module.folder, "build", "-tags", module.tags, "-ldflags", flags, "-o", str(new), package)
+            _run_go(module.folder, "build", "-tags", module.tags, "-ldflags", flags, "-o", str(new), package)
             new.rename(made)
 
 
-def definition_of_pod_monitors() -> Path:
+def fetch_pod_monitor_crd() -> Path:
     """Return the PodMonitor CRD, copied once from the Prometheus Operator's Go module."""
     module = Module("github.com/prometheus-operator/prometheus-operator", OPERATOR, {}, {})
     copy = module.folder / "podmonitors.yaml"
-    with _alone(module):
+    with _lock(module):
         if not copy.exists():
-            got = json.loads(_go(module.folder, "mod", "download", "-json", f"{module.path}@v{module.version}"))
+            got = json.loads(_run_go(module.folder, "mod", "download", "-json", f"{module.path}@v{module.version}"))
             original = Path(got["Dir"], "example/prometheus-operator-crd/monitoring.coreos.com_podmonitors.yaml")
             copy.write_bytes(original.read_bytes())
     return copy
 
 
 @contextmanager
-def _alone(module: Module) -> Iterator[None]:
+def _lock(module: Module) -> Iterator[None]:
     module.folder.mkdir(parents=True, exist_ok=True)
     with (module.folder / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
@@ -173,7 +173,7 @@ def _write_module(module: Module) -> None:
     """Write a wrapper module, because `go install` rejects modules with `replace` directives."""
     source = module.folder / "go.mod"
     source.write_text("module chartgen-cluster\n")
-    got = json.loads(_go(module.folder, "mod", "download", "-json", f"{module.path}@v{module.version}"))
+    got = json.loads(_run_go(module.folder, "mod", "download", "-json", f"{module.path}@v{module.version}"))
     text = Path(got["GoMod"]).read_text()
     found = re.search(r"^go (\S+)", text, re.M)
     lines = [
@@ -188,7 +188,7 @@ def _write_module(module: Module) -> None:
     source.write_text("\n".join([*lines, ""]))
 
 
-def _go(folder: Path, *command: str) -> str:
+def _run_go(folder: Path, *command: str) -> str:
     env = {**os.environ, "GOFLAGS": f"{os.environ.get('GOFLAGS', '')} -mod=mod".strip()}
     done = subprocess.run(["go", *command], cwd=folder, env=env, text=True, capture_output=True, check=False)
     if done.returncode:
@@ -198,4 +198,4 @@ def _go(folder: Path, *command: str) -> str:
 
 @cache
 def etcd() -> Path:
-    return program(kubernetes(ETCD_OF), "etcd")
+    return ensure_program(kubernetes(ETCD_OF), "etcd")

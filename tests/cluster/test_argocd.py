@@ -9,7 +9,7 @@ import yaml12
 import chartgen
 from tests.cluster import jobs
 from tests.cluster.api import MERGE
-from tests.cluster.inventory import everything, wipe
+from tests.cluster.inventory import list_objects, wipe
 from tests.support.cluster import Cluster
 
 NAMESPACE = "of-argocd"
@@ -37,7 +37,7 @@ def test_custom_resources_are_saved_and_finalizers_removed(cluster: Cluster, tmp
     text = cluster.helm.run("template", "consul", str(chart), "--namespace", NAMESPACE)
     objects = [data for data in yaml12.parse_yaml(text, multi=True) if data]
     moments = [(data["metadata"].get("annotations") or {}).get("helm.sh/hook") for data in objects]
-    before = everything(api, NAMESPACE)
+    before = list_objects(api, NAMESPACE)
     api.make_namespace(NAMESPACE)
     try:
         for data, moment in zip(objects, moments, strict=True):

@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 import chartgen
-from tests.cluster.inventory import everything, wipe
-from tests.support.installation import kept
+from tests.cluster.inventory import list_objects, wipe
+from tests.support.installation import assert_chart_is_installed
 from tests.support.paths import ROOT
 
 # with its flag, Helm 4 installs and upgrades as Helm 3 does
@@ -16,7 +16,7 @@ PAGE = ROOT / "docs" / "guides" / "autoscaling.md"
 NAMESPACE = "autoscaling"
 
 
-def chart(version, autoscaling, level="info"):
+def compile_chart(version, autoscaling, level="info"):
     gateways = {"enabled": True, "replicas": 3, "autoscaling": {"enabled": autoscaling}}
     values = {
         "global": {"name": "consul", "logLevel": level},
@@ -30,8 +30,12 @@ def chart(version, autoscaling, level="info"):
 def test_upgrade_does_not_reset_the_replica_count(cluster, options, tmp_path):
     if options and not cluster.helm.version.startswith("4."):
         pytest.skip("Helm 3 removes `replicas` in any case")
-    before = everything(cluster.api, NAMESPACE)
-    fixed, scaled, changed = chart("0.1.0", False), chart("0.2.0", True), chart("0.3.0", True, "warn")
+    before = list_objects(cluster.api, NAMESPACE)
+    fixed, scaled, changed = (
+        compile_chart("0.1.0", False),
+        compile_chart("0.2.0", True),
+        compile_chart("0.3.0", True, "warn"),
+    )
     owner = yaml.safe_load(PAGE.read_text().partition("<<'END'\n")[2].partition("END\n")[0])
     path = cluster.api.paths(owner, NAMESPACE)[1]
     (server_side,) = re.findall("helm upgrade .* (--server-side.*)", PAGE.read_text()) if options else ("",)
@@ -42,8 +46,8 @@ def test_upgrade_does_not_reset_the_replica_count(cluster, options, tmp_path):
         cluster.helm.upgrade(
             "consul", scaled.write_archive(tmp_path / "scaled.tgz"), NAMESPACE, *filter(None, [server_side])
         )
-        kept(cluster, scaled, NAMESPACE, "upgrade", "consul")
-        assert not [text for text in messages(cluster.api) if "Scaled down" in text]
+        assert_chart_is_installed(cluster, scaled, NAMESPACE, "upgrade", "consul")
+        assert not [text for text in list_events(cluster.api) if "Scaled down" in text]
         # as the autoscaler does it
         more = {"spec": {"replicas": 4}}
         assert cluster.api.request(f"{path}/scale", "PATCH", more, "application/merge-patch+json").fine
@@ -53,7 +57,7 @@ def test_upgrade_does_not_reset_the_replica_count(cluster, options, tmp_path):
         wipe(cluster.api, NAMESPACE, before)
 
 
-def messages(api):
+def list_events(api):
     """Return the cluster's messages about the gateway Deployment."""
     events = api.listed(f"/api/v1/namespaces/{NAMESPACE}/events")
     found = [event["message"] for event in events if event["involvedObject"]["name"] == "consul-mesh-gateway"]

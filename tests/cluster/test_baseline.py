@@ -13,12 +13,12 @@ import pytest
 
 import chartgen
 from tests.cluster.api import GONE
-from tests.cluster.inventory import everything, wipe
+from tests.cluster.inventory import list_objects, wipe
 from tests.cluster.programs import WHOLE
 from tests.support.cluster import PAIRS, Cluster
 from tests.support.installation import make_priorities
-from tests.support.official_objects import OBSERVED, WORKLOADS, Observed, as_chart, of_cases
-from tests.support.release_state import at_rest
+from tests.support.official_objects import OBSERVED, WORKLOADS, Observed, load_official_cases, write_static_chart
+from tests.support.release_state import wait_until_settled
 
 # the default cases cover every workload template that any case has
 USUAL = (
@@ -55,10 +55,10 @@ pytestmark = pytest.mark.skipif(not OBSERVED.is_dir(), reason="the observed obje
 
 @pytest.fixture(scope="module")
 def observed() -> Observed:
-    return of_cases(CASES)
+    return load_official_cases(CASES)
 
 
-def built(values: Path, output: Path, *options: str) -> Path:
+def build_archive(values: Path, output: Path, *options: str) -> Path:
     """Build a chart archive from the command line."""
     command = [sys.executable, "-m", "chartgen", "build", "-f", values.name, "--lenient", "-o", str(output)]
     done = subprocess.run(
@@ -72,7 +72,7 @@ def built(values: Path, output: Path, *options: str) -> Path:
     return values.parent / json.loads(done.stdout)["chart"]["archive"]
 
 
-def without_refused(
+def drop_rejected_objects(
     objects: list[dict[str, Any]], release: str, folder: Path
 ) -> tuple[list[dict[str, Any]], list[str]]:
     """Return the objects that the server accepts, and the build flags that omit removed kinds and an empty Ingress."""
@@ -100,7 +100,7 @@ def test_default_cases_cover_all_workload_templates() -> None:
             for file, data in chartgen.compile(told["values"], strict=False).objects(told["release"], told["namespace"])
             if data["kind"] in (*WORKLOADS, "Job")
         }
-        for name, (told, _) in of_cases(USUAL + MORE).items()
+        for name, (told, _) in load_official_cases(USUAL + MORE).items()
     }
     usual = {file for name in USUAL for file in made[name]}
     assert {file for files in made.values() for file in files} == usual
@@ -112,30 +112,30 @@ def test_default_cases_cover_all_workload_templates() -> None:
 def test_upgrade_restarts_no_pods(cluster: Cluster, case: str, observed: Observed, tmp_path: Path) -> None:
     told, objects = observed[case]
     release, namespace = told["release"], told["namespace"]
-    objects, flags = without_refused(objects, release, tmp_path)
+    objects, flags = drop_rejected_objects(objects, release, tmp_path)
     values = tmp_path / "values.yaml"
     values.write_text(json.dumps(told["values"]))
     make_priorities(cluster.api, chartgen.compile(told["values"], strict=False), namespace)
-    before = everything(cluster.api, namespace)
+    before = list_objects(cluster.api, namespace)
     try:
-        cluster.helm.install(release, as_chart(objects, tmp_path / "official"), namespace, wait=False)
+        cluster.helm.install(release, write_static_chart(objects, tmp_path / "official"), namespace, wait=False)
         manifest = tmp_path / "running.yaml"
         manifest.write_text(cluster.helm.run("get", "manifest", release, "--namespace", namespace))
         running = [data for data in objects if "helm.sh/hook" not in (data["metadata"].get("annotations") or {})]
         # do not wait for pods that the injector's webhook blocks, because the injector does not run
-        then = at_rest(cluster.api, running, namespace)
+        then = wait_until_settled(cluster.api, running, namespace)
         assert then.objects
-        archive = built(values, tmp_path / "charts", *flags, "--baseline", manifest.name)
+        archive = build_archive(values, tmp_path / "charts", *flags, "--baseline", manifest.name)
         cluster.helm.upgrade(release, archive, namespace, "--reset-values", wait=False)
-        assert at_rest(cluster.api, running, namespace) == then
+        assert wait_until_settled(cluster.api, running, namespace) == then
         for change, kind, ending in CHANGES:
             concerned = {name for name in then.objects if name[0] == kind and name[1].endswith(ending)}
             if not concerned:
                 continue
             flags += ["--set", change]
-            archive = built(values, tmp_path / "charts", *flags)
+            archive = build_archive(values, tmp_path / "charts", *flags)
             cluster.helm.upgrade(release, archive, namespace, "--reset-values", wait=False)
-            now = at_rest(cluster.api, running, namespace)
+            now = wait_until_settled(cluster.api, running, namespace)
             moved = {name for name, known in now.objects.items() if known != then.objects.get(name)}
             assert moved == concerned
             assert now.schemas == then.schemas

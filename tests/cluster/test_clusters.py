@@ -9,9 +9,9 @@ import yaml
 
 import chartgen
 from tests.cluster import programs
-from tests.cluster.helm import Failed
-from tests.cluster.inventory import everything, wipe
-from tests.cluster.kept import as_stored, dropped
+from tests.cluster.helm import HelmFailed
+from tests.cluster.inventory import list_objects, wipe
+from tests.cluster.kept import find_dropped_fields, normalize_as_stored
 from tests.support.paths import ROOT
 
 EXAMPLE = ROOT / "examples" / "clusters"
@@ -22,16 +22,16 @@ def test_one_chart_installs_with_the_values_of_each_cluster(cluster, tmp_path):
     late = build_file["charts"][0]["late"]
     archive = chartgen.compile(EXAMPLE / "values.yaml", late=late).write_archive(tmp_path / "consul.tgz")
     installed = []
-    for values in clusters():
+    for values in list_cluster_values():
         namespace = f"cluster-{values['global']['datacenter']}"
-        before = everything(cluster.api, namespace)
+        before = list_objects(cluster.api, namespace)
         file = tmp_path / f"{namespace}.yaml"
         file.write_text(yaml.safe_dump(values))
         try:
             cluster.helm.install("consul", archive, namespace, "--values", str(file))
             assert_installed(cluster.api, chartgen.compile([EXAMPLE / "values.yaml", values], strict=False), namespace)
             installed.append(namespace)
-            with pytest.raises(Failed, match="/server/replicas"):
+            with pytest.raises(HelmFailed, match="/server/replicas"):
                 cluster.helm.upgrade("consul", archive, namespace, "--set", "server.replicas=many")
         finally:
             wipe(cluster.api, namespace, before)
@@ -45,7 +45,7 @@ def assert_installed(api, expected, namespace):
             continue
         notes = ((data.get("spec") or {}).get("template") or {}).get("metadata", {}).get("annotations") or {}
         notes.pop("consul.hashicorp.com/config-checksum", None)
-        assert not list(dropped(as_stored(data), api.live(data, namespace))), file
+        assert not list(find_dropped_fields(normalize_as_stored(data), api.live(data, namespace))), file
 
 
 def test_upgrade_keeps_install_time_values(cluster, tmp_path):
@@ -57,11 +57,11 @@ def test_upgrade_keeps_install_time_values(cluster, tmp_path):
         for version, level in (("0.1.0", "info"), ("0.1.1", "warn"))
     )
     namespace = "reuse"
-    before = everything(cluster.api, namespace)
+    before = list_objects(cluster.api, namespace)
     path = f"/apis/apps/v1/namespaces/{namespace}/statefulsets/consul-consul-server"
     try:
         cluster.helm.install("consul", old, namespace, "--set", "server.replicas=3", wait=False)
-        with pytest.raises(Failed, match="omit --reuse-values"):
+        with pytest.raises(HelmFailed, match="omit --reuse-values"):
             cluster.helm.upgrade("consul", new, namespace, "--reuse-values", wait=False)
         for options in ((), ("--reset-then-reuse-values",)):
             cluster.helm.upgrade("consul", new, namespace, *options, wait=False)
@@ -70,7 +70,7 @@ def test_upgrade_keeps_install_time_values(cluster, tmp_path):
         wipe(cluster.api, namespace, before)
 
 
-def clusters():
+def list_cluster_values():
     """Return the values that the ApplicationSet generates for each cluster."""
     spec = yaml.safe_load((EXAMPLE / "applicationset.yaml").read_text())["spec"]
     text = spec["template"]["spec"]["source"]["helm"]["values"]
@@ -109,23 +109,23 @@ def test_all_ways_to_pass_a_value_render_the_same_objects(tmp_path, version):
         for way in ways
     ]
     assert rendered[0] == rendered[1] == rendered[2]
-    expected = {name(data): data for _, data in chartgen.compile(values, strict=False).objects("consul", "default")}
+    expected = {
+        get_identity(data): data for _, data in chartgen.compile(values, strict=False).objects("consul", "default")
+    }
     for data in filter(None, yaml.safe_load_all(rendered[0])):
-        assert without_checksums(data) == without_checksums(expected[name(data)])
+        assert remove_checksums(data) == remove_checksums(expected[get_identity(data)])
 
 
-def name(data):
+def get_identity(data):
     return data["kind"], data["metadata"]["name"]
 
 
-def without_checksums(data):
+def remove_checksums(data):
     """Parse embedded JSON and remove checksums, which depend on the values."""
     if isinstance(data, dict):
         return {
-            key: without_checksums(item)
-            for key, item in data.items()
-            if "checksum" not in str(key) and item is not None
+            key: remove_checksums(item) for key, item in data.items() if "checksum" not in str(key) and item is not None
         }
     if isinstance(data, list):
-        return [without_checksums(item) for item in data]
+        return [remove_checksums(item) for item in data]
     return json.loads(data) if isinstance(data, str) and data.startswith("{") else data

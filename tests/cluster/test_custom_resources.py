@@ -8,28 +8,28 @@ from typing import Any
 import pytest
 import yaml12
 
-from tests.cluster.api import Answer
-from tests.cluster.kept import dropped
+from tests.cluster.api import Response
+from tests.cluster.kept import find_dropped_fields
 from tests.support.cluster import PAIRS, Cluster
-from tests.support.crds import ALL, manifests
+from tests.support.crds import ALL, read_manifests
 from tools import crd_expansion
-from tools.crd_notation import Definition
+from tools.crd_notation import Crd
 
 DEFINED = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
 
-class Definitions:
+class InstalledCrds:
     """Keeps the CRDs of one Consul version at a time installed in a cluster."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster, self.release = cluster, ""
-        self.installed: list[Definition] = []
+        self.installed: list[Crd] = []
 
     def of(self, release: str) -> Cluster:
         """Install the CRDs of `release` and return the cluster."""
         if release != self.release:
             self.remove()
-            self.release, self.installed = release, crd_expansion.definitions(release)
+            self.release, self.installed = release, crd_expansion.load_all_crds(release)
             self._install()
         return self.cluster
 
@@ -52,16 +52,16 @@ class Definitions:
 
 
 @pytest.fixture(scope="module")
-def definitions(cluster: Cluster) -> Iterator[Definitions]:
+def definitions(cluster: Cluster) -> Iterator[InstalledCrds]:
     """Remove the CRDs afterward, because charts install their own."""
-    definitions = Definitions(cluster)
+    definitions = InstalledCrds(cluster)
     try:
         yield definitions
     finally:
         definitions.remove()
 
 
-def resources(file: str) -> list[Any]:
+def list_resources(file: str) -> list[Any]:
     """Return the Consul version, manifest, API version and kind for each served version of each CRD."""
     cases = []
     for one in ALL:
@@ -75,12 +75,12 @@ def resources(file: str) -> list[Any]:
                     one.definition.kind,
                     id=f"{one.release}-{one.definition.name}-{version}-{number}",
                 )
-                for number, text in enumerate(manifests(file, one))
+                for number, text in enumerate(read_manifests(file, one))
             ]
     return cases
 
 
-def ask(cluster: Cluster, text: str, api_version: str, kind: str, how: str) -> tuple[dict[str, Any], Answer]:
+def dry_run(cluster: Cluster, text: str, api_version: str, kind: str, how: str) -> tuple[dict[str, Any], Response]:
     """Return the resource and the response to a dry run. `how` is the field validation mode."""
     data: Any = yaml12.parse_yaml(text)
     data = {**data, "apiVersion": api_version, "kind": kind}
@@ -98,21 +98,21 @@ def ask(cluster: Cluster, text: str, api_version: str, kind: str, how: str) -> t
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
-@pytest.mark.parametrize(("release", "text", "api_version", "kind"), resources("valid.yaml"))
+@pytest.mark.parametrize(("release", "text", "api_version", "kind"), list_resources("valid.yaml"))
 def test_valid_resource_is_admitted(
-    definitions: Definitions, release: str, text: str, api_version: str, kind: str
+    definitions: InstalledCrds, release: str, text: str, api_version: str, kind: str
 ) -> None:
-    data, answer = ask(definitions.of(release), text, api_version, kind, "Strict")
+    data, answer = dry_run(definitions.of(release), text, api_version, kind, "Strict")
     assert answer.fine, answer.data["message"]
-    assert list(dropped(data, answer.data)) == []
+    assert list(find_dropped_fields(data, answer.data)) == []
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
-@pytest.mark.parametrize(("release", "text", "api_version", "kind"), resources("invalid.yaml"))
+@pytest.mark.parametrize(("release", "text", "api_version", "kind"), list_resources("invalid.yaml"))
 def test_invalid_field_is_named_in_the_rejection(
-    definitions: Definitions, release: str, text: str, api_version: str, kind: str
+    definitions: InstalledCrds, release: str, text: str, api_version: str, kind: str
 ) -> None:
-    _, answer = ask(definitions.of(release), text, api_version, kind, "Ignore")
+    _, answer = dry_run(definitions.of(release), text, api_version, kind, "Ignore")
     assert answer.status == 422, answer.data
     found = re.search(r"^# wrong at (\S+):", text, re.MULTILINE)
     assert found

@@ -11,12 +11,12 @@ import pytest
 import chartgen
 from chartgen.schema import names
 from tests.cluster.api import GONE
-from tests.cluster.helm import Failed
-from tests.cluster.inventory import Name, everything, settled, wipe
+from tests.cluster.helm import HelmFailed
+from tests.cluster.inventory import Name, list_objects, wait_for_objects, wipe
 from tests.cluster.programs import WHOLE
 from tests.support import compiled
 from tests.support.cluster import PAIRS, Cluster
-from tests.support.installation import RELEASE, USUAL, kept, make_namespaces, make_priorities
+from tests.support.installation import RELEASE, USUAL, assert_chart_is_installed, make_namespaces, make_priorities
 from tests.support.paths import ROOT
 
 DOCUMENT = ROOT / "docs" / "guides" / "helm.md"
@@ -35,23 +35,23 @@ def test_release_survives_its_full_lifecycle(cluster: Cluster, path: Path, tmp_p
     first, second = chart.write_archive(tmp_path / "first.tgz"), changed.write_archive(tmp_path / "second.tgz")
     namespace = f"of-{path.stem}"
     if gone := {data["kind"] for _, data in chart.objects(RELEASE, namespace)} & GONE.keys():
-        with pytest.raises(Failed, match="|".join(gone)):
+        with pytest.raises(HelmFailed, match="|".join(gone)):
             cluster.helm.install(RELEASE, first, namespace)
         return
     make_priorities(cluster.api, chart, namespace)
     make_namespaces(cluster.api, chart, namespace)
-    before = everything(cluster.api, namespace)
+    before = list_objects(cluster.api, namespace)
     try:
         cluster.helm.install(RELEASE, first, namespace)
-        kept(cluster, chart, namespace, "install")
+        assert_chart_is_installed(cluster, chart, namespace, "install")
         cluster.helm.upgrade(RELEASE, second, namespace)
-        kept(cluster, changed, namespace, "upgrade")
+        assert_chart_is_installed(cluster, changed, namespace, "upgrade")
         cluster.helm.rollback(RELEASE, 1, namespace)
-        kept(cluster, chart, namespace, "rollback")
+        assert_chart_is_installed(cluster, chart, namespace, "rollback")
         cluster.helm.test(RELEASE, namespace)
         cluster.helm.uninstall(RELEASE, namespace)
-        documented = said_to_stay(changed, namespace)
-        left = settled(lambda: everything(cluster.api, namespace) - before, documented)
+        documented = list_expected_leftovers(changed, namespace)
+        left = wait_for_objects(lambda: list_objects(cluster.api, namespace) - before, documented)
         assert left == documented
         cluster.helm.install(RELEASE, first, namespace)
     finally:
@@ -61,15 +61,15 @@ def test_release_survives_its_full_lifecycle(cluster: Cluster, path: Path, tmp_p
 # ---------------------------------------------------------------- what the documentation says
 
 
-def documented() -> list[tuple[set[str], str]]:
+def read_documented_leftovers() -> list[tuple[set[str], str]]:
     """Return the kinds and name in each row of the table of objects that remain after an uninstall."""
     rows = re.findall(r"^\| ([^|]*) \| `([^|`]*)` \|", DOCUMENT.read_text("utf-8"), re.M)
     return [(set(re.findall(r"`(\w+)`", kinds)), name) for kinds, name in rows]
 
 
-def said_to_stay(chart: chartgen.Chart, namespace: str) -> set[Name]:
+def list_expected_leftovers(chart: chartgen.Chart, namespace: str) -> set[Name]:
     """Return the objects that this chart leaves behind according to the documentation."""
-    full = names.full(chart.values, RELEASE)
+    full = names.get_fullname(chart.values, RELEASE)
     objects = [data for _, data in chart.objects(RELEASE, namespace, upgrade=True)]
     there = {(data["kind"], data["metadata"]["name"]) for data in objects}
     for data in objects:
@@ -77,7 +77,7 @@ def said_to_stay(chart: chartgen.Chart, namespace: str) -> set[Name]:
             for number in range(data["spec"]["replicas"]):
                 there.add(("PersistentVolumeClaim", f"{claim['metadata']['name']}-{data['metadata']['name']}-{number}"))
     stays = set()
-    for kinds, pattern in documented():
+    for kinds, pattern in read_documented_leftovers():
         wanted = re.escape(pattern.replace("NAMESPACE", namespace[:58]).replace("NAME", full)).replace("NUMBER", r"\d+")
         stays |= {(kind, name) for kind, name in there if kind in kinds and re.fullmatch(wanted, name)}
     return stays

@@ -15,11 +15,11 @@ from tests.cluster.control_plane import HERE
 from tests.support.cluster import PAIRS, Cluster
 
 
-def lines(name: str) -> list[dict[str, Any]]:
+def read_json_lines(name: str) -> list[dict[str, Any]]:
     return [json.loads(line) for line in (HERE / name).read_text("utf-8").splitlines()]
 
 
-DRAWN, FOUND = lines(oracle.DRAWN.name), lines("found.jsonl")
+DRAWN, FOUND = read_json_lines(oracle.DRAWN.name), read_json_lines("found.jsonl")
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
@@ -27,11 +27,11 @@ def test_accepted_random_values_are_admitted(cluster: Cluster) -> None:
     accepted = 0
     for one in DRAWN:
         try:
-            chart = chartgen.compile(drawing.of_json(one).values)
+            chart = chartgen.compile(drawing.parse_sample(one).values)
         except chartgen.Rejected:
             continue
         accepted += 1
-        assert list(oracle.refusals(chart, cluster.asker)) == [], one
+        assert list(oracle.list_rejections(chart, cluster.asker)) == [], one
     # samples that are now rejected prove nothing; if there are too many, run `keep`
     assert accepted > len(DRAWN) * 3 / 4
 
@@ -40,7 +40,7 @@ def test_accepted_random_values_are_admitted(cluster: Cluster) -> None:
 @pytest.mark.parametrize("found", FOUND, ids=lambda one: one["message"][:60])
 def test_past_failure_is_now_rejected_or_admitted(cluster: Cluster, found: dict[str, Any]) -> None:
     try:
-        chart = chartgen.compile(drawing.of_json(found).values)
+        chart = chartgen.compile(drawing.parse_sample(found).values)
     except chartgen.Rejected:
         return
-    assert list(oracle.refusals(chart, cluster.asker)) == []
+    assert list(oracle.list_rejections(chart, cluster.asker)) == []

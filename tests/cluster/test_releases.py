@@ -13,11 +13,11 @@ import chartgen
 from chartgen.schema import consul_versions
 from tests.cluster import jobs, programs
 from tests.cluster.api import MERGE
-from tests.cluster.inventory import everything, wipe
+from tests.cluster.inventory import list_objects, wipe
 from tests.cluster.programs import WHOLE
 from tests.support import compiled
 from tests.support.cluster import Cluster
-from tests.support.installation import RELEASE, kept, make_namespaces
+from tests.support.installation import RELEASE, assert_chart_is_installed, make_namespaces
 from tests.support.paths import ROOT
 
 TCP_ROUTES = {
@@ -33,10 +33,10 @@ ROUTE = {
 }
 # ACLs and TLS, gateways, and client agents; `make test-cluster-whole` upgrades every example
 CORE_EXAMPLES = ("client-in-cluster-join", "gateways", "secure")
-OLD, NEW = list(consul_versions.all_releases())[-2:]
+OLD, NEW = list(consul_versions.load_supported_versions())[-2:]
 
 
-def documented_way_back() -> str:
+def read_rollback_commands() -> str:
     """Return the commands that docs/guides/consul-upgrades.md says to run before the rollback."""
     page = (ROOT / "docs" / "guides" / "consul-upgrades.md").read_text("utf-8")
     section = page.partition("### Roll back to 2.0")[2]
@@ -45,8 +45,8 @@ def documented_way_back() -> str:
     return found[1]
 
 
-def shell(cluster: Cluster, commands: str) -> None:
-    kubectl = programs.program(programs.kubectl(), "kubectl")
+def run_shell(cluster: Cluster, commands: str) -> None:
+    kubectl = programs.ensure_program(programs.kubectl(), "kubectl")
     environment = {**os.environ, **cluster.helm.environment, "PATH": f"{kubectl.parent}:{os.environ['PATH']}"}
     done = subprocess.run(["bash", "-c", commands], env=environment, text=True, capture_output=True, check=False)
     assert done.returncode == 0, done.stderr
@@ -62,7 +62,7 @@ def test_upgrade_to_the_newest_version_can_be_rolled_back(cluster: Cluster, path
     new = chartgen.compile(path, consul=NEW, version="1.0.0")
     newer = new.write_archive(tmp_path / "new.tgz")
     make_namespaces(cluster.api, new, namespace)
-    before = everything(cluster.api, namespace)
+    before = list_objects(cluster.api, namespace)
     try:
         cluster.helm.install(RELEASE, old.write_archive(tmp_path / "old.tgz"), namespace)
         routes = bool(cluster.api.live(TCP_ROUTES, namespace))
@@ -70,18 +70,18 @@ def test_upgrade_to_the_newest_version_can_be_rolled_back(cluster: Cluster, path
             cluster.api.apply(ROUTE, namespace)
             route = cluster.api.live(ROUTE, namespace)
         cluster.helm.upgrade(RELEASE, newer, namespace)
-        kept(cluster, new, namespace, "upgrade")
+        assert_chart_is_installed(cluster, new, namespace, "upgrade")
         if routes:
-            shell(cluster, documented_way_back())
+            run_shell(cluster, read_rollback_commands())
         cluster.helm.rollback(RELEASE, 1, namespace)
-        kept(cluster, old, namespace, "rollback")
+        assert_chart_is_installed(cluster, old, namespace, "rollback")
         if routes:
             # the same object, which was never deleted
             live = cluster.api.live(ROUTE, namespace)
             assert (live["metadata"]["uid"], live["spec"]) == (route["metadata"]["uid"], route["spec"])
         # a rollback leaves the ACL Job in place, and Jobs are immutable
         cluster.helm.upgrade(RELEASE, newer, namespace)
-        kept(cluster, new, namespace, "upgrade")
+        assert_chart_is_installed(cluster, new, namespace, "upgrade")
     finally:
         wipe(cluster.api, namespace, before)
 
@@ -96,7 +96,7 @@ def test_only_an_old_acl_job_is_removed(cluster: Cluster, tmp_path: Path) -> Non
     secure = {"name": "consul", "tls": {"enabled": True}, "acls": {"manageSystemACLs": True}}
     chart = chartgen.compile({"global": secure})
     objects = [data for _, data in chart.objects("consul", namespace, upgrade=True)]
-    before = everything(cluster.api, namespace)
+    before = list_objects(cluster.api, namespace)
     cluster.api.make_namespace(namespace)
     try:
         mine = [data for data in objects if data["metadata"]["name"] == "consul-server-acl-init-removal"]

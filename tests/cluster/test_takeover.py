@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 
 import chartgen
-from tests.cluster.inventory import everything, wipe
+from tests.cluster.inventory import list_objects, wipe
 from tests.support.cluster import PAIRS, Cluster
-from tests.support.installation import kept, make_priorities
-from tests.support.official_objects import OBSERVED, WORKLOADS, Observed, as_chart, of_cases
+from tests.support.installation import assert_chart_is_installed, make_priorities
+from tests.support.official_objects import OBSERVED, WORKLOADS, Observed, load_official_cases, write_static_chart
 
 # cases that run different components
 CASES = (
@@ -33,7 +33,7 @@ pytestmark = pytest.mark.skipif(not OBSERVED.is_dir(), reason="the observed obje
 
 @pytest.fixture(scope="module")
 def observed() -> Observed:
-    return of_cases(CASES)
+    return load_official_cases(CASES)
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
@@ -45,53 +45,55 @@ def test_in_place_upgrade_keeps_objects_and_pvcs(
     release, namespace = told["release"], told["namespace"]
     chart = chartgen.compile(told["values"], strict=False)
     make_priorities(cluster.api, chart, namespace)
-    before = everything(cluster.api, namespace)
+    before = list_objects(cluster.api, namespace)
     try:
-        cluster.helm.install(release, as_chart(objects, tmp_path / "official"), namespace, wait=False)
+        cluster.helm.install(release, write_static_chart(objects, tmp_path / "official"), namespace, wait=False)
         running = [one for one in objects if "helm.sh/hook" not in (one["metadata"].get("annotations") or {})]
         # a hook has deleted the setup Job by now
-        lived = {_name(one): live for one in running if (live := cluster.api.live(one, namespace))}
-        claims = _claims(cluster, namespace)
+        lived = {_get_identity(one): live for one in running if (live := cluster.api.live(one, namespace))}
+        claims = _list_pvcs(cluster, namespace)
         cluster.helm.upgrade(release, chart.write_archive(tmp_path / "ours.tgz"), namespace, "--reset-values")
-        kept(cluster, chart, namespace, "upgrade", release)
+        assert_chart_is_installed(cluster, chart, namespace, "upgrade", release)
         for name, then in lived.items():
             now = cluster.api.live(then, namespace)
             assert now, f"{name} is gone"
             assert now["metadata"]["uid"] == then["metadata"]["uid"], f"{name} was replaced"
-        assert _claims(cluster, namespace) == claims
-        rolled = {name for name, then in lived.items() if _rolled(then, cluster.api.live(then, namespace))}
-        assert rolled == _spelt_differently(running, chart, release, namespace)
+        assert _list_pvcs(cluster, namespace) == claims
+        rolled = {name for name, then in lived.items() if _is_restarted(then, cluster.api.live(then, namespace))}
+        assert rolled == _list_reformatted_workloads(running, chart, release, namespace)
     finally:
         wipe(cluster.api, namespace, before)
 
 
-def _name(data: dict[str, Any]) -> tuple[str, str]:
+def _get_identity(data: dict[str, Any]) -> tuple[str, str]:
     return data["kind"], data["metadata"]["name"]
 
 
-def _claims(cluster: Cluster, namespace: str) -> list[Any]:
+def _list_pvcs(cluster: Cluster, namespace: str) -> list[Any]:
     """Return the namespace's PVCs, including their resource versions."""
     claims = cluster.api.get(f"/api/v1/namespaces/{namespace}/persistentvolumeclaims")["items"]
     return sorted((one["metadata"]["name"], one["metadata"]["uid"], str(one["spec"])) for one in claims)
 
 
-def _rolled(then: dict[str, Any], now: dict[str, Any]) -> bool:
+def _is_restarted(then: dict[str, Any], now: dict[str, Any]) -> bool:
     return then["kind"] in WORKLOADS and then["spec"]["template"] != now["spec"]["template"]
 
 
-def _spelt_differently(
+def _list_reformatted_workloads(
     official: list[dict[str, Any]], chart: chartgen.Chart, release: str, namespace: str
 ) -> set[tuple[str, str]]:
     """Return the workloads whose pod templates the chart formats differently."""
-    ours = {_name(data): data for _, data in chart.objects(release, namespace, upgrade=True)}
+    ours = {_get_identity(data): data for _, data in chart.objects(release, namespace, upgrade=True)}
     return {
-        _name(one)
+        _get_identity(one)
         for one in official
-        if one["kind"] in WORKLOADS and _said(one["spec"]["template"]) != _said(ours[_name(one)]["spec"]["template"])
+        if one["kind"] in WORKLOADS
+        and _drop_empty_fields(one["spec"]["template"])
+        != _drop_empty_fields(ours[_get_identity(one)]["spec"]["template"])
     }
 
 
-def _said(node: Any) -> Any:
+def _drop_empty_fields(node: Any) -> Any:
     if isinstance(node, dict):
-        return {key: _said(item) for key, item in node.items() if item not in (None, "", [], {})}
-    return [_said(item) for item in node] if isinstance(node, list) else node
+        return {key: _drop_empty_fields(item) for key, item in node.items() if item not in (None, "", [], {})}
+    return [_drop_empty_fields(item) for item in node] if isinstance(node, list) else node

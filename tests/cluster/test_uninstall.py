@@ -11,7 +11,7 @@ import yaml12
 import chartgen
 from tests.cluster import jobs
 from tests.cluster.api import MERGE, Api
-from tests.cluster.inventory import everything, wipe
+from tests.cluster.inventory import list_objects, wipe
 from tests.support.cluster import Cluster
 
 NAMESPACE = "uninstall"
@@ -65,7 +65,7 @@ FOREIGN_CRD = {
 @pytest.fixture
 def chart(cluster: Cluster, tmp_path: Path) -> Iterator[Path]:
     """Yield a chart archive, and remove everything that the test installs from it."""
-    before = everything(cluster.api, NAMESPACE)
+    before = list_objects(cluster.api, NAMESPACE)
     cluster.api.make_namespace(NAMESPACE)
     values = {"global": {"name": "consul"}, "server": {"replicas": 1}}
     try:

@@ -12,7 +12,7 @@ from chartgen.impact.object_diff import Change
 from tests.cluster import drawing, upgrades
 from tests.support import compiled
 from tests.support.cluster import PAIRS, Cluster
-from tests.support.diff_cases import CASES, objects
+from tests.support.diff_cases import CASES, read_objects
 
 KEPT = [json.loads(line) for line in upgrades.PAIRS.read_text("utf-8").splitlines()]
 # whether the storage class allows volume expansion
@@ -23,12 +23,12 @@ EXAMPLES = [*zip(compiled.EXAMPLES, compiled.EXAMPLES[1:], strict=False)]
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
 def test_server_agrees_on_the_diff_cases(cluster: Cluster) -> None:
     """Covers each case in tests/cases/compared with one object of a kind that the server knows."""
-    asked = upgrades.Asked(cluster.api)
+    asked = upgrades.UpgradeChecker(cluster.api)
     found = [
         disagreement
         for folder in CASES
         if folder.name not in KNOWN_TO_THE_CLUSTER
-        for change in upgrades.changed_objects(objects(folder / "old.yaml"), objects(folder / "new.yaml"))
+        for change in upgrades.list_object_changes(read_objects(folder / "old.yaml"), read_objects(folder / "new.yaml"))
         if (disagreement := asked.asked(change))
     ]
     assert [str(one) for one in found] == []
@@ -37,17 +37,19 @@ def test_server_agrees_on_the_diff_cases(cluster: Cluster) -> None:
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
 def test_server_agrees_on_upgrades_between_examples(cluster: Cluster) -> None:
-    asked = upgrades.Asked(cluster.api)
-    found = [one for old, new in EXAMPLES for one in asked.disagreements(compiled.chart(old), compiled.chart(new))]
+    asked = upgrades.UpgradeChecker(cluster.api)
+    found = [
+        one for old, new in EXAMPLES for one in asked.disagreements(compiled.get_chart(old), compiled.get_chart(new))
+    ]
     assert [str(one) for one in found] == []
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
 def test_server_agrees_on_random_upgrades(cluster: Cluster) -> None:
-    asked = upgrades.Asked(cluster.api)
+    asked = upgrades.UpgradeChecker(cluster.api)
     found: list[upgrades.Disagreement] = []
     for line in KEPT:
-        sets = [drawing.of_json({"base": line["base"], "changes": line[side]}) for side in ("old", "new")]
+        sets = [drawing.parse_sample({"base": line["base"], "changes": line[side]}) for side in ("old", "new")]
         try:
             old, new = (chartgen.compile(drawn.values) for drawn in sets)
         except chartgen.Rejected:
@@ -63,13 +65,13 @@ def test_controllers_create_revisions_exactly_for_predicted_restarts(cluster: Cl
     cases = [
         change
         for folder in CASES
-        for change in upgrades.changed_objects(objects(folder / "old.yaml"), objects(folder / "new.yaml"))
-        if change.kind in ("Deployment", "StatefulSet", "DaemonSet") and not upgrades.foreseen(change).refused
+        for change in upgrades.list_object_changes(read_objects(folder / "old.yaml"), read_objects(folder / "new.yaml"))
+        if change.kind in ("Deployment", "StatefulSet", "DaemonSet") and not upgrades.predict_outcome(change).refused
     ]
-    said = {_name(one): upgrades.foreseen(one).restarts for one in cases}
-    assert {_name(one): upgrades.rolls(cluster.api, one) for one in cases} == said
+    said = {_describe_change(one): upgrades.predict_outcome(one).restarts for one in cases}
+    assert {_describe_change(one): upgrades.creates_revision(cluster.api, one) for one in cases} == said
     assert True in said.values() and False in said.values()
 
 
-def _name(change: Change) -> str:
-    return f"{change.title} {', '.join(one.place for one in change.fields)}"
+def _describe_change(change: Change) -> str:
+    return f"{change.title} {', '.join(one.display_path for one in change.fields)}"

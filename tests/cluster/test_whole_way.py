@@ -10,10 +10,10 @@ import pytest
 import yaml
 
 from chartgen.schema import consul_versions
-from tests.cluster.inventory import everything, wipe
+from tests.cluster.inventory import list_objects, wipe
 from tests.cluster.programs import WHOLE
 from tests.support.cluster import Cluster
-from tests.support.official_objects import OBSERVED_1_21, WORKLOADS, as_chart, of_cases
+from tests.support.official_objects import OBSERVED_1_21, WORKLOADS, load_official_cases, write_static_chart
 
 CASES = ("scenario/default", *(("scenario/secure-all-clients-sync",) if WHOLE else ()))
 # the running images; chartgen's defaults are newer
@@ -26,7 +26,7 @@ IMAGES = {
 pytestmark = pytest.mark.skipif(not OBSERVED_1_21.is_dir(), reason="the observed objects are not beside the project")
 
 
-class Desk:
+class Workspace:
     """A directory from which a user upgrades a release."""
 
     def __init__(self, folder: Path, cluster: Cluster, release: str, namespace: str) -> None:
@@ -72,20 +72,20 @@ class Desk:
 
 @pytest.mark.parametrize("case", CASES)
 def test_predicted_restarts_hold_from_1_21_to_the_newest_version(cluster: Cluster, case: str, tmp_path: Path) -> None:
-    told, objects = of_cases([case], OBSERVED_1_21)[case]
+    told, objects = load_official_cases([case], OBSERVED_1_21)[case]
     release, namespace = told["release"], told["namespace"]
     values = {**told["values"], "global": {**told["values"].get("global", {}), **IMAGES}}
     (tmp_path / "values.yaml").write_text(yaml.safe_dump(values))
-    before = everything(cluster.api, namespace)
-    desk = Desk(tmp_path, cluster, release, namespace)
+    before = list_objects(cluster.api, namespace)
+    desk = Workspace(tmp_path, cluster, release, namespace)
     try:
-        cluster.helm.install(release, as_chart(objects, tmp_path / "official"), namespace, wait=False)
+        cluster.helm.install(release, write_static_chart(objects, tmp_path / "official"), namespace, wait=False)
         desk.save_running()
         adopt = ("--baseline", "running.yaml", "--release", release, "--namespace", namespace)
         desk.chartgen("build", "-f", "values.yaml", "--consul", "1.21", *adopt, "--version", "1.0.0")
         assert desk.foretold("charts/consul-1.0.0.tgz") == desk.upgraded("1.0.0") == set()
         (tmp_path / "values.yaml").write_text(yaml.safe_dump(told["values"]))
-        for number, name in enumerate([*consul_versions.all_releases()][1:], 2):
+        for number, name in enumerate([*consul_versions.load_supported_versions()][1:], 2):
             desk.save_running()
             foretold = desk.foretold("values.yaml", "--consul", name)
             desk.chartgen("build", "-f", "values.yaml", "--consul", name, "--version", f"{number}.0.0")

@@ -12,9 +12,9 @@ from typing import Any
 
 import chartgen
 from chartgen.impact import effects, immutable, workloads
-from chartgen.impact.object_diff import Change, changes
+from chartgen.impact.object_diff import Change, diff_objects
 from chartgen.kubernetes import manifest_reader
-from tests.cluster.api import GONE, Answer, Api, UnknownKind
+from tests.cluster.api import GONE, Api, Response, UnknownKind
 from tests.cluster.control_plane import HERE
 
 RELEASE, NAMESPACE = "consul", "verdict"
@@ -26,7 +26,7 @@ _TIMEOUT_SECONDS = 60
 
 
 @dataclass(frozen=True)
-class Said:
+class Outcome:
     """The predicted or actual result of an update: rejected, restarted or unchanged."""
 
     refused: bool
@@ -37,19 +37,19 @@ class Said:
 @dataclass(frozen=True)
 class Disagreement:
     change: Change
-    said: Said
-    found: Said
+    said: Outcome
+    found: Outcome
     message: str
 
     def __str__(self) -> str:
         fields = ", ".join(
-            f"{one.weight} {one.place}: {one.old!r} → {one.new!r}"[:200] for one in self.change.fields[:6]
+            f"{one.weight} {one.display_path}: {one.old!r} → {one.new!r}"[:200] for one in self.change.fields[:6]
         )
         return f"{self.change.title}: said {self.said}, found {self.found} {self.message}\n    {fields}"
 
 
 @dataclass
-class Asked:
+class UpgradeChecker:
     """Tries updates on a server, once for each pair of objects."""
 
     api: Api
@@ -59,7 +59,7 @@ class Asked:
     def disagreements(self, old: chartgen.Chart, new: chartgen.Chart) -> Iterator[Disagreement]:
         """Find where the server disagrees with the prediction for an upgrade between two charts."""
         self.counts["pairs"] += 1
-        for change in changed(old, new):
+        for change in list_chart_changes(old, new):
             key = json.dumps([change.old, change.new], sort_keys=True)
             if key in self._seen:
                 self.counts["asked before"] += 1
@@ -72,7 +72,7 @@ class Asked:
     def asked(self, change: Change) -> Disagreement | None:
         """Return the disagreement about one object, or None if there is none or it cannot be tested."""
         assert change.old is not None and change.new is not None
-        said = foreseen(change)
+        said = predict_outcome(change)
         try:
             made = apply(self.api, change.old)
         except UnknownKind:
@@ -104,27 +104,29 @@ class Asked:
         self.counts["disagreements"] += 1
         return Disagreement(change, said, found, message)
 
-    def _found(self, change: Change) -> tuple[Said, str]:
+    def _found(self, change: Change) -> tuple[Outcome, str]:
         assert change.old is not None and change.new is not None
         before, after = (apply(self.api, one, dry=True) for one in (change.old, change.new))
         if not after.fine:
-            return Said(True, False, False), str(after.data.get("message"))
-        restarts = change.kind in workloads.WORKLOADS and _template(before.data) != _template(after.data)
-        same = manifest_reader.without_additions(before.data) == manifest_reader.without_additions(after.data)
-        return Said(False, restarts, same), ""
+            return Outcome(True, False, False), str(after.data.get("message"))
+        restarts = change.kind in workloads.WORKLOADS and _get_pod_template(before.data) != _get_pod_template(
+            after.data
+        )
+        same = manifest_reader.strip_cluster_fields(before.data) == manifest_reader.strip_cluster_fields(after.data)
+        return Outcome(False, restarts, same), ""
 
 
-def changed(old: chartgen.Chart, new: chartgen.Chart) -> list[Change]:
+def list_chart_changes(old: chartgen.Chart, new: chartgen.Chart) -> list[Change]:
     """Return the objects that differ between two charts. Hooks are excluded, because they are recreated."""
     before, after = ([data for _, data in one.objects(RELEASE, NAMESPACE, upgrade=True)] for one in (old, new))
-    return changed_objects(before, after)
+    return list_object_changes(before, after)
 
 
-def changed_objects(old: Iterable[Mapping[str, Any]], new: Iterable[Mapping[str, Any]]) -> list[Change]:
+def list_object_changes(old: Iterable[Mapping[str, Any]], new: Iterable[Mapping[str, Any]]) -> list[Change]:
     """Return the objects that differ between two lists."""
     return [
         one
-        for one in changes(old, new, NAMESPACE)
+        for one in diff_objects(old, new, NAMESPACE)
         if one.what == "changed"
         and one.kind not in GONE
         and not effects.is_hook(one.old)
@@ -132,15 +134,15 @@ def changed_objects(old: Iterable[Mapping[str, Any]], new: Iterable[Mapping[str,
     ]
 
 
-def foreseen(change: Change) -> Said:
+def predict_outcome(change: Change) -> Outcome:
     """Return what `diff` predicts for an existing object."""
-    refused = any(immutable.refused(change))
-    restarts = not refused and workloads.replaces_pods(change)
-    same = all(one.weight == "stored" or immutable.keeps(change, one) for one in change.fields)
-    return Said(refused, restarts, same and not refused)
+    refused = any(immutable.find_rejected_updates(change))
+    restarts = not refused and workloads.is_pod_template_changed(change)
+    same = all(one.weight == "stored" or immutable.is_old_value_kept(change, one) for one in change.fields)
+    return Outcome(refused, restarts, same and not refused)
 
 
-def apply(api: Api, data: Mapping[str, Any], *, dry: bool = False) -> Answer:
+def apply(api: Api, data: Mapping[str, Any], *, dry: bool = False) -> Response:
     """Apply an object as Helm does. Raise UnknownKind."""
     whole = dict(data)
     api.make_namespace(whole["metadata"].get("namespace") or NAMESPACE)
@@ -162,41 +164,41 @@ def remove(api: Api, data: Mapping[str, Any]) -> None:
     raise AssertionError(f"{path} does not go")
 
 
-def _template(data: Mapping[str, Any]) -> Any:
+def _get_pod_template(data: Mapping[str, Any]) -> Any:
     return data["spec"]["template"]
 
 
 # ---------------------------------------------------------------- controllers
 
 
-def rolls(api: Api, change: Change) -> bool:
+def creates_revision(api: Api, change: Change) -> bool:
     """Upgrade a workload, and return whether its controller creates a new revision."""
     assert change.old is not None and change.new is not None
     made = apply(api, change.old)
     assert made.fine, made.data.get("message")
     try:
-        before = _revisions(api, change.old)
+        before = _list_revisions(api, change.old)
         done = apply(api, change.new)
         assert done.fine, done.data.get("message")
-        return _revisions(api, change.new) != before
+        return _list_revisions(api, change.new) != before
     finally:
         remove(api, change.old)
 
 
-def _revisions(api: Api, data: Mapping[str, Any]) -> set[str]:
+def _list_revisions(api: Api, data: Mapping[str, Any]) -> set[str]:
     """Return the names of a workload's revisions once its controller has settled."""
     path = api.paths(dict(data), NAMESPACE)[1]
     for _ in range(_TIMEOUT_SECONDS * 10):
         live = api.get(path)
         if live.get("status", {}).get("observedGeneration") == live["metadata"]["generation"]:
-            owned = _owned_revisions(api, live)
+            owned = _list_owned_revisions(api, live)
             if live["kind"] != "Deployment" or _has_replicas(live, owned):
                 return {one["metadata"]["name"] for one in owned}
         time.sleep(0.1)
     raise AssertionError(f"no controller looks at {path}")
 
 
-def _owned_revisions(api: Api, live: Mapping[str, Any]) -> list[dict[str, Any]]:
+def _list_owned_revisions(api: Api, live: Mapping[str, Any]) -> list[dict[str, Any]]:
     kind = "replicasets" if live["kind"] == "Deployment" else "controllerrevisions"
     uid = live["metadata"]["uid"]
     return [

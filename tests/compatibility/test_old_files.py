@@ -26,7 +26,7 @@ def test_build_keeps_published_charts_and_adds_a_patch_version(project: Path) ->
     done = run_chartgen("build", "--consul", "2.0", cwd=project)
     assert done.returncode == 0, done.stderr
     assert {path: path.read_bytes() for path in before} == before
-    entries = index.read(project / "charts").entries
+    entries = index.read_index(project / "charts").entries
     assert [[entry["version"] for entry in entries[f"consul-{name}"]] for name in ("east", "west")] == [
         ["0.1.1", "0.1.0"]
     ] * 2
@@ -38,7 +38,7 @@ def test_build_with_new_values_takes_the_next_version(project: Path) -> None:
             file.write("global: {logLevel: debug}\n")
     done = run_chartgen("build", cwd=project)
     assert done.returncode == 0, done.stderr
-    entries = index.read(project / "charts").entries
+    entries = index.read_index(project / "charts").entries
     for name in ("consul-east", "consul-west"):
         new, old = entries[name]
         assert (old["version"], new["version"] > "0.1.0") == ("0.1.0", True)
@@ -46,7 +46,7 @@ def test_build_with_new_values_takes_the_next_version(project: Path) -> None:
             archive = (project / "charts" / entry["urls"][0]).read_bytes()
             assert hashlib.sha256(archive).hexdigest() == entry["digest"]
     # the format of the running objects is still that of the .adopted.yaml file
-    files = reader.files(project / "charts" / str(entries["consul-east"][0]["urls"][0]))
+    files = reader.read_chart_files(project / "charts" / str(entries["consul-east"][0]["urls"][0]))
     assert b"sessionAffinity: None" in files["templates/server-service.yaml"]
 
 

@@ -56,7 +56,7 @@ def test_build_keeps_stored_charts_and_their_consul_version(project):
     result = run_chartgen("build", "--bump", "patch", cwd=project)
     assert result.returncode == 0, result.stderr
     assert archives.items() <= read_tree(project).items()
-    for new, old in index.read(project / "charts").entries.values():
+    for new, old in index.read_index(project / "charts").entries.values():
         assert (new["version"], old["version"]) == ("0.1.1", "0.1.0")
         assert old["appVersion"].startswith(new["annotations"]["chartgen/consul"])
 

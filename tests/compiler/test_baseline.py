@@ -18,14 +18,14 @@ from chartgen.chart import Chart, reader
 from chartgen.compiler import pipeline
 from chartgen.compiler.baseline import baseline_file
 from chartgen.compiler.options import Options
-from chartgen.impact.object_diff import identity, means_the_same
+from chartgen.impact.object_diff import get_identity, is_equivalent_object
 from chartgen.publishing import rebuild
-from chartgen.transforms import Alterations, Baseline
+from chartgen.transforms import Baseline, Transforms
 from tests.support import compiled, engine
 from tests.support.commands import run_chartgen
 from tests.support.git import git
 from tests.support.paths import ROOT
-from tests.support.respelled import respelled
+from tests.support.respelled import reformat_object
 from tests.support.sampling import sample_size
 
 RELEASE, NAMESPACE = "mesh", "consul"
@@ -34,30 +34,32 @@ SERVERS, SETTINGS = "consul-server", "consul-server-config"
 Objects = dict[tuple[str, ...], dict[str, Any]]
 
 
-def by_identity(objects: Any) -> Objects:
-    return {identity(data, NAMESPACE): data for data in objects}
+def index_by_identity(objects: Any) -> Objects:
+    return {get_identity(data, NAMESPACE): data for data in objects}
 
 
 def is_hook(data: dict[str, Any]) -> bool:
     return "helm.sh/hook" in (data["metadata"].get("annotations") or {})
 
 
-def running(path: Path) -> list[dict[str, Any]]:
+def render_running_release(path: Path) -> list[dict[str, Any]]:
     """Render the values as another chart might have formatted them."""
-    return [respelled(data) for _, data in compiled.objects(path) if not is_hook(data)]
+    return [reformat_object(data) for _, data in compiled.list_objects(path) if not is_hook(data)]
 
 
-def held(path: Path, runs: list[dict[str, Any]], *more: dict[str, Any]) -> Chart:
-    alterations = Alterations(baseline=Baseline(RELEASE, NAMESPACE, tuple(runs)))
-    return pipeline.compile_sources(pipeline.read([str(path), *more]), Options(alterations=alterations))
+def compile_with_baseline(path: Path, runs: list[dict[str, Any]], *more: dict[str, Any]) -> Chart:
+    alterations = Transforms(baseline=Baseline(RELEASE, NAMESPACE, tuple(runs)))
+    return pipeline.compile_sources(pipeline.load_values([str(path), *more]), Options(transforms=alterations))
 
 
-def installed(chart: Chart, folder: Path, release: str = RELEASE, namespace: str = NAMESPACE) -> Objects:
-    made = engine.objects(chart.write(folder / chart.version), release=release, namespace=namespace, upgrade=True)
-    return by_identity(made)
+def render_with_helm(chart: Chart, folder: Path, release: str = RELEASE, namespace: str = NAMESPACE) -> Objects:
+    made = engine.render_objects(
+        chart.write(folder / chart.version), release=release, namespace=namespace, upgrade=True
+    )
+    return index_by_identity(made)
 
 
-def manifest(runs: list[dict[str, Any]], path: Path) -> Path:
+def format_manifest(runs: list[dict[str, Any]], path: Path) -> Path:
     """Format objects as `helm get manifest` does."""
     path.write_text("".join(f"---\n# Source: consul/templates/x.yaml\n{yaml.safe_dump(data)}" for data in runs))
     return path
@@ -66,14 +68,14 @@ def manifest(runs: list[dict[str, Any]], path: Path) -> Path:
 @pytest.mark.slow
 @pytest.mark.parametrize("path", [*compiled.EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
 def test_running_objects_are_unchanged(path: Path, tmp_path: Path) -> None:
-    runs = running(path)
-    chart, own = held(path, runs), compiled.chart(path)
-    made = installed(chart, tmp_path)
+    runs = render_running_release(path)
+    chart, own = compile_with_baseline(path, runs), compiled.get_chart(path)
+    made = render_with_helm(chart, tmp_path)
     for data in runs:
         if data["kind"] != "Secret":
-            assert made[identity(data, NAMESPACE)] == data
+            assert made[get_identity(data, NAMESPACE)] == data
     # chartgen's output equals Helm's
-    assert by_identity(data for _, data in chart.objects(RELEASE, NAMESPACE, upgrade=True)) == made
+    assert index_by_identity(data for _, data in chart.objects(RELEASE, NAMESPACE, upgrade=True)) == made
     for release, namespace in (("other", NAMESPACE), (RELEASE, "other")):
         plain = dict(own.objects(release, namespace, upgrade=True))
         assert dict(chart.objects(release, namespace, upgrade=True)) == plain
@@ -81,28 +83,32 @@ def test_running_objects_are_unchanged(path: Path, tmp_path: Path) -> None:
 
 
 def test_other_releases_ignore_the_baseline(tmp_path: Path) -> None:
-    chart = held(SECURE, running(SECURE))
+    chart = compile_with_baseline(SECURE, render_running_release(SECURE))
     for release, namespace in (("other", NAMESPACE), (RELEASE, "other")):
-        own = installed(compiled.chart(SECURE), tmp_path / "own", release, namespace)
-        assert installed(chart, tmp_path / "held", release, namespace) == own
+        own = render_with_helm(compiled.get_chart(SECURE), tmp_path / "own", release, namespace)
+        assert render_with_helm(chart, tmp_path / "held", release, namespace) == own
 
 
 def test_changed_object_does_not_use_the_baseline(tmp_path: Path) -> None:
-    runs = by_identity(running(SECURE))
+    runs = index_by_identity(render_running_release(SECURE))
     change = {"server": {"resources": {"requests": {"cpu": "57m"}}}}
-    made = installed(held(SECURE, [*runs.values()], change), tmp_path)
+    made = render_with_helm(compile_with_baseline(SECURE, [*runs.values()], change), tmp_path)
     other = {key[3] for key, data in runs.items() if data["kind"] != "Secret" and made[key] != data}
     assert other == {SERVERS}
-    own = by_identity(data for _, data in chartgen.compile([SECURE, change]).objects(RELEASE, NAMESPACE, upgrade=True))
+    own = index_by_identity(
+        data for _, data in chartgen.compile([SECURE, change]).objects(RELEASE, NAMESPACE, upgrade=True)
+    )
     assert all(made[key] == own[key] for key in made if key[3] == SERVERS)
 
 
 def test_pods_with_changed_configuration_do_not_use_the_baseline(tmp_path: Path) -> None:
-    runs = by_identity(running(SECURE))
-    made = installed(held(SECURE, [*runs.values()], {"global": {"datacenter": "elsewhere"}}), tmp_path)
+    runs = index_by_identity(render_running_release(SECURE))
+    made = render_with_helm(
+        compile_with_baseline(SECURE, [*runs.values()], {"global": {"datacenter": "elsewhere"}}), tmp_path
+    )
     servers = next(key for key in made if key[1:] == ("StatefulSet", NAMESPACE, SERVERS))
     config = next(key for key in made if key[1:] == ("ConfigMap", NAMESPACE, SETTINGS))
-    assert not means_the_same(runs[config], made[config])
+    assert not is_equivalent_object(runs[config], made[config])
     checksum = "consul.hashicorp.com/config-checksum"
     sums = [data[servers]["spec"]["template"]["metadata"]["annotations"][checksum] for data in (runs, made)]
     assert set(sums[0]) == {"0"}
@@ -113,10 +119,12 @@ def test_pods_with_changed_configuration_do_not_use_the_baseline(tmp_path: Path)
 @settings(max_examples=sample_size(15), deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.sets(st.integers(0, 200)))
 def test_baseline_applies_per_object(left_out: set[int]) -> None:
-    runs = [data for number, data in enumerate(running(SECURE)) if number not in left_out]
-    there = by_identity(runs)
-    made = by_identity(data for _, data in held(SECURE, runs).objects(RELEASE, NAMESPACE, upgrade=True))
-    own = by_identity(data for _, data in compiled.objects(SECURE))
+    runs = [data for number, data in enumerate(render_running_release(SECURE)) if number not in left_out]
+    there = index_by_identity(runs)
+    made = index_by_identity(
+        data for _, data in compile_with_baseline(SECURE, runs).objects(RELEASE, NAMESPACE, upgrade=True)
+    )
+    own = index_by_identity(data for _, data in compiled.list_objects(SECURE))
     config_maps = {key[3] for key in own if key[1] == "ConfigMap"} - {key[3] for key in there if key[1] == "ConfigMap"}
     for key, data in made.items():
         waits = data["kind"] in ("StatefulSet", "DaemonSet", "Deployment") and any(
@@ -132,7 +140,7 @@ def test_baseline_applies_per_object(left_out: set[int]) -> None:
 @pytest.fixture
 def folder(tmp_path: Path) -> Path:
     shutil.copy(SECURE, tmp_path / "values.yaml")
-    manifest(running(SECURE), tmp_path / "running.yaml")
+    format_manifest(render_running_release(SECURE), tmp_path / "running.yaml")
     return tmp_path
 
 
@@ -170,19 +178,21 @@ def test_diff_and_render_use_the_baseline(folder: Path) -> None:
     assert done.returncode == 0, done.stdout
     rendered = run_chartgen("render", "-f", "values.yaml", *target, cwd=folder).stdout
     runs = next(
-        data for data in running(SECURE) if data["metadata"]["name"] == SERVERS and data["kind"] == "StatefulSet"
+        data
+        for data in render_running_release(SECURE)
+        if data["metadata"]["name"] == SERVERS and data["kind"] == "StatefulSet"
     )
     assert runs in list(yaml.safe_load_all(rendered))
 
 
 def test_chart_with_a_baseline_can_be_verified(folder: Path) -> None:
     archive = folder / build(folder, "--baseline", "running.yaml")["archive"]
-    assert rebuild.verified(str(archive)).same
+    assert rebuild.verify_chart(str(archive)).same
     with tarfile.open(archive) as there:
         there.extractall(folder / "out", filter="data")
     changed = folder / "out/consul/templates/server-statefulset.yaml"
     changed.write_text(changed.read_text().replace("as it was written before", "as it never was", 1))
-    assert not rebuild.verified(str(folder / "out/consul")).same
+    assert not rebuild.verify_chart(str(folder / "out/consul")).same
 
 
 def test_secrets_are_not_stored(folder: Path) -> None:
@@ -192,10 +202,10 @@ def test_secrets_are_not_stored(folder: Path) -> None:
         "metadata": {"name": "mesh-consul-key"},
         "stringData": {"key": "hush"},
     }
-    manifest([*running(SECURE), secret], folder / "running.yaml")
+    format_manifest([*render_running_release(SECURE), secret], folder / "running.yaml")
     archive = folder / build(folder, "--baseline", "running.yaml")["archive"]
     assert "hush" not in (folder / "values.adopted.yaml").read_text()
-    assert not any(b"hush" in data for data in reader.files(archive).values())
+    assert not any(b"hush" in data for data in reader.read_chart_files(archive).values())
 
 
 def test_rejected_build_stores_no_baseline(folder: Path) -> None:
@@ -210,8 +220,8 @@ def test_rejected_build_stores_no_baseline(folder: Path) -> None:
 
 def test_nothing_to_adopt_leaves_no_file(folder: Path) -> None:
     build(folder, "--baseline", "running.yaml")
-    own = [data for _, data in compiled.objects(SECURE) if not is_hook(data)]
-    manifest(own, folder / "own.yaml")
+    own = [data for _, data in compiled.list_objects(SECURE) if not is_hook(data)]
+    format_manifest(own, folder / "own.yaml")
     assert build(folder, "--baseline", "own.yaml")["adopted"] is None
     assert not (folder / "values.adopted.yaml").exists()
 
@@ -256,7 +266,7 @@ def test_invalid_baseline_options_are_usage_errors(folder: Path) -> None:
 # ---------------------------------------------------------------- charts of a build file
 
 
-def fleet(folder: Path) -> None:
+def write_fleet(folder: Path) -> None:
     (folder / "clusters").mkdir()
     for name in ("north", "south"):
         shutil.copy(SECURE, folder / "clusters" / f"{name}.yaml")
@@ -266,15 +276,15 @@ def fleet(folder: Path) -> None:
 
 
 def adopt(folder: Path, name: str) -> None:
-    runs = Baseline(RELEASE, NAMESPACE, tuple(running(SECURE)))
-    kept = held(SECURE, [*runs.objects]).done
+    runs = Baseline(RELEASE, NAMESPACE, tuple(render_running_release(SECURE)))
+    kept = compile_with_baseline(SECURE, [*runs.objects]).done
     assert kept is not None
     assert kept.kept is not None
-    (folder / "clusters" / f"{name}.adopted.yaml").write_text(baseline_file.text(kept.kept))
+    (folder / "clusters" / f"{name}.adopted.yaml").write_text(baseline_file.format_baseline(kept.kept))
 
 
 def test_baseline_file_is_not_a_values_layer(tmp_path: Path) -> None:
-    fleet(tmp_path)
+    write_fleet(tmp_path)
     adopt(tmp_path, "north")
     done = run_chartgen("build", "--format", "json", cwd=tmp_path)
     assert done.returncode == 0, done.stdout
@@ -288,7 +298,7 @@ def test_baseline_file_is_not_a_values_layer(tmp_path: Path) -> None:
 
 
 def test_new_baseline_counts_as_a_chart_change(tmp_path: Path) -> None:
-    fleet(tmp_path)
+    write_fleet(tmp_path)
     for command in (("init", "-q"), ("add", "-A"), ("commit", "-q", "-m", "two clusters")):
         git(tmp_path, *command)
     adopt(tmp_path, "south")
@@ -300,13 +310,13 @@ def test_new_baseline_counts_as_a_chart_change(tmp_path: Path) -> None:
 def test_oversized_release_is_reported() -> None:
     """The baseline's objects add to the size of Helm's release Secret."""
     noise = random.Random(3)
-    runs = running(SECURE)
+    runs = render_running_release(SECURE)
     for data in runs:
         if data["kind"] == "CustomResourceDefinition":
             for version in data["spec"]["versions"]:
                 version["schema"]["openAPIV3Schema"]["description"] = noise.randbytes(25_000).hex()
     with pytest.raises(Rejected) as caught:
-        held(SECURE, runs)
+        compile_with_baseline(SECURE, runs)
     assert [finding.code for finding in caught.value.diagnostics if finding.severity == "error"] == [
         "release-too-large"
     ]

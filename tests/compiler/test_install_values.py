@@ -7,7 +7,7 @@ import sys
 import pytest
 
 import chartgen
-from chartgen.findings import Rejected, dotted
+from chartgen.findings import Rejected, format_path
 from chartgen.values import tree
 from tests.support import engine
 from tests.support.paths import ROOT
@@ -17,32 +17,37 @@ EXAMPLES = ROOT / "examples"
 SECURE = EXAMPLES / "secure.yaml"
 
 
-def comparable(data):
+def normalize_object(data):
     """Parse embedded JSON, and remove nulls and checksums, which depend on the values."""
     if isinstance(data, dict):
         return {
-            key: "" if "checksum" in str(key) else comparable(item) for key, item in data.items() if item is not None
+            key: "" if "checksum" in str(key) else normalize_object(item)
+            for key, item in data.items()
+            if item is not None
         }
     if isinstance(data, list):
-        return [comparable(item) for item in data]
+        return [normalize_object(item) for item in data]
     if isinstance(data, str) and data[:1] in ("{", "["):
         try:
-            return comparable(json.loads(data))
+            return normalize_object(json.loads(data))
         except ValueError:
             return data
     return data
 
 
-def objects(chart, values=None):
-    return {(data["kind"], data["metadata"]["name"]): comparable(data) for data in engine.objects(chart, values=values)}
+def render_objects(chart, values=None):
+    return {
+        (data["kind"], data["metadata"]["name"]): normalize_object(data)
+        for data in engine.render_objects(chart, values=values)
+    }
 
 
-def differences(folder, base, values):
+def list_differences(folder, base, values):
     """Compare a chart that gets the values at install time with one that has them baked in."""
-    late = [dotted(path) for path in survey.settings() if tree.has(values, path)]
+    late = [format_path(path) for path in survey.list_supported_paths() if tree.has_path(values, path)]
     fixed = chartgen.compile([base, values], strict=False).write(folder / "fixed")
-    expected = objects(fixed)
-    found = objects(chartgen.compile(base, late=late).write(folder / "late"), values)
+    expected = render_objects(fixed)
+    found = render_objects(chartgen.compile(base, late=late).write(folder / "late"), values)
     return {name: (found.get(name), data) for name, data in expected.items() if found.get(name) != data}
 
 
@@ -56,14 +61,14 @@ def differences(folder, base, values):
     ],
 )  # fmt: skip
 def test_objects_equal_those_with_baked_values(tmp_path, values):
-    assert differences(tmp_path, SECURE, values) == {}
+    assert list_differences(tmp_path, SECURE, values) == {}
 
 
 def test_objects_are_unchanged_without_overrides(tmp_path):
     late = chartgen.compile(SECURE, late=["server.replicas", "global.datacenter", "server.affinity"]).write(
         tmp_path / "late"
     )
-    assert objects(late) == objects(chartgen.compile(SECURE).write(tmp_path / "fixed"))
+    assert render_objects(late) == render_objects(chartgen.compile(SECURE).write(tmp_path / "fixed"))
 
 
 @pytest.mark.parametrize(

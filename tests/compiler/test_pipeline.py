@@ -7,8 +7,8 @@ import pytest
 from chartgen import manifests
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.kubernetes.formats import amount
-from chartgen.transforms import Alterations, patch_files
+from chartgen.kubernetes.formats import parse_quantity
+from chartgen.transforms import Transforms, patch_files
 from chartgen.values import source
 
 SMALL = {"connectInject": {"enabled": False}}
@@ -16,8 +16,10 @@ SMALL = {"connectInject": {"enabled": False}}
 
 def check_with_patches(content, values=SMALL):
     text = json.dumps(content)
-    alterations = Alterations(patches=(patch_files.of(source.read_text(text.encode(), "mine.yaml"), text),))
-    return pipeline.check(pipeline.read(values), Options(alterations=alterations))
+    alterations = Transforms(
+        patches=(patch_files.parse_patch_file(source.read_text(text.encode(), "mine.yaml"), text),)
+    )
+    return pipeline.check(pipeline.load_values(values), Options(transforms=alterations))
 
 
 def make_job(command):
@@ -69,7 +71,7 @@ def test_malformed_patched_object_is_reported_at_the_patch(kind, operation):
     ],
 )
 def test_wrong_type_in_lenient_mode_is_reported_without_a_traceback(values):
-    result = pipeline.check(pipeline.read([SMALL, values]), Options(strict=False))
+    result = pipeline.check(pipeline.load_values([SMALL, values]), Options(strict=False))
     codes = {finding.code for finding in result.findings}
     assert codes & {"refused-by-kubernetes", "bad-pods"}
     assert "template-error" not in codes
@@ -97,5 +99,8 @@ def test_patch_that_doubles_an_object_again_and_again_is_rejected():
 
 
 def test_equal_quantities_compare_equal():
-    assert all(amount(f"{millis}m") == amount(millis / 1000) == amount(f"{millis}e-3") for millis in range(1, 1001))
-    assert amount("1.1Gi") == amount("1126.4Mi") > amount("1.1G")
+    assert all(
+        parse_quantity(f"{millis}m") == parse_quantity(millis / 1000) == parse_quantity(f"{millis}e-3")
+        for millis in range(1, 1001)
+    )
+    assert parse_quantity("1.1Gi") == parse_quantity("1126.4Mi") > parse_quantity("1.1G")

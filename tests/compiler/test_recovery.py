@@ -6,9 +6,9 @@ from typing import Any
 import pytest
 import yaml
 
-from chartgen.findings import Path, dotted
+from chartgen.findings import KeyPath, format_path
 from chartgen.values import source, tree
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 
 # each section is required by values in the others
 VAULT: dict[str, Any] = yaml.safe_load("""
@@ -25,47 +25,47 @@ connectInject: {image: hashicorp/consul-k8s-control-plane:2.1.1}
 """)
 
 
-def sections(node: Mapping[str, Any], path: Path = ()) -> Iterator[Path]:
+def walk_sections(node: Mapping[str, Any], path: KeyPath = ()) -> Iterator[KeyPath]:
     for key, item in node.items():
         if isinstance(item, dict):
             yield (*path, key)
-            yield from sections(item, (*path, key))
+            yield from walk_sections(item, (*path, key))
 
 
-def without(path: Path) -> dict[str, Any]:
-    above = dict(tree.at(VAULT, path[:-1]))
+def remove_value(path: KeyPath) -> dict[str, Any]:
+    above = dict(tree.get_value(VAULT, path[:-1]))
     del above[path[-1]]
-    whole: dict[str, Any] = tree.replaced(VAULT, path[:-1], above)
+    whole: dict[str, Any] = tree.replace_value(VAULT, path[:-1], above)
     return whole
 
 
-def mistakes(path: Path) -> Iterator[tuple[Path, dict[str, Any]]]:
+def list_mistakes(path: KeyPath) -> Iterator[tuple[KeyPath, dict[str, Any]]]:
     """Return the invalid key and the values for each way to break a section."""
-    key, section = str(path[-1]), tree.at(VAULT, path)
+    key, section = str(path[-1]), tree.get_value(VAULT, path)
     for shape in ("text", [section]):
-        yield path, tree.replaced(VAULT, path, shape)
+        yield path, tree.replace_value(VAULT, path, shape)
     for below in (None, {}, section, dict([*section.items()][:1])):
-        yield (*path, key), tree.replaced(VAULT, path, {**section, key: below})
-    yield (*path, key), tree.replaced(VAULT, path, {key: section})
+        yield (*path, key), tree.replace_value(VAULT, path, {**section, key: below})
+    yield (*path, key), tree.replace_value(VAULT, path, {key: section})
     for wrong in (
         (*path[:-1], f"{key}x"),
         (*path[:-2], key),
         ("global" if len(path) == 1 else "server", key),
     ):
-        if not tree.has(VAULT, wrong) and wrong != ("global", "global"):
-            yield wrong, tree.replaced(without(path), wrong, section)
+        if not tree.has_path(VAULT, wrong) and wrong != ("global", "global"):
+            yield wrong, tree.replace_value(remove_value(path), wrong, section)
 
 
 def test_base_values_are_valid() -> None:
-    assert checked([source.from_mapping(VAULT)]).findings == ()
+    assert check_sources([source.read_mapping(VAULT)]).findings == ()
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", list(sections(VAULT)), ids=dotted)
-def test_invalid_section_causes_no_findings_elsewhere(path: Path) -> None:
-    for wrong, values in mistakes(path):
-        found = [one for one in checked([source.from_mapping(values)]).findings if one.severity != "note"]
-        assert [dotted(one.path) for one in found if one.path[: len(wrong)] != wrong] == []
+@pytest.mark.parametrize("path", list(walk_sections(VAULT)), ids=format_path)
+def test_invalid_section_causes_no_findings_elsewhere(path: KeyPath) -> None:
+    for wrong, values in list_mistakes(path):
+        found = [one for one in check_sources([source.read_mapping(values)]).findings if one.severity != "note"]
+        assert [format_path(one.path) for one in found if one.path[: len(wrong)] != wrong] == []
         assert found
 
 
@@ -91,17 +91,17 @@ PARTS = {
     ids=str,
 )  # fmt: skip
 def test_values_below_an_unknown_key_are_not_validated(values: dict[str, Any], wrong: str, strict: bool) -> None:
-    found = checked([source.from_mapping(values)], strict=strict).findings
-    assert [(one.code, dotted(one.path)) for one in found] == [("unknown-key", wrong)]
+    found = check_sources([source.read_mapping(values)], strict=strict).findings
+    assert [(one.code, format_path(one.path)) for one in found] == [("unknown-key", wrong)]
 
 
 def test_strings_below_an_unknown_key_are_not_validated() -> None:
     read = source.read_text("common: {extraEnvironmentVars: {VERSION: 1.10}}\n", "values.yaml")
-    assert [one.code for one in checked([read]).findings] == ["unknown-key"]
+    assert [one.code for one in check_sources([read]).findings] == ["unknown-key"]
 
 
 def test_unknown_key_does_not_hide_errors_in_its_section() -> None:
     """Only rules that read the intended key are skipped."""
     values = {"global": {"tls": {"tls": {"httpsOnly": False}}, "peering": {"enabled": True}}}
-    found = {one.code for one in checked([source.from_mapping(values)]).findings}
+    found = {one.code for one in check_sources([source.read_mapping(values)]).findings}
     assert {"unknown-key", "peering-without-tls"} <= found

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.cluster import control_plane, programs
-from tests.cluster.api import of_kubeconfig
+from tests.cluster.api import connect_with_kubeconfig
 from tests.cluster.helm import Helm
 from tests.consul import kubelet
 from tests.support.consul_cluster import Cluster
@@ -15,8 +15,8 @@ from tests.support.consul_cluster import Cluster
 def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     if not kubelet.has_own_network():
         pytest.skip("the pods need a network of their own: run `make test-consul`")
-    with control_plane.running(programs.KUBERNETES["newest"], pods=True) as kubeconfig:
+    with control_plane.run_control_plane(programs.KUBERNETES["newest"], pods=True) as kubeconfig:
         helm = Helm(programs.HELM["4"], kubeconfig, tmp_path_factory.mktemp("helm"))
-        api = of_kubeconfig(kubeconfig)
+        api = connect_with_kubeconfig(kubeconfig)
         yield Cluster(api, helm)
         api.close()

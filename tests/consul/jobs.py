@@ -62,7 +62,7 @@ class Release:
 
 def gossip_encryption_autogenerate(release: Release) -> None:
     if not release.secret("gossip-encryption-key"):
-        release.store("gossip-encryption-key", {"key": _consul(Path(), "keygen").strip()})
+        release.store("gossip-encryption-key", {"key": _run_consul(Path(), "keygen").strip()})
 
 
 def tls_init(release: Release) -> None:
@@ -74,10 +74,10 @@ def tls_init(release: Release) -> None:
             authority.write_bytes(release.secret("ca-cert")["tls.crt"])
             key.write_bytes(release.secret("ca-key")["tls.key"])
         else:
-            _consul(folder, "tls", "ca", "create")
+            _run_consul(folder, "tls", "ca", "create")
             release.store("ca-cert", {"tls.crt": authority.read_text()})
             release.store("ca-key", {"tls.key": key.read_text()})
-        _consul(folder, "tls", "cert", "create", "-server", "-days=730")
+        _run_consul(folder, "tls", "cert", "create", "-server", "-days=730")
         made = folder / "dc1-server-consul-0.pem", folder / "dc1-server-consul-0-key.pem"
         release.store("server-cert", {"tls.crt": made[0].read_text(), "tls.key": made[1].read_text()})
 
@@ -86,13 +86,13 @@ def server_acl_init(release: Release) -> None:
     """Create the bootstrap token if there is none, and a token for each server."""
     first = release.servers()[0]
     if not release.secret("bootstrap-acl-token"):
-        release.store("bootstrap-acl-token", {"token": _ask(first, "acl/bootstrap", {})["SecretID"]})
+        release.store("bootstrap-acl-token", {"token": _request(first, "acl/bootstrap", {})["SecretID"]})
     token = release.secret("bootstrap-acl-token")["token"].decode()
-    if not any(policy["Name"] == "agents" for policy in _ask(first, "acl/policies", None, token)):
-        _ask(first, "acl/policy", {"Name": "agents", "Rules": _AGENT_RULES}, token)
+    if not any(policy["Name"] == "agents" for policy in _request(first, "acl/policies", None, token)):
+        _request(first, "acl/policy", {"Name": "agents", "Rules": _AGENT_RULES}, token)
     for server in release.servers():
-        agent = _ask(first, "acl/token", {"Policies": [{"Name": "agents"}]}, token)
-        _ask(server, "agent/token/agent", {"Token": agent["SecretID"]}, token)
+        agent = _request(first, "acl/token", {"Policies": [{"Name": "agents"}]}, token)
+        _request(server, "agent/token/agent", {"Token": agent["SecretID"]}, token)
 
 
 _JOBS = {
@@ -102,12 +102,12 @@ _JOBS = {
 }
 
 
-def _consul(folder: Path, *words: str) -> str:
-    program = programs.program(programs.consul(), "consul")
+def _run_consul(folder: Path, *words: str) -> str:
+    program = programs.ensure_program(programs.consul(), "consul")
     return subprocess.run([program, *words], cwd=folder, check=True, capture_output=True, text=True).stdout
 
 
-def _ask(server: str, question: str, body: Any, token: str = "") -> Any:
+def _request(server: str, question: str, body: Any, token: str = "") -> Any:
     """Send a request to a server; write `body` if given."""
     request = urllib.request.Request(
         f"{server}/v1/{question}", None if body is None else json.dumps(body).encode(),

@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 
-def process_of(pod: str) -> int:
+def find_process(pod: str) -> int:
     """Return the first process in a pod's `consul` container."""
     script = re.compile(rf"/pods/{re.escape(pod)}-(\d+)/consul\.sh")
     found = []
@@ -28,7 +28,7 @@ def process_of(pod: str) -> int:
 
 def main() -> None:
     _, pod, *rest = sys.argv[1:]
-    process = process_of(pod)
+    process = find_process(pod)
     status = Path(f"/proc/{process}/status").read_text()
     user, group = (re.findall(rf"^{kind}:\t(\d+)", status, re.M)[0] for kind in ("Uid", "Gid"))
     variables = Path(f"/proc/{process}/environ").read_text().strip("\0").split("\0")

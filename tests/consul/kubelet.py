@@ -64,7 +64,7 @@ class Kubelet:
         self.api, self.folder = api, folder
         self.programs = folder / "programs"
         self.programs.mkdir()
-        shutil.copy(programs.program(programs.consul(), "consul"), self.programs)
+        shutil.copy(programs.ensure_program(programs.consul(), "consul"), self.programs)
         entry = self.programs / "docker-entrypoint.sh"
         entry.write_text('#!/bin/sh\n[ "$1" = consul ] || set -- consul "$@"\nexec "$@"\n')
         entry.chmod(0o755)
@@ -79,7 +79,7 @@ class Kubelet:
             pod = self._pods.get(uid)
             if going:
                 if pod is None:
-                    self.api.request(f"{path(data)}?gracePeriodSeconds=0", "DELETE")
+                    self.api.request(f"{get_pod_path(data)}?gracePeriodSeconds=0", "DELETE")
                 elif not pod.stopping:
                     pod.stopping = True
                     threading.Thread(target=pod.delete, daemon=True).start()
@@ -125,7 +125,7 @@ class Kubelet:
             hosts.write_text(text)
 
 
-def path(pod: Object) -> str:
+def get_pod_path(pod: Object) -> str:
     return f"/api/v1/namespaces/{pod['metadata']['namespace']}/pods/{pod['metadata']['name']}"
 
 
@@ -166,7 +166,7 @@ class Pod:
 
     def delete(self) -> None:
         """Stop the containers, killing them after ten seconds, and delete the pod from the API server."""
-        inner = [pid for process in self._processes.values() if (pid := _first_inside(process))]
+        inner = [pid for process in self._processes.values() if (pid := _find_init_process(process))]
         for signal in ("TERM", "KILL"):
             for pid in inner:
                 subprocess.run(["kill", f"-{signal}", str(pid)], capture_output=True, check=False)
@@ -175,7 +175,7 @@ class Pod:
                     break
                 time.sleep(0.1)
         subprocess.run(["ip", "netns", "delete", self._network], capture_output=True, check=False)
-        self._api.request(f"{path(self._data)}?gracePeriodSeconds=0", "DELETE")
+        self._api.request(f"{get_pod_path(self._data)}?gracePeriodSeconds=0", "DELETE")
 
     def _connect(self) -> None:
         cable = f"{self._network}-out"
@@ -212,7 +212,7 @@ class Pod:
                 for one in self._spec["containers"]
             ],
         }
-        self._api.request(f"{path(self._data)}/status", "PATCH", {"status": status}, MERGE)
+        self._api.request(f"{get_pod_path(self._data)}/status", "PATCH", {"status": status}, MERGE)
 
     # ------------------------------------------------------------ containers
 
@@ -251,7 +251,7 @@ class Pod:
         if not command or not _is_consul(container):
             return True
         process = self._processes.get(container["name"])
-        pid = _first_inside(process) if process else None
+        pid = _find_init_process(process) if process else None
         enter = f"nsenter --target={pid} --mount --net --pid --root --wd"
         return (
             pid is not None
@@ -360,14 +360,14 @@ def _is_consul(container: Object) -> bool:
 
 def _write(folder: Path, entries: dict[str, str], items: Iterable[Object] | None) -> None:
     for item in items or [{"key": key, "path": key} for key in entries]:
-        (folder / item["path"]).write_text(_known_settings(entries[item["key"]]))
+        (folder / item["path"]).write_text(_remove_options(entries[item["key"]]))
 
 
 # options that the buildable Consul version lacks, by section
 _NEWER = {"limits": "request_limits", "telemetry": "enable_host_metrics"}
 
 
-def _known_settings(text: str) -> str:
+def _remove_options(text: str) -> str:
     """Return the configuration without these options."""
     if not any(f'"{option}"' in text for option in _NEWER.values()):
         return text
@@ -377,7 +377,7 @@ def _known_settings(text: str) -> str:
     return json.dumps(config)
 
 
-def _first_inside(process: subprocess.Popen[bytes]) -> int | None:
+def _find_init_process(process: subprocess.Popen[bytes]) -> int | None:
     """Return a container's first process: the child of the process that created its namespaces."""
     try:
         children = Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()

@@ -15,7 +15,7 @@ connectInject: {enabled: false}
 """
 
 
-def block(kind: str, word: str) -> str:
+def find_block(kind: str, word: str) -> str:
     """Return the page's code block that contains this word."""
     [found] = [text for text in re.findall(rf"^```{kind}\n(.*?)^```", PAGE, re.M | re.S) if word in text]
     return str(found)
@@ -28,7 +28,7 @@ def test_agents_join_the_servers_of_another_release(cluster: Cluster, tmp_path: 
     shell.run("chartgen build -f values.yaml")
     shell.run("helm install consul charts/consul-0.1.0.tgz --namespace consul --create-namespace --wait")
 
-    shell.run(block("sh", "chartgen build"))
+    shell.run(find_block("sh", "chartgen build"))
 
     members = shell.run("kubectl exec consul-server-0 --namespace consul --container consul -- consul members")
     nodes = shell.run("kubectl get nodes --output name").split()

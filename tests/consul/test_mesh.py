@@ -37,7 +37,7 @@ class Mesh:
     def __init__(self, folder: Path) -> None:
         self._values = folder / "values.yaml"
         self._values.write_text(VALUES)
-        helm = programs.program(programs.helm(programs.HELM["4"]), "helm")
+        helm = programs.ensure_program(programs.helm(programs.HELM["4"]), "helm")
         self.shell = Shell(folder, {"helm": f'exec {helm} "$@"'}, (str(PODS), "run", "bash"))
         self._read = 0
 

@@ -28,38 +28,38 @@ AGENTS = {
 def test_prometheus_finds_each_pod_once(cluster, tmp_path):
     chart = chartgen.compile([ROOT / "examples" / "monitoring.yaml", AGENTS])
     cluster.helm.install("consul", chart.write_archive(tmp_path / "monitoring.tgz"), NAMESPACE)
-    token = token_of_the_page(cluster, tmp_path / "ca.pem")
+    token = create_documented_token(cluster, tmp_path / "ca.pem")
     metadata = {"name": "consul-metrics-token", "namespace": NAMESPACE}
     cluster.api.apply({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": {"token": token}})
 
-    jobs = [scrape_config(cluster, monitor) for monitor in cluster.api.listed(MONITORS)]
-    with prometheus(jobs, tmp_path) as ask:
-        wait_for(lambda: len(healthy(ask)) >= 3 + len(pods(cluster, "client")))
+    jobs = [make_scrape_config(cluster, monitor) for monitor in cluster.api.listed(MONITORS)]
+    with run_prometheus(jobs, tmp_path) as ask:
+        wait_for(lambda: len(list_healthy_targets(ask)) >= 3 + len(list_pod_ips(cluster, "client")))
         found = sorted(each["scrapeUrl"] for each in ask("targets")["activeTargets"])
-        agents = pods(cluster, "server") + pods(cluster, "client")
+        agents = list_pod_ips(cluster, "server") + list_pod_ips(cluster, "client")
         assert found == sorted([
             *(f"https://{address}:8501/v1/agent/metrics?format=prometheus" for address in agents),
-            *(f"http://{address}:9444/metrics" for address in pods(cluster, "connect-injector")),
-            *(f"http://{address}:20200/metrics" for address in pods(cluster, "mesh-gateway")),
+            *(f"http://{address}:9444/metrics" for address in list_pod_ips(cluster, "connect-injector")),
+            *(f"http://{address}:20200/metrics" for address in list_pod_ips(cluster, "mesh-gateway")),
         ])  # fmt: skip
         # without disableAgentHostName, each server has its own name for this metric
         assert len(ask("query?query=consul_runtime_num_goroutines")["result"]) == 3
     cluster.helm.uninstall("consul", NAMESPACE)
 
 
-def pods(cluster, component):
+def list_pod_ips(cluster, component):
     listed = cluster.api.listed(f"/api/v1/namespaces/{NAMESPACE}/pods?labelSelector=component%3D{component}")
     return [pod["status"]["podIP"] for pod in listed]
 
 
-def token_of_the_page(cluster, ca):
+def create_documented_token(cluster, ca):
     """Create a token with the commands in docs/guides/monitoring.md."""
-    ca.write_text(secret(cluster, {"name": "consul-ca-cert", "key": "tls.crt"}))
+    ca.write_text(read_secret(cluster, {"name": "consul-ca-cert", "key": "tls.crt"}))
     wait_for(lambda: cluster.api.get(f"{SECRETS}/consul-bootstrap-acl-token"))
-    first = secret(cluster, {"name": "consul-bootstrap-acl-token", "key": "token"})
-    binary = str(programs.program(programs.consul(), "consul"))
+    first = read_secret(cluster, {"name": "consul-bootstrap-acl-token", "key": "token"})
+    binary = str(programs.ensure_program(programs.consul(), "consul"))
     address = {
-        "CONSUL_HTTP_ADDR": f"https://{pods(cluster, 'server')[0]}:8501",
+        "CONSUL_HTTP_ADDR": f"https://{list_pod_ips(cluster, 'server')[0]}:8501",
         "CONSUL_TLS_SERVER_NAME": "server.dc1.consul",
     }
 
@@ -72,12 +72,12 @@ def token_of_the_page(cluster, ca):
     return [run(command) for command in commands][-1]["SecretID"]
 
 
-def secret(cluster, reference):
+def read_secret(cluster, reference):
     data = cluster.api.get(f"{SECRETS}/{reference['name']}")["data"]
     return base64.b64decode(data[reference["key"]]).decode()
 
 
-def scrape_config(cluster, monitor):
+def make_scrape_config(cluster, monitor):
     """Convert a PodMonitor with one endpoint as the Prometheus Operator does."""
     spec, name = monitor["spec"], monitor["metadata"]["name"]
     (endpoint,) = spec["podMetricsEndpoints"]
@@ -99,20 +99,20 @@ def scrape_config(cluster, monitor):
         ],
     }
     if tls := endpoint.get("tlsConfig"):
-        made["tls_config"] = {"server_name": tls["serverName"], "ca": secret(cluster, tls["ca"]["secret"])}
+        made["tls_config"] = {"server_name": tls["serverName"], "ca": read_secret(cluster, tls["ca"]["secret"])}
     if authorization := endpoint.get("authorization"):
-        made["authorization"] = {"credentials": secret(cluster, authorization["credentials"])}
+        made["authorization"] = {"credentials": read_secret(cluster, authorization["credentials"])}
     return made
 
 
 @contextmanager
-def prometheus(jobs, folder):
+def run_prometheus(jobs, folder):
     """Run Prometheus and yield a function that queries its API."""
     config = folder / "prometheus.yml"
     config.write_text(
         yaml.safe_dump({"global": {"scrape_interval": "2s", "scrape_timeout": "2s"}, "scrape_configs": jobs})
     )
-    command = [programs.program(programs.prometheus(), "prometheus"), f"--config.file={config}",
+    command = [programs.ensure_program(programs.prometheus(), "prometheus"), f"--config.file={config}",
                f"--storage.tsdb.path={folder / 'data'}", "--web.listen-address=127.0.0.1:9090"]  # fmt: skip
 
     def ask(question):
@@ -126,7 +126,7 @@ def prometheus(jobs, folder):
             process.terminate()
 
 
-def healthy(ask):
+def list_healthy_targets(ask):
     try:
         return [each for each in ask("targets")["activeTargets"] if each["health"] == "up"]
     except OSError:

@@ -43,8 +43,8 @@ server: {replicas: 3, storage: 1Gi, storageClass: disks}
 PLAIN = "server: {replicas: 3, storage: 1Gi, storageClass: disks}\n"
 
 
-def shell_in(folder: Path, cluster: Cluster) -> Shell:
-    kubectl = programs.program(programs.kubectl(), "kubectl")
+def open_shell(folder: Path, cluster: Cluster) -> Shell:
+    kubectl = programs.ensure_program(programs.kubectl(), "kubectl")
     own = f"PYTHONPATH={ROOT} exec {sys.executable} -m tests.consul.kubectl"
     commands = {
         "helm": f'exec {cluster.helm.program} "$@"',
@@ -57,14 +57,14 @@ def shell_in(folder: Path, cluster: Cluster) -> Shell:
 def disks(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> None:
     folder = tmp_path_factory.mktemp("disks")
     (folder / "disks.yaml").write_text(CLASS + "".join(DISK % (number, number) for number in range(8)))
-    shell = shell_in(folder, cluster)
+    shell = open_shell(folder, cluster)
     shell.run("kubectl apply --filename disks.yaml")
     shell.close()
 
 
 def installed(cluster: Cluster, folder: Path, values: str) -> Shell:
     (folder / "values.yaml").write_text(values)
-    shell = shell_in(folder, cluster)
+    shell = open_shell(folder, cluster)
     shell.run("chartgen build -f values.yaml")
     shell.run("helm install main charts/consul-0.1.0.tgz --namespace mesh --create-namespace --wait --timeout 5m")
     return shell
@@ -77,7 +77,7 @@ def secure(cluster: Cluster, disks: None, tmp_path_factory: pytest.TempPathFacto
     shell.close()
 
 
-def voters(printed: str) -> int:
+def count_voters(printed: str) -> int:
     return len(re.findall(r"(?:leader|follower) +true", printed))
 
 
@@ -93,7 +93,7 @@ def test_resize_storage_keeps_all_voters(secure: Shell) -> None:
     pods = "kubectl get pods --selector component=server --namespace mesh --output jsonpath='{.items[*].metadata.uid}'"
     before = secure.run(pods)
     *_, last = secure.follow("resize-storage")
-    assert voters(last) == 3
+    assert count_voters(last) == 3
     assert secure.run(pods) == before
     claims = secure.run(
         "kubectl get persistentvolumeclaims --namespace mesh --output jsonpath='{.items[*].status.capacity.storage}'"
@@ -123,12 +123,12 @@ def test_rotate_server_certificate_replaces_the_certificate(secure: Shell) -> No
     old, new = re.findall("notAfter=(.*)", made)
     assert old != new
     assert f"expire date: {new}" in used
-    assert voters(used) == 3
+    assert count_voters(used) == 3
 
 
 def test_rotate_ca_keeps_all_voters(secure: Shell) -> None:
     *_, last = secure.follow("rotate-ca")
-    assert voters(last) == 3
+    assert count_voters(last) == 3
 
 
 def test_uninstall_leaves_no_objects(secure: Shell) -> None:
@@ -148,7 +148,7 @@ def plain(cluster: Cluster, disks: None, tmp_path_factory: pytest.TempPathFactor
 
 def test_enable_tls_keeps_all_voters(plain: Shell) -> None:
     *_, last = plain.follow("enable-tls")
-    assert voters(last) == 3
+    assert count_voters(last) == 3
     plain.run("echo 'global: {tls: {enabled: true}}' >> values.yaml")
 
 
@@ -156,7 +156,7 @@ def test_enable_acls_keeps_all_voters(plain: Shell) -> None:
     # the step for the mesh needs an injector that runs, as in `test_mesh`
     plain.run("echo 'connectInject: {enabled: false}' >> values.yaml")
     *_, last = plain.follow("enable-acls")
-    assert voters(last) == 3
+    assert count_voters(last) == 3
     refused = plain.run(f"{SERVER} consul kv get colour || true")
     assert "Permission denied" in refused
 

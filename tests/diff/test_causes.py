@@ -13,27 +13,27 @@ from chartgen import diff as comparison
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.diff import difference, upgrade
-from chartgen.diff.text import text
-from chartgen.findings import Rejected, dotted
+from chartgen.diff.text import format_diff
+from chartgen.findings import Rejected, format_path
 from chartgen.impact import effects
-from chartgen.impact.object_diff import Change, changes
-from chartgen.transforms import Alterations, patch_files
-from chartgen.transforms.images import Renaming, read_digests
-from chartgen.values.inputs import Inputs
+from chartgen.impact.object_diff import Change, diff_objects
+from chartgen.transforms import Transforms, patch_files
+from chartgen.transforms.images import ImageRewrite, read_digests
+from chartgen.values.inputs import ValuesArguments
 from tests.support import compiled
-from tests.support.comparison import NOTHING, TARGET, between, read
+from tests.support.comparison import NOTHING, TARGET, compare_sides, load_sides
 from tests.support.paths import ROOT, TESTS
 
 
-def codes(old: object, new: object) -> list[str]:
+def list_error_codes(old: object, new: object) -> list[str]:
     with pytest.raises(Rejected) as rejected:
-        read(old, new)
+        load_sides(old, new)
     return [one.code for one in rejected.value.diagnostics if one.severity == "error"]
 
 
-def causes(found: tuple[Change, ...]) -> dict[str, list[str]]:
+def list_causes(found: tuple[Change, ...]) -> dict[str, list[str]]:
     return {
-        f"{one.title} {each.place}": [dotted(cause.path) for cause in each.causes]
+        f"{one.title} {each.display_path}": [format_path(cause.path) for cause in each.causes]
         for one in found
         for each in one.fields
     }
@@ -43,14 +43,14 @@ def causes(found: tuple[Change, ...]) -> dict[str, list[str]]:
 @pytest.mark.parametrize("path", (*compiled.EXAMPLES, *compiled.SETS[::5]), ids=lambda path: path.stem)
 def test_chart_renders_as_with_helm(path: Path, tmp_path: Path) -> None:
     """A compiled chart's directory and archive render the same objects as its values, with or without Helm."""
-    chart = compiled.chart(path)
-    expected = [data for _, data in compiled.objects(path)]
-    folder, archive = read(chart.write(tmp_path / "chart"), chart.write_archive(tmp_path / "chart.tgz"))
-    assert changes(expected, folder.objects) == changes(expected, archive.objects) == ()
+    chart = compiled.get_chart(path)
+    expected = [data for _, data in compiled.list_objects(path)]
+    folder, archive = load_sides(chart.write(tmp_path / "chart"), chart.write_archive(tmp_path / "chart.tgz"))
+    assert diff_objects(expected, folder.objects) == diff_objects(expected, archive.objects) == ()
     # empty values force rendering with Helm's engine
     (tmp_path / "none.yaml").write_text("{}\n")
-    rendered, _ = read(f"{tmp_path / 'chart'},{tmp_path / 'none.yaml'}", tmp_path / "chart")
-    assert changes(expected, rendered.objects) == ()
+    rendered, _ = load_sides(f"{tmp_path / 'chart'},{tmp_path / 'none.yaml'}", tmp_path / "chart")
+    assert diff_objects(expected, rendered.objects) == ()
 
 
 def test_third_party_chart_is_rendered_with_values(tmp_path: Path) -> None:
@@ -60,17 +60,17 @@ def test_third_party_chart_is_rendered_with_values(tmp_path: Path) -> None:
     text = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: {{ .Release.Name }}}\ndata: {a: {{ quote .Values.a }}}\n"
     (tmp_path / "templates" / "map.yaml").write_text(text)
     (tmp_path / "two.yaml").write_text("a: 2\n")
-    (change,) = between(tmp_path, f"{tmp_path},{tmp_path / 'two.yaml'}")
+    (change,) = compare_sides(tmp_path, f"{tmp_path},{tmp_path / 'two.yaml'}")
     assert (change.title, change.fields[0].old, change.fields[0].new) == ("ConfigMap/mesh", "1", "2")
-    assert between(tmp_path, tmp_path, Inputs((), (("set", "a=3"),))) == ()
+    assert compare_sides(tmp_path, tmp_path, ValuesArguments((), (("set", "a=3"),))) == ()
     (tmp_path / "templates" / "map.yaml").write_text('{{ fail "no" }}')
-    assert codes(tmp_path, tmp_path) == ["helm-refuses"]
+    assert list_error_codes(tmp_path, tmp_path) == ["helm-refuses"]
 
 
 def test_third_party_chart_needs_the_helm_engine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "Chart.yaml").write_text("apiVersion: v2\nname: other\nversion: 1.0.0\n")
     monkeypatch.setitem(sys.modules, "helm_python", None)
-    assert codes(tmp_path, tmp_path) == ["needs-helm-engine"]
+    assert list_error_codes(tmp_path, tmp_path) == ["needs-helm-engine"]
 
 
 def test_kubectl_output_equals_the_applied_objects(tmp_path: Path) -> None:
@@ -90,24 +90,24 @@ def test_kubectl_output_equals_the_applied_objects(tmp_path: Path) -> None:
     }  # fmt: skip
     (tmp_path / "asked.json").write_text(json.dumps(asked))
     (tmp_path / "live.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": [live]}))
-    found = between(tmp_path / "asked.json", tmp_path / "live.json")
-    assert effects.bump(found) is None
+    found = compare_sides(tmp_path / "asked.json", tmp_path / "live.json")
+    assert effects.choose_bump(found) is None
 
 
 def test_hooks_missing_from_manifests_are_not_changes(tmp_path: Path) -> None:
     """`helm get manifest` omits hooks. A Job that a hook deletes is recreated, so any change to it is allowed."""
     values, manifests = tmp_path / "values.yaml", tmp_path / "manifests.json"
     values.write_text("global: {acls: {manageSystemACLs: true}, tls: {enabled: true}}\n")
-    compiled_side, _ = read(values, values)
+    compiled_side, _ = load_sides(values, values)
     kept = [one for one in compiled_side.objects if "helm.sh/hook" not in one["metadata"].get("annotations", {})]
     assert len(kept) < len(compiled_side.objects)
     manifests.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": kept}))
-    assert between(manifests, values) == between(values, manifests) == ()
-    found = effects.impacts(between(manifests, f"{values},global.logLevel=debug"))
+    assert compare_sides(manifests, values) == compare_sides(values, manifests) == ()
+    found = effects.predict_impacts(compare_sides(manifests, f"{values},global.logLevel=debug"))
     told = {one.change.title: one.consequence for one in found}
     assert told["Job/mesh-consul-server-acl-init"] == "reloads"
     assert "Job/mesh-consul-tls-init" not in told
-    causes_of = {title: paths for title, paths in causes(tuple(one.change for one in found)).items() if paths}
+    causes_of = {title: paths for title, paths in list_causes(tuple(one.change for one in found)).items() if paths}
     assert causes_of
 
 
@@ -123,30 +123,30 @@ def test_invalid_side_is_rejected(text: str, expected: list[str], tmp_path: Path
     (tmp_path / "side.yaml").write_text(text)
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
     if not expected:
-        assert between(tmp_path / "side.yaml", tmp_path / "values.yaml")
+        assert compare_sides(tmp_path / "side.yaml", tmp_path / "values.yaml")
         return
-    assert codes(tmp_path / "side.yaml", tmp_path / "values.yaml") == expected
-    assert codes(tmp_path / "values.yaml", tmp_path / "side.yaml") == expected
+    assert list_error_codes(tmp_path / "side.yaml", tmp_path / "values.yaml") == expected
+    assert list_error_codes(tmp_path / "values.yaml", tmp_path / "side.yaml") == expected
 
 
 def test_only_the_new_values_must_be_valid(tmp_path: Path) -> None:
     (tmp_path / "wrong.yaml").write_text("server: {replica: 1}\n")
     (tmp_path / "right.yaml").write_text("server: {replicas: 3}\n")
-    assert codes(tmp_path / "right.yaml", tmp_path / "wrong.yaml") == ["unknown-key"]
-    assert between(tmp_path / "wrong.yaml", tmp_path / "right.yaml")
+    assert list_error_codes(tmp_path / "right.yaml", tmp_path / "wrong.yaml") == ["unknown-key"]
+    assert compare_sides(tmp_path / "wrong.yaml", tmp_path / "right.yaml")
 
 
 def test_invalid_chart_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "broken.tgz").write_bytes(b"no archive")
-    assert codes(tmp_path, tmp_path / "broken.tgz") == ["no-chart", "no-chart"]
-    assert codes(tmp_path / "missing.tgz", tmp_path / "missing.yaml") == ["file-not-found", "file-not-found"]
-    assert codes("-", "-") == ["stdin-twice"]
+    assert list_error_codes(tmp_path, tmp_path / "broken.tgz") == ["no-chart", "no-chart"]
+    assert list_error_codes(tmp_path / "missing.tgz", tmp_path / "missing.yaml") == ["file-not-found", "file-not-found"]
+    assert list_error_codes("-", "-") == ["stdin-twice"]
 
 
 def test_causes_are_only_the_values_that_change_the_field(tmp_path: Path) -> None:
     (tmp_path / "old.yaml").write_text("server:\n  replicas: 3\n")
     (tmp_path / "new.yaml").write_text("server:\n  replicas: 5\n  logLevel: debug\nglobal:\n  datacenter: dc2\n")
-    found = causes(between(tmp_path / "old.yaml", tmp_path / "new.yaml"))
+    found = list_causes(compare_sides(tmp_path / "old.yaml", tmp_path / "new.yaml"))
     assert found["StatefulSet/mesh-consul-server spec.replicas"] == ["server.replicas"]
     assert found["ConfigMap/mesh-consul-server-config data[\"server.json\"]"] == [
         "global.datacenter", "server.logLevel", "server.replicas",
@@ -159,10 +159,10 @@ def test_cause_has_a_source_location(tmp_path: Path) -> None:
     old, new = tmp_path / "old.yaml", tmp_path / "new.yaml"
     old.write_text("server:\n  replicas: 3\n")
     new.write_text("# nothing\n{}\n")
-    (servers,) = (one for one in between(old, new) if one.kind == "StatefulSet")
+    (servers,) = (one for one in compare_sides(old, new) if one.kind == "StatefulSet")
     # the value is back at its default, so the location is on the old side
     assert [one.set_by for one in servers.fields[0].causes] == [f"{old}:2"]
-    (servers,) = (one for one in between(new, f"{old},server.replicas=5") if one.kind == "StatefulSet")
+    (servers,) = (one for one in compare_sides(new, f"{old},server.replicas=5") if one.kind == "StatefulSet")
     assert [one.set_by for one in servers.fields[0].causes] == ["--set server.replicas=5"]
 
 
@@ -194,25 +194,23 @@ CHARTS: dict[str, tuple[str, dict[str, Any]]] = {
 }  # fmt: skip
 
 
-def published(name: str, folder: Path) -> Path:
+def publish_chart(name: str, folder: Path) -> Path:
     """Publish one of the charts and return its archive."""
     text, asked = CHARTS[name]
     file = folder / f"{name}.yaml"
     file.write_text(text)
     renaming = None
     if "mirror" in asked:
-        renaming = Renaming(asked["mirror"])
+        renaming = ImageRewrite(asked["mirror"])
     if "digests" in asked:
         (folder / "digests.yaml").write_text(f"hashicorp/consul:2.1.1: sha256:{'a' * 64}\n")
-        renaming = Renaming("", read_digests(str(folder / "digests.yaml")))
+        renaming = ImageRewrite("", read_digests(str(folder / "digests.yaml")))
     said = ()
     if "patches" in asked:
         (folder / f"{name}-patches.yaml").write_text(asked["patches"])
-        said = (patch_files.read(str(folder / f"{name}-patches.yaml")),)
-    options = Options(
-        kube_version=asked.get("kube_version"), alterations=Alterations(renaming, said) if asked else None
-    )
-    chart = pipeline.compile_sources(pipeline.read(file), options)
+        said = (patch_files.read_patch_file(str(folder / f"{name}-patches.yaml")),)
+    options = Options(kube_version=asked.get("kube_version"), transforms=Transforms(renaming, said) if asked else None)
+    chart = pipeline.compile_sources(pipeline.load_values(file), options)
     return chart.write_archive(folder / f"{name}.tgz")
 
 
@@ -246,50 +244,57 @@ RUNTIME = f"{SERVERS} spec.template.spec.runtimeClassName"
 def test_causes_are_found_between_two_charts(
     old: str, new: str, place: str, expected: list[str], tmp_path: Path
 ) -> None:
-    sides = {"old": published(old, tmp_path), "new": published(new, tmp_path)}
+    sides = {"old": publish_chart(old, tmp_path), "new": publish_chart(new, tmp_path)}
     told = {}
-    for one in between(sides["old"], sides["new"]):
+    for one in compare_sides(sides["old"], sides["new"]):
         told[one.title] = one.causes
-        told |= {f"{one.title} {each.place}": each.causes for each in one.fields}
-    found = [f"{dotted(cause.path)} {cause.set_by}" for cause in told[place]]
+        told |= {f"{one.title} {each.display_path}": each.causes for each in one.fields}
+    found = [f"{format_path(cause.path)} {cause.set_by}" for cause in told[place]]
     wanted = [text.format(**sides) for text in expected]
     assert len(found) == len(wanted)
     assert all(one.startswith(text) for one, text in zip(found, wanted, strict=True)), found
 
 
 def test_patch_that_deletes_an_object_is_its_cause(tmp_path: Path) -> None:
-    old = published("plain", tmp_path)
+    old = publish_chart("plain", tmp_path)
     chart = pipeline.compile_sources(
-        pipeline.read(tmp_path / "plain.yaml"),
-        Options(alterations=Alterations(None, (patch_files.read(str(_without_dns(tmp_path))),))),
+        pipeline.load_values(tmp_path / "plain.yaml"),
+        Options(transforms=Transforms(None, (patch_files.read_patch_file(str(_write_patch_removing_dns(tmp_path))),))),
     )
     folder = chart.write(tmp_path / "folder")
-    (change,) = between(old, folder)
+    (change,) = compare_sides(old, folder)
     assert [one.set_by for one in change.causes] == [f"{folder}/patches/1.yaml:4"]
-    options = Options(alterations=Alterations(None, (patch_files.read(str(_without_dns(tmp_path))),)))
-    first, second = comparison.read(str(old), str(tmp_path / "plain.yaml"), NOTHING, options, TARGET)
-    (change,) = comparison.compared(first, second, TARGET)
+    options = Options(
+        transforms=Transforms(None, (patch_files.read_patch_file(str(_write_patch_removing_dns(tmp_path))),))
+    )
+    first, second = comparison.load_states(str(old), str(tmp_path / "plain.yaml"), NOTHING, options, TARGET)
+    (change,) = comparison.compare_states(first, second, TARGET)
     assert [one.set_by for one in change.causes] == [f"{tmp_path / 'without.yaml'}:4"]
 
 
-def _without_dns(folder: Path) -> Path:
+def _write_patch_removing_dns(folder: Path) -> Path:
     path = folder / "without.yaml"
     path.write_text(CHARTS["without-dns"][1]["patches"])
     return path
 
 
 def test_differing_build_flags_are_listed(tmp_path: Path) -> None:
-    old, new = read(published("kept", tmp_path), published("mirrored", tmp_path))
-    assert comparison.flags_apart(old, new) == (
+    old, new = load_sides(publish_chart("kept", tmp_path), publish_chart("mirrored", tmp_path))
+    assert comparison.diff_build_flags(old, new) == (
         ("--kube-version", "1.36", None), ("--mirror", None, "registry.example.com/m"),
     )  # fmt: skip
-    assert comparison.flags_apart(old, old) == ()
+    assert comparison.diff_build_flags(old, old) == ()
     lenient = chartgen.compile(tmp_path / "kept.yaml", strict=False).write_archive(tmp_path / "lenient.tgz")
-    changes = comparison.compared(*read(published("kept", tmp_path), lenient), TARGET)
-    found = difference.Difference(
-        "a", "b", effects.impacts(changes), (), None, comparison.flags_apart(*read(old.name, lenient))
+    changes = comparison.compare_states(*load_sides(publish_chart("kept", tmp_path), lenient), TARGET)
+    found = difference.UpgradeDiff(
+        "a",
+        "b",
+        effects.predict_impacts(changes),
+        (),
+        None,
+        comparison.diff_build_flags(*load_sides(old.name, lenient)),
     )
-    assert text(found).splitlines() == [
+    assert format_diff(found).splitlines() == [
         "No differences that affect the cluster.",
         "",
         "Built with different flags: --kube-version 1.36 → none, --lenient no → yes.",
@@ -303,7 +308,7 @@ def test_chart_that_cannot_be_rebuilt_is_compared_without_causes(tmp_path: Path)
     (folder / "values.yaml").write_text("server: {replicas: many}\n")
     text = (folder / "templates" / "server-statefulset.yaml").read_text()
     (folder / "templates" / "server-statefulset.yaml").write_text(text.replace("replicas: 3", "replicas: 4"))
-    (change,) = between(tmp_path / "old", folder)
+    (change,) = compare_sides(tmp_path / "old", folder)
     assert (change.fields[0].new, change.fields[0].causes) == (4, ())
 
 
@@ -320,8 +325,8 @@ def test_upgrade_report_matches_the_case(folder: Path, monkeypatch: pytest.Monke
     """`difference.txt` is the report for `change.yaml` on top of the example. CHARTGEN_UPDATE_CASES=1 rewrites it."""
     monkeypatch.chdir(ROOT)
     example, change = f"examples/{folder.name}.yaml", f"tests/cases/upgraded/{folder.name}/change.yaml"
-    old, new = read(example, f"{example},{change}")
-    said = text(upgrade.decided(comparison.compared(old, new, TARGET), old, new), details=True)
+    old, new = load_sides(example, f"{example},{change}")
+    said = format_diff(upgrade.assess_upgrade(comparison.compare_states(old, new, TARGET), old, new), details=True)
     expected = folder / "difference.txt"
     if os.environ.get("CHARTGEN_UPDATE_CASES"):
         expected.write_text(said, encoding="utf-8")

@@ -3,7 +3,7 @@
 import pytest
 
 from chartgen.diff import comment, groups
-from chartgen.diff.difference import Difference
+from chartgen.diff.difference import UpgradeDiff
 from chartgen.diff.groups import ChartChange
 from chartgen.impact.steps import Advice, Step
 
@@ -24,7 +24,7 @@ IMAGE = "![x](https://example.com/p.png)"
 )
 def test_value_in_advice_is_not_markup(value: str, escaped: str) -> None:
     advice = Advice("restarts", "datacenter", f"it becomes {value}", (Step(f"rename {value}"),), "the manual")
-    text = comment.markdown(Difference("old", "new", (), (advice,), "major"))
+    text = comment.format_comment(UpgradeDiff("old", "new", (), (advice,), "major"))
     assert f"it becomes {escaped}\n" in text and f"1. rename {escaped}\n" in text
 
 
@@ -36,9 +36,9 @@ def test_commands_stay_code() -> None:
 
 def test_table_of_many_charts_fits_into_a_comment() -> None:
     charts = [
-        ChartChange(f"consul-{number}", "changed", verdict="restarts pods", settings=(f"{number}" * 5000,) * 3)
+        ChartChange(f"consul-{number}", "changed", verdict="restarts pods", changed_values=(f"{number}" * 5000,) * 3)
         for number in range(400)
     ]
-    text = groups.markdown(charts, (), "origin/main")
+    text = groups.format_groups_comment(charts, (), "origin/main")
     assert len(text) < 65_000
     assert "more rows were omitted" in text and "| consul-50 |" in text

@@ -17,21 +17,21 @@ import pytest
 
 import chartgen
 from chartgen.diff import comment, difference
-from chartgen.diff.text import text
-from chartgen.findings import dotted
+from chartgen.diff.text import format_diff
+from chartgen.findings import format_path
 from chartgen.impact import consul, effects, object_diff
 from chartgen.impact.consequences import CONSEQUENCES
 from tests.support import compiled
-from tests.support.diff_cases import CASES, objects
+from tests.support.diff_cases import CASES, read_objects
 from tests.support.paths import ROOT
 
 
-def told(found: tuple[object_diff.Change, ...]) -> str:
+def format_verdict(found: tuple[object_diff.Change, ...]) -> str:
     """Summarize a verdict for review."""
-    lines = [f"{effects.consequence(found)}, bump: {effects.bump(found)}"]
-    for one in effects.impacts(found):
+    lines = [f"{effects.predict_consequence(found)}, bump: {effects.choose_bump(found)}"]
+    for one in effects.predict_impacts(found):
         lines.append(f"\n{one.change.what} {one.change.title}")
-        lines += [f"  {each.weight}: {dotted(each.path)}" for each in one.change.fields]
+        lines += [f"  {each.weight}: {format_path(each.path)}" for each in one.change.fields]
         lines += [
             f"  → {each.consequence}: {each.reason}"
             + (f"\n    {each.workaround_with_commands}" if each.workaround else "")
@@ -42,7 +42,9 @@ def told(found: tuple[object_diff.Change, ...]) -> str:
 
 @pytest.mark.parametrize("folder", CASES, ids=lambda path: path.name)
 def test_verdict_matches_the_case(folder: Path) -> None:
-    said = told(object_diff.changes(objects(folder / "old.yaml"), objects(folder / "new.yaml"), "consul"))
+    said = format_verdict(
+        object_diff.diff_objects(read_objects(folder / "old.yaml"), read_objects(folder / "new.yaml"), "consul")
+    )
     expected = folder / "verdict.txt"
     if os.environ.get("CHARTGEN_UPDATE_CASES"):
         expected.write_text(said, encoding="utf-8")
@@ -51,8 +53,8 @@ def test_verdict_matches_the_case(folder: Path) -> None:
 
 @pytest.mark.parametrize("folder", CASES, ids=lambda path: path.name)
 def test_rollback_changes_the_same_fields(folder: Path) -> None:
-    old, new = objects(folder / "old.yaml"), objects(folder / "new.yaml")
-    there, back = object_diff.changes(old, new, "consul"), object_diff.changes(new, old, "consul")
+    old, new = read_objects(folder / "old.yaml"), read_objects(folder / "new.yaml")
+    there, back = object_diff.diff_objects(old, new, "consul"), object_diff.diff_objects(new, old, "consul")
     assert [one.title for one in there] == [one.title for one in back]
     for one, other in zip(there, back, strict=True):
         assert {(each.path, each.weight) for each in one.fields} == {(each.path, each.weight) for each in other.fields}
@@ -60,18 +62,18 @@ def test_rollback_changes_the_same_fields(folder: Path) -> None:
 
 @pytest.mark.parametrize("path", compiled.EXAMPLES, ids=lambda path: path.stem)
 def test_objects_do_not_differ_from_themselves(path: Path) -> None:
-    found = [data for _, data in compiled.objects(path)]
-    assert object_diff.changes(found, list(reversed(found))) == ()
-    assert effects.bump(()) is None and effects.consequence(()) == "nothing"
+    found = [data for _, data in compiled.list_objects(path)]
+    assert object_diff.diff_objects(found, list(reversed(found))) == ()
+    assert effects.choose_bump(()) is None and effects.predict_consequence(()) == "nothing"
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), [*pairwise(compiled.EXAMPLES)], ids=lambda path: path.stem)
 def test_every_change_between_examples_has_a_verdict(old: Path, new: Path) -> None:
-    first, second = ([data for _, data in compiled.objects(path)] for path in (old, new))
-    found = object_diff.changes(first, second)
+    first, second = ([data for _, data in compiled.list_objects(path)] for path in (old, new))
+    found = object_diff.diff_objects(first, second)
     assert found
-    for one in effects.impacts(found):
+    for one in effects.predict_impacts(found):
         assert list(one.effects) == sorted(one.effects, key=lambda each: CONSEQUENCES.index(each.consequence))
         assert all(each.reason for each in one.effects)
         assert all(each.workaround and each.source for each in one.effects if each.consequence == "refused")
@@ -79,8 +81,8 @@ def test_every_change_between_examples_has_a_verdict(old: Path, new: Path) -> No
 
 @pytest.mark.slow
 def test_cases_cover_every_kind_in_the_chart() -> None:
-    made = {data["kind"] for path in (*compiled.EXAMPLES, *compiled.SETS) for _, data in compiled.objects(path)}
-    compared = {data["kind"] for folder in CASES for data in objects(folder / "old.yaml")}
+    made = {data["kind"] for path in (*compiled.EXAMPLES, *compiled.SETS) for _, data in compiled.list_objects(path)}
+    compared = {data["kind"] for folder in CASES for data in read_objects(folder / "old.yaml")}
     assert made - compared == set()
 
 
@@ -88,16 +90,16 @@ def test_equivalent_objects_have_no_changes() -> None:
     old = [data for _, data in chartgen.compile({"server": {"resources": {"limits": {"cpu": "1000m"}}}}).objects()]
     new = [data for _, data in chartgen.compile({"server": {"resources": {"limits": {"cpu": 1}}}}).objects()]
     assert old != new
-    assert effects.bump(object_diff.changes(old, new)) is None
-    assert all(object_diff.means_the_same(*pair) for pair in zip(old, new, strict=True))
+    assert effects.choose_bump(object_diff.diff_objects(old, new)) is None
+    assert all(object_diff.is_equivalent_object(*pair) for pair in zip(old, new, strict=True))
 
 
 def test_lines_starting_with_dashes_are_not_diff_headers() -> None:
     old, new = (
         {"kind": "ConfigMap", "metadata": {"name": "a"}, "data": {"flags": f"-a\n--b={n}\n++c={n}"}} for n in "12"
     )
-    found = object_diff.changes([old], [new])
-    shown = text(difference.Difference("a", "b", effects.impacts(found), (), None), details=True)
+    found = object_diff.diff_objects([old], [new])
+    shown = format_diff(difference.UpgradeDiff("a", "b", effects.predict_impacts(found), (), None), details=True)
     assert [line.strip() for line in shown.splitlines()[5:10]] == ["-a", "---b=1", "-++c=1", "+--b=2", "+++c=2"]
 
 
@@ -105,12 +107,14 @@ def test_lines_starting_with_dashes_are_not_diff_headers() -> None:
 ODD = (None, "", 0, True, [], {}, "x", ["x"], [None], [{}], {"a": None}, [[]], 1.5, "a\nb", {"name": None})
 
 
-def mutated(data: dict[str, Any], draw: random.Random) -> dict[str, Any]:
+def mutate(data: dict[str, Any], draw: random.Random) -> dict[str, Any]:
     """Return the object with a few malformed values."""
     out = copy.deepcopy(data)
     for _ in range(draw.randint(1, 3)):
         places = [
-            path for path in _paths(out, ()) if path and path not in (("kind",), ("metadata",), ("metadata", "name"))
+            path
+            for path in _walk_paths(out, ())
+            if path and path not in (("kind",), ("metadata",), ("metadata", "name"))
         ]
         if places:
             *above, last = draw.choice(places)
@@ -121,23 +125,25 @@ def mutated(data: dict[str, Any], draw: random.Random) -> dict[str, Any]:
     return out
 
 
-def _paths(node: Any, path: tuple[Any, ...]) -> Iterator[tuple[Any, ...]]:
+def _walk_paths(node: Any, path: tuple[Any, ...]) -> Iterator[tuple[Any, ...]]:
     yield path
     for key, item in node.items() if isinstance(node, dict) else enumerate(node) if isinstance(node, list) else ():
-        yield from _paths(item, (*path, key))
+        yield from _walk_paths(item, (*path, key))
 
 
 @pytest.mark.parametrize("number", range(8))
 def test_malformed_objects_can_be_compared(number: int) -> None:
     """Manifests may contain objects that no API server accepts."""
     draw = random.Random(number)
-    pool = [one for folder in CASES for one in objects(folder / "old.yaml")]
-    pool += [data for _, data in compiled.objects(ROOT / "examples" / "federation-primary.yaml")]
+    pool = [one for folder in CASES for one in read_objects(folder / "old.yaml")]
+    pool += [data for _, data in compiled.list_objects(ROOT / "examples" / "federation-primary.yaml")]
     for _ in range(60):
         one = draw.choice(pool)
-        old, new = mutated(one, draw), mutated(one, draw)
-        found = object_diff.changes([old], [new], "consul")
-        shown = difference.Difference("a", "b", effects.impacts(found), consul.advice(found), effects.bump(found))
+        old, new = mutate(one, draw), mutate(one, draw)
+        found = object_diff.diff_objects([old], [new], "consul")
+        shown = difference.UpgradeDiff(
+            "a", "b", effects.predict_impacts(found), consul.advise_on_changes(found), effects.choose_bump(found)
+        )
         assert old != new or found == ()
-        assert text(shown, spelling=True, details=True) and comment.markdown(shown, spelling=True)
-        assert json.dumps(difference.data(shown))
+        assert format_diff(shown, spelling=True, details=True) and comment.format_comment(shown, spelling=True)
+        assert json.dumps(difference.serialize_diff(shown))

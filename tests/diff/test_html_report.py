@@ -7,7 +7,7 @@ from pathlib import Path
 from tests.support.commands import run_chartgen
 
 
-class Loaded(HTMLParser):
+class PageParser(HTMLParser):
     """Collects a page's text, and the resources and scripts that it loads."""
 
     def __init__(self) -> None:
@@ -32,7 +32,7 @@ def test_report_is_self_contained_and_escapes_text(tmp_path: Path) -> None:
     done = run_chartgen("page", "-f", "values.yaml", "--lenient", "--output-file", "consul.html", cwd=tmp_path)
     assert done.returncode == 0, done.stderr
     text = (tmp_path / "consul.html").read_text("utf-8")
-    page = Loaded()
+    page = PageParser()
     page.feed(text)
     assert page.loaded == [] and evil in page.text
     assert not re.search(r"https?://(?!www\.w3\.org/2000/svg)", text)

@@ -21,15 +21,15 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return folder
 
 
-def contents(folder: Path) -> dict[str, str]:
+def read_files(folder: Path) -> dict[str, str]:
     return {path.relative_to(folder).as_posix(): path.read_text() for path in folder.rglob("*") if path.is_file()}
 
 
-def changed(folder: Path, *arguments: str) -> set[str]:
+def list_changed_files(folder: Path, *arguments: str) -> set[str]:
     """Run a command and return the files that it changes."""
-    before = contents(folder)
+    before = read_files(folder)
     commands.run(arguments)
-    after = contents(folder)
+    after = read_files(folder)
     return {name for name in before.keys() | after.keys() if before.get(name) != after.get(name)}
 
 
@@ -42,7 +42,7 @@ def changed(folder: Path, *arguments: str) -> set[str]:
     ],
 )
 def test_only_consul_values_are_edited(repository: Path, command: str, expected: set[str]) -> None:
-    assert changed(repository, *command.split(), ".") == expected
+    assert list_changed_files(repository, *command.split(), ".") == expected
 
 
 def test_only_consul_values_are_checked(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -70,9 +70,9 @@ def test_generic_keys_next_to_consul_values_count_as_consul_values(
     assert commands.run(["check", "."]) == 1
     assert "eu/values.yaml:2" in capsys.readouterr().out
     # values for another chart in the same directory make it uncertain, and uncertain files are never edited
-    assert changed(tmp_path, "fix", ".") == set()
+    assert list_changed_files(tmp_path, "fix", ".") == set()
     Path("vault.yaml").write_text("injector:\n  enabled: true\nserver:\n  ha:\n    enabled: true\n")
-    assert changed(tmp_path, "fix", ".") == set()
+    assert list_changed_files(tmp_path, "fix", ".") == set()
     assert "skipped eu/values.yaml" in capsys.readouterr().err
     assert commands.run(["check", "."]) == 1
     assert "eu/values.yaml:2" in capsys.readouterr().out
@@ -84,7 +84,7 @@ def test_directory_of_another_chart_is_not_edited(
 ) -> None:
     monkeypatch.chdir(repository / "apps" / folder)
     for command in ("fix", "tidy", "migrate"):
-        assert changed(repository, command, ".") == set()
+        assert list_changed_files(repository, command, ".") == set()
 
 
 def test_explicit_files_of_other_charts_are_not_edited(repository: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -96,7 +96,7 @@ def test_explicit_files_of_other_charts_are_not_edited(repository: Path, capsys:
         "vendor/consul/values.yaml",
     ]
     for command in ("fix", "tidy", "migrate"):
-        assert changed(repository, command, *others) == set()
+        assert list_changed_files(repository, command, *others) == set()
     assert "vendor/consul/values.yaml: it holds the defaults of the chart" in capsys.readouterr().err
 
 
@@ -104,8 +104,8 @@ def test_explicit_file_with_generic_keys_is_edited(repository: Path) -> None:
     file = repository / "eu" / "one.yaml"
     file.parent.mkdir()
     file.write_text("server:\n  replica: 3\n")
-    assert changed(repository, "fix", "eu") == set()
-    assert changed(repository, "fix", "eu/one.yaml") == {"eu/one.yaml"}
+    assert list_changed_files(repository, "fix", "eu") == set()
+    assert list_changed_files(repository, "fix", "eu/one.yaml") == {"eu/one.yaml"}
 
 
 def test_files_in_the_build_file_are_edited(repository: Path) -> None:
@@ -113,7 +113,7 @@ def test_files_in_the_build_file_are_edited(repository: Path) -> None:
     file.parent.mkdir()
     file.write_text("server:\n  replica: 3\n")
     (repository / "chartgen.yaml").write_text("charts:\n  - name: one\n    values: [eu/one.yaml]\n")
-    assert "eu/one.yaml" in changed(repository, "fix", ".")
+    assert "eu/one.yaml" in list_changed_files(repository, "fix", ".")
 
 
 def test_symlinked_files_are_not_edited(repository: Path, tmp_path: Path) -> None:
@@ -216,8 +216,8 @@ def test_consul_directory_identifies_its_values(tmp_path: Path, monkeypatch: pyt
     for name in ("consul/values-dc2.yaml", "apps/values-vault.yaml"):
         (tmp_path / name).parent.mkdir()
         (tmp_path / name).write_text('server:\n  replicas: "3"\n')
-    assert changed(tmp_path, "fix", ".") == {"consul/values-dc2.yaml"}
-    assert changed(tmp_path, "fix", "--skip-others", "apps/values-vault.yaml") == set()
+    assert list_changed_files(tmp_path, "fix", ".") == {"consul/values-dc2.yaml"}
+    assert list_changed_files(tmp_path, "fix", "--skip-others", "apps/values-vault.yaml") == set()
 
 
 def test_starter_file_is_found_after_tidy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -225,7 +225,7 @@ def test_starter_file_is_found_after_tidy(tmp_path: Path, monkeypatch: pytest.Mo
     monkeypatch.chdir(tmp_path)
     (tmp_path / "eu").mkdir()
     assert commands.run(["init", "eu/values.yaml"]) == 0
-    assert changed(tmp_path, "tidy", "--skip-others", "eu/values.yaml") == set()
+    assert list_changed_files(tmp_path, "tidy", "--skip-others", "eu/values.yaml") == set()
     with (tmp_path / "eu/values.yaml").open("a") as file:
         file.write('  storageClass: fast\n  affinity: ""\n  bootstrapExpect: "3"\n')
-    assert changed(tmp_path, "fix", "--skip-others", "eu/values.yaml") == {"eu/values.yaml"}
+    assert list_changed_files(tmp_path, "fix", "--skip-others", "eu/values.yaml") == {"eu/values.yaml"}

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 import yaml
 
-from tests.support.git import committed, git
+from tests.support.git import commit_all, git
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
@@ -32,7 +32,7 @@ case "$all" in *body=@*) cp "${all##*body=@}" "$GH_BODY" ;; esac
 """
 
 
-def bash(script: str, folder: Path, **environment: str) -> subprocess.CompletedProcess[str]:
+def run_script(script: str, folder: Path, **environment: str) -> subprocess.CompletedProcess[str]:
     """Run a script as a CI runner does."""
     known = {name: value for name, value in os.environ.items() if name not in ("PYTHONPATH", "VIRTUAL_ENV")}
     return subprocess.run(
@@ -45,7 +45,7 @@ def bash(script: str, folder: Path, **environment: str) -> subprocess.CompletedP
 def runner(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a runner directory in which the action has installed chartgen."""
     folder = tmp_path_factory.mktemp("runner")
-    done = bash(
+    done = run_script(
         STEPS["Install chartgen"]["run"],
         folder,
         RUNNER_TEMP=str(folder),
@@ -56,7 +56,9 @@ def runner(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
-def step(name: str, runner: Path, folder: Path, given: dict[str, str], **more: str) -> subprocess.CompletedProcess[str]:
+def run_step(
+    name: str, runner: Path, folder: Path, given: dict[str, str], **more: str
+) -> subprocess.CompletedProcess[str]:
     """Run a step of the action with the given inputs and defaults for the rest."""
     inputs = {key: given.get(key, one["default"]) for key, one in ACTION["inputs"].items()}
     environment = {
@@ -64,37 +66,37 @@ def step(name: str, runner: Path, folder: Path, given: dict[str, str], **more: s
         for variable, value in STEPS[name]["env"].items()
         if (match := re.fullmatch(r"\$\{\{ inputs\.([a-z-]+) \}\}", value))
     }
-    return bash(STEPS[name]["run"], folder, **environment, RUNNER_TEMP=str(runner), **more)
+    return run_script(STEPS[name]["run"], folder, **environment, RUNNER_TEMP=str(runner), **more)
 
 
 def test_findings_are_annotated_and_written_as_sarif(runner: Path, tmp_path: Path) -> None:
     (tmp_path / "consul-values.yaml").write_text(WRONG)
     (tmp_path / "good values.yaml").write_text("server:\n  replicas: 3\n")
     given = {"files": "consul-values.yaml\ngood values.yaml\n", "sarif": "out.sarif"}
-    done = step("Check values", runner, tmp_path, given)
+    done = run_step("Check values", runner, tmp_path, given)
     assert done.returncode == 1
     assert re.search(r"^::error file=consul-values\.yaml,line=3,.*unknown key server\.replica", done.stdout, re.M)
     results = json.loads((tmp_path / "out.sarif").read_text())["runs"][0]["results"]
     assert {"unknown-key", "wrong-type"} <= {one["ruleId"] for one in results}
-    assert step("Check values", runner, tmp_path, given | {"fail-on": "never"}).returncode == 0
+    assert run_step("Check values", runner, tmp_path, given | {"fail-on": "never"}).returncode == 0
 
 
 def test_action_checks_the_whole_directory_by_default(runner: Path, tmp_path: Path) -> None:
     (tmp_path / "a").mkdir()
     (tmp_path / "a" / "values.yaml").write_text("server:\n  replicas: 2\n")
     (tmp_path / "base.yaml").write_text("server:\n  replicas: 2\n")
-    done = step("Check values", runner, tmp_path, {"fail-on": "warning"})
+    done = run_step("Check values", runner, tmp_path, {"fail-on": "warning"})
     assert done.returncode == 1
     assert done.stdout.count("::warning file=") == 2
     ignored = {"fail-on": "warning", "arguments": "--ignore server-replicas-even"}
-    assert step("Check values", runner, tmp_path, ignored).returncode == 0
+    assert run_step("Check values", runner, tmp_path, ignored).returncode == 0
 
 
 def test_comment_step_passes_its_inputs_to_the_command(runner: Path, tmp_path: Path) -> None:
     """tests/cli/test_ci.py tests what the command does with them."""
     (tmp_path / "base.yaml").write_text("server: {storage: 50Gi}\n")
     (tmp_path / "values.yaml").write_text("server: {storage: 10Gi}\n")
-    committed(tmp_path)
+    commit_all(tmp_path)
     base = subprocess.run(["git", "rev-parse", "HEAD"], cwd=tmp_path, capture_output=True, text=True).stdout.strip()
     (tmp_path / "values.yaml").write_text("server: {replicas: 1}\n")
     git(tmp_path, "commit", "--all", "--message", "use the volume size of the base")
@@ -108,7 +110,7 @@ def test_comment_step_passes_its_inputs_to_the_command(runner: Path, tmp_path: P
         "GH_BODY": str(tmp_path / "body"),
     }
     given = {"diff": "values.yaml", "arguments": "-f base.yaml", "diff-arguments": "--fail-on refused"}
-    done = step("Comment on the impact of the change", runner, tmp_path, given, **environment)
+    done = run_step("Comment on the impact of the change", runner, tmp_path, given, **environment)
     assert done.returncode == 1, done.stderr
     body = (tmp_path / "body").read_text()
     assert body.startswith("<!-- chartgen diff -->\n")
@@ -124,15 +126,15 @@ def test_gitlab_job_runs(runner: Path, tmp_path: Path) -> None:
     text = re.sub(r"\$\[\[ inputs\.([a-z-]+) \]\]", lambda match: inputs[match[1]], json.dumps(jobs))
     (job,) = json.loads(text).values()
     path = f"{runner / 'chartgen' / 'bin'}{os.pathsep}{os.environ['PATH']}"
-    done = bash("\n".join(job["script"]), tmp_path, PATH=path)
+    done = run_script("\n".join(job["script"]), tmp_path, PATH=path)
     assert done.returncode == 1
     assert "unknown key server.replica" in done.stdout
     report = json.loads((tmp_path / job["artifacts"]["reports"]["codequality"]).read_text())
     assert [one["location"]["path"] for one in report][:2] == ["consul-values.yaml"] * 2
-    schema_of(json.loads(text), "vendor.gitlab-ci", tmp_path)
+    validate_against_schema(json.loads(text), "vendor.gitlab-ci", tmp_path)
 
 
-def schema_of(given: Any, name: str, folder: Path) -> None:
+def validate_against_schema(given: Any, name: str, folder: Path) -> None:
     """Validate a document against the schema of its CI system."""
     file = folder / "document.json"
     file.write_text(json.dumps(given))
@@ -143,10 +145,10 @@ def schema_of(given: Any, name: str, folder: Path) -> None:
 
 
 def test_ci_files_conform_to_their_schemas(tmp_path: Path) -> None:
-    schema_of(ACTION, "vendor.github-actions", tmp_path)
+    validate_against_schema(ACTION, "vendor.github-actions", tmp_path)
     # `on` is a word for true in YAML 1.1
     workflow = {"on" if key is True else key: value for key, value in yaml.safe_load(WORKFLOW).items()}
-    schema_of(workflow, "vendor.github-workflows", tmp_path)
+    validate_against_schema(workflow, "vendor.github-workflows", tmp_path)
     used = workflow["jobs"]["values"]["steps"][1]["with"]
     assert used.keys() <= ACTION["inputs"].keys()
     included = yaml.safe_load(INCLUDE)["include"][0]

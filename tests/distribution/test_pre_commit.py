@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.git import committed
+from tests.support.git import commit_all
 from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.slow
@@ -34,7 +34,7 @@ def hooks(tmp_path_factory: pytest.TempPathFactory) -> Path:
             shutil.copytree(ROOT / part, folder / part, ignore=shutil.ignore_patterns("__pycache__"))
         else:
             shutil.copy(ROOT / part, folder / part)
-    return committed(folder)
+    return commit_all(folder)
 
 
 @pytest.fixture
@@ -46,7 +46,7 @@ def project(tmp_path: Path) -> Path:
     for name, text in chart.items():
         (tmp_path / "charts/consul" / name).parent.mkdir(exist_ok=True)
         (tmp_path / "charts/consul" / name).write_text(text)
-    return committed(tmp_path)
+    return commit_all(tmp_path)
 
 
 def test_hooks_run_in_pre_commit(hooks: Path, project: Path, tmp_path_factory: pytest.TempPathFactory) -> None:

@@ -31,8 +31,8 @@ FORM = {
 @pytest.mark.parametrize(
     ("entry", "address", "schema"),
     [
-        (ENTRY, schema_build.ADDRESS, "values.schema.json"),
-        (BUILD_FILE, schema_build.BUILD_FILE_ADDRESS, "chartgen.schema.json"),
+        (ENTRY, schema_build.SCHEMA_URL, "values.schema.json"),
+        (BUILD_FILE, schema_build.BUILD_FILE_SCHEMA_URL, "chartgen.schema.json"),
     ],
     ids=["values", "build file"],
 )

@@ -35,7 +35,7 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return built
 
 
-def clean(**more: str) -> dict[str, str]:
+def make_clean_environment(**more: str) -> dict[str, str]:
     """Return the environment without references to this checkout."""
     kept = {name: value for name, value in os.environ.items() if name not in ("PYTHONPATH", "VIRTUAL_ENV")}
     return {**kept, "PYTHONSAFEPATH": "1", "UV_PYTHON_DOWNLOADS": "never", **more}
@@ -43,7 +43,12 @@ def clean(**more: str) -> dict[str, str]:
 
 def run(*command: str | Path, folder: Path, stdin: str = VALUES, **more: str) -> str:
     done = subprocess.run(
-        list(map(str, command)), input=stdin, capture_output=True, text=True, cwd=folder, env=clean(**more)
+        list(map(str, command)),
+        input=stdin,
+        capture_output=True,
+        text=True,
+        cwd=folder,
+        env=make_clean_environment(**more),
     )
     assert done.returncode == 0, done.stderr
     return done.stdout
@@ -84,7 +89,7 @@ def test_wheel_has_package_metadata(wheel: Path) -> None:
     assert [one for one in PYTHONS if f"Programming Language :: Python :: {one}" not in classifiers] == []
 
 
-def interpreter(version: str) -> Path | None:
+def find_python(version: str) -> Path | None:
     """Find a Python version on `PATH` or in pyenv."""
     name = f"python{version}"
     root = Path(os.environ.get("PYENV_ROOT", Path.home() / ".pyenv"))
@@ -98,7 +103,7 @@ def interpreter(version: str) -> Path | None:
 
 @pytest.mark.parametrize("version", PYTHONS)
 def test_each_python_builds_the_same_chart(version: str, wheel: Path, tmp_path: Path) -> None:
-    python = interpreter(version)
+    python = find_python(version)
     if python is None:
         pytest.skip(f"Python {version} is not here")
     run(SCRIPTS / "uv", "venv", "--quiet", "--python", python, "venv", folder=tmp_path)
@@ -124,7 +129,7 @@ def test_each_python_builds_the_same_chart(version: str, wheel: Path, tmp_path: 
     assert made[0] == made[1]
     assert run(*chartgen, "check", "-", folder=tmp_path) == ""
     assert "unknown key" in subprocess.run(
-        [*chartgen, "check", "-"], input="server: {replica: 3}\n", capture_output=True, text=True, env=clean(), cwd=tmp_path,
+        [*chartgen, "check", "-"], input="server: {replica: 3}\n", capture_output=True, text=True, env=make_clean_environment(), cwd=tmp_path,
     ).stdout  # fmt: skip
 
 

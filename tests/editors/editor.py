@@ -150,7 +150,7 @@ class Editor:
 
     def complete(self, text: str) -> dict[str, lsp.CompletionItem]:
         """Return the completion items at the cursor `¦`, by label."""
-        bare, position = _split(text)
+        bare, position = _split_at_cursor(text)
 
         async def asked() -> Any:
             document = lsp.TextDocumentIdentifier(uri=self._open(bare))
@@ -162,7 +162,7 @@ class Editor:
 
     def hover(self, text: str) -> str:
         """Return the hover Markdown at the cursor `¦`, or an empty string."""
-        bare, position = _split(text)
+        bare, position = _split_at_cursor(text)
 
         async def asked() -> lsp.Hover | None:
             document = lsp.TextDocumentIdentifier(uri=self._open(bare))
@@ -175,27 +175,27 @@ class Editor:
         return shown.contents.value if shown else ""
 
 
-def _split(text: str) -> tuple[str, lsp.Position]:
+def _split_at_cursor(text: str) -> tuple[str, lsp.Position]:
     before, _, after = text.partition(CURSOR)
     return before + after, lsp.Position(line=before.count("\n"), character=len(before.rpartition("\n")[2]))
 
 
-def inserted(item: lsp.CompletionItem) -> str:
+def get_snippet(item: lsp.CompletionItem) -> str:
     """Return the snippet that a completion item inserts."""
     return item.text_edit.new_text if item.text_edit else item.insert_text or ""
 
 
-def documentation(item: lsp.CompletionItem) -> str:
+def get_documentation(item: lsp.CompletionItem) -> str:
     """Return the Markdown of a completion item."""
     return item.documentation.value if isinstance(item.documentation, lsp.MarkupContent) else ""
 
 
-def chosen(text: str, item: lsp.CompletionItem) -> str:
+def apply_completion(text: str, item: lsp.CompletionItem) -> str:
     """Return the text after accepting a completion item with its default placeholders."""
     before, _, after = text.partition(CURSOR)
     margin = re.match(r" *", before.rpartition("\n")[2])
     assert margin is not None
-    snippet = inserted(item).replace("\n", "\n" + margin[0])
+    snippet = get_snippet(item).replace("\n", "\n" + margin[0])
     if isinstance(item.text_edit, lsp.TextEdit):
         typed = item.text_edit.range.end.character - item.text_edit.range.start.character
         before = before[: len(before) - typed]

@@ -42,7 +42,7 @@ SETTINGS = {
 
 
 @contextmanager
-def served(folder: Path) -> Iterator[str]:
+def serve_vscode(folder: Path) -> Iterator[str]:
     """Serve VS Code with the packaged extension and its files in `folder`. Yield the URL."""
     package = folder / "chartgen.vsix"
     subprocess.run(
@@ -59,12 +59,12 @@ def served(folder: Path) -> Iterator[str]:
         env={**os.environ, "PYTHONPATH": str(bundled_paths.ROOT)}, stdout=subprocess.PIPE, stderr=log, text=True,
     ) as running:  # fmt: skip
         try:
-            yield _address(running)
+            yield _wait_for_url(running)
         finally:
             running.terminate()
 
 
-def _address(running: subprocess.Popen[str]) -> str:
+def _wait_for_url(running: subprocess.Popen[str]) -> str:
     assert running.stdout is not None
     for line in running.stdout:
         if port := re.fullmatch(r"Extension host agent listening on (\d+)\n", line):
@@ -83,7 +83,7 @@ def said(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
     settings = folder / "user" / "Machine" / "settings.json"
     settings.parent.mkdir(parents=True)
     settings.write_text(json.dumps(SETTINGS))
-    with served(folder) as address:
+    with serve_vscode(folder) as address:
         done = subprocess.run(
             ["node", HERE / "session.js", address, workspace, settings],
             env={**os.environ, "CHROMIUM": str(CHROMIUM)}, capture_output=True, text=True, timeout=600,

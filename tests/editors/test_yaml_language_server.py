@@ -12,8 +12,8 @@ import yaml
 from chartgen import schema
 from chartgen.schema import removed
 from chartgen.values import source
-from tests.editors.editor import Editor, chosen, documentation, inserted
-from tests.support.checked import checked
+from tests.editors.editor import Editor, apply_completion, get_documentation, get_snippet
+from tests.support.checked import check_sources
 from tests.support.paths import ROOT
 from tools import schema_build
 
@@ -23,16 +23,16 @@ WRONG = "\nnoSuchSection: {}\n"
 WRONG_TOLD = "Property noSuchSection is not allowed."
 
 
-def sections(node: Any = None, path: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
+def list_sections(node: Any = None, path: tuple[str, ...] = ()) -> Iterator[tuple[str, ...]]:
     """Return the path of each section, starting with the root."""
-    node = schema.document() if node is None else node
+    node = schema.load_full_schema() if node is None else node
     yield path
     for key, child in node.get("properties", {}).items():
         if "properties" in child:
-            yield from sections(child, (*path, key))
+            yield from list_sections(child, (*path, key))
 
 
-def below(path: tuple[str, ...]) -> str:
+def place_cursor_in(path: tuple[str, ...]) -> str:
     """Return a text with the cursor at a new key in the section."""
     return "".join(f"{'  ' * depth}{key}:\n" for depth, key in enumerate(path)) + "  " * len(path) + "¦"
 
@@ -51,21 +51,21 @@ def below(path: tuple[str, ...]) -> str:
     ],
 )
 def test_key_completes_with_its_default(editor: Editor, text: str, label: str, snippet: str) -> None:
-    assert inserted(editor.complete(text)[label]) == snippet
+    assert get_snippet(editor.complete(text)[label]) == snippet
 
 
 def test_key_completion_shows_the_description(editor: Editor) -> None:
-    shown = documentation(editor.complete("server:\n  ¦")["replicas"])
-    assert shown.startswith(schema.document()["properties"]["server"]["properties"]["replicas"]["description"])
+    shown = get_documentation(editor.complete("server:\n  ¦")["replicas"])
+    assert shown.startswith(schema.load_full_schema()["properties"]["server"]["properties"]["replicas"]["description"])
     assert shown.endswith("Type: integer, default: `1`")
 
 
 def test_section_completes_without_its_defaults(editor: Editor) -> None:
     proposed = editor.complete("¦")
     # values that chartgen does not build are not offered
-    assert set(schema.document()["properties"]) - {"ai"} == set(proposed)
-    assert inserted(proposed["global"]) == "global:\n  "
-    assert inserted(proposed["connectInject"]) == "connectInject:\n  "
+    assert set(schema.load_full_schema()["properties"]) - {"ai"} == set(proposed)
+    assert get_snippet(proposed["global"]) == "global:\n  "
+    assert get_snippet(proposed["connectInject"]) == "connectInject:\n  "
 
 
 @pytest.mark.parametrize(
@@ -82,7 +82,7 @@ def test_values_are_completed(editor: Editor, text: str, values: set[str], defau
     proposed = editor.complete(text)
     assert values <= proposed.keys()
     assert {label for label, item in proposed.items() if item.detail == "Default value"} == {default}
-    assert inserted(proposed[default]) == default
+    assert get_snippet(proposed[default]) == default
 
 
 GATEWAYS = "connectInject:\n  enabled: true\ningressGateways:\n  enabled: true\n  gateways:"
@@ -108,19 +108,19 @@ GATEWAYS = "connectInject:\n  enabled: true\ningressGateways:\n  enabled: true\n
     ],
 )
 def test_snippets_insert_valid_values(editor: Editor, text: str, label: str) -> None:
-    written = chosen(text, editor.complete(text)[label])
+    written = apply_completion(text, editor.complete(text)[label])
     assert written.count("\n") >= text.count("\n")
-    result = checked([source.read_text(written, "values.yaml")])
+    result = check_sources([source.read_text(written, "values.yaml")])
     assert [one.code for one in result.findings if one.severity == "error"] == [], written
 
 
 def test_every_completion_inserts_valid_yaml(editor: Editor) -> None:
     """Try each item of each section in a separate file."""
     wrong = []
-    for path in sections():
-        text = below(path)
+    for path in list_sections():
+        text = place_cursor_in(path)
         for label, item in editor.complete(text).items():
-            written = chosen(text, item)
+            written = apply_completion(text, item)
             try:
                 yaml.safe_load(written)
             except yaml.YAMLError:
@@ -131,8 +131,8 @@ def test_every_completion_inserts_valid_yaml(editor: Editor) -> None:
 
 
 def test_all_keys_except_deprecated_keys_are_completed(editor: Editor) -> None:
-    for path in sections():
-        node = schema.document()
+    for path in list_sections():
+        node = schema.load_full_schema()
         for key in path:
             node = node["properties"][key]
         wanted = {
@@ -140,7 +140,7 @@ def test_all_keys_except_deprecated_keys_are_completed(editor: Editor) -> None:
             for key, child in node["properties"].items()
             if "deprecationMessage" not in child and not child.get("doNotSuggest")
         }
-        proposed = editor.complete(below(path)).keys()
+        proposed = editor.complete(place_cursor_in(path)).keys()
         assert wanted <= proposed, path
         assert not (node["properties"].keys() - wanted) & proposed, path
 
@@ -186,7 +186,7 @@ def test_hover_describes_the_value(editor: Editor, text: str, told: list[str]) -
          [(3, "Incorrect type. Expected one of object.")]),
         ("ingressGateways:\n  gateways:\n    - replicas: 2\n", [(3, 'Missing property "name".')]),
         ("externalServers:\n  hosts: [provider=aws]\n",
-         [(2, schema.document()["properties"]["externalServers"]["properties"]["hosts"]["items"]["allOf"][-1][
+         [(2, schema.load_full_schema()["properties"]["externalServers"]["properties"]["hosts"]["items"]["allOf"][-1][
              "patternErrorMessage"])]),
         ("externalServers:\n  grpcPort: 70000\n", [(2, "Value is above the maximum of 65535.")]),
         ("server:\n  replica: 3\nclient:\n  enable: true\nglobal:\n  tls:\n    enabled: 1\n",
@@ -211,7 +211,7 @@ def test_invalid_value_gets_one_diagnostic(editor: Editor, value: str) -> None:
             if not leaf:
                 write(child, depth + 1)
 
-    write(schema.document(), 0)
+    write(schema.load_full_schema(), 0)
     problems = editor.problems("\n".join(lines) + "\n")
     assert problems
     told: dict[int, list[str]] = {}
@@ -233,9 +233,9 @@ def test_deprecated_value_is_reported(editor: Editor) -> None:
     assert "Pod Security Admission" in told
 
 
-def mistakes(problems: list[tuple[int, str]]) -> set[str]:
+def list_errors(problems: list[tuple[int, str]]) -> set[str]:
     """Return the diagnostics other than deprecations."""
-    leaving = {leaf.node.get("deprecationMessage") for leaf in schema_build.leaves(schema.document())}
+    leaving = {leaf.node.get("deprecationMessage") for leaf in schema_build.iter_leaves(schema.load_full_schema())}
     return {told for _, told in problems} - leaving
 
 
@@ -243,7 +243,7 @@ def mistakes(problems: list[tuple[int, str]]) -> set[str]:
 def test_examples_have_no_errors(editor: Editor, file: Path) -> None:
     lines = file.read_text(encoding="utf-8").splitlines()
     text = "\n".join(line for line in lines if "yaml-language-server" not in line)
-    assert mistakes(editor.problems(text + WRONG)) == {WRONG_TOLD}
+    assert list_errors(editor.problems(text + WRONG)) == {WRONG_TOLD}
 
 
 def test_starter_file_finds_its_schema(editor: Editor) -> None:
@@ -254,13 +254,13 @@ def test_starter_file_finds_its_schema(editor: Editor) -> None:
         command = [sys.executable, "-m", "chartgen", "init", "--force", "--schema", str(schema_file), *flags, str(file)]
         subprocess.run(command, check=True)
         problems = editor.problems(file.read_text(encoding="utf-8") + WRONG, prefix="plain")
-        assert mistakes(problems) == {WRONG_TOLD}
+        assert list_errors(problems) == {WRONG_TOLD}
 
 
 def test_removed_value_is_reported_with_its_replacement(editor: Editor) -> None:
     """Each value removed since 2018 is reported once, at its key or at its removed section."""
-    entries = removed.entries()
-    known = set(sections())
+    entries = removed.load_removed_values()
+    known = set(list_sections())
     tops = [path for path in entries if not any(path[:length] in entries for length in range(1, len(path)))]
     tops = [path for path in tops if path[:-1] in known]
     assert len(tops) > 30
@@ -312,7 +312,7 @@ def test_quick_fixes_are_correct(editor: Editor, text: str, told: str | None, me
     ],
 )  # fmt: skip
 def test_completion_does_not_invent_a_number(editor: Editor, text: str, label: str, snippet: str) -> None:
-    assert inserted(editor.complete(text)[label]) == snippet
+    assert get_snippet(editor.complete(text)[label]) == snippet
 
 
 def test_yaml_version_setting_matches_helm(tmp_path: Path) -> None:

@@ -6,35 +6,37 @@ from dataclasses import replace
 import pytest
 
 from chartgen import Rejected, explain, rules, schema
-from chartgen.compiler.checks import Checked
+from chartgen.compiler.checks import CheckResult
 from chartgen.explain import affected_objects
-from chartgen.explain.lookup import setting_named
+from chartgen.explain.lookup import find_key_by_name
 from chartgen.findings import Finding
 from chartgen.schema import consul_versions
 from chartgen.values import source
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 from tests.support.paths import ROOT
 from tools import schema_build
 
-WHOLE = schema_build.schema(schema_build.sources(ROOT / "schema"), consul_versions.newest().name)
+WHOLE = schema_build.build_values_schema(
+    schema_build.load_sources(ROOT / "schema"), consul_versions.get_newest_version().name
+)
 
 
-def validated(text: str = "{}") -> Checked:
-    return checked([source.read_text(text.encode(), "values.yaml")], strict=False)
+def check_text(text: str = "{}") -> CheckResult:
+    return check_sources([source.read_text(text.encode(), "values.yaml")], strict=False)
 
 
-def told(what: str, text: str = "{}") -> str:
-    return explain.answer(what, validated(text))
+def explain_subject(what: str, text: str = "{}") -> str:
+    return explain.explain_as_text(what, check_text(text))
 
 
-def objects(path: str, text: str) -> set[str]:
-    found = setting_named(path)
+def list_affected_objects(path: str, text: str) -> set[str]:
+    found = find_key_by_name(path)
     assert found is not None
-    return {name for name, _ in affected_objects.reached(found.path, validated(text).merged.effective)}
+    return {name for name, _ in affected_objects.find_affected_objects(found.path, check_text(text).merged.effective)}
 
 
 def test_value_is_described() -> None:
-    shown = told("server.replicas", "server:\n  replicas: 5\n")
+    shown = explain_subject("server.replicas", "server:\n  replicas: 5\n")
     for line in (
         r"server\.replicas",
         r"  Number of servers\. .*",
@@ -52,15 +54,16 @@ def test_value_is_described() -> None:
 @pytest.mark.parametrize("path", ["client.enabled", "dns.enableRedirection"])
 def test_each_rule_that_reads_a_value_is_listed(path: str) -> None:
     """Most rules read a boolean indirectly, through a fact."""
-    found = validated("client: {enabled: true}")
+    found = check_text("client: {enabled: true}")
     reading = {code for code, read in found.reads.items() if tuple(path.split(".")) in read}
     assert len(reading) > 1
-    listed = {rule["code"]: rule["meaning"] for rule in explain.data(path, found)["rules"]}
+    listed = {rule["code"]: rule["meaning"] for rule in explain.explain_as_data(path, found)["rules"]}
     assert reading <= listed.keys()
-    assert listed == {code: rules.kinds()[code].text for code in listed}
+    assert listed == {code: rules.list_finding_kinds()[code].text for code in listed}
     assert "server-replicas-even" not in listed
     assert (
-        re.findall(r"^(?:  rules| {7}) {6}([a-z]+(?:-[a-z0-9]+)+): ", told(path), re.MULTILINE)[:20] == [*listed][:20]
+        re.findall(r"^(?:  rules| {7}) {6}([a-z]+(?:-[a-z0-9]+)+): ", explain_subject(path), re.MULTILINE)[:20]
+        == [*listed][:20]
     )
 
 
@@ -80,10 +83,10 @@ def test_each_rule_that_reads_a_value_is_listed(path: str) -> None:
 )  # fmt: skip
 def test_rules_that_read_few_values_come_first(path: str, codes: list[str]) -> None:
     """Only the relative order is checked, so that new rules can be added."""
-    listed = [rule["code"] for rule in explain.data(path, validated())["rules"]]
+    listed = [rule["code"] for rule in explain.explain_as_data(path, check_text())["rules"]]
     assert [code for code in listed if code in codes] == codes
-    shown = " ".join(told(path).split())
-    assert all(f"{code}: {rules.kinds()[code].text}" in shown for code in codes)
+    shown = " ".join(explain_subject(path).split())
+    assert all(f"{code}: {rules.list_finding_kinds()[code].text}" in shown for code in codes)
 
 
 @pytest.mark.parametrize(
@@ -104,20 +107,20 @@ def test_rules_that_read_few_values_come_first(path: str, codes: list[str]) -> N
 def test_code_has_the_severity_of_its_findings(code: str, strict: str, lenient: str) -> None:
     finding = Finding(code, "a message")
     assert (finding.severity, replace(finding, lenient=True).severity) == (strict, lenient)
-    explained = explain.data(code, validated())
+    explained = explain.explain_as_data(code, check_text())
     assert (explained["severity"], explained["lenient"]) == (strict, lenient)
 
 
 def test_empty_subject_lists_the_sections() -> None:
-    rows = told("").splitlines()[2:]
-    assert [row.split()[0] for row in rows] == list(schema.document()["properties"])
+    rows = explain_subject("").splitlines()[2:]
+    assert [row.split()[0] for row in rows] == list(schema.load_full_schema()["properties"])
 
 
 def test_section_lists_its_keys_and_overrides() -> None:
-    shown = told("global.tls", "global:\n  tls:\n    enabled: true\n")
+    shown = explain_subject("global.tls", "global:\n  tls:\n    enabled: true\n")
     assert "global.tls.enabled: true  (values.yaml:3)" in shown
     keys = [line.split()[0] for line in shown.partition("  keys\n")[2].splitlines()]
-    assert keys == list(schema.document()["properties"]["global"]["properties"]["tls"]["properties"])
+    assert keys == list(schema.load_full_schema()["properties"]["global"]["properties"]["tls"]["properties"])
 
 
 @pytest.mark.parametrize(
@@ -129,7 +132,7 @@ def test_section_lists_its_keys_and_overrides() -> None:
     ],
 )
 def test_key_of_a_list_item_is_found(name: str) -> None:
-    found = setting_named(name)
+    found = find_key_by_name(name)
     assert found is not None
     assert (found.name, found.path) == (
         "ingressGateways.gateways[].service",
@@ -139,7 +142,7 @@ def test_key_of_a_list_item_is_found(name: str) -> None:
 
 
 def test_list_shows_the_keys_of_its_items() -> None:
-    shown = told("ingressGateways.gateways")
+    shown = explain_subject("ingressGateways.gateways")
     assert "keys of each item\n    name " in shown
     assert "nothing with these values, because ingressGateways.enabled is false" in shown
 
@@ -169,19 +172,19 @@ def test_list_shows_the_keys_of_its_items() -> None:
     ],
 )  # fmt: skip
 def test_affected_objects_are_listed(path: str, text: str, some: str, none: str) -> None:
-    found = objects(path, text)
+    found = list_affected_objects(path, text)
     assert some in found
     assert not any(name.startswith(none) for name in found)
 
 
 def test_affected_objects_are_unknown_for_invalid_values() -> None:
-    assert "unknown because the values have errors" in told(
+    assert "unknown because the values have errors" in explain_subject(
         "server.replicas", "{ingressGateways: {enabled: true}, connectInject: {enabled: false}}"
     )
 
 
 def test_removed_value_is_described() -> None:
-    shown = told("global.bootstrapACLs")
+    shown = explain_subject("global.bootstrapACLs")
     assert "Removed after chart 0.21.0" in shown
     assert "set global.acls.manageSystemACLs" in shown
 
@@ -198,29 +201,29 @@ def test_removed_value_is_described() -> None:
 )
 def test_misspelled_subject_gets_a_suggestion(what: str, meant: str) -> None:
     with pytest.raises(Rejected) as caught:
-        told(what)
+        explain_subject(what)
     (one,) = caught.value.diagnostics
     assert one.hint == meant
 
 
-@pytest.mark.parametrize("code", [*rules.kinds()])
+@pytest.mark.parametrize("code", [*rules.list_finding_kinds()])
 def test_every_finding_code_is_described(code: str) -> None:
-    shown = told(code)
+    shown = explain_subject(code)
     assert shown.startswith(f"{code}\n\n")
     assert "```" not in shown and len(shown) > len(code) + 20
 
 
 @pytest.mark.slow
 def test_every_value_is_described() -> None:
-    for leaf in schema_build.leaves(WHOLE):
-        found = setting_named(".".join(leaf.path))
+    for leaf in schema_build.iter_leaves(WHOLE):
+        found = find_key_by_name(".".join(leaf.path))
         assert found is not None
         assert (found.path, found.default) == (leaf.path, leaf.default)
-        assert explain.kinds(found.schema) not in ("", "any")
+        assert explain.describe_types(found.schema) not in ("", "any")
 
 
 @pytest.mark.parametrize("width", [40, 80])
 def test_output_fits_the_terminal(width: int) -> None:
     for what in ("server.replicas", "global.tls", "ingressGateways.gateways"):
-        shown = explain.answer(what, validated(), width=width)
+        shown = explain.explain_as_text(what, check_text(), width=width)
         assert max(map(len, shown.splitlines())) <= max(width, 60)

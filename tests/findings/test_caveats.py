@@ -2,16 +2,16 @@
 
 import pytest
 
-from chartgen.findings import Finding, Hint, single
+from chartgen.findings import Finding, Hint, flatten_findings
 from chartgen.findings.caveats import add_caveats
 from chartgen.findings.hints import set_to
 from chartgen.values import source
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 
 
 def find_hint(values: str, code: str) -> str:
-    findings = checked([source.read_text(values, "values.yaml")]).findings
-    return next(finding.hint for finding in single(findings) if finding.code == code)
+    findings = check_sources([source.read_text(values, "values.yaml")]).findings
+    return next(finding.hint for finding in flatten_findings(findings) if finding.code == code)
 
 
 @pytest.mark.parametrize(
@@ -56,4 +56,4 @@ def test_caveat_keeps_the_edits_of_the_hint() -> None:
     original = set_to("global.tls.enabled", True)
     hint = add_caveats(Finding("unknown-key", "message", hint=original)).hint
     assert isinstance(hint, Hint)
-    assert hint.ways == original.ways
+    assert hint.alternatives == original.alternatives

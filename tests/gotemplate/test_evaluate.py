@@ -14,10 +14,10 @@ from helm_python.chart import Chart
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from chartgen.gotemplate.errors import CannotEvaluate, HelmFails, Malformed
-from chartgen.gotemplate.evaluate import HelmData, expand
+from chartgen.gotemplate.errors import GoTemplateSyntaxError, HelmExecutionError, NotEvaluableError
+from chartgen.gotemplate.evaluate import HelmContext, expand_template
 from chartgen.gotemplate.functions import FUNCTION_NAMES
-from chartgen.gotemplate.parser import parse
+from chartgen.gotemplate.parser import parse_template
 from tests.support.sampling import sample_size
 
 VALUES: dict[str, Any] = {
@@ -32,7 +32,7 @@ RELEASE = {
     "IsUpgrade": False,
     "Revision": 1,
 }
-DATA = HelmData(VALUES, RELEASE, {"Name": "consul", "Version": "0.1.0"}, {"consul.name": "consul"})
+DATA = HelmContext(VALUES, RELEASE, {"Name": "consul", "Version": "0.1.0"}, {"consul.name": "consul"})
 
 
 @cache
@@ -146,9 +146,9 @@ JOINED = st.lists(PIECES | st.sampled_from([" ", "\n", " -", "- ", "\t", "\r\n"]
 @example('{{define "a"}}{{define "b"}}{{end}}{{end}}')
 def test_parser_accepts_the_same_templates_as_go(text: str) -> None:
     try:
-        parse(text)
+        parse_template(text)
         malformed = ""
-    except Malformed as error:
+    except GoTemplateSyntaxError as error:
         malformed = str(error)
         assert 0 <= error.at <= len(text)
     refused = "cannot parse template" in helm(text)[1]
@@ -164,8 +164,8 @@ def test_known_functions_exist_in_helm(name: str) -> None:
 @pytest.mark.parametrize("name", ["env", "expandenv", "mustFromYaml", "secret", "key", "nosuch"])
 def test_unknown_function_is_rejected(name: str) -> None:
     assert "not defined" in helm(f"{{{{ {name} }}}}")[1]
-    with pytest.raises(Malformed):
-        parse(f"{{{{ {name} }}}}")
+    with pytest.raises(GoTemplateSyntaxError):
+        parse_template(f"{{{{ {name} }}}}")
 
 
 ATOMS = st.sampled_from(
@@ -245,12 +245,12 @@ def test_evaluation_matches_helm(text: str) -> None:
     """A template may be deferred to Helm, but never evaluates to a different result."""
     made, error = helm(text)
     try:
-        expansion = expand(parse(text), DATA)
-    except Malformed:
+        expansion = expand_template(parse_template(text), DATA)
+    except GoTemplateSyntaxError:
         assert "cannot parse" in error
-    except HelmFails:
+    except HelmExecutionError:
         assert error
-    except CannotEvaluate:
+    except NotEvaluableError:
         pass
     else:
         assert (expansion.text, "") == (made, error)
@@ -265,8 +265,8 @@ def test_evaluation_matches_helm(text: str) -> None:
     ],
 )  # fmt: skip
 def test_unsupported_template_is_deferred_to_helm(text: str) -> None:
-    with pytest.raises(CannotEvaluate):
-        expand(parse(text), DATA)
+    with pytest.raises(NotEvaluableError):
+        expand_template(parse_template(text), DATA)
 
 
 @pytest.mark.parametrize(
@@ -286,22 +286,22 @@ def test_unsupported_template_is_deferred_to_helm(text: str) -> None:
 def test_statements_evaluate_as_in_helm(text: str) -> None:
     made, error = helm(text)
     try:
-        assert expand(parse(text), DATA).text == made
-    except HelmFails:
+        assert expand_template(parse_template(text), DATA).text == made
+    except HelmExecutionError:
         assert error
 
 
 def test_output_is_mapped_to_source_offsets() -> None:
     text = "a{{/* x */}}b\n{{ .Values.text }}\n  {{- `c` }}d"
-    expansion = expand(parse(text), DATA)
+    expansion = expand_template(parse_template(text), DATA)
     assert expansion.text == "ab\nabccd"
-    assert [text[expansion.origin(place)] for place in range(len(expansion.text))] == list("ab\n{{{{d")
-    assert expansion.origin(len(expansion.text)) == len(text)
+    assert [text[expansion.find_source_offset(place)] for place in range(len(expansion.text))] == list("ab\n{{{{d")
+    assert expansion.find_source_offset(len(expansion.text)) == len(text)
 
 
 def test_missing_values_are_listed() -> None:
     text = "{{ .Values.nope }}{{ .Env }}{{ .Values.zone | default `x` }}{{ if .Values.other }}{{ end }}"
-    assert [names for names, _ in expand(parse(text), DATA).missing] == [("Values", "nope"), ("Env",)]
+    assert [names for names, _ in expand_template(parse_template(text), DATA).missing] == [("Values", "nope"), ("Env",)]
 
 
 def test_referenced_values_are_listed() -> None:
@@ -309,7 +309,7 @@ def test_referenced_values_are_listed() -> None:
         '{{ if .Values.a.b }}{{ else }}{{ $.Values.c }}{{ end }}{{ index .Values "d-e" "f" }}'
         '{{ define "x" }}{{ (get .Values.g "h") | quote }}{{ end }}{{ .Release.Name }}'
     )
-    assert {("a", "b"), ("c",), ("d-e", "f"), ("g", "h")} <= set(parse(text).value_paths())
+    assert {("a", "b"), ("c",), ("d-e", "f"), ("g", "h")} <= set(parse_template(text).iter_value_paths())
 
 
 @pytest.mark.slow
@@ -326,7 +326,7 @@ def test_referenced_values_are_listed() -> None:
 )
 def test_large_template_parses_quickly_without_recursion_error(text: str) -> None:
     if text[0] == "{":
-        with pytest.raises(Malformed):
-            parse(text)
+        with pytest.raises(GoTemplateSyntaxError):
+            parse_template(text)
     else:
-        assert parse(text).nodes
+        assert parse_template(text).nodes

@@ -10,7 +10,7 @@ from chartgen import diff as comparison
 from chartgen.compiler.options import Options
 from chartgen.diff import comment, difference
 from chartgen.impact import consul, effects
-from tests.support.comparison import NOTHING, TARGET, between
+from tests.support.comparison import NOTHING, TARGET, compare_sides
 from tests.support.paths import ROOT
 
 
@@ -44,8 +44,8 @@ from tests.support.paths import ROOT
 )
 def test_consul_impact_is_reported(path: str, change: str, about: dict[str, Any]) -> None:
     side = ROOT / "examples" / f"{path}.yaml"
-    found = comparison.read(str(side), f"{side},{change}", NOTHING, Options(strict=False), TARGET)
-    told = consul.advice(comparison.compared(*found, TARGET))
+    found = comparison.load_states(str(side), f"{side},{change}", NOTHING, Options(strict=False), TARGET)
+    told = consul.advise_on_changes(comparison.compare_states(*found, TARGET))
     assert {one.about: one.consequence for one in told} == about
     assert all(one.reason and one.source and one.steps for one in told)
 
@@ -53,27 +53,29 @@ def test_consul_impact_is_reported(path: str, change: str, about: dict[str, Any]
 def test_disabling_security_is_reported() -> None:
     """Covers secure to default, and verified to unverified."""
     secure, default = (ROOT / "examples" / f"{name}.yaml" for name in ("secure", "default"))
-    told = {one.about for one in consul.advice(between(secure, default))}
+    told = {one.about for one in consul.advise_on_changes(compare_sides(secure, default))}
     assert told >= {"gossip encryption", "TLS", "ACLs"}
-    assert {one.about for one in consul.advice(between(f"{secure},global.tls.verify=false", secure))} == {"TLS"}
+    assert {
+        one.about for one in consul.advise_on_changes(compare_sides(f"{secure},global.tls.verify=false", secure))
+    } == {"TLS"}
 
 
-def _extra(**settings: object) -> dict[str, Any]:
+def _with_extra_config(**settings: object) -> dict[str, Any]:
     """Return values that configure both servers and client agents."""
     text = json.dumps(settings)
     return {"server": {"extraConfig": text}, "client": {"extraConfig": text}}
 
 
 def _gossip(**extra: bool) -> dict[str, Any]:
-    return {"global": {"gossipEncryption": {"autoGenerate": True}}, **_extra(**extra)}
+    return {"global": {"gossipEncryption": {"autoGenerate": True}}, **_with_extra_config(**extra)}
 
 
 def _tls(*, verify: bool, **extra: object) -> dict[str, Any]:
-    return {"global": {"tls": {"enabled": True, "verify": verify, "httpsOnly": verify}}, **_extra(**extra)}
+    return {"global": {"tls": {"enabled": True, "verify": verify, "httpsOnly": verify}}, **_with_extra_config(**extra)}
 
 
 def _acls(**extra: object) -> dict[str, Any]:
-    return {"global": {"acls": {"manageSystemACLs": True}}, **_extra(**extra)}
+    return {"global": {"acls": {"manageSystemACLs": True}}, **_with_extra_config(**extra)}
 
 
 # the levels between disabled and enabled, in the order that a running cluster must pass them
@@ -101,13 +103,13 @@ def test_only_single_steps_are_safe(about: str, tmp_path: Path) -> None:
         for last, new in enumerate(levels):
             if first == last:
                 continue
-            found = between(f"{example},{old}", f"{example},{new}")
-            (said,) = consul.advice(found)
+            found = compare_sides(f"{example},{old}", f"{example},{new}")
+            (said,) = consul.advise_on_changes(found)
             assert said.about == about
             if abs(first - last) == 1:
-                assert (said.consequence, effects.bump(found)) == ("restarts", "major")
+                assert (said.consequence, effects.choose_bump(found)) == ("restarts", "major")
             else:
-                assert (said.consequence, effects.bump(found)) == ("loses-data", "major")
+                assert (said.consequence, effects.choose_bump(found)) == ("loses-data", "major")
                 upgrades = [step for step in said.steps if step.edits]
                 has_runbook = about != "gossip encryption" and (first, last) == (0, len(levels) - 1)
                 assert len(upgrades) == (1 if has_runbook else abs(first - last))
@@ -115,9 +117,11 @@ def test_only_single_steps_are_safe(about: str, tmp_path: Path) -> None:
 
 def test_markdown_shows_the_steps_before_the_objects() -> None:
     example = ROOT / "examples" / "default.yaml"
-    found = between(example, f"{example},global.gossipEncryption.autoGenerate=true")
-    shown = comment.markdown(
-        difference.Difference("a", "b", effects.impacts(found), consul.advice(found), effects.bump(found))
+    found = compare_sides(example, f"{example},global.gossipEncryption.autoGenerate=true")
+    shown = comment.format_comment(
+        difference.UpgradeDiff(
+            "a", "b", effects.predict_impacts(found), consul.advise_on_changes(found), effects.choose_bump(found)
+        )
     )
     assert "The upgrade splits the cluster" in shown.splitlines()[2]
     assert shown.index("1. Give the agents the key") < shown.index("| object |")
@@ -128,7 +132,7 @@ def test_client_agents_must_also_take_each_step(tmp_path: Path) -> None:
     servers_only = {**_gossip(), "server": {"extraConfig": json.dumps(lenient)}}
     (tmp_path / "new.json").write_text(json.dumps(servers_only))
     example = ROOT / "examples" / "default.yaml"
-    (said,) = consul.advice(between(example, f"{example},{tmp_path / 'new.json'}"))
+    (said,) = consul.advise_on_changes(compare_sides(example, f"{example},{tmp_path / 'new.json'}"))
     assert (said.about, said.consequence) == ("agent configuration", "loses-data")
 
 
@@ -152,9 +156,9 @@ def test_client_agents_must_also_take_each_step(tmp_path: Path) -> None:
 def test_consul_upgrade_path_is_checked(old: str, new: str, way: str) -> None:
     example = ROOT / "examples" / "default.yaml"
     sides = [f"{example},global.image=hashicorp/consul:{version}" for version in (old, new)]
-    changes = between(*sides)
-    told = {one.about: one.steps for one in consul.advice(changes)}
-    assert effects.bump(changes) == ("major" if told else "patch")
+    changes = compare_sides(*sides)
+    told = {one.about: one.steps for one in consul.advise_on_changes(changes)}
+    assert effects.choose_bump(changes) == ("major" if told else "patch")
     assert told.keys() - {"Consul version"} == (
         {"Consul Enterprise license"} if (old[0], new[0], new[-4:]) == ("1", "2", "-ent") else set()
     )
@@ -163,5 +167,5 @@ def test_consul_upgrade_path_is_checked(old: str, new: str, way: str) -> None:
 
 def test_primary_datacenter_is_read_from_the_server_configuration(tmp_path: Path) -> None:
     base = ROOT / "examples" / "federation-secondary.yaml"
-    told = consul.advice(between(base, f"{base},global.federation.primaryDatacenter=dc9"))
+    told = consul.advise_on_changes(compare_sides(base, f"{base},global.federation.primaryDatacenter=dc9"))
     assert {one.about for one in told} == {"primary datacenter"}

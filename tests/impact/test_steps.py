@@ -13,14 +13,14 @@ from click.testing import CliRunner
 import chartgen
 from chartgen.cli.commands import cli
 from chartgen.diff import upgrade
-from chartgen.diff.difference import Difference
-from chartgen.diff.state import State
-from chartgen.impact.effects import HARMFUL
-from chartgen.impact.object_diff import changes
+from chartgen.diff.difference import UpgradeDiff
+from chartgen.diff.state import ReleaseState
+from chartgen.impact.effects import HARMFUL_CONSEQUENCES
+from chartgen.impact.object_diff import diff_objects
 from chartgen.impact.steps import Advice, Step, ValueEdit
 from chartgen.target import Target
-from chartgen.values import layer, merging, tree
-from chartgen.values.inputs import Inputs
+from chartgen.values import merge_sources, merging, tree
+from chartgen.values.inputs import ValuesArguments
 from tests.support import engine
 
 pytestmark = pytest.mark.slow
@@ -71,13 +71,13 @@ def apply_edit(values: Values, edit: ValueEdit, requested: Values) -> Values:
     if option:
         config, wanted = (json.loads(side[role]["extraConfig"]) for side in (values, requested))
         edited = apply_edit(config, replace(edit, key=option), wanted)
-        return dict(tree.replaced(values, (role, "extraConfig"), json.dumps(edited)))
+        return dict(tree.replace_value(values, (role, "extraConfig"), json.dumps(edited)))
     path = tuple(edit.key.split("."))
-    value = tree.at(requested, path) if edit.action == "copy" else edit.value
-    return dict(tree.removed(values, path) if value is None else tree.replaced(values, path, value))
+    value = tree.get_value(requested, path) if edit.action == "copy" else edit.value
+    return dict(tree.remove_value(values, path) if value is None else tree.replace_value(values, path, value))
 
 
-def read_server(state: State) -> tuple[Values, Values]:
+def read_server(state: ReleaseState) -> tuple[Values, Values]:
     """Return the servers' StatefulSet spec and merged configuration, without help from `chartgen.impact`."""
     by_name = {(data["kind"], data["metadata"]["name"]): data for data in state.objects}
     config: Values = {}
@@ -87,18 +87,18 @@ def read_server(state: State) -> tuple[Values, Values]:
     return by_name["StatefulSet", "mesh-consul-server"]["spec"], config
 
 
-def assert_cluster_survives(old: State, new: State) -> None:
+def assert_cluster_survives(old: ReleaseState, new: ReleaseState) -> None:
     """Check quorum, and that servers which run side by side during the rolling update accept each other."""
     sides = [read_server(old), read_server(new)]
     before, after = (spec["replicas"] for spec, _ in sides)
     assert after > before / 2
-    policies = [tree.at(config, ("acl", "default_policy")) for _, config in sides]
+    policies = [tree.get_value(config, ("acl", "default_policy")) for _, config in sides]
     assert {*policies} != {None, "deny"}
     for (sender_spec, sender), (receiver_spec, receiver) in (sides, sides[::-1]) if before > 1 else ():
-        if tree.at(sender, ("tls", "defaults", "verify_outgoing")):
-            assert tree.at(receiver, ("tls", "defaults", "cert_file"))
+        if tree.get_value(sender, ("tls", "defaults", "verify_outgoing")):
+            assert tree.get_value(receiver, ("tls", "defaults", "cert_file"))
         else:
-            assert not tree.at(receiver, ("tls", "internal_rpc", "verify_incoming"))
+            assert not tree.get_value(receiver, ("tls", "internal_rpc", "verify_incoming"))
         if "GOSSIP_KEY" in str(sender_spec) and sender.get("encrypt_verify_outgoing", True):
             assert "GOSSIP_KEY" in str(receiver_spec)
         else:
@@ -116,26 +116,30 @@ class Operator:
     def __post_init__(self) -> None:
         self.running, self.goal = self.render(self.values), self.render(self.requested)
 
-    def render(self, values: Values) -> State:
+    def render(self, values: Values) -> ReleaseState:
         directory = self.directory / str(len([*self.directory.iterdir()]))
         chart = chartgen.compile(values)
-        objects = engine.objects(
+        objects = engine.render_objects(
             chart.write(directory), release=TARGET.release, namespace=TARGET.namespace, upgrade=True
         )
         file = directory.with_suffix(".json")
         file.write_text(json.dumps(values))
         options = ("-f", str(file))
-        return State(file.name, "values", tuple(objects), chart.values, flags=(), target=TARGET, input_options=options)
+        return ReleaseState(
+            file.name, "values", tuple(objects), chart.values, flags=(), target=TARGET, input_options=options
+        )
 
-    def compare(self, new: State) -> Difference:
-        return upgrade.decided(changes(self.running.objects, new.objects, TARGET.namespace), self.running, new)
+    def compare(self, new: ReleaseState) -> UpgradeDiff:
+        return upgrade.assess_upgrade(
+            diff_objects(self.running.objects, new.objects, TARGET.namespace), self.running, new
+        )
 
     def upgrade(self, values: Values, *, is_statefulset_deleted: bool = False) -> set[str]:
         """Upgrade to the values, which must be harmless; return the steps that `diff` shows for this upgrade."""
         new = self.render(values)
         difference = self.compare(new)
-        harms = {advice.about for advice in difference.advice if advice.consequence in HARMFUL}
-        harms |= {impact.change.kind for impact in difference.impacts if impact.consequence in HARMFUL}
+        harms = {advice.about for advice in difference.advice if advice.consequence in HARMFUL_CONSEQUENCES}
+        harms |= {impact.change.kind for impact in difference.impacts if impact.consequence in HARMFUL_CONSEQUENCES}
         assert harms == ({"storage", "StatefulSet"} if is_statefulset_deleted else set())
         assert difference.bump == "major" or not difference.advice
         assert_cluster_survives(self.running, new)
@@ -170,7 +174,7 @@ class Operator:
             options = [*zip(words[::2], words[1::2], strict=True)]
             files = tuple(value for option, value in options if option == "-f")
             flags: Any = tuple((option[2:], value) for option, value in options if option.startswith("--set"))
-            values = layer(Inputs(files, flags).read().sources)
+            values = merge_sources(ValuesArguments(files, flags).read().sources)
             self.upgrade(values, is_statefulset_deleted="--cascade=orphan" in result.stdout)
 
 

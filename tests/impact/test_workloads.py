@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from chartgen.impact.effects import Impact, impacts
-from chartgen.impact.object_diff import changes
+from chartgen.impact.effects import Impact, predict_impacts
+from chartgen.impact.object_diff import diff_objects
 
 ON_DELETE = {"updateStrategy": {"type": "OnDelete"}}
 
@@ -22,7 +22,7 @@ def assess_upgrade(kind: str, old_spec: dict[str, Any], new_spec: dict[str, Any]
         {"apiVersion": "apps/v1", "kind": kind, "metadata": {"name": "web"}, "spec": {"replicas": 3, **spec}}
         for spec in (old_spec, new_spec)
     )
-    (impact,) = impacts(changes([old], [new]))
+    (impact,) = predict_impacts(diff_objects([old], [new]))
     return impact
 
 

@@ -16,9 +16,9 @@ from typing import Any
 import yaml
 import yaml12
 
-from chartgen.impact.object_diff import identity
-from chartgen.values import layer
-from chartgen.values.inputs import Inputs
+from chartgen.impact.object_diff import get_identity
+from chartgen.values import merge_sources
+from chartgen.values.inputs import ValuesArguments
 
 Object = dict[str, Any]
 
@@ -56,10 +56,10 @@ class Cluster:
 
     def put(self, objects: Sequence[Object], namespace: str) -> None:
         """Adds objects, or replaces those of the same name."""
-        there = {identity(each): each for each in self.objects}
+        there = {get_identity(each): each for each in self.objects}
         for each in objects:
-            each["metadata"]["namespace"] = identity(each, namespace)[2]
-            there[identity(each)] = each
+            each["metadata"]["namespace"] = get_identity(each, namespace)[2]
+            there[get_identity(each)] = each
         self.objects = [*there.values()]
 
     def release(self, name: str, namespace: str) -> list[Object]:
@@ -134,7 +134,9 @@ def _install(cluster: Cluster, command: str, name: str, chart: str, options: Nam
         sys.exit("cannot reuse a name that is still in use")
     if command == "upgrade" and not options.install:
         cluster.release(name, options.namespace)
-    values = layer(Inputs(tuple(options.filename), tuple(("set", each) for each in options.set)).read().sources)
+    values = merge_sources(
+        ValuesArguments(tuple(options.filename), tuple(("set", each) for each in options.set)).read().sources
+    )
     if command == "upgrade" and not values and not options.reset_values and key in cluster.releases:
         values = cluster.releases[key][-1]["values"]
     objects = _rendered(
@@ -171,7 +173,7 @@ def _rendered(chart: str, values: Object, **of_release: Any) -> list[Object]:
     if not Path(chart).exists():
         sys.exit(f"path {chart!r} not found")
     try:
-        return engine.objects(Path(chart), values=values, **of_release)
+        return engine.render_objects(Path(chart), values=values, **of_release)
     except engine.HelmError as error:
         sys.exit(str(error))
 
@@ -185,7 +187,7 @@ def kubectl(cluster: Cluster, command: str, words: Sequence[str], options: Names
     if command == "create":
         kind = {"namespace": "Namespace", "secret": "Secret"}[words[0]]
         new = {"apiVersion": "v1", "kind": kind, "metadata": {"name": words[-1]}}
-        if identity(new, options.namespace) in map(identity, cluster.objects):
+        if get_identity(new, options.namespace) in map(get_identity, cluster.objects):
             sys.exit(f"{words[0]} {words[-1]} already exists")
         cluster.put([new], options.namespace)
     elif command in ("apply", "diff"):

@@ -7,11 +7,11 @@ import pytest
 
 from tests.cluster import programs
 from tests.cluster.conftest import cluster, clusters
-from tests.cluster.inventory import everything, wipe
+from tests.cluster.inventory import list_objects, wipe
 from tests.journeys.pages import Reader, blocks
 from tests.support.cluster import Cluster
-from tests.support.official_objects import OBSERVED, as_chart, of_cases
-from tests.support.release_state import at_rest
+from tests.support.official_objects import OBSERVED, load_official_cases, write_static_chart
+from tests.support.release_state import wait_until_settled
 
 __all__ = ["cluster", "clusters"]
 NAMESPACE = "consul"
@@ -28,7 +28,7 @@ def reader_of(cluster: Cluster, folder: Path) -> Reader:
 
 
 def test_the_readme(cluster: Cluster, tmp_path: Path) -> None:
-    reader, before = reader_of(cluster, tmp_path), everything(cluster.api, NAMESPACE)
+    reader, before = reader_of(cluster, tmp_path), list_objects(cluster.api, NAMESPACE)
     try:
         reader.run(blocks("README.md")[0], leave_out="uv ")
         assert cluster.helm.status("consul", NAMESPACE)["info"]["status"] == "deployed"
@@ -38,19 +38,19 @@ def test_the_readme(cluster: Cluster, tmp_path: Path) -> None:
 
 @pytest.mark.skipif(not OBSERVED.is_dir(), reason="the observed objects are not beside the project")
 def test_coming_from_the_official_chart(cluster: Cluster, tmp_path: Path) -> None:
-    told, objects = of_cases([OFFICIAL])[OFFICIAL]
-    reader, before = reader_of(cluster, tmp_path), everything(cluster.api, NAMESPACE)
+    told, objects = load_official_cases([OFFICIAL])[OFFICIAL]
+    reader, before = reader_of(cluster, tmp_path), list_objects(cluster.api, NAMESPACE)
     reader.write("official.yaml", json.dumps(told["values"]))
-    chart = as_chart(objects, tmp_path / "official")
+    chart = write_static_chart(objects, tmp_path / "official")
     names = {"image": "consul", "imageK8S": "consul-k8s-control-plane", "imageConsulDataplane": "consul-dataplane"}
     images = ",".join(f"global.{key}=hashicorp/{name}:2.0.3" for key, name in names.items())
     running = [data for data in objects if "helm.sh/hook" not in (data["metadata"].get("annotations") or {})]
     try:
         reader.run(f"helm install consul {chart} --namespace consul --create-namespace -f official.yaml")
-        then = at_rest(cluster.api, running, NAMESPACE)
+        then = wait_until_settled(cluster.api, running, NAMESPACE)
         for block in blocks("docs/getting-started/adopt-a-release.md"):
             # the page says to add the release of Consul, and the images that run
             reader.run(block.replace("chartgen build", f"chartgen build --consul 2.0 --set {images}"))
-        assert at_rest(cluster.api, running, NAMESPACE).pods == then.pods
+        assert wait_until_settled(cluster.api, running, NAMESPACE).pods == then.pods
     finally:
         wipe(cluster.api, NAMESPACE, before)

@@ -12,7 +12,7 @@ from tests.support import engine
 IN_CONSUL = 'provider=k8s namespace=consul label_selector="app=consul,component=server"'
 
 
-def agents(join: list[str], **more: Any) -> dict[str, Any]:
+def make_client_values(join: list[str], **more: Any) -> dict[str, Any]:
     return {
         "global": {"enabled": False},
         "connectInject": {"enabled": False},
@@ -20,7 +20,9 @@ def agents(join: list[str], **more: Any) -> dict[str, Any]:
     }
 
 
-def rights(chart: chartgen.Chart, release: str = "agents", namespace: str = "apps") -> dict[str, tuple[str, str, str]]:
+def list_permissions(
+    chart: chartgen.Chart, release: str = "agents", namespace: str = "apps"
+) -> dict[str, tuple[str, str, str]]:
     """Return the pod-listing Role and the service account's name and namespace, by namespace."""
     objects = [data for _, data in chart.objects(release, namespace)]
     listing = [{"apiGroups": [""], "resources": ["pods"], "verbs": ["list"]}]
@@ -51,7 +53,7 @@ def rights(chart: chartgen.Chart, release: str = "agents", namespace: str = "app
     ],
 )
 def test_auto_join_string_is_parsed(text: str, entries: dict[str, str]) -> None:
-    assert auto_join.entries(text) == entries
+    assert auto_join.parse_auto_join(text) == entries
 
 
 @pytest.mark.parametrize(
@@ -65,8 +67,8 @@ def test_auto_join_string_is_parsed(text: str, entries: dict[str, str]) -> None:
     ],
 )
 def test_malformed_string_is_rejected(text: str, rest: str) -> None:
-    with pytest.raises(auto_join.Unreadable) as found:
-        auto_join.entries(text)
+    with pytest.raises(auto_join.AutoJoinSyntaxError) as found:
+        auto_join.parse_auto_join(text)
     assert str(found.value) == rest
 
 
@@ -80,10 +82,10 @@ def test_permissions_are_granted_where_agents_list_pods() -> None:
         "provider=aws tag_key=consul tag_value=server",
         "10.0.0.10",
     ]
-    chart = chartgen.compile(agents(join, extraConfig={"retry_join": ["provider=k8s"]}))
+    chart = chartgen.compile(make_client_values(join, extraConfig={"retry_join": ["provider=k8s"]}))
     own = ("agents-consul-client-auto-join-apps", "agents-consul-client", "apps")
-    assert rights(chart) == {"consul": own, "other": own, "default": own}
-    assert rights(chartgen.compile(agents(join[3:]))) == {}
+    assert list_permissions(chart) == {"consul": own, "other": own, "default": own}
+    assert list_permissions(chartgen.compile(make_client_values(join[3:]))) == {}
 
 
 def test_permissions_default_to_the_release_namespace() -> None:
@@ -91,12 +93,12 @@ def test_permissions_default_to_the_release_namespace() -> None:
     text = '{"retry_join": ["provider=k8s namespace={{ .Release.Namespace }}"]}'
     chart = chartgen.compile({"server": {"extraConfig": text}})
     own = "consul-consul-server"
-    assert rights(chart, "consul", "blue") == {"blue": (f"{own}-auto-join-blue", own, "blue")}
+    assert list_permissions(chart, "consul", "blue") == {"blue": (f"{own}-auto-join-blue", own, "blue")}
 
 
 def test_install_time_strings_keep_their_permissions() -> None:
-    chart = chartgen.compile(agents([IN_CONSUL]), late=["client.join", "client.extraConfig"])
-    assert [*rights(chart)] == ["consul"]
+    chart = chartgen.compile(make_client_values([IN_CONSUL]), late=["client.join", "client.extraConfig"])
+    assert [*list_permissions(chart)] == ["consul"]
 
 
 @pytest.mark.parametrize("late", [[], ["server.ports.serflan.port"]])
@@ -105,7 +107,7 @@ def test_servers_advertise_a_custom_gossip_port(tmp_path: Path, late: list[str])
 
     def port(values: dict[str, Any]) -> Any:
         folder = chartgen.compile(values, late=late).write(tmp_path / "chart")
-        [servers] = [data for data in engine.objects(folder) if data["kind"] == "StatefulSet"]
+        [servers] = [data for data in engine.render_objects(folder) if data["kind"] == "StatefulSet"]
         return servers["spec"]["template"]["metadata"]["annotations"].get("consul.hashicorp.com/auto-join-port")
 
     moved = {"ports": {"serflan": {"port": 9301}}}

@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 
 from chartgen import schema
-from chartgen.findings import dotted
+from chartgen.findings import format_path
 from chartgen.kubernetes import images
 from tests.support import compiled
 
 OWN = {
-    dotted(path): default
-    for path, default in schema.leaves().items()
+    format_path(path): default
+    for path, default in schema.index_defaults().items()
     if isinstance(default, str) and re.fullmatch(r"[\w./-]+:\d+(\.\d+)+", default)
 }
 
@@ -22,8 +22,8 @@ OWN = {
 def test_every_image_occurrence_is_found(example: Path) -> None:
     """The uses found match the occurrences of each image in the object's text."""
     known = set(OWN.values())
-    for _, data in compiled.chart(example).objects("RELEASE", "NAMESPACE", upgrade=True):
-        found = [use.image for use in images.uses(data)]
+    for _, data in compiled.get_chart(example).objects("RELEASE", "NAMESPACE", upgrade=True):
+        found = [use.image for use in images.find_images(data)]
         text = json.dumps(data)
         for image in known:
             pattern = re.escape(image) + r"(?![\w.-])"
@@ -47,9 +47,9 @@ def test_images_are_replaced_in_place() -> None:
             ]
         },
     }
-    after = images.replaced(data, lambda use: f"registry.example.com/{use.image}-2")
-    assert [use.image for use in images.uses(after)] == [f"registry.example.com/{name}:1-2" for name in "abcde"]
+    after = images.replace_images(data, lambda use: f"registry.example.com/{use.image}-2")
+    assert [use.image for use in images.find_images(after)] == [f"registry.example.com/{name}:1-2" for name in "abcde"]
     assert after["spec"]["containers"][0]["args"][0] == (
         "-b-image=registry.example.com/b:1-2 -c-image registry.example.com/c:1-2"
     )
-    assert images.replaced(data, lambda use: use.image) is data
+    assert images.replace_images(data, lambda use: use.image) is data

@@ -23,12 +23,12 @@ KINDS = {
 }
 
 
-def newest() -> Path:
+def find_newest_schemas() -> Path:
     folders = [path for path in SCHEMAS.iterdir() if path.name.endswith("-local")]
     return max(folders, key=lambda path: [int(part) for part in path.name[1:].split("-")[0].split(".")])
 
 
-def lists(kind: str, definitions: dict[str, Any], node: Any, path: tuple[Any, ...], seen: tuple[str, ...]) -> Any:
+def walk_lists(kind: str, definitions: dict[str, Any], node: Any, path: tuple[Any, ...], seen: tuple[str, ...]) -> Any:
     """Yield the path, merge key and strategy of each list and each replaced map."""
     while "$ref" in node:
         name = node["$ref"].rpartition("/")[2]
@@ -37,16 +37,16 @@ def lists(kind: str, definitions: dict[str, Any], node: Any, path: tuple[Any, ..
         node, seen = {**definitions[name], **{key: node[key] for key in node if key != "$ref"}}, (*seen, name)
     if node.get("type") in ("array", ["array", "null"]):
         yield path, node.get("x-kubernetes-patch-merge-key"), node.get("x-kubernetes-patch-strategy", "")
-        yield from lists(kind, definitions, node.get("items", {}), (*path, 0), seen)
+        yield from walk_lists(kind, definitions, node.get("items", {}), (*path, 0), seen)
     elif node.get("x-kubernetes-patch-strategy") == "replace":
         yield path, None, "replace"
     for key, below in node.get("properties", {}).items():
         if key != "status":
-            yield from lists(kind, definitions, below, (*path, key), seen)
+            yield from walk_lists(kind, definitions, below, (*path, key), seen)
 
 
 def test_merge_keys_match_the_kubernetes_schemas() -> None:
-    definitions = json.loads((newest() / "_definitions.json").read_text(encoding="utf-8"))["$defs"]
+    definitions = json.loads((find_newest_schemas() / "_definitions.json").read_text(encoding="utf-8"))["$defs"]
     count = 0
     for version, kinds in KINDS.items():
         assert merge_keys.is_built_in(version)
@@ -58,15 +58,15 @@ def test_merge_keys_match_the_kubernetes_schemas() -> None:
                 if (each["kind"], f"{each['group']}/{each['version']}".lstrip("/")) == (kind, version)
             ]
             assert names, kind
-            for path, key, strategy in lists(kind, definitions, definitions[names[0]], (), ()):
+            for path, key, strategy in walk_lists(kind, definitions, definitions[names[0]], (), ()):
                 count += 1
                 if strategy == "replace":
                     assert merge_keys.is_replaced(kind, path), (kind, path)
                 elif key is None:
-                    assert merge_keys.is_joined(path) == ("merge" in strategy), (kind, path)
-                    assert merge_keys.key(kind, path) is None, (kind, path)
+                    assert merge_keys.is_merged_scalar_list(path) == ("merge" in strategy), (kind, path)
+                    assert merge_keys.find_merge_key(kind, path) is None, (kind, path)
                 else:
-                    assert merge_keys.key(kind, path) == key, (kind, path)
+                    assert merge_keys.find_merge_key(kind, path) == key, (kind, path)
     assert count > 300
 
 

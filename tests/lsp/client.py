@@ -19,7 +19,7 @@ SETTLING = 5
 Answer = TypeVar("Answer")
 
 
-def capabilities(encodings: Sequence[str] = ()) -> lsp.ClientCapabilities:
+def make_capabilities(encodings: Sequence[str] = ()) -> lsp.ClientCapabilities:
     """Return the client's capabilities. Without `encodings`, the protocol's default UTF-16 applies."""
     return lsp.ClientCapabilities(
         general=lsp.GeneralClientCapabilities(
@@ -79,7 +79,7 @@ class Client:
         await self._client.start_io(sys.executable, "-m", "chartgen", "lsp", env=environment)
         self.initialized = await self._client.initialize_async(
             lsp.InitializeParams(
-                capabilities=capabilities(self.encodings),
+                capabilities=make_capabilities(self.encodings),
                 process_id=os.getpid(),
                 root_uri=self.workspace.as_uri(),
                 initialization_options=self.settings,
@@ -153,7 +153,7 @@ class Client:
         """Open a text and send a request for its cursor position."""
         before, _, after = place.partition(CURSOR)
         self.open(before + after, name)
-        return self.ask(method, position(before), name, **more)
+        return self.ask(method, get_end_position(before), name, **more)
 
     def ask(self, method: str, at: lsp.Position, name: str = "values.yaml", **more: Any) -> Any:
         """Send a request for a position in an open document."""
@@ -179,7 +179,7 @@ class Client:
         return self.run(answered())
 
 
-def position(before: str) -> lsp.Position:
+def get_end_position(before: str) -> lsp.Position:
     """Return the position at the end of a text, in UTF-16 code units."""
     line = before.rpartition("\n")[2]
     return lsp.Position(before.count("\n"), len(line.encode("utf-16-le")) // 2)

@@ -7,11 +7,11 @@ import pytest
 from lsprotocol import types as lsp
 
 from chartgen.rewrite import fix
-from tests.lsp.client import CURSOR, Client, position
-from tests.support.lsp import told
+from tests.lsp.client import CURSOR, Client, get_end_position
+from tests.support.lsp import summarize_diagnostics
 
 
-def applied(text: str, change: lsp.WorkspaceEdit | None, uri: str) -> str:
+def apply_edits(text: str, change: lsp.WorkspaceEdit | None, uri: str) -> str:
     assert change is not None and change.changes is not None and [*change.changes] == [uri]
     lines = text.splitlines(True)
     starts = [sum(map(len, lines[:number])) for number in range(len(lines) + 1)]
@@ -25,11 +25,11 @@ def applied(text: str, change: lsp.WorkspaceEdit | None, uri: str) -> str:
     return text
 
 
-def offered(client: Client, text: str, only: list[str] | None = None) -> list[lsp.CodeAction]:
+def list_actions(client: Client, text: str, only: list[str] | None = None) -> list[lsp.CodeAction]:
     """Open a text and return the code actions at its cursor."""
     before, _, after = text.partition(CURSOR)
     client.open(before + after)
-    at = position(before)
+    at = get_end_position(before)
     return list(
         client.request(
             lsp.TEXT_DOCUMENT_CODE_ACTION,
@@ -56,10 +56,10 @@ MENDED = [
 
 @pytest.mark.parametrize(("text", "title", "after"), MENDED)
 def test_safe_fix_is_offered(client: Client, text: str, title: str, after: str) -> None:
-    action = next(one for one in offered(client, text) if one.title == title)
+    action = next(one for one in list_actions(client, text) if one.title == title)
     assert action.kind == lsp.CodeActionKind.QuickFix
     assert action.is_preferred
-    assert applied(text.replace(CURSOR, ""), action.edit, client.uri("values.yaml")) == after
+    assert apply_edits(text.replace(CURSOR, ""), action.edit, client.uri("values.yaml")) == after
 
 
 IGNORED = [
@@ -72,31 +72,31 @@ IGNORED = [
 
 @pytest.mark.parametrize(("text", "after"), IGNORED)
 def test_finding_can_be_ignored(client: Client, text: str, after: str) -> None:
-    action = next(one for one in offered(client, text) if one.title == "Ignore server-replicas-even on this line")
-    assert applied(text.replace(CURSOR, ""), action.edit, client.uri("values.yaml")) == after
+    action = next(one for one in list_actions(client, text) if one.title == "Ignore server-replicas-even on this line")
+    assert apply_edits(text.replace(CURSOR, ""), action.edit, client.uri("values.yaml")) == after
     assert client.open(after) == []
 
 
 def test_fatal_error_cannot_be_ignored(client: Client) -> None:
     text = "global:\n  acls:\n    bootstrapToken:\n      secretName¦: a\n"
     codes = [one.code for one in client.open(text.replace(CURSOR, ""))]
-    titles = [one.title for one in offered(client, text)]
+    titles = [one.title for one in list_actions(client, text)]
     assert {"bootstrap-token-half-given", "acl-tokens-unused"} <= {*codes}
     assert titles == ["Ignore acl-tokens-unused on this line"]
 
 
 def test_fix_all_applies_every_safe_fix(client: Client) -> None:
     text = 'server:\n  replics: "3"\n  priorityClassNam: fast # why\nglobal:\n  logLevel: INFOS¦\n'
-    (action,) = offered(client, text, ["source.fixAll"])
+    (action,) = list_actions(client, text, ["source.fixAll"])
     assert action.kind == "source.fixAll.chartgen"
     bare = text.replace(CURSOR, "")
-    after = applied(bare, action.edit, client.uri("values.yaml"))
-    assert after == fix.fixed(bare, "values.yaml")[0] != bare
-    assert offered(client, after + CURSOR, ["source.fixAll"]) == []
+    after = apply_edits(bare, action.edit, client.uri("values.yaml"))
+    assert after == fix.fix_text(bare, "values.yaml")[0] != bare
+    assert list_actions(client, after + CURSOR, ["source.fixAll"]) == []
 
 
 def test_only_requested_action_kinds_are_offered(client: Client) -> None:
-    assert offered(client, "server:\n  replic¦s: 3\n", ["refactor"]) == []
+    assert list_actions(client, "server:\n  replic¦s: 3\n", ["refactor"]) == []
 
 
 ANCHORS = "x-a: &small\n  cpu: 1\nserver:\n  resources: &small {limits: {cpu: 1}}\nclient:\n  resources: *sm¦all\n"
@@ -115,7 +115,7 @@ def test_references_include_the_anchor_and_its_aliases(client: Client) -> None:
 def test_anchor_and_its_aliases_are_renamed(client: Client) -> None:
     change = client.asked(lsp.TEXT_DOCUMENT_RENAME, ANCHORS, new_name="tiny")
     text = ANCHORS.replace(CURSOR, "")
-    after = applied(text, change, client.uri("values.yaml"))
+    after = apply_edits(text, change, client.uri("values.yaml"))
     assert after == "&tiny".join(text.replace("*small", "*tiny").rsplit("&small", 1))
 
 
@@ -131,8 +131,8 @@ def test_definition_goes_to_the_related_location_of_a_finding(client: Client) ->
     assert 4 in {one.range.start.line for one in found}
 
 
-def outlined(symbols: Any) -> list[Any]:
-    return [(one.name, outlined(one.children or ())) for one in symbols]
+def flatten_outline(symbols: Any) -> list[Any]:
+    return [(one.name, flatten_outline(one.children or ())) for one in symbols]
 
 
 def test_outline_lists_nested_keys(client: Client) -> None:
@@ -141,7 +141,7 @@ def test_outline_lists_nested_keys(client: Client) -> None:
     document = lsp.TextDocumentIdentifier(client.uri("values.yaml"))
     symbols = client.request(lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL, lsp.DocumentSymbolParams(document))
     tolerations = ("tolerations", [("key: a", [("key", []), ("effect", [])]), ("c", [])])
-    assert outlined(symbols) == [
+    assert flatten_outline(symbols) == [
         ("server", [("replicas", []), tolerations]), ("x-a", [("b", [])]), ("y", [])
     ]  # fmt: skip
     folds = client.request(lsp.TEXT_DOCUMENT_FOLDING_RANGE, lsp.FoldingRangeParams(document))
@@ -186,7 +186,7 @@ def test_project_ignore_rules_apply(tmp_path: Path) -> None:
     (tmp_path / "chartgen.yaml").write_text("findings:\n  files:\n    'old/*': [server-replicas-even]\n")
     with Client(tmp_path) as client:
         text = "server:\n  replicas: 2\n"
-        assert [code for code, *_ in told(client.open(text))] == ["server-replicas-even"]
+        assert [code for code, *_ in summarize_diagnostics(client.open(text))] == ["server-replicas-even"]
         assert client.open(text, "old/values.yaml") == []
 
 
@@ -201,8 +201,8 @@ def test_all_files_are_checked_on_request(tmp_path: Path) -> None:
 
 def test_unsafe_fix_is_labeled_and_left_out_of_fix_all(client: Client) -> None:
     text = "fullnameover¦ride: mesh\nglobal:\n  datacenter: eu1\nserver:\n  replics: 3\n"
-    rename, *_, fix_all = offered(client, text)
+    rename, *_, fix_all = list_actions(client, text)
     assert "unsafe for a running release" in rename.title
     assert not rename.is_preferred
-    fixed = applied(text.replace(CURSOR, ""), fix_all.edit, client.uri("values.yaml"))
+    fixed = apply_edits(text.replace(CURSOR, ""), fix_all.edit, client.uri("values.yaml"))
     assert fixed == "fullnameoverride: mesh\nglobal:\n  datacenter: eu1\nserver:\n  replicas: 3\n"

@@ -20,7 +20,7 @@ WRONG = {
 }  # fmt: skip
 
 
-def folder(client: Client, name: str) -> Path:
+def make_directory(client: Client, name: str) -> Path:
     """Create a directory with a values file in the client's workspace."""
     here = client.workspace / name.replace(" ", "-")
     here.mkdir(exist_ok=True)
@@ -30,7 +30,7 @@ def folder(client: Client, name: str) -> Path:
 
 @pytest.mark.parametrize("what", WRONG)
 def test_diagnostics_match_check(client: Client, what: str) -> None:
-    here, text = folder(client, what), WRONG[what]
+    here, text = make_directory(client, what), WRONG[what]
     (here / NAME).write_text(text)
     answer = json.loads(run_chartgen("check", "--format", "json", cwd=here).stdout)
     wanted = sorted((one["code"], one["spans"][0]["line"], one["spans"][0]["column"]) for one in answer["diagnostics"])
@@ -40,7 +40,7 @@ def test_diagnostics_match_check(client: Client, what: str) -> None:
 
 
 def test_diagnostics_clear_after_an_edit(client: Client) -> None:
-    here = folder(client, "typed")
+    here = make_directory(client, "typed")
     name = f"{here.name}/{NAME}"
     assert client.open("charts:\n  - name: a\n    values: [bass.yaml]\n", name)
     client.change("charts:\n  - name: a\n    values: [base.yaml]\n", name)

@@ -40,21 +40,21 @@ def repository(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def hovered(client: Client, text: str, name: str) -> str:
+def get_hover(client: Client, text: str, name: str) -> str:
     return str(client.asked(lsp.TEXT_DOCUMENT_HOVER, text, name).contents.value)
 
 
 def test_hover_shows_the_layer_that_sets_a_value(repository: Path) -> None:
     with Client(repository) as client:
-        told = hovered(client, "server:\n  exposeService: {}\n  stor¦age:\n", "clusters/eu/one.yaml")
+        told = get_hover(client, "server:\n  exposeService: {}\n  stor¦age:\n", "clusters/eu/one.yaml")
         assert "Used by chart `c-one`" in told
-        told = hovered(client, "ser¦ver: {}\n", "clusters/eu/one.yaml")
+        told = get_hover(client, "ser¦ver: {}\n", "clusters/eu/one.yaml")
         assert "storage: 20Gi" in told or "regions/eu.yaml" in told
         # higher layers, here the chart's `set`, take precedence
-        told = hovered(client, "global:\n  data¦center: mine\n", "clusters/eu/one.yaml")
+        told = get_hover(client, "global:\n  data¦center: mine\n", "clusters/eu/one.yaml")
         assert '"of-one"\n           set by: chartgen.yaml:9' in told
         # a file shared by several charts is checked without higher layers
-        told = hovered(client, "server:\n  storage¦Class: gp4\n", "regions/us.yaml")
+        told = get_hover(client, "server:\n  storage¦Class: gp4\n", "regions/us.yaml")
         assert '"gp4"\n           set by: regions/us.yaml:2' in told
         assert "Used by 2 charts, whose later layers are not applied here: `c-three`, `c-two`" in told
 
@@ -128,4 +128,4 @@ def test_consul_version_of_the_chart_applies(tmp_path: Path) -> None:
         assert [code for code in codes if code != "known-hole"] == ["setting-of-other-release"]
         assert client.asked(lsp.TEXT_DOCUMENT_HOVER, text, "old.yaml") is None
         assert client.open(text.replace(CURSOR, ""), "new.yaml") == []
-        assert "toleration" in hovered(client, text, "new.yaml")
+        assert "toleration" in get_hover(client, text, "new.yaml")

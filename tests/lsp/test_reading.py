@@ -7,15 +7,15 @@ import pytest
 from chartgen import rules
 from chartgen.findings import Rejected
 from chartgen.lsp import indentation, tolerant_reader
-from chartgen.lsp.analysis import Analysis, ClientSettings, Place, analyse
-from chartgen.lsp.text import Text
+from chartgen.lsp.analysis import ClientSettings, DocumentAnalysis, ProjectContext, analyze_document
+from chartgen.lsp.text import DocumentText
 from chartgen.project import BuildFile
 from chartgen.values import source
 from tests.support.lsp import STROKES
 from tests.support.paths import ROOT
 
 SEED, ROUNDS = 20, 100
-HERE = Place(ROOT, BuildFile(), "values.yaml")
+HERE = ProjectContext(ROOT, BuildFile(), "values.yaml")
 # a section with each kind of finding: unknown key, wrong type, bad enum value, contradiction and embedded YAML
 WRONG = """\
 client:
@@ -46,11 +46,11 @@ connectInject:
 """
 
 
-def analysed(text: str, before: Analysis | None = None) -> Analysis:
-    return analyse(Text(text), HERE, ClientSettings(files="all"), before)
+def analyze_text(text: str, before: DocumentAnalysis | None = None) -> DocumentAnalysis:
+    return analyze_document(DocumentText(text), HERE, ClientSettings(files="all"), before)
 
 
-def found(known: Analysis) -> set[tuple[str, str, int]]:
+def list_client_findings(known: DocumentAnalysis) -> set[tuple[str, str, int]]:
     """Return the code, message and line from the end of each finding in `client`, the last section."""
     text = known.text.text
     count = text.count("\n")
@@ -63,7 +63,7 @@ def found(known: Analysis) -> set[tuple[str, str, int]]:
     }
 
 
-def edited(text: str, draw: random.Random) -> str:
+def apply_random_edit(text: str, draw: random.Random) -> str:
     """Insert or delete a few characters."""
     for _ in range(draw.randint(1, 3)):
         place = draw.randrange(len(text))
@@ -76,25 +76,25 @@ def edited(text: str, draw: random.Random) -> str:
 
 @pytest.mark.slow
 def test_syntax_error_does_not_hide_findings_in_other_sections() -> None:
-    before = analysed(BROKEN + WRONG)
-    known = found(before)
+    before = analyze_text(BROKEN + WRONG)
+    known = list_client_findings(before)
     assert len({code for code, *_ in known}) >= 4
     draw, broken = random.Random(SEED), 0
     for _ in range(ROUNDS):
         # text inserted directly before the next section belongs to that section
-        text = edited(BROKEN, draw).rstrip("\n") + "\n" + WRONG
+        text = apply_random_edit(BROKEN, draw).rstrip("\n") + "\n" + WRONG
         try:
             source.read_text(text, "values.yaml")
             continue
         except Rejected:
             broken += 1
-        now = analysed(text, before)
+        now = analyze_text(text, before)
         elsewhere = [one for one in now.findings if one.path and one.path[0] != "client"]
         mistyped = [one for one in elsewhere if one.code != "yaml-syntax"]
-        missing = known - found(now)
+        missing = known - list_client_findings(now)
         if mistyped:
             # as in `check`, rules that read invalid values are skipped
-            missing = {one for one in missing if one[0] not in rules.by_slug()}
+            missing = {one for one in missing if one[0] not in rules.rules_by_code()}
         assert not missing, (text, missing)
     assert broken > ROUNDS / 3
 
@@ -110,20 +110,20 @@ def test_syntax_error_does_not_hide_findings_in_other_sections() -> None:
     ],
 )
 def test_only_unreadable_lines_are_skipped(text: str, blank: list[int]) -> None:
-    read = tolerant_reader.read(text, "values.yaml")
+    read = tolerant_reader.parse_tolerantly(text, "values.yaml")
     pairs = zip(text.splitlines(), read.text.splitlines(), strict=True)
     assert [number for number, (line, kept) in enumerate(pairs) if line != kept] == blank
     assert [one.code for one in read.findings] == ["yaml-syntax"]
 
 
 def test_syntax_errors_in_two_sections_are_both_reported() -> None:
-    read = tolerant_reader.read("server:\n  a b\n  c: 1\nclient:\n  d: 'e\n", "values.yaml")
+    read = tolerant_reader.parse_tolerantly("server:\n  a b\n  c: 1\nclient:\n  d: 'e\n", "values.yaml")
     assert [one.spans[0].line <= 3 for one in read.findings] == [True, False]
 
 
 def test_rules_that_read_unreadable_values_are_skipped() -> None:
     text = "global:\n  tls:\n    enabled: 'tr\n    caCert:\n      secretName: a\nserver:\n  replicas: 2\n"
-    codes = {one.code for one in analysed(text).findings}
+    codes = {one.code for one in analyze_text(text).findings}
     assert {"yaml-syntax", "rules-wait", "server-replicas-even"} <= codes
     # it is unknown whether TLS is enabled
     assert "tls-settings-unused" not in codes
@@ -131,8 +131,8 @@ def test_rules_that_read_unreadable_values_are_skipped() -> None:
 
 def test_value_is_remembered_while_its_line_is_edited() -> None:
     text = "global:\n  tls:\n    enabled: false\n    caCert:\n      secretName: a\n"
-    before = analysed(text)
-    now = analysed(text.replace("false", "'"), before)
+    before = analyze_text(text)
+    now = analyze_text(text.replace("false", "'"), before)
     assert {one.code for one in before.findings} == {"tls-settings-unused"}
     assert {one.code for one in now.findings} == {"tls-settings-unused", "yaml-syntax"}
 
@@ -140,10 +140,10 @@ def test_value_is_remembered_while_its_line_is_edited() -> None:
 def test_hidden_invalid_value_does_not_skip_rules() -> None:
     """The value was invalid before its section became unreadable."""
     text = "global:\r\n  datacenter: 'a b'\r\nserver:\r\n  extraConfig: '{\"log_level\": \"INFO\"}'\r\n"
-    before = analysed(text)
+    before = analyze_text(text)
     assert {one.code for one in before.findings} == {"bad-format", "rules-wait"}
     broken = text.replace("global:", "global")
-    now, opened = analysed(broken, before), analysed(broken)
+    now, opened = analyze_text(broken, before), analyze_text(broken)
     assert {one.code for one in now.findings} == {one.code for one in opened.findings} == {"yaml-syntax"}
 
 
@@ -164,12 +164,14 @@ def test_hidden_invalid_value_does_not_skip_rules() -> None:
 def test_path_is_inferred_from_indentation(text: str, path: tuple[str, ...] | None) -> None:
     lines = text.replace("¦", "").split("\n")
     column = len(text.partition("¦")[0].rpartition("\n")[2])
-    assert indentation.above(lines, len(lines) - 1, column) == path
+    assert indentation.find_parent_path(lines, len(lines) - 1, column) == path
 
 
 def test_alias_of_an_unreadable_anchor_is_not_reported():
     text = "server:\n  annotations: &notes {a: b: c}\nclient:\n  annotations: *notes\nui:\n  labels: *other\n"
     aliases = [
-        finding for finding in tolerant_reader.read(text, "values.yaml").findings if finding.code == "unknown-anchor"
+        finding
+        for finding in tolerant_reader.parse_tolerantly(text, "values.yaml").findings
+        if finding.code == "unknown-anchor"
     ]
     assert [finding.spans[0].line for finding in aliases] == [6]

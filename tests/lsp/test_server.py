@@ -4,15 +4,15 @@ import pytest
 from lsprotocol import types as lsp
 
 from chartgen import schema
-from tests.lsp.client import Client, position
-from tests.support.lsp import checked, told
+from tests.lsp.client import Client, get_end_position
+from tests.support.lsp import list_check_findings, summarize_diagnostics
 
 WRONG = "server:\n  replicas: 2\n  replicaz: 4\nglobal:\n  tls:\n    caCert:\n      secretName: x\n"
 
 
 def test_diagnostics_match_check(client: Client) -> None:
     shown = client.open(WRONG)
-    assert told(shown) == checked(WRONG)
+    assert summarize_diagnostics(shown) == list_check_findings(WRONG)
     assert {one.code for one in shown} == {"server-replicas-even", "unknown-key", "tls-settings-unused"}
 
 
@@ -64,7 +64,7 @@ def test_hover_describes_a_value(client: Client) -> None:
     shown = client.asked(lsp.TEXT_DOCUMENT_HOVER, "server:\n  repl¦icas: 3\n")
     assert shown.range == lsp.Range(lsp.Position(1, 2), lsp.Position(1, 10))
     text = shown.contents.value
-    assert schema.document()["properties"]["server"]["properties"]["replicas"]["description"] in text
+    assert schema.load_full_schema()["properties"]["server"]["properties"]["replicas"]["description"] in text
     assert "default: `1`" in text
     assert "value      3\n           set by: values.yaml:2" in text
     assert "StatefulSet/RELEASE-consul-server  templates/server-statefulset.yaml" in text
@@ -121,7 +121,7 @@ def test_completion_inserts_the_expected_text(client: Client, text: str, label: 
     items = {one.label: one for one in client.asked(lsp.TEXT_DOCUMENT_COMPLETION, text).items}
     assert items[label].text_edit.new_text == inserted
     edited = items[label].text_edit.range
-    assert edited.end == position(text.partition("¦")[0])
+    assert edited.end == get_end_position(text.partition("¦")[0])
 
 
 @pytest.mark.parametrize(

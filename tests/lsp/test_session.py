@@ -9,7 +9,7 @@ from lsprotocol import types as lsp
 from chartgen.findings import Rejected
 from chartgen.values import source
 from tests.lsp.client import Client
-from tests.support.lsp import STROKES, checked, told
+from tests.support.lsp import STROKES, list_check_findings, summarize_diagnostics
 from tests.support.paths import ROOT
 from tests.support.sampling import sample_size
 
@@ -25,7 +25,7 @@ LINES = [
 ]  # fmt: skip
 
 
-def place(text: str, draw: random.Random) -> int:
+def draw_offset(text: str, draw: random.Random) -> int:
     """Return a random offset that does not split a CRLF."""
     offset = draw.randrange(len(text) + 1)
     return offset - (text[offset - 1 : offset + 1] == "\r\n")
@@ -42,10 +42,10 @@ def test_diagnostics_match_check_after_every_edit(tmp_path: Path, encoding: str,
         client.open(text)
         for _ in range(sample_size(edits)):
             if draw.random() < 0.3:
-                start = text.rfind("\n", 0, place(text, draw)) + 1
+                start = text.rfind("\n", 0, draw_offset(text, draw)) + 1
                 stop, new = start, draw.choice(LINES).replace("\n", end)
             else:
-                start = place(text, draw)
+                start = draw_offset(text, draw)
                 is_typed = draw.random() < 0.7
                 stop = start if is_typed else min(len(text), start + draw.randint(1, 30))
                 stop -= stop > start and text[stop - 1 : stop + 1] == "\r\n"
@@ -65,7 +65,7 @@ def test_diagnostics_match_check_after_every_edit(tmp_path: Path, encoding: str,
                     client.told()
                     broken = 0
                 continue
-            assert told(client.told()) == checked(text), text
+            assert summarize_diagnostics(client.told()) == list_check_findings(text), text
             good, equal, broken = text, equal + 1, 0
     assert equal > edits / 4
     assert client.logged == []

@@ -8,22 +8,22 @@ import pytest
 
 import chartgen
 from chartgen.compiler import pipeline
-from chartgen.compiler.checks import Checked
+from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
 from chartgen.compiler.selection import Selection
-from chartgen.findings import any_error
+from chartgen.findings import has_errors
 from chartgen.kubernetes import fields
 from tests.support.api_server_cases import BASE, CASES
 
 
-def verdict(values: Any) -> Checked:
-    return pipeline.check(pipeline.read([BASE, values]), Options())
+def check_values(values: Any) -> CheckResult:
+    return pipeline.check(pipeline.load_values([BASE, values]), Options())
 
 
 @pytest.mark.parametrize("name", CASES)
 def test_invalid_values_are_rejected(name: str) -> None:
     values = CASES[name]["refused"]
-    errors = [one for one in verdict(values).findings if one.severity == "error"]
+    errors = [one for one in check_values(values).findings if one.severity == "error"]
     assert errors
     # at a value that the case sets
     assert all(one.path and one.path[0] in values for one in errors)
@@ -34,9 +34,9 @@ def test_invalid_values_are_rejected(name: str) -> None:
 @pytest.mark.parametrize("name", CASES)
 def test_valid_values_are_accepted(name: str) -> None:
     values = CASES[name]["admitted"]
-    assert not any_error(verdict(values).findings)
+    assert not has_errors(check_values(values).findings)
     for _, data in chartgen.compile([BASE, values]).objects():
-        assert [*fields.findings(data)] == []
+        assert [*fields.validate_object(data)] == []
 
 
 @pytest.mark.parametrize("name", [name for name in CASES if "since" in CASES[name]])
@@ -44,8 +44,8 @@ def test_newer_kubernetes_version_accepts_the_values(name: str) -> None:
     values, since = CASES[name]["refused"], CASES[name]["since"]
 
     def errors(minor: int) -> bool:
-        read = pipeline.read([BASE, values])
-        return any_error(pipeline.check(read, Options(kube_version=f"1.{minor}")).findings)
+        read = pipeline.load_values([BASE, values])
+        return has_errors(pipeline.check(read, Options(kube_version=f"1.{minor}")).findings)
 
     assert errors(since - 1)
     assert not errors(since)
@@ -65,7 +65,7 @@ def test_newer_kubernetes_version_accepts_the_values(name: str) -> None:
 )
 def test_field_missing_in_an_older_version_is_rejected(values: Any, since: int) -> None:
     def codes(minor: int) -> list[str]:
-        read = pipeline.read([values])
+        read = pipeline.load_values([values])
         found = pipeline.check(read, Options(kube_version=f"1.{minor}")).findings
         return [one.code for one in found if one.severity == "error"]
 
@@ -78,26 +78,28 @@ def test_field_that_older_versions_drop_is_a_warning() -> None:
     values = {"pods": {"server": {"volumes": [volume]}}}
 
     def severities(minor: int) -> list[str]:
-        found = pipeline.check(pipeline.read([values]), Options(kube_version=f"1.{minor}")).findings
+        found = pipeline.check(pipeline.load_values([values]), Options(kube_version=f"1.{minor}")).findings
         return [one.severity for one in found if one.code == "dropped-by-kubernetes"]
 
     assert severities(34) == ["warning"]
     assert severities(35) == []
 
 
-def noise(size: int) -> str:
+def make_noise(size: int) -> str:
     """Return incompressible text."""
     return base64.b64encode(random.Random(size).randbytes(size)).decode()
 
 
-def certificates(count: int) -> list[str]:
-    return [f"-----BEGIN CERTIFICATE-----\n{noise(5000 + one)}\n-----END CERTIFICATE-----\n" for one in range(count)]
+def make_certificates(count: int) -> list[str]:
+    return [
+        f"-----BEGIN CERTIFICATE-----\n{make_noise(5000 + one)}\n-----END CERTIFICATE-----\n" for one in range(count)
+    ]
 
 
 @pytest.mark.slow
 def test_oversized_object_is_rejected() -> None:
-    config = {"ui_config": {"dashboard_url_templates": {"service": noise(800_000)}}}
-    found = verdict({"server": {"extraConfig": config}}).findings
+    config = {"ui_config": {"dashboard_url_templates": {"service": make_noise(800_000)}}}
+    found = check_values({"server": {"extraConfig": config}}).findings
     assert "refused-by-kubernetes" in {one.code for one in found}
     path = ("server", "extraConfig", "ui_config", "dashboard_url_templates", "service")
     assert path in {one.path for one in found if "the data is too large" in one.message}
@@ -106,7 +108,7 @@ def test_oversized_object_is_rejected() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(("count", "severities"), [(8, []), (18, ["warning"]), (30, ["error"])])
 def test_severity_rises_with_the_release_size(count: int, severities: list[str]) -> None:
-    found = verdict({"global": {"trustedCAs": certificates(count)}}).findings
+    found = check_values({"global": {"trustedCAs": make_certificates(count)}}).findings
     told = [one for one in found if one.code == "release-too-large"]
     assert [one.severity for one in told] == severities
     assert all("% of the size limit" in one.message for one in told)
@@ -114,7 +116,7 @@ def test_severity_rises_with_the_release_size(count: int, severities: list[str])
 
 @pytest.mark.slow
 def test_release_size_warning_can_be_ignored() -> None:
-    given = pipeline.read([BASE, {"global": {"trustedCAs": certificates(18)}}])
+    given = pipeline.load_values([BASE, {"global": {"trustedCAs": make_certificates(18)}}])
     found = pipeline.check(given, Options(selection=Selection(ignore=("release-too-large",))))
     assert found.chart is not None
     assert "release-too-large" not in {one.code for one in found.findings}

@@ -6,7 +6,7 @@ import pytest
 
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.findings import Finding, dotted
+from chartgen.findings import Finding, format_path
 from chartgen.schema import consul_versions
 
 CONTROL_PLANE = "hashicorp/consul-k8s-control-plane"
@@ -14,7 +14,7 @@ NO_SERVERS = {"server": {"enabled": False}, "connectInject": {"enabled": False}}
 
 
 def find_incompatible(values: dict[str, Any], consul: str) -> list[Finding]:
-    findings = pipeline.check(pipeline.read(values), Options(consul=consul)).findings
+    findings = pipeline.check(pipeline.load_values(values), Options(consul=consul)).findings
     return [finding for finding in findings if finding.code == "incompatible-image"]
 
 
@@ -46,7 +46,7 @@ def test_capable_or_unknown_image_is_accepted(image: str) -> None:
     assert find_incompatible({"global": {"image": image}}, "1.21") == []
 
 
-@pytest.mark.parametrize("consul", consul_versions.all_releases())
+@pytest.mark.parametrize("consul", consul_versions.load_supported_versions())
 def test_default_images_are_accepted(consul: str) -> None:
     assert find_incompatible({"meshGateway": {"enabled": True}, "client": {"enabled": True}}, consul) == []
 
@@ -71,12 +71,12 @@ def test_hcl_flags_of_clients_are_checked() -> None:
 @pytest.mark.parametrize("config", [{"disable_kv_key_validation": True}, '{"disable_kv_key_validation": true}'])
 def test_option_in_extra_config_is_reported_there(config: Any) -> None:
     (finding,) = find_incompatible({"server": {"extraConfig": config}}, "1.21")
-    assert dotted(finding.path) == "server.extraConfig.disable_kv_key_validation"
+    assert format_path(finding.path) == "server.extraConfig.disable_kv_key_validation"
 
 
 def test_images_with_one_remedy_are_one_finding() -> None:
     values = {"global": {"image": "consul:1.14.0", "imageK8S": f"{CONTROL_PLANE}:1.0.2"}}
-    findings = pipeline.check(pipeline.read(values), Options()).findings
+    findings = pipeline.check(pipeline.load_values(values), Options()).findings
     (finding,) = [finding for finding in findings if finding.code != "known-hole"]
     assert "consul:1.14.0" in finding.message and f"{CONTROL_PLANE}:1.0.2" in finding.message
 

@@ -6,7 +6,7 @@ import pytest
 
 import chartgen
 from tests.support import compiled
-from tests.support.patches import built
+from tests.support.patches import compile_with_patches
 from tests.support.paths import ROOT
 
 PAGE = (ROOT / "docs" / "guides" / "network-policies.md").read_text(encoding="utf-8")
@@ -26,12 +26,16 @@ PORTS = ["{port: 8500}", "{port: 8502}", "{port: 8300}", "{port: 8301}", "{port:
 CODE = "network-policy-closes-port"
 
 
-def found(text, values=None):
+def list_findings(text, values=None):
     """Return the line and message of each finding about NetworkPolicies."""
-    return [(each.spans[0].line, each.message) for each in built(text, values).diagnostics if each.code == CODE]
+    return [
+        (each.spans[0].line, each.message)
+        for each in compile_with_patches(text, values).diagnostics
+        if each.code == CODE
+    ]
 
 
-def ports(template):
+def list_ports(template):
     for container in template["spec"]["containers"]:
         for port in container.get("ports") or ():
             if port.get("name") not in PROBES:
@@ -56,12 +60,12 @@ def test_each_port_of_a_component_is_open(path):
             data["kind"] in ("Deployment", "StatefulSet", "DaemonSet")
             and template["metadata"]["labels"]["app"] != "prometheus"
         ):
-            assert set(ports(template)) <= open_ports.get(component, set()), component
+            assert set(list_ports(template)) <= open_ports.get(component, set()), component
 
 
 def test_policy_that_blocks_the_proxy_port_is_reported():
-    assert found(POLICY % ", ".join(PORTS)) == []
-    [(line, message)] = found(POLICY % ", ".join(PORTS[:1] + PORTS[2:]))
+    assert list_findings(POLICY % ", ".join(PORTS)) == []
+    [(line, message)] = list_findings(POLICY % ", ".join(PORTS[:1] + PORTS[2:]))
     assert line == 7
     assert message in PAGE
 
@@ -78,13 +82,13 @@ def test_policy_that_blocks_the_proxy_port_is_reported():
 )
 def test_policy_that_blocks_no_required_port_is_accepted(spec):
     head = "apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: own}"
-    assert found(f"objects: [{{{head}, spec: {spec}}}]") == []
+    assert list_findings(f"objects: [{{{head}, spec: {spec}}}]") == []
 
 
 def test_deny_all_policy_is_accepted_with_the_chart_policies():
     text = "objects: [{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: own}, spec: {podSelector: {}}}]"
-    assert len(found(text)) == 2
-    assert found(text, OPEN) == []
+    assert len(list_findings(text)) == 2
+    assert list_findings(text, OPEN) == []
 
 
 def test_documented_ports_match_the_chart():

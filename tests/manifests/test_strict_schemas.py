@@ -11,11 +11,11 @@ import chartgen
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.manifests import strict_schemas
-from chartgen.values import merge
+from chartgen.values import merge_values
 from tests.support import compiled
 from tests.support.paths import TESTS
 
-VERSIONS = [(1, 29), (1, 33), max(strict_schemas.versions())]
+VERSIONS = [(1, 29), (1, 33), max(strict_schemas.list_schema_versions())]
 # third-party kinds (OpenShift, Multus), and the policies that Kubernetes removed in 1.25
 FOREIGN = {"SecurityContextConstraints", "NetworkAttachmentDefinition", "PodMonitor", "PodSecurityPolicy"}
 
@@ -24,22 +24,22 @@ FOREIGN = {"SecurityContextConstraints", "NetworkAttachmentDefinition", "PodMoni
 @pytest.mark.parametrize("path", [*compiled.EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
 def test_every_object_is_valid(path: Path) -> None:
     for version in VERSIONS:
-        for file, data in compiled.objects(path):
+        for file, data in compiled.list_objects(path):
             assert strict_schemas.is_defined(data, version) or data["kind"] in FOREIGN, data["kind"]
-            assert list(strict_schemas.violations(data, version)) == [], (file, version)
+            assert list(strict_schemas.find_schema_violations(data, version)) == [], (file, version)
 
 
 def test_custom_resource_definitions_are_valid() -> None:
     path = TESTS / "cases" / "compiled" / "api-gateway-tuned.yaml"
     definitions = [
         data
-        for data in yaml12.parse_yaml(compiled.chart(path).manifests("mesh", "consul", every_hook=True), multi=True)
+        for data in yaml12.parse_yaml(compiled.get_chart(path).manifests("mesh", "consul", every_hook=True), multi=True)
         if data and data["kind"] == "CustomResourceDefinition"
     ]
     assert len(definitions) > 25
     for version in VERSIONS:
         for data in definitions:
-            assert list(strict_schemas.violations(data, version)) == [], (data["metadata"]["name"], version)
+            assert list(strict_schemas.find_schema_violations(data, version)) == [], (data["metadata"]["name"], version)
 
 
 # (values, the line of the finding, the value found there)
@@ -77,25 +77,25 @@ def test_violation_is_reported_at_its_source(name: str, tmp_path: Path) -> None:
     text, line, found = REFUSED[name]
     file = tmp_path / "values.yaml"
     file.write_text(text)
-    read = pipeline.read(str(file))
+    read = pipeline.load_values(str(file))
     chart = pipeline.compile_sources(read, Options(strict=False))
-    findings = strict_schemas.check(chart.documents, (1, 33), merge(read.sources, {}))
+    findings = strict_schemas.check(chart.documents, (1, 33), merge_values(read.sources, {}))
     assert {one.code for one in findings} == {"invalid-object"}
     assert {(one.spans[0].line, one.found) for one in findings} == {(line, found)}
 
 
 def test_install_time_expressions_are_not_validated() -> None:
     chart = chartgen.compile({"server": {"nodeSelector": "{{ if .Release.IsInstall }}a: b{{ end }}"}})
-    assert strict_schemas.check(chart.documents, None, merge((), {})) == []
+    assert strict_schemas.check(chart.documents, None, merge_values((), {})) == []
 
 
 def test_version_without_schemas_is_reported() -> None:
     chart = chartgen.compile({})
     with pytest.raises(chartgen.Rejected) as caught:
-        strict_schemas.check(chart.documents, (1, 22), merge((), {}))
+        strict_schemas.check(chart.documents, (1, 22), merge_values((), {}))
     assert [one.code for one in caught.value.diagnostics] == ["kubernetes-schemas-missing"]
     # a version newer than all known is checked as the newest
-    assert strict_schemas.check(chart.documents, (1, 99), merge((), {})) == []
+    assert strict_schemas.check(chart.documents, (1, 99), merge_values((), {})) == []
 
 
 def build(*options: str) -> subprocess.CompletedProcess[str]:

@@ -38,7 +38,7 @@ def test_second_cluster_gets_a_warning(tmp_path):
     assert (named["version"], named["codes"]) == ("0.1.0", [])
 
 
-def next_command(done):
+def get_next_command(done):
     """Return the command that a build or a comparison prints last."""
     return done.stdout.rstrip().splitlines()[-1].strip().partition("   # ")[0]
 
@@ -54,12 +54,12 @@ def test_each_build_prints_a_safe_next_command(tmp_path):
     commands = []
     for server in ("{}", "{}", "{storage: 20Gi}", "{storage: 20Gi}", "{storage: 20Gi, logLevel: debug}"):
         (tmp_path / "values.yaml").write_text(f"server: {server}\n")
-        commands.append(next_command(run_chartgen("build", "-f", "values.yaml", cwd=tmp_path)))
+        commands.append(get_next_command(run_chartgen("build", "-f", "values.yaml", cwd=tmp_path)))
     install = INSTALL.format("0.1.0")
     assert commands == [install, install, *map(DIFF_OF_UNKNOWN_RELEASE.format, ("1.0.0", "1.0.0", "1.0.1"))]
 
 
-def running(folder, *options):
+def render_running_release(folder, *options):
     return run_chartgen("render", *options, "--namespace", "consul", cwd=folder).stdout
 
 
@@ -74,27 +74,27 @@ def running(folder, *options):
 )
 def test_build_with_a_baseline_prints_the_same_command_as_diff(replaced, command, warning, tmp_path):
     (tmp_path / "values.yaml").write_text("global: {name: consul}\n")
-    manifests = running(tmp_path, "-f", "values.yaml")
+    manifests = render_running_release(tmp_path, "-f", "values.yaml")
     # only the image of the servers has a version of Consul itself
     (tmp_path / "running.yaml").write_text(manifests.replace(*replaced) if replaced else manifests)
     done = run_chartgen("build", "-f", "values.yaml", "--baseline", "running.yaml", "--consul", "2.1", cwd=tmp_path)
-    assert next_command(done) == command.format("0.1.0")
+    assert get_next_command(done) == command.format("0.1.0")
     assert ("warning[harmful-upgrade]" in done.stderr, warning in done.stderr) == (bool(warning), True), done.stderr
     (tmp_path / "chartgen.yaml").write_text(
         "charts: [{name: consul, values: [values.yaml], baseline: running.yaml, output: fleet}]\n"
     )
     of_file = run_chartgen("build", cwd=tmp_path)
-    assert next_command(of_file) == command.format("0.1.0").replace("charts/", "fleet/")
+    assert get_next_command(of_file) == command.format("0.1.0").replace("charts/", "fleet/")
     assert ("warning[harmful-upgrade]" in of_file.stderr) == bool(warning)
     compared = run_chartgen("diff", "running.yaml", "charts/consul-0.1.0.tgz", "--namespace", "consul", cwd=tmp_path)
-    assert (next_command(compared) == UPGRADE.format("0.1.0")) == (not warning)
+    assert (get_next_command(compared) == UPGRADE.format("0.1.0")) == (not warning)
     assert "helm upgrade" not in compared.stdout or not warning
 
 
 def test_diff_without_a_release_suggests_installing(tmp_path):
     run_chartgen("build", "-f", "-", stdin="{}", cwd=tmp_path)
     done = run_chartgen("diff", "-", "charts/consul-0.1.0.tgz", "--namespace", "consul", stdin="", cwd=tmp_path)
-    assert next_command(done) == INSTALL.format("0.1.0")
+    assert get_next_command(done) == INSTALL.format("0.1.0")
     assert "note[no-release]" in done.stderr and " removed" not in done.stdout
 
 

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 from chartgen import Rejected, compile, rules
-from chartgen.findings import dotted
+from chartgen.findings import format_path
 from chartgen.report import text as text_report
 from chartgen.rewrite import fix
 from chartgen.values import source
 from tests.support import engine
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 from tests.support.paths import CASES
 
 REJECTED = sorted(path for path in (CASES / "rejected").iterdir() if path.is_dir())
@@ -23,65 +23,67 @@ MIGRATED = sorted((CASES / "migrated").iterdir())
 CHART_VERSIONS = {"2018": "0.2.0", "2019": "0.13.0", "2020": "0.19.0", "2021": "0.36.0", "2022": "0.49.0"}
 
 
-def _beside(pattern: str) -> list[Path]:
+def _find_case_files(pattern: str) -> list[Path]:
     return sorted((CASES / "rejected").glob(f"*/{pattern}"))
 
 
 UPDATE = bool(os.environ.get("CHARTGEN_UPDATE_CASES"))
 
 
-def findings(folder: Path) -> str:
+def format_report(folder: Path) -> str:
     """Return the text report for a case, as if run from its directory."""
     text = (folder / "values.yaml").read_bytes()
     try:
         read = source.read_text(text, "values.yaml")
-        return text_report.format_findings(checked([read]).findings)
+        return text_report.format_findings(check_sources([read]).findings)
     except Rejected as rejected:
         return text_report.format_findings(rejected.diagnostics)
 
 
 @pytest.mark.parametrize("folder", REJECTED, ids=lambda path: path.name)
 def test_report_matches_the_case(folder: Path) -> None:
-    told = findings(folder)
+    told = format_report(folder)
     expected = folder / "report.txt"
     if UPDATE:
         expected.write_text(told, encoding="utf-8")
     assert told == expected.read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("slug", sorted(rules.by_slug()))
+@pytest.mark.parametrize("slug", sorted(rules.rules_by_code()))
 def test_every_rule_has_a_rejected_case(slug: str) -> None:
     """Check in lenient mode, because the schema may reject the same values first."""
-    weight, rule = rules.by_slug()[slug]
+    weight, rule = rules.rules_by_code()[slug]
     read = source.read_text((CASES / "rejected" / slug / "values.yaml").read_bytes(), "values.yaml")
-    result = checked([read], strict=False)
+    result = check_sources([read], strict=False)
     found = {one.code: one.severity for one in result.findings}
     if slug not in found:
         contradiction, *_ = rule(result.view, result.facts)
         found[slug] = next(
             one.severity
             for one in result.findings
-            if dotted(one.path) == contradiction.paths[0] and one.code.startswith("bad-")
+            if format_path(one.path) == contradiction.paths[0] and one.code.startswith("bad-")
         )
     assert found[slug] == ("error" if weight == "refused" else "warning")
 
 
 def test_every_near_miss_belongs_to_a_rule() -> None:
-    beside = {path.parent.name for path in _beside("near-miss*.yaml")}
-    assert len(beside) > 50 and beside <= rules.by_slug().keys()
+    beside = {path.parent.name for path in _find_case_files("near-miss*.yaml")}
+    assert len(beside) > 50 and beside <= rules.rules_by_code().keys()
 
 
-@pytest.mark.parametrize("path", _beside("near-miss*.yaml"), ids=lambda path: f"{path.parent.name}-{path.stem}")
+@pytest.mark.parametrize(
+    "path", _find_case_files("near-miss*.yaml"), ids=lambda path: f"{path.parent.name}-{path.stem}"
+)
 def test_near_miss_does_not_trigger_the_rule(path: Path) -> None:
     """The rule must have run."""
-    result = checked([source.read_text(path.read_bytes(), path.name)], strict=False)
+    result = check_sources([source.read_text(path.read_bytes(), path.name)], strict=False)
     assert path.parent.name in result.reads
     assert path.parent.name not in {one.code for one in result.findings}
 
 
-@pytest.mark.parametrize("path", _beside("doubtful*.yaml"), ids=lambda path: f"{path.parent.name}-{path.stem}")
+@pytest.mark.parametrize("path", _find_case_files("doubtful*.yaml"), ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_doubtful_values_compile_with_a_warning(path: Path) -> None:
-    result = checked([source.read_text(path.read_bytes(), path.name)])
+    result = check_sources([source.read_text(path.read_bytes(), path.name)])
     assert {one.code: one.severity for one in result.findings}[path.parent.name] == "warning"
     assert "error" not in {one.severity for one in result.findings}
 
@@ -91,21 +93,21 @@ def test_doubtful_values_compile_with_a_warning(path: Path) -> None:
 def test_migration_matches_the_case_and_is_idempotent(folder: Path) -> None:
     """Old values become `migrated.yaml`, and `report.txt` lists the changes and the remaining findings."""
     since = CHART_VERSIONS.get(folder.name)
-    after, done, left = fix.migrate(fix.read(str(folder / "values.yaml")), "values.yaml", since=since)
+    after, done, left = fix.migrate_text(fix.read_values_text(str(folder / "values.yaml")), "values.yaml", since=since)
     told = "".join(f"done: {one.message}; {one.hint}\n" for one in done) + "\n" + text_report.format_findings(left)
     for name, text in (("migrated.yaml", after), ("report.txt", told)):
         if UPDATE:
             (folder / name).write_text(text, encoding="utf-8")
         assert text == (folder / name).read_text(encoding="utf-8")
-    again, done, _ = fix.migrate(after, "values.yaml", since=since)
+    again, done, _ = fix.migrate_text(after, "values.yaml", since=since)
     assert (again, done) == (after, [])
 
 
 @pytest.mark.parametrize("file", ACCEPTED, ids=lambda path: path.stem)
 def test_realistic_values_have_no_findings(file: Path, tmp_path: Path) -> None:
     """Helm also renders the compiled chart."""
-    assert checked([source.read_file(str(file))]).findings == ()
-    assert engine.objects(compile(file).write(tmp_path))
+    assert check_sources([source.read_file(str(file))]).findings == ()
+    assert engine.render_objects(compile(file).write(tmp_path))
 
 
 @pytest.mark.parametrize(
@@ -123,7 +125,7 @@ def test_realistic_values_have_no_findings(file: Path, tmp_path: Path) -> None:
 def test_mistake_is_reported_once_in_both_modes(text: str, strict: list[str], lenient: list[str]) -> None:
     read = source.read_text(text, "values.yaml")
     for mode, expected in ((True, strict), (False, lenient)):
-        told = [one for one in checked([read], strict=mode).findings if one.severity != "note"]
+        told = [one for one in check_sources([read], strict=mode).findings if one.severity != "note"]
         assert [one.code for one in told] == expected
 
 
@@ -131,6 +133,6 @@ def test_mistake_is_reported_once_in_both_modes(text: str, strict: list[str], le
 def test_invalid_pull_policy_is_rejected_only_with_pods(on: str, severity: str) -> None:
     """Helm installs the official chart if no pod uses the policy."""
     text = f"global: {{enabled: {on}, imagePullPolicy: Sometimes}}\nconnectInject: {{enabled: false}}\ntests: {{enabled: false}}\n"
-    found = checked([source.read_text(text, "values.yaml")], strict=False).findings
+    found = check_sources([source.read_text(text, "values.yaml")], strict=False).findings
     assert severity in {one.severity for one in found}
     assert any(one.severity == "error" for one in found) == (severity == "error")

@@ -60,21 +60,27 @@ def test_no_command_prints_control_sequences(
     ],
 )
 def test_inline_code_uses_enough_backticks(text: str, shown: str) -> None:
-    assert user_text.code(text) == shown
+    assert user_text.format_code_span(text) == shown
 
 
 def test_code_block_uses_a_long_enough_fence() -> None:
-    assert user_text.block(["a"], "yaml") == ["```yaml", "a", "```"]
-    assert user_text.block(["```", "# Heading", "`````"]) == ["``````", "```", "# Heading", "`````", "``````"]
+    assert user_text.format_code_block(["a"], "yaml") == ["```yaml", "a", "```"]
+    assert user_text.format_code_block(["```", "# Heading", "`````"]) == [
+        "``````",
+        "```",
+        "# Heading",
+        "`````",
+        "``````",
+    ]
 
 
 def test_plain_text_has_no_markup() -> None:
-    assert user_text.plain("a|b `c` <d> [e](f) [0]") == r"a\|b \`c\` &lt;d> [e\](f) [0]"
+    assert user_text.escape_markdown("a|b `c` <d> [e](f) [0]") == r"a\|b \`c\` &lt;d> [e\](f) [0]"
 
 
 def test_chart_readme_shows_values_literally() -> None:
     values = {"global": {"datacenter": "a`b|c"}}
-    text = readme.text(chartgen.compile({}).chart_yaml, "chartgen build", values, [], ())
+    text = readme.format_readme(chartgen.compile({}).chart_yaml, "chartgen build", values, [], ())
     assert '| `global.datacenter` | ``"a`b\\|c"`` |\n' in text
 
 

@@ -29,7 +29,7 @@ def test_example_passes_helm_lint(example: Path, tmp_path: Path) -> None:
 
 def test_helm_renders_the_same_objects_as_chartgen(example: Path, tmp_path: Path) -> None:
     chart = chartgen.compile(example)
-    rendered = engine.objects(chart.write(tmp_path / "consul"), release="mesh", namespace="consul")
+    rendered = engine.render_objects(chart.write(tmp_path / "consul"), release="mesh", namespace="consul")
     plain = [data for data in yaml12.parse_yaml(chart.manifests("mesh", "consul", every_hook=True), multi=True) if data]
 
     def by_identity(objects: list[dict]) -> dict:
@@ -39,7 +39,7 @@ def test_helm_renders_the_same_objects_as_chartgen(example: Path, tmp_path: Path
     assert len(rendered) == len(plain)
 
 
-def kinds(name: str) -> set[tuple[str, str]]:
+def list_objects(name: str) -> set[tuple[str, str]]:
     chart = chartgen.compile(ROOT / "examples" / f"{name}.yaml")
     return {(data["kind"], data["metadata"]["name"]) for _, data in chart.objects("r", "default")}
 
@@ -48,11 +48,11 @@ def test_default_example_has_three_servers_and_client_agents() -> None:
     chart = chartgen.compile(ROOT / "examples" / "default.yaml")
     found = {data["kind"]: data for _, data in chart.objects("r", "default")}
     assert found["StatefulSet"]["spec"]["replicas"] == 3
-    assert ("DaemonSet", "consul-client") in kinds("default")
+    assert ("DaemonSet", "consul-client") in list_objects("default")
 
 
 def test_client_only_example_uses_cloud_auto_join() -> None:
-    found = kinds("client-cloud-join")
+    found = list_objects("client-cloud-join")
     assert ("DaemonSet", "r-consul-client") in found
     assert not any(kind == "StatefulSet" for kind, _ in found)
     chart = chartgen.compile(ROOT / "examples" / "client-cloud-join.yaml")
@@ -79,14 +79,14 @@ def test_workloads_use_the_annotation_that_the_injector_watches() -> None:
         assert deployment["spec"]["template"]["spec"]["serviceAccountName"] in accounts
 
 
-def workload(name: str) -> dict[str, dict]:
+def read_workload(name: str) -> dict[str, dict]:
     text = (ROOT / "examples" / "workloads" / f"{name}.yaml").read_text()
     return {one["kind"]: one for one in yaml12.parse_yaml(text, multi=True)}
 
 
 def test_example_workloads_are_consistent() -> None:
     """Services select their pods, and the upstream has the name and port that the UI calls."""
-    redis, ui = workload("redis"), workload("redis-ui")
+    redis, ui = read_workload("redis"), read_workload("redis-ui")
     for one in (redis, ui):
         pod = one["Deployment"]["spec"]["template"]
         assert one["Service"]["spec"]["selector"].items() <= pod["metadata"]["labels"].items()
@@ -100,10 +100,10 @@ def test_example_workloads_are_consistent() -> None:
 
 
 def test_example_intention_is_valid() -> None:
-    intention = workload("redis-intention")["ServiceIntentions"]
+    intention = read_workload("redis-intention")["ServiceIntentions"]
     spec = intention["spec"]
-    assert spec["destination"]["name"] == workload("redis")["Service"]["metadata"]["name"]
-    assert [one["name"] for one in spec["sources"]] == [workload("redis-ui")["Service"]["metadata"]["name"]]
+    assert spec["destination"]["name"] == read_workload("redis")["Service"]["metadata"]["name"]
+    assert [one["name"] for one in spec["sources"]] == [read_workload("redis-ui")["Service"]["metadata"]["name"]]
     chart = chartgen.compile(ROOT / "examples" / "secure.yaml")
     texts = yaml12.parse_yaml(chart.manifests(), multi=True)
     (crd,) = [one for one in texts if one and one["metadata"]["name"].startswith("serviceintentions.")]

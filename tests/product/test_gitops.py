@@ -28,13 +28,13 @@ DEFINITIONS = {
 }
 
 
-def objects() -> list[dict[str, Any]]:
+def read_documented_objects() -> list[dict[str, Any]]:
     text = "".join((ROOT / "docs/guides" / page).read_text(encoding="utf-8") for page in ("argo-cd.md", "flux.md"))
     blocks = re.findall(r"```yaml\n(.*?)```", text, re.S)
     return [one for block in blocks for one in yaml.safe_load_all(block) if "kind" in one]
 
 
-BY_KIND = {one["kind"]: one for one in objects()}
+BY_KIND = {one["kind"]: one for one in read_documented_objects()}
 
 
 @cache
@@ -45,13 +45,13 @@ def modules() -> Path | None:
     return Path(done.stdout.strip())
 
 
-def closed(node: Any) -> Any:
+def close_schema(node: Any) -> Any:
     """Return a structural schema that rejects unknown fields, as `kubectl apply` does."""
     if not isinstance(node, dict):
         return node
-    made = {key: closed(value) if isinstance(value, dict) else value for key, value in node.items()}
+    made = {key: close_schema(value) if isinstance(value, dict) else value for key, value in node.items()}
     if "properties" in node and not node.get("x-kubernetes-preserve-unknown-fields"):
-        made["properties"] = {key: closed(value) for key, value in node["properties"].items()}
+        made["properties"] = {key: close_schema(value) for key, value in node["properties"].items()}
         made["additionalProperties"] = False
     return made
 
@@ -71,7 +71,7 @@ def test_manifest_conforms_to_its_crd(kind: str) -> None:
     assert served["served"]
     form = served["schema"]["openAPIV3Schema"]
     # Kubernetes validates metadata itself
-    shape = closed({**form, "properties": {**form["properties"], "metadata": {"type": "object"}}})
+    shape = close_schema({**form, "properties": {**form["properties"], "metadata": {"type": "object"}}})
     assert [error.message for error in jsonschema_rs.validator_for(shape).iter_errors(given)] == []
 
 

@@ -32,7 +32,7 @@ def run(
     )
 
 
-def is_told(done: subprocess.CompletedProcess[str]) -> None:
+def assert_clean_error(done: subprocess.CompletedProcess[str]) -> None:
     """Assert that the program reported errors, without a traceback or excessive output."""
     assert done.returncode == 1, done.stderr[-2000:]
     assert "error" in done.stdout + done.stderr
@@ -40,7 +40,7 @@ def is_told(done: subprocess.CompletedProcess[str]) -> None:
     assert len(done.stdout) + len(done.stderr) < 500_000
 
 
-def nested_aliases(item: str) -> bytes:
+def make_alias_bomb(item: str) -> bytes:
     """Return nine levels of ten aliases: a billion values in a few hundred bytes."""
     levels = [f"{chr(98 + n)}: &{chr(98 + n)} " + item.replace("@", f"*{chr(97 + n)}") + "\n" for n in range(9)]
     return ("a: &a {x: 1}\n" + "".join(levels)).encode()
@@ -67,9 +67,9 @@ HOSTILE = {
     "deep blocks": b"".join(b" " * depth + b"a:\n" for depth in range(1_000)),
     "deep JSON": b"server:\n  extraConfig: '" + b"[" * 200_000 + b"'\n",
     "deep YAML in text": b"server:\n  nodeSelector: '" + b"[" * 200_000 + b"'\n",
-    "bomb of lists": nested_aliases("[" + ", ".join(["@"] * 10) + "]"),
-    "bomb of maps": nested_aliases("{" + ", ".join(f"k{n}: @" for n in range(10)) + "}"),
-    "bomb of merges": nested_aliases("{" + ", ".join(f"k{n}: {{<<: @}}" for n in range(10)) + "}"),
+    "bomb of lists": make_alias_bomb("[" + ", ".join(["@"] * 10) + "]"),
+    "bomb of maps": make_alias_bomb("{" + ", ".join(f"k{n}: @" for n in range(10)) + "}"),
+    "bomb of merges": make_alias_bomb("{" + ", ".join(f"k{n}: {{<<: @}}" for n in range(10)) + "}"),
     "wide merge": b"a: &a {"
     + b", ".join(b"k%d: x" % n for n in range(1_000))
     + b"}\nb: {<<: ["
@@ -97,7 +97,7 @@ HOSTILE = {
 @pytest.mark.parametrize("name", HOSTILE)
 def test_hostile_values_are_rejected(name: str, tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_bytes(HOSTILE[name])
-    is_told(run("check", "values.yaml", cwd=tmp_path))
+    assert_clean_error(run("check", "values.yaml", cwd=tmp_path))
 
 
 def test_findings_are_capped_at_500(tmp_path: Path) -> None:
@@ -110,7 +110,7 @@ def test_findings_are_capped_at_500(tmp_path: Path) -> None:
 
 @pytest.mark.skipif(not Path("/dev/zero").exists(), reason="there is no such device")
 def test_endless_device_is_rejected() -> None:
-    is_told(run("check", "/dev/zero"))
+    assert_clean_error(run("check", "/dev/zero"))
 
 
 @pytest.mark.parametrize(
@@ -123,7 +123,7 @@ def test_endless_device_is_rejected() -> None:
 def test_endless_stdin_is_rejected(command: tuple[str, ...], tmp_path: Path) -> None:
     with subprocess.Popen(["yes", "a: 1"], stdout=subprocess.PIPE) as endless:
         assert endless.stdout is not None
-        is_told(run(*command, stdin=endless.stdout.fileno(), cwd=tmp_path))
+        assert_clean_error(run(*command, stdin=endless.stdout.fileno(), cwd=tmp_path))
         endless.stdout.close()
         endless.wait(60)
     assert list(tmp_path.iterdir()) == []
@@ -154,7 +154,7 @@ def test_named_pipe_is_read_as_a_file(tmp_path: Path) -> None:
     ids=lambda flag: flag[:20],
 )
 def test_hostile_flags_are_rejected(flag: str) -> None:
-    is_told(run("check", flag))
+    assert_clean_error(run("check", flag))
 
 
 @pytest.fixture

@@ -15,8 +15,8 @@ from chartgen.cli.commands import COMMANDS, cli
 from chartgen.impact import effects, object_diff
 from tests.journeys.no_cluster import Cluster, of_sets
 from tests.journeys.pages import COMMITTED, Reader, can_run, without_cluster
-from tests.support.command_cases import told
-from tests.support.diff_cases import objects
+from tests.support.command_cases import run_case
+from tests.support.diff_cases import read_objects
 from tests.support.paths import TESTS
 
 pytestmark = pytest.mark.slow
@@ -34,7 +34,7 @@ MEANT = {"FILE": "mine.yaml", "KEY": "key.txt"}
 NAMED = ("mine.yaml", "production.yaml", "apps/consul/values.yaml", "charts/consul/values-production.yaml")
 
 
-def cases(pattern: str) -> list[Path]:
+def list_cases(pattern: str) -> list[Path]:
     """Return one expected output file for each distinct set of commands."""
     found = {}
     for path in sorted(CASES.glob(pattern)):
@@ -44,25 +44,25 @@ def cases(pattern: str) -> list[Path]:
     return [*found.values()]
 
 
-def name_of(file: Path) -> str:
+def get_case_name(file: Path) -> str:
     return file.parent.name
 
 
-@pytest.mark.parametrize("file", cases("commands/*/output.txt"), ids=name_of)
+@pytest.mark.parametrize("file", list_cases("commands/*/output.txt"), ids=get_case_name)
 def test_commands_in_output_run(file: Path, tmp_path: Path) -> None:
     reader = without_cluster(tmp_path)
     reader.folder.rmdir()
-    follow(reader, told(file.parent, reader.folder))
+    run_printed_commands(reader, run_case(file.parent, reader.folder))
 
 
-@pytest.mark.parametrize("file", cases("rejected/*/report.txt"), ids=name_of)
+@pytest.mark.parametrize("file", list_cases("rejected/*/report.txt"), ids=get_case_name)
 def test_commands_in_hints_run(file: Path, tmp_path: Path) -> None:
     reader = without_cluster(tmp_path)
     shutil.copy(file.with_name("values.yaml"), reader.folder)
-    follow(reader, file.read_text("utf-8"))
+    run_printed_commands(reader, file.read_text("utf-8"))
 
 
-def follow(reader: Reader, text: str) -> None:
+def run_printed_commands(reader: Reader, text: str) -> None:
     """Run the commands in a text in order."""
     for program in PRINT_VALUES:
         reader.add_program(program, "echo 'server: {replicas: 3}'")
@@ -101,18 +101,18 @@ def test_each_command_prints_the_next(tmp_path: Path) -> None:
     assert "No differences" in reader.run(commands[2])
 
 
-@pytest.mark.parametrize("file", cases("compared/*/verdict.txt"), ids=name_of)
+@pytest.mark.parametrize("file", list_cases("compared/*/verdict.txt"), ids=get_case_name)
 def test_workaround_makes_the_upgrade_possible(file: Path, tmp_path: Path) -> None:
     """After the printed commands, Kubernetes accepts the new objects."""
     reader = without_cluster(tmp_path)
-    old, new = (objects(file.with_name(f"{side}.yaml")) for side in ("old", "new"))
+    old, new = (read_objects(file.with_name(f"{side}.yaml")) for side in ("old", "new"))
     cluster = Cluster(tmp_path / "cluster.json")
     cluster.put([*old, *of_sets(old)], "consul")
     cluster.save()
     for quoted, _ in PRINTED.findall(file.read_text("utf-8")):
         reader.run(quoted)
     left = [each for each in Cluster(cluster.file).objects if each["kind"] in {one["kind"] for one in old}]
-    assert effects.consequence(object_diff.changes(left, new, "consul")) != "refused"
+    assert effects.predict_consequence(object_diff.diff_objects(left, new, "consul")) != "refused"
 
 
 # the project in which the examples run

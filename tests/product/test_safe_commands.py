@@ -17,7 +17,7 @@ MADE_AGAIN = {"application", "clusterrolebinding", "daemonset", "deployment", "j
 CHECKED = re.compile(r"""(?:test -s|grep --quiet '[^']+') \S+ &&""")
 
 
-def texts() -> dict[str, str]:
+def collect_texts() -> dict[str, str]:
     """Return each text with commands: pages, values, templates, `diff` output and runbooks."""
     files = [ROOT / "README.md", *(file for folder in FOLDERS for file in sorted((ROOT / folder).rglob("*")))]
     found = {
@@ -25,7 +25,7 @@ def texts() -> dict[str, str]:
         for file in files
         if file.suffix in (".md", ".yaml", ".json", ".j2", ".txt") and "_runbooks" not in file.parts
     }
-    for name in runbooks.all_names():
+    for name in runbooks.list_runbook_names():
         example = ROOT / "examples" / ("quickstart.yaml" if name.startswith("enable-") else "secure.yaml")
         done = run_chartgen("runbook", name, "-f", str(example), "--format", "markdown")
         assert done.returncode == 0, done.stderr
@@ -33,15 +33,15 @@ def texts() -> dict[str, str]:
     return found
 
 
-def commands(text: str) -> list[str]:
+def split_commands(text: str) -> list[str]:
     """Split a text into commands, joining continuation lines and `&&` chains."""
     return re.sub(r"(\\|&&)\n\s*", lambda found: found[1].strip("\\") + " ", text).splitlines()
 
 
-def harm(text: str) -> list[str]:
+def find_unsafe_commands(text: str) -> list[str]:
     """Return the commands that may delete unsaved data or roll back to the wrong revision."""
     found = []
-    for line in commands(text):
+    for line in split_commands(text):
         for deletion in re.finditer(r"kubectl delete (?:-\S+ )*([\w,{}.()]+)([^`;|]*)", line):
             kinds, rest = set(deletion[1].split(",")), deletion[2]
             if not (kinds <= MADE_AGAIN or "--cascade=orphan" in rest or CHECKED.search(line[: deletion.start()])):
@@ -52,7 +52,7 @@ def harm(text: str) -> list[str]:
 
 
 def test_nothing_is_deleted_without_a_backup() -> None:
-    assert {name: lines for name, text in texts().items() if (lines := harm(text))} == {}
+    assert {name: lines for name, text in collect_texts().items() if (lines := find_unsafe_commands(text))} == {}
 
 
 @pytest.mark.parametrize(
@@ -66,4 +66,4 @@ def test_nothing_is_deleted_without_a_backup() -> None:
     ],
 )
 def test_unsafe_command_is_detected(text: str) -> None:
-    assert len(harm(text)) == 1
+    assert len(find_unsafe_commands(text)) == 1

@@ -45,7 +45,7 @@ def reader(tmp_path: Path) -> Iterator[Reader]:
         server.wait()
 
 
-def pods() -> Iterator[tuple[str, dict[str, str]]]:
+def list_injected_pods() -> Iterator[tuple[str, dict[str, str]]]:
     """Return the service account and annotations of each pod that Vault's injector changes."""
     for _, data in chartgen.compile(ROOT / "examples" / "vault.yaml").objects("consul", "consul"):
         template: Any = data if data["kind"] == "Pod" else (data.get("spec") or {}).get("template") or {}
@@ -58,7 +58,7 @@ def test_pods_can_read_their_secrets(reader: Reader) -> None:
     for block in blocks("docs/guides/vault.md"):
         # outside a cluster, Vault does not find its CA
         reader.run(block.replace("kubernetes_host=", "disable_local_ca_jwt=true kubernetes_host="))
-    found = [*pods()]
+    found = [*list_injected_pods()]
     assert len(found) > 2
     for account, annotations in found:
         role = annotations[f"{PREFIX}role"]

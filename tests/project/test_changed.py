@@ -8,8 +8,8 @@ import pytest
 
 from chartgen import project
 from chartgen.project.changed import find_changes
-from chartgen.project.entries import charts_in
-from chartgen.project.file_source import Disk
+from chartgen.project.entries import expand_charts
+from chartgen.project.file_source import DiskFiles
 from chartgen.project.git import GitError
 from chartgen.project.revision import Revision
 from tests.support.commands import run_chartgen
@@ -64,9 +64,9 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def since(revision: str = "HEAD") -> tuple[list[str], list[str]]:
+def list_changes_since(revision: str = "HEAD") -> tuple[list[str], list[str]]:
     """Return the names of the charts that changed since a revision, and of those that were removed."""
-    found = find_changes(charts_in(project.read()), Revision(revision))
+    found = find_changes(expand_charts(project.load_build_file()), Revision(revision))
     return [pair.new.name for pair in found.changed], [build.name for build in found.removed]
 
 
@@ -98,47 +98,47 @@ ALL = ["c-a", "c-b", "c-c", "alone"]
     ],
 )  # fmt: skip
 def test_change_selects_only_the_affected_charts(repository: Path, file: str, text: str, touched: list[str]) -> None:
-    assert since() == ([], [])
+    assert list_changes_since() == ([], [])
     (repository / file).write_text(text)
-    assert sorted(since()[0]) == sorted(touched)
+    assert sorted(list_changes_since()[0]) == sorted(touched)
     # uncommitted changes count too
     git("-C", str(repository), "add", ".")
     git("-C", str(repository), "commit", "-m", "second")
-    assert since() == ([], [])
-    assert sorted(since("HEAD~1")[0]) == sorted(touched)
+    assert list_changes_since() == ([], [])
+    assert sorted(list_changes_since("HEAD~1")[0]) == sorted(touched)
 
 
 def test_removed_charts_are_listed(repository: Path) -> None:
     Path("clusters/eu/b.yaml").unlink()
-    assert since() == ([], ["c-b"])
+    assert list_changes_since() == ([], ["c-b"])
     Path("clusters/eu/a.yaml").rename("clusters/us/a.yaml")
     # the same chart from different layers
-    assert since() == (["c-a"], ["c-b"])
+    assert list_changes_since() == (["c-a"], ["c-b"])
 
 
 def test_all_charts_are_new_without_an_old_build_file(repository: Path) -> None:
     git("rm", "-q", "--cached", "chartgen.yaml")
     git("commit", "-m", "none")
-    assert since() == (ALL, [])
+    assert list_changes_since() == (ALL, [])
     Path("chartgen.yaml").write_text("charts: 3\n")
     git("add", ".")
     git("commit", "-m", "broken")
     Path("chartgen.yaml").write_text(BUILD_FILE)
-    assert since() == (ALL, [])
+    assert list_changes_since() == (ALL, [])
 
 
 def test_links_are_followed(repository: Path) -> None:
     Path("clusters/us/link.yaml").symlink_to("../eu/a.yaml")
     git("add", ".")
     git("commit", "-m", "a link")
-    assert since() == ([], [])
+    assert list_changes_since() == ([], [])
     Path("clusters/eu/a.yaml").write_text("ui: {enabled: null}\n")
-    assert since() == (["c-a", "c-link"], [])
+    assert list_changes_since() == (["c-a", "c-link"], [])
 
 
 def test_revision_matches_the_same_files_as_the_disk(repository: Path) -> None:
     for pattern in ("*.yaml", "**/*.yaml", "clusters/*/[!b]*.yaml", "shared/**", "clusters/eu", "../*.yaml"):
-        assert list(Revision("HEAD").find_matches(pattern)) == list(Disk().find_matches(pattern)), pattern
+        assert list(Revision("HEAD").find_matches(pattern)) == list(DiskFiles().find_matches(pattern)), pattern
 
 
 def test_unknown_revision_is_reported(

@@ -17,7 +17,7 @@ from chartgen.project import dask as fleet_dask
 from chartgen.version import __version__
 from tests.support import fleets
 from tests.support.commands import run_process
-from tests.support.directories import written
+from tests.support.directories import read_files
 from tests.support.paths import ROOT
 
 # timeout in seconds
@@ -25,7 +25,7 @@ PATIENCE = 120
 
 
 @contextmanager
-def program(name, *options, folder, code=ROOT):
+def run_dask_program(name, *options, folder, code=ROOT):
     """Run a Dask program with the chartgen in the directory `code`."""
     with (folder / f"{name}-{time.monotonic_ns()}.log").open("wb") as log:
         process = subprocess.Popen(
@@ -48,7 +48,7 @@ class Dask:
         self._stack = ExitStack()
         file = folder / "scheduler.json"
         options = ("--host", "127.0.0.1", "--port", "0", "--scheduler-file", str(file))
-        self._stack.enter_context(program("scheduler", *options, folder=folder))
+        self._stack.enter_context(run_dask_program("scheduler", *options, folder=folder))
         for _ in range(PATIENCE * 10):
             if file.exists() and file.stat().st_size:
                 break
@@ -58,7 +58,9 @@ class Dask:
     def start_worker(self, code=ROOT):
         own = self.folder / f"worker-{len(self.workers)}"
         options = (self.address, "--nthreads", "1", "--no-nanny", "--local-directory", str(own))
-        self.workers.append(self._stack.enter_context(program("worker", *options, folder=self.folder, code=code)))
+        self.workers.append(
+            self._stack.enter_context(run_dask_program("worker", *options, folder=self.folder, code=code))
+        )
 
     def wait_for_workers(self, count):
         script = "import sys, distributed; distributed.Client(sys.argv[1]).wait_for_workers(*map(int, sys.argv[2:]))"
@@ -84,7 +86,7 @@ def twice(tmp_path):
     """Write the same fleet to two directories, with some invalid files and a base above the build file."""
     first, second = tmp_path / "here" / "fleet", tmp_path / "there" / "fleet"
     first.mkdir(parents=True)
-    fleets.written(first, 40, seed=3, mistakes=0.1)
+    fleets.write_fleet(first, 40, seed=3, mistakes=0.1)
     shutil.move(first / "base.yaml", first.parent / "base.yaml")
     build_file = (first / "chartgen.yaml").read_text()
     assert "base.yaml" in build_file
@@ -128,15 +130,15 @@ def start_build(folder, address):
 def test_workers_build_the_same_charts(dask, twice):
     here, there = twice
     assert build(there, "--scheduler", dask.address) == build(here)
-    assert written(there) == written(here)
-    assert len(index.read(here / "charts").entries) > 25
+    assert read_files(there) == read_files(here)
+    assert len(index.read_index(here / "charts").entries) > 25
     # after a change in some files, the next version depends on the published chart
     for folder in twice:
         for path in sorted((folder / "clusters").rglob("*.yaml"))[::4]:
             path.write_text(path.read_text() + "\nsyncCatalog: {logLevel: debug}\n")
     code, answer = build(there, "--scheduler", dask.address)
     assert (code, answer) == build(here)
-    assert written(there) == written(here)
+    assert read_files(there) == read_files(here)
     assert any(chart["step"] for chart in answer["charts"])
 
 
@@ -146,7 +148,7 @@ def test_build_survives_the_death_of_a_worker(dask, twice):
     process = start_build(there, dask.address)
     dask.workers[0].kill()
     assert process.wait(PATIENCE) == build(here)[0]
-    assert written(there) == written(here)
+    assert read_files(there) == read_files(here)
 
 
 @pytest.mark.slow
@@ -155,12 +157,12 @@ def test_interruption_leaves_complete_charts(dask, twice):
     process = start_build(there, dask.address)
     process.send_signal(signal.SIGINT)
     assert process.wait(PATIENCE) == 130
-    for name, (entry, *_) in index.read(there / "charts").entries.items():
+    for name, (entry, *_) in index.read_index(there / "charts").entries.items():
         assert (there / "charts" / f"{name}-{entry['version']}.tgz").is_file()
     assert not list((there / "charts").glob(".chartgen-*"))
 
 
-def different_version(folder):
+def change_version(folder):
     for name in ("chartgen", "templates", "schema"):
         shutil.copytree(ROOT / name, folder / name)
     shutil.copy(ROOT / "LICENSE", folder)
@@ -168,7 +170,7 @@ def different_version(folder):
     version.write_text(version.read_text().replace(f'"{__version__}"', '"9.9.9"'))
 
 
-def no_chartgen(folder):
+def break_package(folder):
     # shadows the installed chartgen
     (folder / "chartgen").mkdir(parents=True)
     (folder / "chartgen" / "__init__.py").write_text("")
@@ -176,7 +178,7 @@ def no_chartgen(folder):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("install", "found"), [(different_version, "has chartgen 9.9.9 on"), (no_chartgen, "has no compatible chartgen")]
+    ("install", "found"), [(change_version, "has chartgen 9.9.9 on"), (break_package, "has no compatible chartgen")]
 )
 def test_worker_with_a_different_chartgen_is_rejected(install, found, tmp_path, twice):
     _, there = twice
@@ -196,8 +198,8 @@ def test_worker_with_a_different_chartgen_is_rejected(install, found, tmp_path, 
 
 
 def test_worker_that_joins_later_checks_the_versions_itself():
-    with pytest.raises(fleet_dask.OtherProgram, match="Python"):
-        fleet_dask.compile_sent("chartgen 9.9.9 on Python 3.11.0", b"", {})
+    with pytest.raises(fleet_dask.VersionMismatchError, match="Python"):
+        fleet_dask.compile_on_worker("chartgen 9.9.9 on Python 3.11.0", b"", {})
 
 
 @pytest.mark.slow

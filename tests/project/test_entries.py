@@ -15,11 +15,11 @@ from hypothesis import strategies as st
 from chartgen import project
 from chartgen.findings import Rejected
 from chartgen.project import fleet, patterns, reader
-from chartgen.project.build import FILE_FIELDS, KEYS, Build, Charts
-from chartgen.project.entries import charts_in
-from chartgen.project.file_source import Disk, ValuesFiles
+from chartgen.project.build import FIELDS_BY_KEY, FILE_FIELDS, Build, ProjectCharts
+from chartgen.project.entries import expand_charts
+from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.schema import bundled_paths
-from chartgen.values import layer, spans_of
+from chartgen.values import find_key_spans, merge_sources
 from tests.support.commands import run_chartgen
 
 FLEET = bundled_paths.ROOT / "examples" / "fleet"
@@ -36,31 +36,31 @@ def _here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
 
 
-def listed(text: str, **files: str) -> Charts:
+def list_builds(text: str, **files: str) -> ProjectCharts:
     """Write a build file and values files (`__` in a name is a slash), and return the builds."""
     for name, content in files.items():
         path = Path(name.replace("__", "/") + ".yaml")
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(content)
-    return charts_in(project.of(text.encode()))
+    return expand_charts(project.parse_build_file(text.encode()))
 
 
-def files_of(builds: Charts) -> dict[str, tuple[str, ...]]:
+def map_files(builds: ProjectCharts) -> dict[str, tuple[str, ...]]:
     return {build.name: build.files for build in builds.builds}
 
 
-def codes(builds: Charts) -> list[str]:
+def list_codes(builds: ProjectCharts) -> list[str]:
     return [finding.code for finding in builds.findings] + [
         finding.code for build in builds.builds for finding in build.findings
     ]
 
 
-def values(build: Build) -> dict[str, object]:
-    return layer(build.read(ValuesFiles(Disk())).sources)
+def merge_values(build: Build) -> dict[str, object]:
+    return merge_sources(build.load_values(ValuesFiles(DiskFiles())).sources)
 
 
 def test_layer_with_all_variables_defines_the_charts() -> None:
-    found = listed(
+    found = list_builds(
         "charts:\n"
         "  - name: c-{cluster}\n"
         "    values:\n"
@@ -75,7 +75,7 @@ def test_layer_with_all_variables_defines_the_charts() -> None:
         clusters__us__b="{}",
     )
     # a region without a cluster is no chart
-    assert files_of(found) == {
+    assert map_files(found) == {
         "c-a": ("base.yaml", "regions/eu.yaml", "clusters/eu/a.yaml"),
         "c-b": ("base.yaml", "regions/us.yaml", "clusters/us/b.yaml"),
     }
@@ -83,11 +83,11 @@ def test_layer_with_all_variables_defines_the_charts() -> None:
         (("cluster", "a"), ("region", "eu")),
         (("cluster", "b"), ("region", "us")),
     ]
-    assert codes(found) == []
+    assert list_codes(found) == []
 
 
 def test_glob_is_a_layer_of_several_files() -> None:
-    found = listed(
+    found = list_builds(
         "charts:\n  - name: '{cluster}'\n    values: ['parts/*.yaml', 'clusters/{cluster}/**/*.yaml']\n",
         parts__b="{}",
         parts__a="{}",
@@ -95,23 +95,25 @@ def test_glob_is_a_layer_of_several_files() -> None:
         clusters__one__deep__y="{}",
         clusters__two__z="{}",
     )
-    assert files_of(found) == {
+    assert map_files(found) == {
         "one": ("parts/a.yaml", "parts/b.yaml", "clusters/one/deep/y.yaml", "clusters/one/x.yaml"),
         "two": ("parts/a.yaml", "parts/b.yaml", "clusters/two/z.yaml"),
     }
 
 
 def test_variable_value_is_not_a_glob() -> None:
-    found = listed("charts:\n  - name: a\n    values: ['{x}/*.yaml']\n", **{"[ab]__one": "{}", "a__two": "{}"})
+    found = list_builds("charts:\n  - name: a\n    values: ['{x}/*.yaml']\n", **{"[ab]__one": "{}", "a__two": "{}"})
     assert [build.files for build in found.builds] == [("[ab]/one.yaml",), ("a/two.yaml",)]
 
 
 def test_shared_patterns_are_matched_once(monkeypatch: pytest.MonkeyPatch) -> None:
     asked: list[str] = []
-    has, matching = Disk.has, Disk.find_matches
-    monkeypatch.setattr(Disk, "has", lambda tree, path: asked.append(path) or has(tree, path))
-    monkeypatch.setattr(Disk, "find_matches", lambda tree, glob: asked.append(f"glob {glob}") or matching(tree, glob))
-    builds = listed(
+    has, matching = DiskFiles.has, DiskFiles.find_matches
+    monkeypatch.setattr(DiskFiles, "has", lambda tree, path: asked.append(path) or has(tree, path))
+    monkeypatch.setattr(
+        DiskFiles, "find_matches", lambda tree, glob: asked.append(f"glob {glob}") or matching(tree, glob)
+    )
+    builds = list_builds(
         "charts:\n  - name: c-{x}\n    values: [base.yaml, shared/*.yaml, 'of/{x}.yaml']\n",
         base="", shared__a="", shared__b="", of__1="", of__2="", of__3="",
     )  # fmt: skip
@@ -123,25 +125,25 @@ def test_shared_patterns_are_matched_once(monkeypatch: pytest.MonkeyPatch) -> No
 
 def test_hidden_files_are_found_by_name_only() -> None:
     text = "charts:\n  - name: c\n    values: ['{a}.yaml']\n  - name: d\n    values: ['.{a}.yaml']\n"
-    found = listed(text, **{".hidden": "{}", "seen": "{}"})
-    assert files_of(found) == {"c": ("seen.yaml",), "d": (".hidden.yaml",)}
+    found = list_builds(text, **{".hidden": "{}", "seen": "{}"})
+    assert map_files(found) == {"c": ("seen.yaml",), "d": (".hidden.yaml",)}
 
 
 def test_layer_may_be_optional() -> None:
     text = "charts:\n  - name: c\n    values: [{file: a.yaml, optional: true}, {file: b.yaml}]\n"
-    assert files_of(listed(text, b="{}")) == {"c": ("b.yaml",)}
-    assert files_of(listed(text, a="{}")) == {"c": ("a.yaml", "b.yaml")}
-    nothing = listed("charts:\n  - name: '{c}'\n    values: [{file: '{c}/v.yaml', optional: true}]\n")
+    assert map_files(list_builds(text, b="{}")) == {"c": ("b.yaml",)}
+    assert map_files(list_builds(text, a="{}")) == {"c": ("a.yaml", "b.yaml")}
+    nothing = list_builds("charts:\n  - name: '{c}'\n    values: [{file: '{c}/v.yaml', optional: true}]\n")
     assert (nothing.builds, nothing.findings) == ((), ())
 
 
 def test_repeated_variable_has_one_value() -> None:
-    found = listed("charts:\n  - name: '{c}'\n    values: ['{c}/{c}.yaml']\n", a__a="{}", a__b="{}", b__b="{}")
+    found = list_builds("charts:\n  - name: '{c}'\n    values: ['{c}/{c}.yaml']\n", a__a="{}", a__b="{}", b__b="{}")
     assert [build.name for build in found.builds] == ["a", "b"]
 
 
 def test_defaults_apply_and_their_layers_come_first() -> None:
-    found = listed(
+    found = list_builds(
         "defaults:\n"
         "  values: [base.yaml]\n"
         "  set: {server.replicas: 3, ui.enabled: true}\n"
@@ -158,20 +160,20 @@ def test_defaults_apply_and_their_layers_come_first() -> None:
         base="server: {replicas: 1, extraLabels: {a: b}}",
         in__x="global: {datacenter: dc}",
     )
-    assert codes(found) == []
+    assert list_codes(found) == []
     first, other = found.builds
     assert (first.output, first.strict, first.kube_version) == ("out/x", False, "1.35")
-    assert values(first) == {
+    assert merge_values(first) == {
         "server": {"replicas": 3, "extraLabels": {"a": "b"}},
         "global": {"datacenter": "dc"},
         "ui": {"enabled": True},
     }
     assert (other.output, other.strict, other.kube_version) == ("there", True, "1.35")
-    assert values(other) == {"server": {"replicas": 5, "extraLabels": {"a": "b"}}, "ui": {"enabled": True}}
+    assert merge_values(other) == {"server": {"replicas": 5, "extraLabels": {"a": "b"}}, "ui": {"enabled": True}}
 
 
 def test_set_is_a_layer_with_source_locations() -> None:
-    (build,) = listed(
+    (build,) = list_builds(
         "charts:\n"
         "  - name: c\n"
         "    set:\n"
@@ -179,7 +181,7 @@ def test_set_is_a_layer_with_source_locations() -> None:
         "      server.annotations.example\\.com/a: b\n"
         "      client: {extraLabels: {a.b: c}, nodeMeta: null}\n"
     ).builds
-    assert values(build) == {
+    assert merge_values(build) == {
         "global": {"datacenter": "dc2"},
         "server": {"annotations": {"example.com/a": "b"}},
         "client": {"extraLabels": {"a.b": "c"}, "nodeMeta": None},
@@ -190,46 +192,46 @@ def test_set_is_a_layer_with_source_locations() -> None:
         (("server", "annotations", "example.com/a"), 5),
         (("client", "extraLabels", "a.b"), 6),
     ):
-        assert [span.line for span in spans_of(path, build.sets)] == [line]
+        assert [span.line for span in find_key_spans(path, build.inline_values)] == [line]
 
 
 def test_invalid_entry_does_not_affect_the_others() -> None:
-    found = listed("charts:\n  - name: '{x}'\n  - name: a\n    values: [none.yaml]\n  - name: fine\n")
-    assert codes(found) == ["unknown-variable", "values-missing"]
+    found = list_builds("charts:\n  - name: '{x}'\n  - name: a\n    values: [none.yaml]\n  - name: fine\n")
+    assert list_codes(found) == ["unknown-variable", "values-missing"]
     assert [(build.name, bool(build.findings)) for build in found.builds] == [("a", True), ("fine", False)]
 
 
 def test_error_in_defaults_is_reported_once() -> None:
-    found = listed("defaults: {output: 'out/{x}'}\ncharts: [{name: a}, {name: b}, {name: c, output: d}]\n")
-    assert codes(found) == ["unknown-variable"]
+    found = list_builds("defaults: {output: 'out/{x}'}\ncharts: [{name: a}, {name: b}, {name: c, output: d}]\n")
+    assert list_codes(found) == ["unknown-variable"]
     # a chart's own value overrides the default
     assert [build.name for build in found.builds] == ["c"]
 
 
 def test_charts_with_the_same_name_need_different_outputs() -> None:
-    assert codes(listed("charts: [{name: a}, {name: a, output: ./charts/}]\n")) == ["chart-twice"]
-    assert codes(listed("charts: [{name: a}, {name: a, output: other}]\n")) == []
+    assert list_codes(list_builds("charts: [{name: a}, {name: a, output: ./charts/}]\n")) == ["chart-twice"]
+    assert list_codes(list_builds("charts: [{name: a}, {name: a, output: other}]\n")) == []
 
 
 def test_braces_of_other_tools_are_preserved() -> None:
-    (build,) = listed("charts: [{name: a, set: {global.name: '${x}{{ .Release.Name }}'}}]\n").builds
-    assert values(build) == {"global": {"name": "${x}{{ .Release.Name }}"}}
+    (build,) = list_builds("charts: [{name: a, set: {global.name: '${x}{{ .Release.Name }}'}}]\n").builds
+    assert merge_values(build) == {"global": {"name": "${x}{{ .Release.Name }}"}}
 
 
 @pytest.mark.parametrize("text", ["", "charts: []\n", "charts: null\ndefaults: null\n", "findings: {}\n"])
 def test_build_file_without_charts_is_valid(text: str) -> None:
-    assert not project.of(text.encode()).has_charts
-    assert charts_in(project.of(text.encode())).builds == ()
+    assert not project.parse_build_file(text.encode()).has_charts
+    assert expand_charts(project.parse_build_file(text.encode())).builds == ()
 
 
 def test_schema_and_key_table_agree() -> None:
     whole = json.loads((bundled_paths.SCHEMA / "chartgen.schema.json").read_bytes())
     jsonschema.Draft7Validator.check_schema(whole)
     own = whole["properties"]["charts"]["items"]["properties"]
-    assert own.keys() - {"name", "values", "set"} == set(KEYS)
+    assert own.keys() - {"name", "values", "set"} == set(FIELDS_BY_KEY)
     # every chart option also works as a default
     assert whole["properties"]["defaults"]["properties"] == {key: value for key, value in own.items() if key != "name"}
-    assert {*KEYS.values(), *FILE_FIELDS} <= set(Build._fields)
+    assert {*FIELDS_BY_KEY.values(), *FILE_FIELDS} <= set(Build._fields)
 
 
 _NAMES = st.sampled_from(["charts", "defaults", "findings", "name", "values", "set", "x-a", "strict", "file"])
@@ -246,7 +248,7 @@ def test_validation_agrees_with_jsonschema(data: dict[str, object]) -> None:
     whole = json.loads((bundled_paths.SCHEMA / "chartgen.schema.json").read_bytes())
     text = json.dumps(data).encode()
     try:
-        reader.read(text, "chartgen.yaml")
+        reader.parse_and_validate(text, "chartgen.yaml")
         told = []
     except Rejected as rejected:
         told = list(rejected.diagnostics)
@@ -271,34 +273,34 @@ def test_validation_agrees_with_jsonschema(data: dict[str, object]) -> None:
     ],
 )
 def test_patterns_match_paths(pattern: str, path: str, found: bool) -> None:
-    assert patterns.matches(pattern, path) is found
+    assert patterns.is_match(pattern, path) is found
     Path(path).parent.mkdir(parents=True, exist_ok=True)
     Path(path).write_text("{}")
-    assert (path in Disk().find_matches(patterns.as_glob(pattern))) is found
+    assert (path in DiskFiles().find_matches(patterns.convert_to_glob(pattern))) is found
 
 
 def test_fleet_example_has_no_findings(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(FLEET)
-    whole = charts_in(project.read())
+    whole = expand_charts(project.load_build_file())
     assert [build.name for build in whole.builds] == [
         "consul-payments",
         "consul-web",
         "consul-batch",
         "consul-search",
     ]
-    assert [made.findings for made in fleet.check(whole)] == [()] * 4
+    assert [made.findings for made in fleet.check_all(whole)] == [()] * 4
 
 
 def test_ignore_comment_used_by_one_chart_is_not_unused() -> None:
-    found = listed(
+    found = list_builds(
         "charts:\n  - name: '{c}'\n    values: [base.yaml, 'in/{c}.yaml']\n",
         base="# chartgen: ignore-file[server-replicas-even]\nserver: {replicas: 2}\n",
         in__a="{}",
         in__b="server: {replicas: 3}",
     )
-    assert fleet.merged_findings(fleet.check(found)) == ()
+    assert fleet.merge_findings(fleet.check_all(found)) == ()
     Path("in/a.yaml").write_text("server: {replicas: 3}")
-    (told,) = fleet.merged_findings(fleet.check(found))
+    (told,) = fleet.merge_findings(fleet.check_all(found))
     assert (told.code, told.charts) == ("ignore-unused", ("a", "b"))
 
 

@@ -13,7 +13,7 @@ from tests.support.pool_worker import double
 
 
 def test_workers_share_the_work_and_exit():
-    results = list(pool.run(double, range(100), 2))
+    results = list(pool.map_in_processes(double, range(100), 2))
     assert [doubled for doubled, _ in results] == [2 * number for number in range(100)]
     processes = {pid for _, pid in results}
     assert processes
@@ -23,7 +23,7 @@ def test_workers_share_the_work_and_exit():
             os.kill(pid, 0)
 
 
-def end_at_7(number):
+def exit_at_7(number):
     if number == 7:
         os._exit(9)
     return number
@@ -31,12 +31,12 @@ def end_at_7(number):
 
 def test_early_worker_exit_is_reported():
     with pytest.raises(ChildProcessError, match="exited unexpectedly"):
-        list(pool.run(end_at_7, range(40), 2))
+        list(pool.map_in_processes(exit_at_7, range(40), 2))
 
 
 def test_worker_exception_is_raised_in_the_parent():
     with pytest.raises(ValueError, match="invalid literal"):
-        list(pool.run(int, ["1", "x", "3"], 2))
+        list(pool.map_in_processes(int, ["1", "x", "3"], 2))
 
 
 # prints the processes of a pool, and then waits

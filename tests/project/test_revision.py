@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from chartgen.findings import Rejected
-from chartgen.project.file_source import Disk
+from chartgen.project.file_source import DiskFiles
 from chartgen.project.revision import Revision
 from tests.support.repository import commit, git
 
@@ -27,7 +27,7 @@ def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
 
 @pytest.mark.parametrize("pattern", ["*/*.yaml", "**/base.yaml", "common/*", "main/sibling/base.yaml", "cycle/*"])
 def test_links_and_submodules_match_as_on_disk(repository: str, pattern: str) -> None:
-    revision, disk = Revision(repository), Disk()
+    revision, disk = Revision(repository), DiskFiles()
     assert {path: revision.read(path) for path in revision.find_matches(pattern)} == {
         path: disk.read(path) for path in disk.find_matches(pattern)
     }

@@ -46,7 +46,7 @@ def test_checksum_follows_install_time_values_and_patches(late: list[str], tmp_p
         assert result.returncode == 0
         assert "install-value-without-effect" not in result.stderr
         for datacenter in ("east", "west"):
-            objects = engine.objects(
+            objects = engine.render_objects(
                 tmp_path / name / "consul-0.1.0.tgz", values={"global": {"datacenter": datacenter}}
             )
             (servers,) = (data for data in objects if data["kind"] == "StatefulSet")

@@ -14,7 +14,7 @@ import pytest
 from click.testing import CliRunner
 
 from chartgen.cli.commands import cli
-from chartgen.findings import dotted
+from chartgen.findings import format_path
 from chartgen.values import tree
 from tests.support import engine, scenarios
 from tests.support.scenarios import Scenario, list_seeds, nest
@@ -40,7 +40,7 @@ class Release:
         return {"release": self.scenario.release, "namespace": self.scenario.namespace, "values": values}
 
     def render_objects(self, values: dict[str, Any] | None = None) -> dict[tuple[str, str], Any]:
-        objects = engine.objects(self.chart, upgrade=True, **self.get_options(values))
+        objects = engine.render_objects(self.chart, upgrade=True, **self.get_options(values))
         return {(data["kind"], data["metadata"]["name"]): data for data in objects}
 
     def write_manifests(self) -> str:
@@ -80,7 +80,7 @@ def list_differences(left: Any, right: Any, path: tuple[Any, ...] = ()) -> list[
     if isinstance(left, list) and isinstance(right, list) and len(left) == len(right):
         left, right = dict(enumerate(left)), dict(enumerate(right))
     if not isinstance(left, dict) or not isinstance(right, dict):
-        return [] if tree.same(left, right) else [(path, left, right)]
+        return [] if tree.is_identical(left, right) else [(path, left, right)]
     pairs = ((key, left.get(key, "<missing>"), right.get(key, "<missing>")) for key in {**left, **right})
     return [difference for key, *values in pairs for difference in list_differences(*values, (*path, key))]
 
@@ -93,7 +93,7 @@ def is_documented_difference(path: tuple[Any, ...], late: Any, baked: Any) -> bo
     if path[-1] == "consul.hashicorp.com/config-checksum":
         return "<missing>" not in (late, baked)
     try:
-        return path[0][0] == "ConfigMap" and tree.same(json.loads(late), json.loads(baked))
+        return path[0][0] == "ConfigMap" and tree.is_identical(json.loads(late), json.loads(baked))
     except (TypeError, ValueError):
         return False
 
@@ -114,7 +114,7 @@ def assert_no_differences_from_helm(scenario: Scenario, directory: Path) -> None
 def is_restarted(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
     """Return whether Kubernetes replaces pods: their template differs, or a lower partition releases some."""
     old_partition, new_partition = (
-        tree.at(data, ("spec", "updateStrategy", "rollingUpdate", "partition")) or 0 for data in (old, new)
+        tree.get_value(data, ("spec", "updateStrategy", "rollingUpdate", "partition")) or 0 for data in (old, new)
     )
     replicas = min(data["spec"].get("replicas", 1) for data in (old, new))
     differences = list_differences(old["spec"]["template"], new["spec"]["template"])
@@ -172,7 +172,7 @@ def test_install_time_values_give_the_same_objects_as_baked_values(seed: int, tm
 def test_every_install_time_value_matches_the_baked_value_and_diff(seed: int, tmp_path: Path) -> None:
     random = Random(seed)
     usable_by_base: dict[str, set[Any]] = {}
-    for path, reasons in install_time.reasons().items():
+    for path, reasons in install_time.collect_reasons().items():
         for base in (base for base, reason in reasons.items() if reason is None):
             usable_by_base.setdefault(base, set()).add(path)
     uncovered = set().union(*usable_by_base.values())
@@ -180,6 +180,6 @@ def test_every_install_time_value_matches_the_baked_value_and_diff(seed: int, tm
         base = max(usable_by_base, key=lambda base: len(usable_by_base[base] & uncovered))
         late = sorted(usable_by_base[base] & uncovered)
         scenario = scenarios.draw_install_values(random, Scenario(Path(base), late=tuple(late)), late, tries=3)
-        assert_same_objects_as_baked(scenario, tmp_path / dotted(late[0]))
-        assert_no_differences_from_helm(scenario, tmp_path / dotted(late[0]))
+        assert_same_objects_as_baked(scenario, tmp_path / format_path(late[0]))
+        assert_no_differences_from_helm(scenario, tmp_path / format_path(late[0]))
         uncovered -= set(late)

@@ -10,10 +10,10 @@ import yaml
 from chartgen import explain, schema
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.findings import Path as ValuePath
-from chartgen.findings import Rejected, any_error, dotted
+from chartgen.findings import KeyPath as ValuePath
+from chartgen.findings import Rejected, format_path, has_errors
 from chartgen.values import source
-from chartgen.values.inputs import Read
+from chartgen.values.inputs import LoadedValues
 from tests.support.paths import TESTS
 
 SHAPES: tuple[Any, ...] = (
@@ -22,15 +22,15 @@ SHAPES: tuple[Any, ...] = (
 )  # fmt: skip
 # nearly everything is enabled, so that nearly every value is read
 EVERYTHING = yaml.safe_load((TESTS / "data/everything-on.yaml").read_text())
-PLACES = list(schema.leaves())
+PLACES = list(schema.index_defaults())
 
 
-def drawn(seed: str, number: int) -> list[tuple[ValuePath, Any]]:
+def draw_changes(seed: str, number: int) -> list[tuple[ValuePath, Any]]:
     pick = random.Random(seed)
     return [(pick.choice(PLACES), pick.choice(SHAPES)) for _ in range(number)]
 
 
-def read(values: Any, path: ValuePath, value: Any) -> Read:
+def load_values(values: Any, path: ValuePath, value: Any) -> LoadedValues:
     whole = copy.deepcopy(values)
     node = whole
     for key in path[:-1]:
@@ -38,38 +38,38 @@ def read(values: Any, path: ValuePath, value: Any) -> Read:
             node[key] = {}
         node = node[key]
     node[path[-1]] = value
-    return Read((source.from_mapping(whole),))
+    return LoadedValues((source.read_mapping(whole),))
 
 
-def built(given: Read, options: Options) -> bool:
+def can_build(given: LoadedValues, options: Options) -> bool:
     """Return whether a chart and its manifests can be built. Any exception other than a rejection propagates."""
     try:
         pipeline.compile_sources(given, options).manifests("consul", "default")
     except Rejected as rejected:
-        assert any_error(rejected.diagnostics)
+        assert has_errors(rejected.diagnostics)
         return False
     return True
 
 
 def test_base_values_are_valid() -> None:
-    given = Read((source.from_mapping(EVERYTHING),))
-    assert not any_error(pipeline.check(given, Options()).findings)
-    assert built(given, Options())
+    given = LoadedValues((source.read_mapping(EVERYTHING),))
+    assert not has_errors(pipeline.check(given, Options()).findings)
+    assert can_build(given, Options())
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("strict", [True, False], ids=["strict", "lenient"])
-@pytest.mark.parametrize(("path", "value"), drawn("check", 60), ids=lambda one: str(one)[:40])
+@pytest.mark.parametrize(("path", "value"), draw_changes("check", 60), ids=lambda one: str(one)[:40])
 def test_malformed_value_builds_exactly_if_check_passes(path: ValuePath, value: Any, strict: bool) -> None:
-    given, options = read(EVERYTHING, path, value), Options(strict=strict)
-    assert any_error(pipeline.check(given, options).findings) != built(given, options)
+    given, options = load_values(EVERYTHING, path, value), Options(strict=strict)
+    assert has_errors(pipeline.check(given, options).findings) != can_build(given, options)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("path", "value"), drawn("explain", 15), ids=lambda one: str(one)[:40])
+@pytest.mark.parametrize(("path", "value"), draw_changes("explain", 15), ids=lambda one: str(one)[:40])
 def test_explain_handles_malformed_values(path: ValuePath, value: Any) -> None:
-    checked = pipeline.check(read({}, path, value), Options(strict=False))
-    assert dotted(path) in explain.answer(dotted(path), checked)
+    checked = pipeline.check(load_values({}, path, value), Options(strict=False))
+    assert format_path(path) in explain.explain_as_text(format_path(path), checked)
 
 
 # regression cases
@@ -91,12 +91,17 @@ MET = [
 @pytest.mark.slow
 @pytest.mark.parametrize(("values", "strict"), MET, ids=str)
 def test_check_and_build_agree(values: dict[str, Any], strict: bool) -> None:
-    given, options = Read((source.from_mapping(values),)), Options(strict=strict)
-    assert any_error(pipeline.check(given, options).findings) != built(given, options)
+    given, options = LoadedValues((source.read_mapping(values),)), Options(strict=strict)
+    assert has_errors(pipeline.check(given, options).findings) != can_build(given, options)
 
 
 def test_sections_can_be_validated_independently() -> None:
     """The schema has no constraints that span sections."""
     texts = {"$schema", "$id", "$defs", "title", "description"}
-    assert schema.document().keys() - texts == {"type", "properties", "patternProperties", "additionalProperties"}
-    assert schema.document()["additionalProperties"] is False
+    assert schema.load_full_schema().keys() - texts == {
+        "type",
+        "properties",
+        "patternProperties",
+        "additionalProperties",
+    }
+    assert schema.load_full_schema()["additionalProperties"] is False

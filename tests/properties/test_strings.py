@@ -102,11 +102,11 @@ HOSTILE = [
 ]  # fmt: skip
 
 
-PLACES = (*(place for place in strings.places() if place[1:2] != ("extraConfig",)), *AGENT)
+PLACES = (*(place for place in strings.list_string_paths() if place[1:2] != ("extraConfig",)), *AGENT)
 
 
 @dataclass(frozen=True)
-class Marked:
+class MarkedChart:
     """A context with its string values, those that end up in shell commands, and the objects rendered with markers."""
 
     base: dict[str, Any]
@@ -115,28 +115,28 @@ class Marked:
     objects: list[dict[str, Any]]
 
 
-def filled(base: dict[str, Any], places: tuple[tuple[int, Place], ...], text: str | None) -> dict[str, Any]:
+def fill_values(base: dict[str, Any], places: tuple[tuple[int, Place], ...], text: str | None) -> dict[str, Any]:
     for number, place in places:
         base = strings.put(base, place, f"zq{number}z" if text is None else text)
     return base
 
 
-def rendered(given: dict[str, Any], folder: Path) -> list[dict[str, Any]]:
+def render_with_helm(given: dict[str, Any], folder: Path) -> list[dict[str, Any]]:
     chart = chartgen.compile(given, strict=False)
-    return engine.objects(chart.write(folder), release="mesh", namespace="consul", upgrade=True)
+    return engine.render_objects(chart.write(folder), release="mesh", namespace="consul", upgrade=True)
 
 
 @cache
-def marked(name: str) -> Marked:
+def get_marked_chart(name: str) -> MarkedChart:
     with tempfile.TemporaryDirectory() as folder:
-        return _marked(name, Path(folder) / "chart")
+        return _build_marked_chart(name, Path(folder) / "chart")
 
 
-def _marked(name: str, folder: Path) -> Marked:
+def _build_marked_chart(name: str, folder: Path) -> MarkedChart:
     sets, apart = CONTEXTS[name]
     apart = (*apart, AUTH_METHOD if name == "vault" else AUTH_METHOD_PREFIX)
     files = [str(TESTS / "cases" / "compiled" / f"{one}.yaml") for one in sets]
-    base = values.layer([source.read_file(file) for file in files])
+    base = values.merge_sources([source.read_file(file) for file in files])
     # volumes need a type, and ingress and terminating gateways need distinct names
     for path in (("server",), ("client",), ("server", "snapshotAgent"), ("terminatingGateways", "defaults"),
                  ("terminatingGateways", "gateways", 0)):  # fmt: skip
@@ -156,17 +156,17 @@ def _marked(name: str, folder: Path) -> Marked:
         and place[-1] not in SWITCHES
         and not any(place[: len(one)] == one for one in (*apart, *WITHOUT_TEXT))
     )
-    objects = rendered(filled(base, chosen, None), folder)
-    reached = strings.markers(objects)
-    in_shell = strings.markers([text for one in objects for text in strings.scripts(one)])
+    objects = render_with_helm(fill_values(base, chosen, None), folder)
+    reached = strings.find_markers(objects)
+    in_shell = strings.find_markers([text for one in objects for text in strings.find_scripts(one)])
     there = tuple((number, place) for number, place in chosen if number in reached)
     # values that reach no object in this context are left unchanged
-    return Marked(base, there, frozenset(in_shell), rendered(filled(base, there, None), folder))
+    return MarkedChart(base, there, frozenset(in_shell), render_with_helm(fill_values(base, there, None), folder))
 
 
-def wrong(name: str, text: str, folder: Path) -> list[strings.Wrong]:
+def find_mismatches(name: str, text: str, folder: Path) -> list[strings.Wrong]:
     """Return where a string was not rendered unchanged. Values that reject it by rule keep their marker."""
-    context = marked(name)
+    context = get_marked_chart(name)
     given, kept = [], set()
     for number, place in context.places:
         refused = (
@@ -180,20 +180,20 @@ def wrong(name: str, text: str, folder: Path) -> list[strings.Wrong]:
             kept.add(number)
         else:
             given.append((number, place))
-    base = filled(context.base, tuple(one for one in context.places if one[0] in kept), None)
-    objects = rendered(filled(base, tuple(given), text), folder)
-    return strings.misplaced(context.objects, objects, strings.Text(text, frozenset(kept)))
+    base = fill_values(context.base, tuple(one for one in context.places if one[0] in kept), None)
+    objects = render_with_helm(fill_values(base, tuple(given), text), folder)
+    return strings.find_mismatches(context.objects, objects, strings.Text(text, frozenset(kept)))
 
 
 @pytest.mark.parametrize("text", HOSTILE, ids=ascii)
 def test_hostile_string_is_preserved(text: str, tmp_path: Path) -> None:
-    assert wrong("whole", text, tmp_path / "chart") == []
+    assert find_mismatches("whole", text, tmp_path / "chart") == []
 
 
 @pytest.mark.parametrize("number", range(2))
 @pytest.mark.parametrize("name", [name for name in CONTEXTS if name != "whole"])
 def test_hostile_string_is_preserved_in_other_contexts(name: str, number: int, tmp_path: Path) -> None:
-    assert wrong(name, HOSTILE[number], tmp_path / "chart") == []
+    assert find_mismatches(name, HOSTILE[number], tmp_path / "chart") == []
 
 
 @settings(
@@ -206,13 +206,13 @@ def test_hostile_string_is_preserved_in_other_contexts(name: str, number: int, t
     text=st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\ufdd0\ufdd1"), min_size=1, max_size=30)
 )
 def test_random_string_is_preserved(text: str, tmp_path: Path) -> None:
-    assert wrong("whole", text, tmp_path / "chart") == []
+    assert find_mismatches("whole", text, tmp_path / "chart") == []
 
 
 @pytest.mark.parametrize("value", [True, 1.5], ids=str)
 @pytest.mark.parametrize("name", CONTEXTS)
 def test_non_string_is_formatted_as_in_go(name: str, value: bool | float, tmp_path: Path) -> None:
-    context = marked(name)
+    context = get_marked_chart(name)
     # object names, and the keys by which the tests find entries, must be strings
     names = {"name", "secretName", "namespace", "caCert", "openshiftSCCName", strings.KEY}
     kept = {
@@ -220,31 +220,31 @@ def test_non_string_is_formatted_as_in_go(name: str, value: bool | float, tmp_pa
         for number, place in context.places
         if place[-1] in names or place in NAMES | CERTIFICATES | {INGRESS, TERMINATING}
     }
-    given = filled(context.base, tuple(one for one in context.places if one[0] in kept), None)
+    given = fill_values(context.base, tuple(one for one in context.places if one[0] in kept), None)
     for number, place in context.places:
         if number not in kept:
             given = strings.put(given, place, value)
     text = strings.Text("true" if value is True else str(value), frozenset(kept))
-    found = strings.misplaced(context.objects, rendered(given, tmp_path / "chart"), text)
+    found = strings.find_mismatches(context.objects, render_with_helm(given, tmp_path / "chart"), text)
     # outside a string, the value may keep its type
     assert [one for one in found if one[2] is not value and one[2] != value] == []
 
 
 def test_every_string_value_is_covered() -> None:
-    reached = {place for name in CONTEXTS for _, place in marked(name).places}
+    reached = {place for name in CONTEXTS for _, place in get_marked_chart(name).places}
     missing = [place for place in PLACES if len(place) <= DEPTH and place not in reached and place[-1] not in SWITCHES]
     assert [place for place in missing if not any(place[: len(one)] == one for one in WITHOUT_TEXT)] == []
 
 
 @pytest.mark.parametrize("text", ["a\nb", "\x00", "\x85", "\u2028"], ids=ascii)
 def test_control_character_in_a_command_is_rejected(text: str) -> None:
-    context = marked("whole")
+    context = get_marked_chart("whole")
     in_shell = [one for one in context.places if one[0] in context.in_shell and one[1] not in CERTIFICATES]
     assert len(in_shell) > 50
-    harmless = filled(context.base, context.places, None)
+    harmless = fill_values(context.base, context.places, None)
     for one in in_shell[:: len(in_shell) // 5]:
         with pytest.raises(chartgen.Rejected) as caught:
-            chartgen.compile(filled(harmless, (one,), text), strict=False)
+            chartgen.compile(fill_values(harmless, (one,), text), strict=False)
         # the markers also cause unrelated findings
         errors = [found for found in caught.value.diagnostics if found.code == "unwritable-value"]
         assert [found.severity for found in errors] == ["error"] * len(errors) != []
@@ -258,17 +258,19 @@ def test_invalid_unicode_is_rejected(text: str) -> None:
 
 
 def test_charts_of_hostile_values_pass_lint(tmp_path: Path) -> None:
-    context = marked("whole")
+    context = get_marked_chart("whole")
     places = tuple(one for one in context.places if one[1] not in NAMES | CERTIFICATES | {INGRESS})
-    folder = chartgen.compile(filled(context.base, places, HOSTILE[0]), strict=False).write(tmp_path / "chart")
+    folder = chartgen.compile(fill_values(context.base, places, HOSTILE[0]), strict=False).write(tmp_path / "chart")
     assert engine.lint(folder) == []
 
 
 @pytest.mark.parametrize("text", [text for text in HOSTILE if not CONTROL.search(text)], ids=ascii)
 def test_word_splitting_matches_a_real_shell(text: str) -> None:
-    script = f"printf '%s\\0' {scalar.sh(text)} {scalar.sh_expand(text.replace('$', ''))} a\\\n b # c"
+    script = (
+        f"printf '%s\\0' {scalar.quote_shell(text)} {scalar.quote_shell_expanding(text.replace('$', ''))} a\\\n b # c"
+    )
     printed = subprocess.run(["sh", "-c", script], capture_output=True, check=True).stdout.decode().split("\0")[:-1]
-    assert strings.words(script) == ["printf", "%s\\0", *printed]
+    assert strings.split_words(script) == ["printf", "%s\\0", *printed]
 
 
 @given(
@@ -301,13 +303,13 @@ def test_inline_json_matches_python(data: object) -> None:
             lambda match: f"\\u{ord(match[0]):04x}",
             json.dumps(each, ensure_ascii=False),
         )
-        assert scalar.json_text(each) == written
+        assert scalar.format_inline_json(each) == written
         assert type(each) is str or scalar.finalize(each) == written
 
 
 def test_non_json_value_is_rejected() -> None:
     for wrong in (float("nan"), [float("inf")], {"a": float("-inf")}):
         with pytest.raises(ValueError, match="not JSON compliant"):
-            scalar.json_text(wrong)
+            scalar.format_inline_json(wrong)
     with pytest.raises(TypeError, match="not JSON serializable"):
-        scalar.json_text([object()])
+        scalar.format_inline_json([object()])

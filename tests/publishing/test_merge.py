@@ -7,13 +7,13 @@ import pytest
 
 from chartgen.chart import index
 from chartgen.findings import Rejected
-from chartgen.publishing.merge import merge
+from chartgen.publishing.merge import merge_directories
 from tests.support.commands import run_chartgen
 
 CHARTS = "charts: [{name: a}, {name: b, set: {ui.enabled: false}}, {name: c, set: {server.replicas: 5}}]\n"
 
 
-def files(folder: str) -> dict[str, bytes]:
+def read_files(folder: str) -> dict[str, bytes]:
     root = Path(folder)
     return {path.relative_to(root).as_posix(): path.read_bytes() for path in root.rglob("*") if path.is_file()}
 
@@ -28,49 +28,49 @@ def built(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         assert run_chartgen("build", "--shard", f"{part}/2", "-o", f"shard-{part}", cwd=tmp_path).returncode == 0
 
 
-def refused(*folders: str, into: str = "out") -> list[str]:
-    before = files(into)
+def list_merge_errors(*folders: str, into: str = "out") -> list[str]:
+    before = read_files(into)
     with pytest.raises(Rejected) as caught:
-        merge(folders, into)
-    assert files(into) == before
+        merge_directories(folders, into)
+    assert read_files(into) == before
     return [finding.code for finding in caught.value.diagnostics]
 
 
 def test_merged_shards_equal_a_single_build() -> None:
     for order in (("shard-1", "shard-2"), ("shard-2", "shard-1")):
         shutil.rmtree("out", ignore_errors=True)
-        merged = merge(order, "out")
+        merged = merge_directories(order, "out")
         assert sorted(str(entry["name"]) for entry in merged.added) == ["a", "b", "c"]
-        assert files("out") == files("whole")
+        assert read_files("out") == read_files("whole")
         # merging again changes nothing
-        assert merge(order, "out").added == ()
-        assert files("out") == files("whole")
+        assert merge_directories(order, "out").added == ()
+        assert read_files("out") == read_files("whole")
 
 
 def test_shard_can_be_the_destination() -> None:
-    merged = merge(["shard-1", "shard-2"], "shard-1")
+    merged = merge_directories(["shard-1", "shard-2"], "shard-1")
     assert [entry["name"] for entry in merged.added] == ["b"]
-    assert files("shard-1") == files("whole")
+    assert read_files("shard-1") == read_files("whole")
 
 
 def test_previously_published_charts_are_kept() -> None:
     shutil.copytree("shard-1", "out")
     assert run_chartgen("build", "-o", "out", "--name", "old", "--set", "ui.enabled=true", cwd=Path()).returncode == 0
-    merge(["shard-1", "shard-2"], "out")
-    assert sorted(index.read(Path("out")).entries) == ["a", "b", "c", "old"]
-    assert files("out").items() >= {k: v for k, v in files("whole").items() if k != "index.yaml"}.items()
+    merge_directories(["shard-1", "shard-2"], "out")
+    assert sorted(index.read_index(Path("out")).entries) == ["a", "b", "c", "old"]
+    assert read_files("out").items() >= {k: v for k, v in read_files("whole").items() if k != "index.yaml"}.items()
 
 
 def test_archives_alone_are_enough() -> None:
     shutil.rmtree("shard-1/a")
-    merge(["shard-1"], "out")
-    assert "a-0.1.0.tgz" in files("out") and not Path("out/a").exists()
+    merge_directories(["shard-1"], "out")
+    assert "a-0.1.0.tgz" in read_files("out") and not Path("out/a").exists()
 
 
 def test_conflicting_contents_of_one_version_are_rejected() -> None:
     assert run_chartgen("build", "-o", "other", "--name", "a", "--set", "ui.enabled=true", cwd=Path()).returncode == 0
-    assert refused("shard-1", "other") == ["version-published"]
-    assert refused("other", into="whole") == ["version-published"]
+    assert list_merge_errors("shard-1", "other") == ["version-published"]
+    assert list_merge_errors("other", into="whole") == ["version-published"]
 
 
 def test_all_errors_are_reported_in_one_run() -> None:
@@ -78,14 +78,14 @@ def test_all_errors_are_reported_in_one_run() -> None:
     Path("shard-1/a-0.1.0.tgz").unlink()
     archive = Path("shard-2/b-0.1.0.tgz")
     archive.write_bytes(archive.read_bytes()[:-1])
-    assert refused("none", "shard-1", "shard-2") == ["bad-index", "archive-missing", "archive-differs"]
+    assert list_merge_errors("none", "shard-1", "shard-2") == ["bad-index", "archive-missing", "archive-differs"]
     assert run_chartgen("index", "merge", "none", cwd=Path()).returncode == 2
 
 
 def test_index_entry_cannot_point_outside_its_directory() -> None:
     text = Path("shard-2/index.yaml").read_text()
     Path("shard-2/index.yaml").write_text(text.replace("name: b", "name: ../../b"))
-    assert refused("shard-2") == ["bad-index"]
+    assert list_merge_errors("shard-2") == ["bad-index"]
 
 
 def test_shard_without_charts_can_be_merged() -> None:

@@ -28,9 +28,9 @@ from tests.support.sampling import sample_size
 @pytest.mark.slow
 @pytest.mark.parametrize("example", (*compiled.EXAMPLES, *compiled.SETS), ids=lambda path: path.stem)
 def test_every_example_verifies(example: Path, tmp_path: Path) -> None:
-    made = compiled.chart(example).publish(tmp_path)
-    assert rebuild.verified(str(made.archive)).findings == ()
-    assert rebuild.verified(str(made.folder)).same
+    made = compiled.get_chart(example).publish(tmp_path)
+    assert rebuild.verify_chart(str(made.archive)).findings == ()
+    assert rebuild.verify_chart(str(made.folder)).same
 
 
 @pytest.mark.parametrize(
@@ -44,7 +44,7 @@ def test_every_example_verifies(example: Path, tmp_path: Path) -> None:
 )
 def test_unusual_values_verify(values: dict[str, object], tmp_path: Path) -> None:
     chart = chartgen.compile(values, strict=False, kube_version="1.33")
-    assert rebuild.verified(str(chart.publish(tmp_path).archive)).findings == ()
+    assert rebuild.verify_chart(str(chart.publish(tmp_path).archive)).findings == ()
 
 
 _DATA = st.recursive(
@@ -52,7 +52,7 @@ _DATA = st.recursive(
     lambda inner: st.lists(inner, max_size=2) | st.dictionaries(st.sampled_from(["a", "b", "é"]), inner, max_size=2),
     max_leaves=6,
 )
-_PLACES = st.sampled_from([*schema.leaves(), ("other",), ("server", "other")])
+_PLACES = st.sampled_from([*schema.index_defaults(), ("other",), ("server", "other")])
 
 
 @pytest.mark.slow
@@ -62,28 +62,28 @@ _PLACES = st.sampled_from([*schema.leaves(), ("other",), ("server", "other")])
 def test_inputs_digest_is_canonical(drawn: list[tuple[tuple[str, ...], Any]]) -> None:
     user: dict[str, Any] = {}
     for path, data in drawn:
-        user = tree.replaced(user, path, data)
-    settled = schema.settled(merging.apply_defaults(user, schema.defaults()))
-    whole = {"values": tree.ordered(metadata.own(settled)), "flags": ["--lenient"]}
+        user = tree.replace_value(user, path, data)
+    settled = schema.normalize_values(merging.apply_defaults(user, schema.load_defaults()))
+    whole = {"values": tree.sort_keys(metadata.extract_overrides(settled)), "flags": ["--lenient"]}
     text = json.dumps(whole, ensure_ascii=False).replace("\u2028", "\\u2028")
-    assert metadata.inputs_digest(settled, ["--lenient"]) == hashlib.sha256(text.encode()).hexdigest()
+    assert metadata.hash_inputs(settled, ["--lenient"]) == hashlib.sha256(text.encode()).hexdigest()
 
 
 def test_chart_with_a_change_list_verifies(tmp_path: Path) -> None:
-    versions.published(chartgen.compile({}), tmp_path)
-    made = versions.published(chartgen.compile({"server": {"replicas": 5}}), tmp_path)
+    versions.publish_chart(chartgen.compile({}), tmp_path)
+    made = versions.publish_chart(chartgen.compile({"server": {"replicas": 5}}), tmp_path)
     assert made.decision.chart.changes
-    assert rebuild.verified(str(made.published.archive)).same
+    assert rebuild.verify_chart(str(made.published.archive)).same
 
 
 def test_chart_with_a_signing_key_verifies(tmp_path: Path) -> None:
     key = ("0123456789" * 4, "https://example.com/key.asc")
     chart = chartgen.compile({})._replace(sign_key=key)
-    made = versions.published(chart, tmp_path)
-    assert metadata.sign_key_in(made.decision.chart.chart_yaml["annotations"]) == key
-    assert rebuild.verified(str(made.published.archive)).same
+    made = versions.publish_chart(chart, tmp_path)
+    assert metadata.parse_sign_key(made.decision.chart.chart_yaml["annotations"]) == key
+    assert rebuild.verify_chart(str(made.published.archive)).same
     # the chart is otherwise identical, so the published version is kept
-    again = versions.published(chartgen.compile({}), tmp_path)
+    again = versions.publish_chart(chartgen.compile({}), tmp_path)
     assert again.decision.unchanged and not again.published.written
     assert again.published.digest == made.published.digest
     # a key of the file's, as a mapping
@@ -101,7 +101,7 @@ def test_modified_file_is_reported_with_its_line(tmp_path: Path) -> None:
     service.write_text(service.read_text().replace("port: 8500", "port: 8599"))
     (folder / "templates" / "extra.yaml").write_text("kind: Secret\n")
     (folder / "README.md").unlink()
-    found = {one.spans[0].source.removeprefix(f"{folder}/"): one for one in rebuild.verified(str(folder)).findings}
+    found = {one.spans[0].source.removeprefix(f"{folder}/"): one for one in rebuild.verify_chart(str(folder)).findings}
     assert set(found) == {"templates/server-service.yaml", "templates/extra.yaml", "README.md"}
     told = found["templates/server-service.yaml"]
     assert (told.found, told.expected) == ("port: 8599", "port: 8500")
@@ -112,14 +112,14 @@ def test_modified_values_are_detected(tmp_path: Path) -> None:
     folder = chartgen.compile({"server": {"replicas": 3}}).publish(tmp_path).folder
     values = folder / "values.yaml"
     values.write_text(values.read_text().replace("replicas: 3", "replicas: 5", 1))
-    files = {one.spans[0].source.rpartition("/")[2] for one in rebuild.verified(str(folder)).findings}
+    files = {one.spans[0].source.rpartition("/")[2] for one in rebuild.verify_chart(str(folder)).findings}
     assert {"Chart.yaml", "values.schema.json", "server-statefulset.yaml"} <= files
 
 
 def test_repacked_archive_is_reported(tmp_path: Path) -> None:
     archive = chartgen.compile({}).publish(tmp_path).archive
     archive.write_bytes(gzip.compress(gzip.decompress(archive.read_bytes()), 1))
-    assert [one.code for one in rebuild.verified(str(archive)).findings] == ["chart-differs"]
+    assert [one.code for one in rebuild.verify_chart(str(archive)).findings] == ["chart-differs"]
 
 
 def test_chart_that_cannot_be_rebuilt_is_reported(tmp_path: Path) -> None:
@@ -129,11 +129,11 @@ def test_chart_that_cannot_be_rebuilt_is_reported(tmp_path: Path) -> None:
 
     def code(path: Path) -> str:
         with pytest.raises(chartgen.Rejected) as refused:
-            rebuild.verified(str(path))
+            rebuild.verify_chart(str(path))
         return refused.value.diagnostics[0].code
 
     about.write_text(whole.replace("chartgen/version: ", "chartgen/version: 0."))
-    assert [one.code for one in rebuild.verified(str(folder)).findings] == ["chart-differs"]
+    assert [one.code for one in rebuild.verify_chart(str(folder)).findings] == ["chart-differs"]
     about.write_text(whole.replace("chartgen/version: ", "other/version: "))
     assert code(folder) == "not-compiled"
     about.write_text(whole)
@@ -152,11 +152,11 @@ def test_corrupt_archive_is_rejected(part: int, tmp_path: Path) -> None:
     data[at : at + 64] = b"\xff" * 64
     archive.write_bytes(data)
     with pytest.raises(chartgen.Rejected) as caught:
-        rebuild.verified(str(archive))
+        rebuild.verify_chart(str(archive))
     assert caught.value.diagnostics[0].code in ("no-chart", "cannot-be-rebuilt", "not-utf-8", "yaml-syntax")
     # data before the corruption may still be readable
     with contextlib.suppress(chartgen.Rejected):
-        charts.state(str(archive), Target())
+        charts.load_chart_state(str(archive), Target())
 
 
 def test_truncated_archive_is_rejected(tmp_path: Path) -> None:
@@ -173,7 +173,7 @@ def test_truncated_archive_is_rejected(tmp_path: Path) -> None:
     ]
     for part in cut:
         archive.write_bytes(part)
-        for read in (rebuild.verified, lambda path: charts.state(path, Target())):
+        for read in (rebuild.verify_chart, lambda path: charts.load_chart_state(path, Target())):
             with pytest.raises(chartgen.Rejected) as caught:
                 read(str(archive))
             assert [found.code for found in caught.value.diagnostics] == ["no-chart"]

@@ -19,19 +19,19 @@ from chartgen.publishing import registry
 LOGIN = base64.b64encode(b"chartgen:secret").decode()
 
 
-class Hiding(ThreadingHTTPServer):
+class HidingRegistry(ThreadingHTTPServer):
     """The registry's state: repositories with their blobs and manifests."""
 
     def __init__(self) -> None:
-        super().__init__(("127.0.0.1", 0), Answers)
+        super().__init__(("127.0.0.1", 0), RegistryHandler)
         self.repositories: set[str] = set()
         self.contents: dict[tuple[str, str], bytes] = {}
 
 
-class Answers(BaseHTTPRequestHandler):
+class RegistryHandler(BaseHTTPRequestHandler):
     """Handles requests. A token is its scope as text, such as `team/consul:pull,push`."""
 
-    server: Hiding
+    server: HidingRegistry
     protocol_version = "HTTP/1.1"
 
     def answer(self, status: int, body: bytes = b"", **headers: str) -> None:
@@ -87,9 +87,9 @@ class Answers(BaseHTTPRequestHandler):
 
 
 @pytest.fixture
-def hiding(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Hiding]:
+def hiding(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[HidingRegistry]:
     """Run the registry and add its credentials to Helm's configuration."""
-    with Hiding() as server:
+    with HidingRegistry() as server:
         thread = threading.Thread(target=server.serve_forever)
         thread.start()
         monkeypatch.setenv("HELM_REGISTRY_CONFIG", str(tmp_path / "logins.json"))
@@ -100,17 +100,17 @@ def hiding(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Hiding]:
         thread.join()
 
 
-def log_in(folder: Path, server: Hiding, login: str) -> None:
+def log_in(folder: Path, server: HidingRegistry, login: str) -> None:
     logins = {"auths": {f"127.0.0.1:{server.server_port}": {"auth": login}}}
     (folder / "logins.json").write_text(json.dumps(logins))
 
 
-def push(folder: Path, server: Hiding, replicas: int = 3) -> registry.Pushed:
+def push(folder: Path, server: HidingRegistry, replicas: int = 3) -> registry.PushResult:
     archive = chartgen.compile({"server": {"replicas": replicas}}).write_archive(folder / "consul-0.1.0.tgz")
     return registry.push(str(archive), f"oci://127.0.0.1:{server.server_port}/team", plain_http=True)
 
 
-def test_missing_repository_is_created(tmp_path: Path, hiding: Hiding) -> None:
+def test_missing_repository_is_created(tmp_path: Path, hiding: HidingRegistry) -> None:
     assert push(tmp_path, hiding).written
     assert hiding.repositories == {"team/consul"}
     # an existing version is found and not overwritten
@@ -120,7 +120,7 @@ def test_missing_repository_is_created(tmp_path: Path, hiding: Hiding) -> None:
     assert [one.code for one in rejected.value.diagnostics] == ["version-published"]
 
 
-def test_wrong_credentials_are_rejected(tmp_path: Path, hiding: Hiding) -> None:
+def test_wrong_credentials_are_rejected(tmp_path: Path, hiding: HidingRegistry) -> None:
     log_in(tmp_path, hiding, base64.b64encode(b"chartgen:wrong").decode())
     with pytest.raises(Rejected) as rejected:
         push(tmp_path, hiding)

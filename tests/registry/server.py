@@ -43,12 +43,12 @@ class Registry:
 
 
 @contextmanager
-def running(folder: Path, *, tls: bool = False, auth: Mapping[str, Any] | None = None) -> Iterator[Registry]:
+def run_registry(folder: Path, *, tls: bool = False, auth: Mapping[str, Any] | None = None) -> Iterator[Registry]:
     """Run a registry with its data in `folder`. Raise RuntimeError with its log if it fails to start."""
     folder.mkdir(parents=True, exist_ok=True)
-    port = _free_port()
+    port = _find_free_port()
     http: dict[str, Any] = {"addr": f"127.0.0.1:{port}", "secret": "loopback"}
-    certificate = _certificate(folder, "registry") if tls else None
+    certificate = _create_certificate(folder, "registry") if tls else None
     if certificate is not None:
         http["tls"] = {"certificate": str(certificate), "key": str(certificate.with_suffix(".key"))}
     storage = {"filesystem": {"rootdirectory": str(folder / "kept")}}
@@ -56,7 +56,7 @@ def running(folder: Path, *, tls: bool = False, auth: Mapping[str, Any] | None =
     if not auth:
         del config["auth"]
     (folder / "config.yml").write_text(json.dumps(config))
-    program = programs.program(programs.registry(), "registry")
+    program = programs.ensure_program(programs.registry(), "registry")
     log = folder / "log"
     # the registry's environment variables would override its configuration file
     env = {name: text for name, text in os.environ.items() if not name.startswith(("REGISTRY_", "OTEL_"))}
@@ -78,7 +78,7 @@ def running(folder: Path, *, tls: bool = False, auth: Mapping[str, Any] | None =
 
 
 @contextmanager
-def none() -> Iterator[str]:
+def reserve_unused_address() -> Iterator[str]:
     """Yield an address whose port is bound but not listening."""
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
@@ -86,22 +86,22 @@ def none() -> Iterator[str]:
 
 
 @contextmanager
-def with_passwords(folder: Path, *, tls: bool = False) -> Iterator[Registry]:
+def run_with_passwords(folder: Path, *, tls: bool = False) -> Iterator[Registry]:
     """Run a registry that only USER can access."""
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "htpasswd").write_text(f"{USER}:{_HASH}\n")
     auth = {"htpasswd": {"realm": "loopback", "path": str(folder / "htpasswd")}}
-    with running(folder, tls=tls, auth=auth) as registry:
+    with run_registry(folder, tls=tls, auth=auth) as registry:
         yield registry
 
 
 @contextmanager
-def read_only(folder: Path) -> Iterator[Registry]:
+def run_read_only(folder: Path) -> Iterator[Registry]:
     """Run a registry that grants only pull tokens."""
     folder.mkdir(parents=True, exist_ok=True)
-    certificate = _certificate(folder, "tokens")
+    certificate = _create_certificate(folder, "tokens")
     with ExitStack() as stack:
-        server = ThreadingHTTPServer(("127.0.0.1", 0), _tokens_for_pulling(certificate))
+        server = ThreadingHTTPServer(("127.0.0.1", 0), _serve_pull_tokens(certificate))
         thread = threading.Thread(target=server.serve_forever)
         thread.start()
         stack.callback(thread.join)
@@ -113,12 +113,12 @@ def read_only(folder: Path) -> Iterator[Registry]:
             "issuer": "loopback",
             "rootcertbundle": str(certificate),
         }
-        yield stack.enter_context(running(folder, auth={"token": token}))
+        yield stack.enter_context(run_registry(folder, auth={"token": token}))
 
 
-def _tokens_for_pulling(certificate: Path) -> type[BaseHTTPRequestHandler]:
+def _serve_pull_tokens(certificate: Path) -> type[BaseHTTPRequestHandler]:
     """Serve tokens per the "Token Authentication Specification", granting only pull access."""
-    chain = base64.b64encode(_openssl("x509", "-in", str(certificate), "-outform", "DER")).decode()
+    chain = base64.b64encode(_run_openssl("x509", "-in", str(certificate), "-outform", "DER")).decode()
 
     class Tokens(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
@@ -131,10 +131,10 @@ def _tokens_for_pulling(certificate: Path) -> type[BaseHTTPRequestHandler]:
             now = int(time.time())
             claims = {"iss": "loopback", "aud": "loopback", "sub": USER, "exp": now + 300, "nbf": now - 5, "iat": now}
             head = {"typ": "JWT", "alg": "RS256", "x5c": [chain]}
-            text = b".".join(_base64(json.dumps(part).encode()) for part in (head, {**claims, "access": access}))
+            text = b".".join(_encode_base64(json.dumps(part).encode()) for part in (head, {**claims, "access": access}))
             key = str(certificate.with_suffix(".key"))
-            signature = _openssl("dgst", "-sha256", "-sign", key, given=text)
-            answer = json.dumps({"token": (text + b"." + _base64(signature)).decode()}).encode()
+            signature = _run_openssl("dgst", "-sha256", "-sign", key, given=text)
+            answer = json.dumps({"token": (text + b"." + _encode_base64(signature)).decode()}).encode()
             self.send_response(200)
             self.send_header("Content-Type", "application/json")
             self.send_header("Content-Length", str(len(answer)))
@@ -152,25 +152,25 @@ def _tokens_for_pulling(certificate: Path) -> type[BaseHTTPRequestHandler]:
     return Tokens
 
 
-def _base64(data: bytes) -> bytes:
+def _encode_base64(data: bytes) -> bytes:
     return base64.urlsafe_b64encode(data).rstrip(b"=")
 
 
-def _certificate(folder: Path, name: str) -> Path:
+def _create_certificate(folder: Path, name: str) -> Path:
     """Create a self-signed certificate and key for 127.0.0.1."""
     made = folder / f"{name}.crt"
-    _openssl(
+    _run_openssl(
         "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-subj", "/CN=loopback",
         "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", str(made.with_suffix(".key")), "-out", str(made),
     )  # fmt: skip
     return made
 
 
-def _openssl(*command: str, given: bytes = b"") -> bytes:
+def _run_openssl(*command: str, given: bytes = b"") -> bytes:
     return subprocess.run(["openssl", *command], input=given, capture_output=True, check=True).stdout
 
 
-def _free_port() -> int:
+def _find_free_port() -> int:
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         port: int = free.getsockname()[1]

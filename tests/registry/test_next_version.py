@@ -6,21 +6,21 @@ import shutil
 import pytest
 
 from tests.registry import server
-from tests.support.workstation import Desk
+from tests.support.workstation import Workstation
 
 
 @pytest.fixture
 def desk(tmp_path):
-    return Desk(tmp_path / "desk")
+    return Workstation(tmp_path / "desk")
 
 
 @pytest.fixture
 def registry(tmp_path):
-    with server.running(tmp_path / "open") as running:
+    with server.run_registry(tmp_path / "open") as running:
         yield running
 
 
-def ci_run(desk, registry, values, *options):
+def run_ci_job(desk, registry, values, *options):
     """Build in a fresh checkout and push. Return the version."""
     shutil.rmtree(desk.folder / "charts", ignore_errors=True)
     (desk.folder / "values.yaml").write_text(values)
@@ -35,9 +35,9 @@ def ci_run(desk, registry, values, *options):
 
 
 def test_pre_releases_follow_the_registry(desk, registry):
-    ci_run(desk, registry, "server: {replicas: 3}")
+    run_ci_job(desk, registry, "server: {replicas: 3}")
     versions = [
-        ci_run(desk, registry, f"server: {{replicas: 3}}\nconnectInject: {{replicas: {replicas}}}", *options)
+        run_ci_job(desk, registry, f"server: {{replicas: 3}}\nconnectInject: {{replicas: {replicas}}}", *options)
         for replicas, options in ((4, ("--bump", "prerelease")), (5, ()), (5, ("--bump", "patch")))
     ]
     assert versions == ["0.1.1-rc.1", "0.1.1-rc.2", "0.1.1"]
@@ -59,7 +59,7 @@ def test_charts_of_a_build_file_follow_their_registry(desk, registry):
 
 
 def test_chart_that_was_never_pushed_does_not_hide_the_registry(desk, registry):
-    ci_run(desk, registry, "server: {replicas: 3}")
+    run_ci_job(desk, registry, "server: {replicas: 3}")
     shutil.rmtree(desk.folder / "charts")
     desk.build(values="server: {replicas: 3, logLevel: debug}\n")
     (desk.folder / "values.yaml").write_text("server: {replicas: 3}")
@@ -70,7 +70,7 @@ def test_chart_that_was_never_pushed_does_not_hide_the_registry(desk, registry):
 
 def test_unreachable_registry_writes_nothing(desk):
     (desk.folder / "values.yaml").write_text("{}")
-    with server.none() as host:
+    with server.reserve_unused_address() as host:
         remote = f"oci://{host}/charts"
         done = desk.chartgen("build", "-f", "values.yaml", "--registry", remote, "--plain-http")
     assert done.returncode == 2 and "error[registry-unreachable]" in done.stderr

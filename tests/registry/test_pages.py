@@ -10,7 +10,7 @@ import yaml
 from tests.cluster import programs
 from tests.journeys.pages import Reader, blocks
 from tests.registry import server
-from tests.support.workstation import HELMS, Desk
+from tests.support.workstation import HELMS, Workstation
 
 PUBLISHING = "docs/guides/publishing.md"
 
@@ -20,8 +20,8 @@ class Machine:
 
     def __init__(self, folder, registry, values, **environment):
         folder.mkdir()
-        helm = programs.program(programs.helm(HELMS[0]), "helm")
-        environment |= Desk(folder / "home").env | {"SSL_CERT_FILE": str(registry.certificate)}
+        helm = programs.ensure_program(programs.helm(HELMS[0]), "helm")
+        environment |= Workstation(folder / "home").env | {"SSL_CERT_FILE": str(registry.certificate)}
         self.reader = Reader(folder, {"helm": helm}, **environment)
         self.reader.write("values.yaml", values)
         self.reader.write("consul-values.yaml", values)
@@ -45,7 +45,7 @@ def test_the_workflow_for_github(tmp_path):
     github = {"${{ github.token }}": server.PASSWORD, "${{ github.actor }}": server.USER}
     environment = {name: github[value] for name, value in step["env"].items()}
     said = []
-    with server.with_passwords(tmp_path / "registry", tls=True) as registry:
+    with server.run_with_passwords(tmp_path / "registry", tls=True) as registry:
         for values in ("{}", "{}", "server: {logLevel: debug}", "server: {logLevel: debug, storage: 20Gi}"):
             machine = Machine(
                 tmp_path / f"job-{len(said)}", registry, values, GITHUB_REPOSITORY="Team/Cluster", **environment
@@ -63,7 +63,7 @@ def test_the_workflow_for_github(tmp_path):
 
 def test_the_page_about_publishing(tmp_path, gpg_home):
     (build_file,) = blocks(PUBLISHING, "Publish from CI", "yaml")
-    with server.running(tmp_path / "registry", tls=True) as registry:
+    with server.run_registry(tmp_path / "registry", tls=True) as registry:
         machine = Machine(tmp_path / "first", registry, "server: {replicas: 3}", GNUPGHOME=gpg_home)
         machine.write("chartgen.yaml", build_file)
         for block in blocks(PUBLISHING):

@@ -16,45 +16,45 @@ import yaml12
 
 from tests.registry import server
 from tests.registry.server import PASSWORD, USER, Registry
-from tests.support.json_output import shaped
-from tests.support.workstation import HELMS, Desk
+from tests.support.json_output import parse_json_output
+from tests.support.workstation import HELMS, Workstation
 
 
 @pytest.fixture
-def desk(tmp_path: Path) -> Desk:
-    return Desk(tmp_path / "desk")
+def desk(tmp_path: Path) -> Workstation:
+    return Workstation(tmp_path / "desk")
 
 
 @pytest.fixture
 def registry(tmp_path: Path) -> Iterator[Registry]:
-    with server.running(tmp_path / "open") as running:
+    with server.run_registry(tmp_path / "open") as running:
         yield running
 
 
-def digest(data: bytes) -> str:
+def compute_digest(data: bytes) -> str:
     return f"sha256:{hashlib.sha256(data).hexdigest()}"
 
 
-def write(path: Path, data: Any) -> None:
+def write_json(path: Path, data: Any) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(json.dumps(data))
 
 
 @pytest.mark.parametrize("helm", HELMS)
-def test_helm_pulls_the_pushed_archive(helm: str, desk: Desk, registry: Registry) -> None:
+def test_helm_pulls_the_pushed_archive(helm: str, desk: Workstation, registry: Registry) -> None:
     archive = desk.build()
     pushed = desk.push(archive, registry)["pushed"]
     assert pushed["reference"] == f"oci://{registry.host}/charts/consul:0.1.0"
     assert (pushed["written"], pushed["provenance"]) == (True, None)
     pulled = desk.pulled(registry, helm=helm)
-    assert pulled == archive.read_bytes() and digest(pulled) == pushed["digest"]
+    assert pulled == archive.read_bytes() and compute_digest(pulled) == pushed["digest"]
     # the manifest digest identifies the chart regardless of the tag
     by_digest = f"{registry.host}/charts/consul@{pushed['manifest']}"
     shown = desk.helm(helm, "show", "chart", f"oci://{by_digest}", "--plain-http")
     assert "name: consul" in shown.stdout, shown.stderr
 
 
-def test_version_with_build_metadata_can_be_pushed(desk: Desk, registry: Registry) -> None:
+def test_version_with_build_metadata_can_be_pushed(desk: Workstation, registry: Registry) -> None:
     """Tags cannot contain a plus sign, so Helm uses an underscore."""
     archive = desk.build("1.0.0-rc.1+build.7")
     assert desk.push(archive, registry)["pushed"]["reference"].endswith(":1.0.0-rc.1_build.7")
@@ -62,7 +62,7 @@ def test_version_with_build_metadata_can_be_pushed(desk: Desk, registry: Registr
     assert not desk.push(archive, registry)["pushed"]["written"]
 
 
-def test_same_content_is_pushed_once(desk: Desk, registry: Registry) -> None:
+def test_same_content_is_pushed_once(desk: Workstation, registry: Registry) -> None:
     archive = desk.build()
     first = desk.push(archive, registry)["pushed"]
     # built by somebody else, at another time
@@ -70,7 +70,7 @@ def test_same_content_is_pushed_once(desk: Desk, registry: Registry) -> None:
     assert desk.push(archive, registry)["pushed"] == {**first, "written": False}
 
 
-def test_several_charts_can_be_pushed_at_once(desk: Desk, registry: Registry) -> None:
+def test_several_charts_can_be_pushed_at_once(desk: Workstation, registry: Registry) -> None:
     """A glob matches every built version, and one rejected chart does not block the others."""
     archives = [str(desk.build(version)) for version in ("0.1.0", "0.1.1")]
     to = (f"oci://{registry.host}/charts", "--plain-http")
@@ -81,7 +81,7 @@ def test_several_charts_can_be_pushed_at_once(desk: Desk, registry: Registry) ->
     assert "2 charts: 2 unchanged" in again.stdout + again.stderr
 
 
-def test_different_content_for_a_pushed_version_is_rejected(desk: Desk, registry: Registry) -> None:
+def test_different_content_for_a_pushed_version_is_rejected(desk: Workstation, registry: Registry) -> None:
     archive = desk.build()
     before = archive.read_bytes()
     desk.push(archive, registry)
@@ -91,25 +91,25 @@ def test_different_content_for_a_pushed_version_is_rejected(desk: Desk, registry
     told = desk.push(archive, registry)
     (finding,) = told["diagnostics"]
     assert (told["exit"], finding["code"]) == (1, "version-published")
-    assert digest(other).removeprefix("sha256:") in finding["found"]
-    assert digest(before).removeprefix("sha256:") in finding["expected"]
+    assert compute_digest(other).removeprefix("sha256:") in finding["found"]
+    assert compute_digest(before).removeprefix("sha256:") in finding["expected"]
     assert desk.pulled(registry) == before
     # an additional version is pushed next to it
     assert desk.push(desk.build("0.1.1", "server:\n  replicas: 5\n"), registry)["pushed"]["written"]
 
 
-def test_manifest_is_reproducible(desk: Desk, registry: Registry, tmp_path: Path) -> None:
+def test_manifest_is_reproducible(desk: Workstation, registry: Registry, tmp_path: Path) -> None:
     """Helm records the archive's creation time, which SOURCE_DATE_EPOCH determines."""
     archive = desk.build()
     first = desk.push(archive, registry, SOURCE_DATE_EPOCH="1767225600")["pushed"]
     os.utime(archive, (0, 1_000_000_000))
-    with server.running(tmp_path / "second") as another:
+    with server.run_registry(tmp_path / "second") as another:
         second = desk.push(archive, another, SOURCE_DATE_EPOCH="1767225600")["pushed"]
     assert first["manifest"] == second["manifest"]
     assert desk.codes(archive, registry, SOURCE_DATE_EPOCH="soon") == ["bad-epoch"]
 
 
-def test_plain_http_is_opt_in(desk: Desk, registry: Registry) -> None:
+def test_plain_http_is_opt_in(desk: Workstation, registry: Registry) -> None:
     archive = desk.build()
     done = desk.chartgen("push", str(archive), f"oci://{registry.host}/charts")
     assert done.returncode == 2 and done.stdout == ""
@@ -117,25 +117,25 @@ def test_plain_http_is_opt_in(desk: Desk, registry: Registry) -> None:
     assert not (registry.folder / "kept").exists()
 
 
-def test_unreachable_registry_is_reported(desk: Desk, tmp_path: Path) -> None:
-    with server.none() as host:
+def test_unreachable_registry_is_reported(desk: Workstation, tmp_path: Path) -> None:
+    with server.reserve_unused_address() as host:
         assert desk.codes(desk.build(), Registry(host, tmp_path)) == ["registry-unreachable"]
 
 
-def test_tls_needs_a_trusted_certificate(desk: Desk, tmp_path: Path) -> None:
+def test_tls_needs_a_trusted_certificate(desk: Workstation, tmp_path: Path) -> None:
     archive = desk.build()
-    with server.running(tmp_path / "tls", tls=True) as registry:
+    with server.run_registry(tmp_path / "tls", tls=True) as registry:
         assert desk.codes(archive, registry) == ["registry-unreachable"]
         assert desk.push(archive, registry, SSL_CERT_FILE=str(registry.certificate))["pushed"]["written"]
         assert desk.codes(archive, registry, "--plain-http") == ["registry-refuses"]
 
 
-def test_charts_of_a_build_file_are_pushed(desk: Desk, registry: Registry) -> None:
+def test_charts_of_a_build_file_are_pushed(desk: Workstation, registry: Registry) -> None:
     """Each chart's latest build goes to its `registry`, and one rejected chart does not block the others."""
 
     def push(*options: str) -> dict[str, Any]:
         done = desk.chartgen("push", "--plain-http", "--format", "json", *options)
-        return {**shaped("push", done.stdout), "exit": done.returncode}
+        return {**parse_json_output("push", done.stdout), "exit": done.returncode}
 
     (desk.folder / "chartgen.yaml").write_text(
         f"x-place: &place {{registry: 'oci://{registry.host}/charts'}}\n"
@@ -169,24 +169,24 @@ class TestLogins:
 
     @pytest.fixture
     def closed(self, tmp_path: Path) -> Iterator[Registry]:
-        with server.with_passwords(tmp_path / "closed") as running:
+        with server.run_with_passwords(tmp_path / "closed") as running:
             yield running
 
-    def test_none(self, desk: Desk, closed: Registry) -> None:
+    def test_none(self, desk: Workstation, closed: Registry) -> None:
         told = desk.push(desk.build(), closed)
         (finding,) = told["diagnostics"]
         assert (told["exit"], finding["code"]) == (2, "registry-login")
         assert f"helm registry login {closed.host}" in finding["hint"]
 
-    def test_wrong_one(self, desk: Desk, closed: Registry) -> None:
+    def test_wrong_one(self, desk: Workstation, closed: Registry) -> None:
         login = closed.login
         login["auths"][closed.host]["auth"] = "Y2hhcnRnZW46Z3Vlc3NlZA=="
-        write(desk.helm_logins, login)
+        write_json(desk.helm_logins, login)
         told = desk.push(desk.build(), closed)
         assert [finding["code"] for finding in told["diagnostics"]] == ["registry-login"]
         assert "rejected the stored credentials" in told["diagnostics"][0]["message"]
 
-    def test_as_helm_writes_it(self, desk: Desk, closed: Registry) -> None:
+    def test_as_helm_writes_it(self, desk: Workstation, closed: Registry) -> None:
         told = desk.helm(HELMS[0], "registry", "login", closed.host, "--plain-http", "-u", USER, "-p", PASSWORD)
         assert told.returncode == 0, told.stderr
         assert desk.helm_logins.is_file()
@@ -194,31 +194,31 @@ class TestLogins:
         assert desk.push(archive, closed)["pushed"]["written"]
         assert desk.pulled(closed) == archive.read_bytes()
 
-    def test_in_the_file_that_a_variable_names(self, desk: Desk, closed: Registry) -> None:
+    def test_in_the_file_that_a_variable_names(self, desk: Workstation, closed: Registry) -> None:
         file = desk.folder / "logins.json"
-        write(file, closed.login)
+        write_json(file, closed.login)
         assert desk.push(desk.build(), closed, HELM_REGISTRY_CONFIG=str(file))["pushed"]["written"]
 
-    def test_as_docker_writes_it(self, desk: Desk, closed: Registry) -> None:
-        write(desk.docker_logins, closed.login)
+    def test_as_docker_writes_it(self, desk: Workstation, closed: Registry) -> None:
+        write_json(desk.docker_logins, closed.login)
         assert desk.push(desk.build(), closed)["pushed"]["written"]
 
-    def test_credential_helper_is_used(self, desk: Desk, closed: Registry) -> None:
+    def test_credential_helper_is_used(self, desk: Workstation, closed: Registry) -> None:
         """Docker's configuration names a helper program that stores the password."""
         helper = desk.folder / "bin" / "docker-credential-loopback"
         helper.parent.mkdir()
         kept = json.dumps({"ServerURL": closed.host, "Username": USER, "Secret": PASSWORD})
         helper.write_text(f"#!/bin/sh\necho '{kept}'\n")
         helper.chmod(0o755)
-        write(desk.docker_logins, {"credsStore": "loopback"})
+        write_json(desk.docker_logins, {"credsStore": "loopback"})
         path = f"{helper.parent}{os.pathsep}{os.environ['PATH']}"
         assert desk.push(desk.build(), closed, PATH=path)["pushed"]["written"]
 
-    def test_no_permission(self, desk: Desk, tmp_path: Path) -> None:
+    def test_no_permission(self, desk: Workstation, tmp_path: Path) -> None:
         archive = desk.build()
-        with server.read_only(tmp_path / "read-only") as registry:
+        with server.run_read_only(tmp_path / "read-only") as registry:
             assert desk.codes(archive, registry) == ["registry-denied"]
-            write(desk.docker_logins, registry.login)
+            write_json(desk.docker_logins, registry.login)
             assert desk.codes(archive, registry) == ["registry-denied"]
 
 
@@ -257,7 +257,7 @@ class TestSigned:
     """Archives with a .prov file, signed with keys exported from gpg."""
 
     @pytest.fixture
-    def keys(self, desk: Desk, exported: Path) -> Path:
+    def keys(self, desk: Workstation, exported: Path) -> Path:
         """Copy the keys to the working directory."""
         shutil.copytree(exported, desk.folder, dirs_exist_ok=True)
         return desk.folder
@@ -265,11 +265,11 @@ class TestSigned:
     SIGN = ("--sign", "--keyring", "secring.gpg", "--key")
 
     @pytest.mark.parametrize("helm", HELMS)
-    def test_helm_verifies_it(self, helm: str, desk: Desk, registry: Registry, keys: Path) -> None:
+    def test_helm_verifies_it(self, helm: str, desk: Workstation, registry: Registry, keys: Path) -> None:
         archive = desk.build()
         pushed = desk.push(archive, registry, *self.SIGN, "ops")["pushed"]
         assert pushed["provenance"] == f"{archive}.prov"
-        assert digest(archive.read_bytes()) == pushed["digest"]
+        assert compute_digest(archive.read_bytes()) == pushed["digest"]
         keyring = ("--keyring", str(keys / "pubring.gpg"))
         verified = desk.helm(helm, "verify", str(archive), *keyring)
         assert verified.returncode == 0 and "ops@example.com" in verified.stdout, verified.stderr
@@ -280,7 +280,7 @@ class TestSigned:
         # once is enough
         assert not desk.push(archive, registry)["pushed"]["written"]
 
-    def test_signature_can_come_later(self, desk: Desk, registry: Registry, keys: Path) -> None:
+    def test_signature_can_come_later(self, desk: Workstation, registry: Registry, keys: Path) -> None:
         archive = desk.build()
         assert desk.push(archive, registry)["pushed"]["written"]
         signed = desk.push(archive, registry, *self.SIGN, "safe", "--passphrase-file", "passphrase")["pushed"]
@@ -304,14 +304,16 @@ class TestSigned:
             (("ops", "--keyring", "passphrase"), "cannot-be-signed"),
         ],
     )
-    def test_no_key(self, options: tuple[str, ...], code: str, desk: Desk, registry: Registry, keys: Path) -> None:
+    def test_no_key(
+        self, options: tuple[str, ...], code: str, desk: Workstation, registry: Registry, keys: Path
+    ) -> None:
         archive = desk.build()
         assert desk.codes(archive, registry, *self.SIGN, *options) == [code]
         assert not Path(f"{archive}.prov").exists()
         # no unsigned chart was pushed instead
         assert desk.push(archive, registry)["pushed"]["written"]
 
-    def test_what_the_chart_says_of_its_key(self, desk: Desk, registry: Registry, keys: Path) -> None:
+    def test_what_the_chart_says_of_its_key(self, desk: Workstation, registry: Registry, keys: Path) -> None:
         fingerprint = (keys / "ops.fingerprint").read_text()
         key = ("--sign-key", fingerprint.lower(), "https://example.com/ops.asc")
         archive = desk.build(options=key)
@@ -327,7 +329,7 @@ class TestSigned:
         verified = desk.helm(HELMS[0], "verify", str(archive), "--keyring", str(keys / "pubring.gpg")).stdout
         assert f"Fingerprint: {fingerprint}" in verified
 
-    def test_signature_of_another(self, desk: Desk, registry: Registry, keys: Path) -> None:
+    def test_signature_of_another(self, desk: Workstation, registry: Registry, keys: Path) -> None:
         archive = desk.build()
         desk.push(archive, registry, *self.SIGN, "ops")
         other = desk.build("0.1.1")

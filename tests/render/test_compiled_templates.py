@@ -23,7 +23,7 @@ def checkout(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def notes(checkout: Path) -> str:
+def build_notes(checkout: Path) -> str:
     shutil.rmtree(checkout / "charts", ignore_errors=True)
     subprocess.run(
         [sys.executable, "-m", "chartgen", "build", "-f", "-", "-o", "charts"],
@@ -36,20 +36,20 @@ def notes(checkout: Path) -> str:
 @pytest.mark.slow
 def test_changed_template_is_recompiled(checkout: Path) -> None:
     file = checkout / NOTES
-    before = notes(checkout)
+    before = build_notes(checkout)
     module = checkout / "build/compiled_templates.py"
     written = module.stat().st_mtime_ns
-    assert notes(checkout) == before
+    assert build_notes(checkout) == before
     assert module.stat().st_mtime_ns == written
     file.write_text(file.read_text() + "One more line\n")
-    assert notes(checkout) == before + "One more line\n"
+    assert build_notes(checkout) == before + "One more line\n"
 
 
 @pytest.mark.slow
 def test_read_only_checkout_still_builds(checkout: Path) -> None:
     # a file where the folder would be
     (checkout / "build").write_text("")
-    assert "consul" in notes(checkout)
+    assert "consul" in build_notes(checkout)
 
 
 def test_errors_have_the_line_of_the_template(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -58,7 +58,7 @@ def test_errors_have_the_line_of_the_template(monkeypatch: pytest.MonkeyPatch) -
 
     # the module is written with the usual filters
     chartgen.compile({})
-    monkeypatch.setitem(environment.shared().filters, "bool_text", fail)
+    monkeypatch.setitem(environment.get_shared_environment().filters, "bool_text", fail)
     with pytest.raises(chartgen.Rejected) as rejected:
         chartgen.compile({"global": {"logJSON": True}})
     places = [finding.spans[0] for finding in rejected.value.diagnostics]

@@ -15,7 +15,7 @@ PORTS = """\
 
 
 def test_standalone_expression_is_indented_like_its_line() -> None:
-    template = environment.shared().from_string(
+    template = environment.get_shared_environment().from_string(
         PORTS + "containers:\n- ports:\n  {{ ports([\n    'http', 'grpc',\n  ]) }}\n  args: {{ [1, 2] }}\n"
     )
     assert yaml12.parse_yaml(template.render()) == {
@@ -29,14 +29,19 @@ def test_standalone_expression_is_indented_like_its_line() -> None:
 
 
 def test_empty_expression_leaves_a_blank_line() -> None:
-    assert environment.shared().from_string(PORTS + "a:\n  {{ ports([]) }}\nb: 1\n").render() == "a:\n  \nb: 1\n"
+    assert (
+        environment.get_shared_environment().from_string(PORTS + "a:\n  {{ ports([]) }}\nb: 1\n").render()
+        == "a:\n  \nb: 1\n"
+    )
 
 
 def test_standalone_conditional_is_indented() -> None:
-    template = environment.shared().from_string("a:\n  {{ 'one' if on else 'other' }}\n")
+    template = environment.get_shared_environment().from_string("a:\n  {{ 'one' if on else 'other' }}\n")
     assert template.render(on=False) == "a:\n  other\n"
 
 
 def test_helm_syntax_is_kept_in_text_and_escaped_in_values() -> None:
-    template = environment.plain().from_string("  {{ .Release.Name }}\n[[ value ]], [[ nothing ]]\n")
+    template = environment.get_helm_file_environment().from_string(
+        "  {{ .Release.Name }}\n[[ value ]], [[ nothing ]]\n"
+    )
     assert template.render(value="a {{ b }}\nc", nothing=None) == '  {{ .Release.Name }}\na {{ "{{" }} b }}\nc, \n'

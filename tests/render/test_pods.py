@@ -10,7 +10,7 @@ from chartgen import schema
 from chartgen.render import pods
 from chartgen.values import source
 from tests.support import compiled, engine
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 from tests.support.commands import run_chartgen
 from tests.support.paths import ROOT
 
@@ -30,32 +30,34 @@ FOR_ALL = {
 }
 
 
-def templates(node: Any) -> list[dict[str, Any]]:
+def find_pod_templates(node: Any) -> list[dict[str, Any]]:
     """Yield each pod template in an object, at any depth."""
     if isinstance(node, list):
-        return [found for item in node for found in templates(item)]
+        return [found for item in node for found in find_pod_templates(item)]
     if not isinstance(node, dict):
         return []
     has_containers = isinstance(node.get("spec"), dict) and "containers" in node["spec"]
-    return [node] if has_containers else [found for item in node.values() for found in templates(item)]
+    return [node] if has_containers else [found for item in node.values() for found in find_pod_templates(item)]
 
 
-def pods_of(chart: chartgen.Chart) -> list[tuple[str, dict[str, Any]]]:
+def list_pods(chart: chartgen.Chart) -> list[tuple[str, dict[str, Any]]]:
     """Return the workload and pod template of each pod in the chart, including hooks."""
     objects = [document for document in chart.documents if document.kind != "CustomResourceDefinition"]
-    return [(pods.workload(document), found) for document in objects for found in templates(document.data)]
+    return [
+        (pods.get_workload_name(document), found) for document in objects for found in find_pod_templates(document.data)
+    ]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", SETS, ids=lambda path: path.stem)
 def test_all_pods_are_reached(path: Path) -> None:
-    found = pods_of(chartgen.compile([path, FOR_ALL], strict=False))
-    assert len(found) == len(pods_of(compiled.chart(path)))
+    found = list_pods(chartgen.compile([path, FOR_ALL], strict=False))
+    assert len(found) == len(list_pods(compiled.get_chart(path)))
     for _, pod in found:
         assert pod["metadata"]["labels"]["mark"] == "here"
         assert pod["spec"]["nodeSelector"]["mark"] == "here"
         assert TOLERATION in pod["spec"]["tolerations"]
-        assert all(VARIABLE in container["env"] for container in compiled.containers(pod))
+        assert all(VARIABLE in container["env"] for container in compiled.find_containers(pod))
 
 
 @pytest.mark.parametrize(
@@ -64,17 +66,17 @@ def test_all_pods_are_reached(path: Path) -> None:
 def test_strings_are_preserved(text: str, tmp_path: Path) -> None:
     given = {"annotations": {"note": text}, "env": [{"name": "TEXT", "value": text}]}
     chart = chartgen.compile({"pods": {"defaults": given}}).write(tmp_path / "chart")
-    for data in engine.objects(chart):
-        for pod in templates(data):
+    for data in engine.render_objects(chart):
+        for pod in find_pod_templates(data):
             assert pod["metadata"]["annotations"]["note"] == text
-            assert all(given["env"][0] in container["env"] for container in compiled.containers(pod))
+            assert all(given["env"][0] in container["env"] for container in compiled.find_containers(pod))
 
 
 @pytest.mark.slow
 def test_schema_has_all_workloads() -> None:
-    made = {workload for path in SETS for workload, _ in pods_of(compiled.chart(path))}
+    made = {workload for path in SETS for workload, _ in list_pods(compiled.get_chart(path))}
     assert made | {pods.DEFAULTS, pods.API_GATEWAY, pods.RESTRICTED} == {
-        *schema.document()["properties"]["pods"]["properties"]
+        *schema.load_full_schema()["properties"]["pods"]["properties"]
     }
 
 
@@ -106,7 +108,7 @@ def test_install_time_map_cannot_be_merged(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("strict", [True, False])
 def test_unknown_key_is_reported(strict: bool) -> None:
-    (one, *_) = checked(
-        [source.from_mapping({"pods": {"defaults": {"nodSelector": {"a": "b"}}}}, "v")], strict=strict
+    (one, *_) = check_sources(
+        [source.read_mapping({"pods": {"defaults": {"nodSelector": {"a": "b"}}}}, "v")], strict=strict
     ).findings
     assert (one.code, one.hint) == ("unknown-key", "did you mean pods.defaults.nodeSelector?")

@@ -18,7 +18,7 @@ from chartgen.findings import Rejected
 from chartgen.schema import templated
 from chartgen.values import source
 from tests.support import engine, strings
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 from tests.support.paths import ROOT
 
 Leaf = Callable[[str], str]
@@ -80,51 +80,53 @@ PLAIN: dict[str, Any] = {
 CONFIGS = ("extraConfig", "additionalConfig", "customExporterConfig")
 
 
-def place(path: str) -> strings.Place:
+def parse_path(path: str) -> strings.Place:
     out: list[str | int] = []
     for part in path.split("."):
         out += [part.removesuffix("[]"), 0] if part.endswith("[]") else [part]
     return tuple(out)
 
 
-PLACES = [place(path) for path in sorted(templated.paths())]
+PLACES = [parse_path(path) for path in sorted(templated.load_templated_paths())]
 OF_VAULT = ("global", "secretsBackend")
 
 
-def places(context: str) -> list[strings.Place]:
+def list_paths(context: str) -> list[strings.Place]:
     return [one for one in PLACES if (one[:2] == OF_VAULT) == (context == "vault")]
 
 
-def objects(given: Any, *, upgrade: bool = False) -> dict[str, Any]:
+def render_values(given: Any, *, upgrade: bool = False) -> dict[str, Any]:
     """Return the objects that Helm renders, by kind and name."""
-    return rendered(chartgen.compile(given, strict=False), upgrade=upgrade)
+    return render_chart(chartgen.compile(given, strict=False), upgrade=upgrade)
 
 
-def rendered(chart: chartgen.Chart, *, upgrade: bool = False) -> dict[str, Any]:
+def render_chart(chart: chartgen.Chart, *, upgrade: bool = False) -> dict[str, Any]:
     with tempfile.TemporaryDirectory() as folder:
-        found = engine.objects(chart.write(Path(folder) / "c"), release="mesh", namespace="consul", upgrade=upgrade)
-    return by_identity(found)
+        found = engine.render_objects(
+            chart.write(Path(folder) / "c"), release="mesh", namespace="consul", upgrade=upgrade
+        )
+    return index_by_identity(found)
 
 
-def by_identity(found: Iterable[dict[str, Any]]) -> dict[str, Any]:
+def index_by_identity(found: Iterable[dict[str, Any]]) -> dict[str, Any]:
     """Index objects by kind and name, removing checksums and parsing embedded JSON."""
     return {
-        f"{one['kind']}/{one['metadata']['name']}": comparable(one)
+        f"{one['kind']}/{one['metadata']['name']}": normalize(one)
         for one in found
         # contains the values verbatim; CRDs have no templates
         if one["metadata"]["name"] != "helm-values" and one["kind"] != "CustomResourceDefinition"
     }
 
 
-def comparable(node: Any) -> Any:
+def normalize(node: Any) -> Any:
     if isinstance(node, dict):
         return {
-            key: comparable(item)
+            key: normalize(item)
             for key, item in node.items()
             if not key.endswith("checksum") and item not in (None, "", {}, [])
         }
     if isinstance(node, list):
-        return [comparable(item) for item in node]
+        return [normalize(item) for item in node]
     if isinstance(node, str) and node.strip()[:1] in ("{", "["):
         try:
             return json.loads(node)
@@ -133,60 +135,60 @@ def comparable(node: Any) -> Any:
     return node
 
 
-def everywhere(name: str, spell: Callable[[Any, strings.Place], Any]) -> dict[str, Any]:
+def set_templated_values(name: str, spell: Callable[[Any, strings.Place], Any]) -> dict[str, Any]:
     """Return the set with each templated value in the given notation, plus the user's custom values."""
-    given = {**BASES[name], "mine": {str(number): plain(one) for number, one in enumerate(PLACES)}}
-    for one in places(name):
-        given = strings.put(given, one, spell(plain(one), one))
+    given = {**BASES[name], "mine": {str(number): get_plain_value(one) for number, one in enumerate(PLACES)}}
+    for one in list_paths(name):
+        given = strings.put(given, one, spell(get_plain_value(one), one))
     return given
 
 
-def plain(at: strings.Place) -> Any:
+def get_plain_value(at: strings.Place) -> Any:
     return PLAIN[str(at[-1])]
 
 
 @cache
-def yardstick(name: str, *, upgrade: bool = False) -> dict[str, Any]:
-    return objects(everywhere(name, lambda data, _: data), upgrade=upgrade)
+def render_reference(name: str, *, upgrade: bool = False) -> dict[str, Any]:
+    return render_values(set_templated_values(name, lambda data, _: data), upgrade=upgrade)
 
 
-def block(data: Any, leaf: Leaf, indent: str = "") -> str:
+def format_block(data: Any, leaf: Leaf, indent: str = "") -> str:
     """Format block YAML, with `leaf` formatting each scalar and key."""
     if isinstance(data, dict) and data:
         return "".join(
             f"{indent}{key}: {inner}\n" if not nested else f"{indent}{key}:\n{inner}"
             for key, item in data.items()
             for nested in [isinstance(item, (dict, list)) and bool(item)]
-            for inner in [block(item, leaf, indent + "  ") if nested else scalar(item, leaf)]
+            for inner in [format_block(item, leaf, indent + "  ") if nested else format_scalar(item, leaf)]
         )
     if isinstance(data, list) and data:
         return "".join(
-            indent + "- " + block(item, leaf, indent + "  ").lstrip() if isinstance(item, dict)
-            else f"{indent}- {scalar(item, leaf)}\n" for item in data
+            indent + "- " + format_block(item, leaf, indent + "  ").lstrip() if isinstance(item, dict)
+            else f"{indent}- {format_scalar(item, leaf)}\n" for item in data
         )  # fmt: skip
-    return scalar(data, leaf)
+    return format_scalar(data, leaf)
 
 
-def scalar(data: Any, leaf: Leaf) -> str:
+def format_scalar(data: Any, leaf: Leaf) -> str:
     return leaf(data) if isinstance(data, str) else json.dumps(data)
 
 
-def flow(data: Any, leaf: Leaf) -> str:
+def format_flow(data: Any, leaf: Leaf) -> str:
     """Format JSON, with `leaf` formatting each string."""
     if isinstance(data, dict):
-        return "{" + ", ".join(f"{json.dumps(key)}: {flow(item, leaf)}" for key, item in data.items()) + "}"
+        return "{" + ", ".join(f"{json.dumps(key)}: {format_flow(item, leaf)}" for key, item in data.items()) + "}"
     if isinstance(data, list):
-        return "[" + ", ".join(flow(item, leaf) for item in data) + "]"
-    return scalar(data, leaf)
+        return "[" + ", ".join(format_flow(item, leaf) for item in data) + "]"
+    return format_scalar(data, leaf)
 
 
-def quoted_keys(data: Any, leaf: Leaf, indent: str = "") -> str:
+def format_with_quoted_keys(data: Any, leaf: Leaf, indent: str = "") -> str:
     if isinstance(data, dict):
-        return block({json.dumps(key): item for key, item in data.items()}, leaf, indent)
-    return block(data, leaf, indent)
+        return format_block({json.dumps(key): item for key, item in data.items()}, leaf, indent)
+    return format_block(data, leaf, indent)
 
 
-def of_release(text: str) -> str:
+def template_release_name(text: str) -> str:
     return text.replace("mesh", "{{ .Release.Name }}")
 
 
@@ -195,74 +197,74 @@ Spelling = Callable[[Any, strings.Place], str]
 SPELLINGS: dict[str, tuple[Spelling, Spelling]] = {}
 
 
-def spelling(name: str, leaf: Leaf, write: Callable[[Any, Leaf], str] = block, around: str = "{}") -> None:
+def add_notation(name: str, leaf: Leaf, write: Callable[[Any, Leaf], str] = format_block, around: str = "{}") -> None:
     SPELLINGS[name] = (
         lambda data, _: around.replace("{}", write(data, leaf), 1),
-        lambda data, _: around.replace("{}", flow(data, leaf) + "\n", 1),
+        lambda data, _: around.replace("{}", format_flow(data, leaf) + "\n", 1),
     )
 
 
-def shaped(name: str, text: str) -> None:
+def add_action_notation(name: str, text: str) -> None:
     """Add a notation in which one action produces the whole value. NUMBER is the index of the value."""
     filled: Spelling = lambda _, at: text.replace("NUMBER", str(PLACES.index(at)))  # noqa: E731
     in_json = filled if "Json" in text else lambda data, at: filled(data, at).replace("toYaml", "toJson")
     SPELLINGS[name] = filled, in_json
 
 
-spelling("the release's name in quotes", lambda text: json.dumps(of_release(text)))
-spelling("keys in quotes", lambda text: json.dumps(of_release(text)), quoted_keys)
-spelling("an action for each scalar", lambda text: f"{{{{ {json.dumps(text)} | quote }}}}")
-spelling("raw strings", lambda text: f"{{{{ `{json.dumps(text)}` }}}}")
-spelling("JSON text", lambda text: json.dumps(of_release(text)), flow)
-spelling("actions in flow lists", lambda text: f"{{{{ {json.dumps(text)} | toJson }}}}", flow)
-spelling("printf", lambda text: f'{{{{ printf "%q" {json.dumps(text)} }}}}')
-spelling("trim markers", lambda text: f'{{{{- print " " ({json.dumps(text)} | quote) -}}}}\n', flow)
-spelling("if around all", json.dumps, around="{{- if true }}\n{}{{- end }}\n")
-spelling("if of the installation", json.dumps, around="{{ if .Release.Name | hasPrefix `x` | not }}\n{}{{ end }}\n")
-spelling(
+add_notation("the release's name in quotes", lambda text: json.dumps(template_release_name(text)))
+add_notation("keys in quotes", lambda text: json.dumps(template_release_name(text)), format_with_quoted_keys)
+add_notation("an action for each scalar", lambda text: f"{{{{ {json.dumps(text)} | quote }}}}")
+add_notation("raw strings", lambda text: f"{{{{ `{json.dumps(text)}` }}}}")
+add_notation("JSON text", lambda text: json.dumps(template_release_name(text)), format_flow)
+add_notation("actions in flow lists", lambda text: f"{{{{ {json.dumps(text)} | toJson }}}}", format_flow)
+add_notation("printf", lambda text: f'{{{{ printf "%q" {json.dumps(text)} }}}}')
+add_notation("trim markers", lambda text: f'{{{{- print " " ({json.dumps(text)} | quote) -}}}}\n', format_flow)
+add_notation("if around all", json.dumps, around="{{- if true }}\n{}{{- end }}\n")
+add_notation("if of the installation", json.dumps, around="{{ if .Release.Name | hasPrefix `x` | not }}\n{}{{ end }}\n")
+add_notation(
     "else of the installation",
     json.dumps,
     around="{{ if .Release.Revision | lt 5 }}a: b{{ else }}\n{}{{ end }}\n",
 )
-spelling(
+add_notation(
     "a variable",
     lambda text: "{{ $x | replace `text` " + json.dumps(text) + " | quote }}",
     around="{{- $x := `text` }}\n{}",
 )
-spelling(
+add_notation(
     "with",
     lambda text: "{{ if not $.Values.mine }}x{{ end }}" + json.dumps(text),
     around="{{ with .Values.mine }}\n{}{{ end }}",
 )
-spelling("a range of one", json.dumps, around="{{ range list 1 }}\n{}{{ end }}")
-spelling("a template of its own", json.dumps, around='{{ define "mine" }}\n{}{{ end }}{{ template "mine" . }}')
-spelling(
+add_notation("a range of one", json.dumps, around="{{ range list 1 }}\n{}{{ end }}")
+add_notation("a template of its own", json.dumps, around='{{ define "mine" }}\n{}{{ end }}{{ template "mine" . }}')
+add_notation(
     "include of its own",
     json.dumps,
     around='{{ define "mine" }}\n{}{{ end }}{{ include "mine" . | nindent 2 }}',
 )
-spelling("comments", json.dumps, around="{{- /* a comment with }} in it */ -}}\n{}{{/* and one at the end */}}")
-spelling(
+add_notation("comments", json.dumps, around="{{- /* a comment with }} in it */ -}}\n{}{{/* and one at the end */}}")
+add_notation(
     "an action that only Helm works out",
     json.dumps,
     around="{{ if regexMatch `z$` .Release.Name | not }}\n{}{{ end }}",
 )
-spelling("of the cluster", json.dumps, around="{{ if not (lookup `v1` `Secret` `a` `b`) }}\n{}{{ end }}")
-spelling("windows line ends", json.dumps, around="{{- if true }}\r\n{}{{- end }}\r\n")
-spelling("single quotes", lambda text: f"'{of_release(text)}'")
+add_notation("of the cluster", json.dumps, around="{{ if not (lookup `v1` `Secret` `a` `b`) }}\n{}{{ end }}")
+add_notation("windows line ends", json.dumps, around="{{- if true }}\r\n{}{{- end }}\r\n")
+add_notation("single quotes", lambda text: f"'{template_release_name(text)}'")
 SPELLINGS["single quotes"] = SPELLINGS["single quotes"][0], SPELLINGS["JSON text"][1]
-shaped("toYaml", '{{ toYaml (index .Values.mine "NUMBER") | nindent 2 }}')
-shaped("toYaml in a pipeline", '{{ index .Values.mine "NUMBER" | toYaml }}')
-shaped("toJson", '{{ get .Values.mine "NUMBER" | toJson }}')
-shaped("tpl", '{{ tpl (toYaml (index .Values.mine "NUMBER")) . }}')
-shaped("with toJson", '{{ with index .Values.mine "NUMBER" }}{{ toJson . }}{{ end }}')
-shaped(
+add_action_notation("toYaml", '{{ toYaml (index .Values.mine "NUMBER") | nindent 2 }}')
+add_action_notation("toYaml in a pipeline", '{{ index .Values.mine "NUMBER" | toYaml }}')
+add_action_notation("toJson", '{{ get .Values.mine "NUMBER" | toJson }}')
+add_action_notation("tpl", '{{ tpl (toYaml (index .Values.mine "NUMBER")) . }}')
+add_action_notation("with toJson", '{{ with index .Values.mine "NUMBER" }}{{ toJson . }}{{ end }}')
+add_action_notation(
     "an own value through the engine",
     '{{ if .Release.IsInstall }}{{ end }}{{ toJson (index .Values.mine "NUMBER") }}',
 )
 
 
-def spelt(name: str) -> Callable[[Any, strings.Place], Any]:
+def make_notation(name: str) -> Callable[[Any, strings.Place], Any]:
     in_yaml, in_json = SPELLINGS[name]
     return lambda data, at: (in_json if at[-1] in CONFIGS else in_yaml)(data, at)
 
@@ -275,8 +277,8 @@ def test_every_templated_value_reaches_an_object(context: str) -> None:
         mark = {f"zq{PLACES.index(at)}z": "x"}
         return [mark] if isinstance(data, list) else mark
 
-    reached = strings.markers(objects(everywhere(context, marked)))
-    silent = [one for number, one in enumerate(PLACES) if one in places(context) and number not in reached]
+    reached = strings.find_markers(render_values(set_templated_values(context, marked)))
+    silent = [one for number, one in enumerate(PLACES) if one in list_paths(context) and number not in reached]
     # the gateway's own values replace them
     assert [one for one in silent if "defaults" not in one] == []
 
@@ -286,9 +288,9 @@ def test_every_templated_value_reaches_an_object(context: str) -> None:
 @pytest.mark.parametrize("name", SPELLINGS)
 def test_each_notation_equals_the_plain_form(name: str, context: str) -> None:
     """This holds in Helm and in `render`, which reports templates that it cannot evaluate."""
-    chart = chartgen.compile(everywhere(context, spelt(name)), strict=False)
-    made = rendered(chart)
-    wanted = yardstick(context)
+    chart = chartgen.compile(set_templated_values(context, make_notation(name)), strict=False)
+    made = render_chart(chart)
+    wanted = render_reference(context)
     assert made.keys() == wanted.keys()
     for identity, one in wanted.items():
         assert made[identity] == one, identity
@@ -299,7 +301,7 @@ def test_each_notation_equals_the_plain_form(name: str, context: str) -> None:
         assert [one.code for one in rejected.diagnostics] == ["needs-helm"]
         assert name in ONLY_HELM
     else:
-        assert by_identity(printed) == made
+        assert index_by_identity(printed) == made
         assert name not in ONLY_HELM
 
 
@@ -309,12 +311,12 @@ ONLY_HELM = (
 )  # fmt: skip
 
 
-def findings(text: str, *, strict: bool = True) -> list[tuple[str, str]]:
+def list_findings(text: str, *, strict: bool = True) -> list[tuple[str, str]]:
     """Return the code and underlined text of each finding."""
     read = [source.read_text(text, "values.yaml")]
     return [
         (one.code, one.spans[0].text[one.spans[0].column - 1 : one.spans[0].end_column - 1])
-        for one in checked(read, strict=strict).findings
+        for one in check_sources(read, strict=strict).findings
         if one.severity != "note"
     ]
 
@@ -336,7 +338,7 @@ def findings(text: str, *, strict: bool = True) -> list[tuple[str, str]]:
     ],
 )
 def test_templates_valid_in_the_official_chart_are_accepted(text: str) -> None:
-    assert findings(text) == []
+    assert list_findings(text) == []
 
 
 def test_templates_of_disabled_components_are_not_evaluated() -> None:
@@ -344,7 +346,7 @@ def test_templates_of_disabled_components_are_not_evaluated() -> None:
         "server: {enabled: false}\nexternalServers: {enabled: true, hosts: [a.example], httpsPort: 8500}\nui: {enabled: false}\n"
         "client: {annotations: '{{ nosuch }}'}"
     )
-    assert [code for code, _ in findings(text)] == ["settings-of-what-is-off"]
+    assert [code for code, _ in list_findings(text)] == ["settings-of-what-is-off"]
 
 
 @pytest.mark.parametrize(
@@ -368,14 +370,14 @@ def test_templates_of_disabled_components_are_not_evaluated() -> None:
     ],
 )  # fmt: skip
 def test_invalid_template_is_reported(text: str, code: str, shown: str) -> None:
-    found = findings(text)
+    found = list_findings(text)
     assert [one for one, _ in found] == [code]
     assert found[0][1].startswith(shown) or found[0][1] == shown
 
 
 @pytest.mark.parametrize("key", ["annotations", "tolerations", "affinity", "nodeSelector", "resources", "extraConfig"])
 def test_template_that_only_helm_can_evaluate_is_accepted(key: str) -> None:
-    write = flow if key in CONFIGS else block
+    write = format_flow if key in CONFIGS else format_block
     text = "{{ if .Release.IsInstall }}\n" + write(PLAIN[key], json.dumps) + "\n{{ end }}"
     assert chartgen.compile({"server": {key: text}}).diagnostics == ()
 
@@ -389,8 +391,10 @@ def test_custom_value_is_baked_into_the_chart() -> None:
 @pytest.mark.parametrize("wrapped", ['"{"log_level": "DEBUG"}"', '""', ' "{"log_level": "DEBUG"}"\n'])
 def test_quotes_around_extra_config_are_stripped(wrapped: str) -> None:
     """The official chart documents such quotes for --set, and strips them."""
-    read = [source.from_mapping({"server": {"extraConfig": wrapped}})]
-    assert [one.code for one in checked(read).findings] == []
+    read = [source.read_mapping({"server": {"extraConfig": wrapped}})]
+    assert [one.code for one in check_sources(read).findings] == []
     config = chartgen.compile({"server": {"extraConfig": wrapped}})
-    text = rendered(config)["ConfigMap/mesh-consul-server-tmp-extra-config"]["data"].get("extra-from-values.json", "")
+    text = render_chart(config)["ConfigMap/mesh-consul-server-tmp-extra-config"]["data"].get(
+        "extra-from-values.json", ""
+    )
     assert text == ({"log_level": "DEBUG"} if "log" in wrapped else "")

@@ -25,11 +25,11 @@ import pytest
 from chartgen import Rejected, report, rules
 from chartgen.findings import Finding, Span
 from chartgen.report import formats, terminal
-from chartgen.report.finding import with_lines
-from chartgen.report.fingerprint import fingerprints
+from chartgen.report.finding import attach_fallback_locations
+from chartgen.report.fingerprint import compute_fingerprints
 from chartgen.schema import bundled_paths
 from chartgen.values import source
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 from tests.support.paths import ROOT, TESTS
 
 # chartgen imports a format when it is needed
@@ -51,17 +51,17 @@ ESCAPE = re.compile(r"\x1b\[[0-9;]*m")
 
 
 @cache
-def findings() -> tuple[Finding, ...]:
+def collect_findings() -> tuple[Finding, ...]:
     """Return the findings of all rejected cases."""
     found: list[Finding] = []
     for folder in CASES:
         try:
             read = source.read_text((folder / "values.yaml").read_bytes(), f"{folder.name}/values.yaml")
-            found += checked([read]).findings
+            found += check_sources([read]).findings
         except Rejected as rejected:
             found += rejected.diagnostics
     for text in BROKEN:
-        found += told(text, "broken.yaml")
+        found += check_text(text, "broken.yaml")
     try:
         source.read_file("no-such-file.yaml")
     except Rejected as rejected:
@@ -69,14 +69,14 @@ def findings() -> tuple[Finding, ...]:
     return tuple(found)
 
 
-def told(text: str, name: str = "values.yaml") -> tuple[Finding, ...]:
+def check_text(text: str, name: str = "values.yaml") -> tuple[Finding, ...]:
     try:
-        return checked([source.read_text(text.encode(), name)]).findings
+        return check_sources([source.read_text(text.encode(), name)]).findings
     except Rejected as rejected:
         return rejected.diagnostics
 
 
-def width(text: str) -> int:
+def measure_width(text: str) -> int:
     return sum(
         0 if unicodedata.combining(char) else 2 if unicodedata.east_asian_width(char) in "WF" else 1 for char in text
     )
@@ -84,23 +84,23 @@ def width(text: str) -> int:
 
 @pytest.mark.parametrize("form", formats.FORMATS)
 def test_each_format_names_all_findings(form: str) -> None:
-    text = formats.format_findings(form, findings())
-    assert [finding.code for finding in findings() if finding.code not in text] == []
+    text = formats.format_findings(form, collect_findings())
+    assert [finding.code for finding in collect_findings() if finding.code not in text] == []
 
 
 def test_cases_provide_many_findings() -> None:
-    assert len(findings()) > 100
-    assert {one.severity for one in findings()} == {"error", "warning", "note"}
+    assert len(collect_findings()) > 100
+    assert {one.severity for one in collect_findings()} == {"error", "warning", "note"}
 
 
 def test_json_follows_its_schema() -> None:
     wanted = json.loads((bundled_paths.SCHEMA / "report.schema.json").read_text(encoding="utf-8"))
     jsonschema.Draft7Validator.check_schema(wanted)
-    data = json.loads(report.json.format_findings(findings()))
+    data = json.loads(report.json.format_findings(collect_findings()))
     assert [error.message for error in jsonschema.Draft7Validator(wanted).iter_errors(data)] == []
     assert data["version"] == report.json.VERSION == wanted["properties"]["version"]["const"]
     notes = sum(one["severity"] == "note" for one in data["diagnostics"])
-    assert data["errors"] + data["warnings"] + notes == len(data["diagnostics"]) == len(findings())
+    assert data["errors"] + data["warnings"] + notes == len(data["diagnostics"]) == len(collect_findings())
     spans = [span for one in data["diagnostics"] for span in one["spans"]]
     assert [span for span in spans if span["endColumn"] < span["column"]] == []
     assert any(one["code"] == "file-not-found" and one["spans"] for one in data["diagnostics"])
@@ -113,7 +113,7 @@ def test_json_follows_its_schema() -> None:
 def test_sarif_follows_the_standard() -> None:
     wanted = json.loads((TESTS / "data" / "sarif-2.1.0.schema.json").read_text(encoding="utf-8"))
     flag = Finding("bad-set-syntax", "no", path=("server",), spans=(Span("--set server", 1, 1),))
-    everything = [*findings(), flag, Finding("unknown-key", "no place")]
+    everything = [*collect_findings(), flag, Finding("unknown-key", "no place")]
     data = json.loads(report.sarif.format_findings(everything))
     assert [error.message for error in jsonschema.Draft4Validator(wanted).iter_errors(data)] == []
     (run,) = data["runs"]
@@ -123,7 +123,7 @@ def test_sarif_follows_the_standard() -> None:
         rule = known[result["ruleIndex"]]
         assert rule["id"] == result["ruleId"]
         assert rule["help"]["markdown"].startswith(f"# {rule['id']}\n")
-    assert len({json.dumps(one["partialFingerprints"]) for one in run["results"]}) > len(findings()) * 0.9
+    assert len({json.dumps(one["partialFingerprints"]) for one in run["results"]}) > len(collect_findings()) * 0.9
 
 
 def test_sarif_locations_suit_code_scanning(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -134,7 +134,7 @@ def test_sarif_locations_suit_code_scanning(tmp_path: Path, monkeypatch: pytest.
         ("/elsewhere/values.yaml", "file:///elsewhere/values.yaml"),
         ("./x/../values.yaml", "x/../values.yaml"),
     ):
-        log = json.loads(report.sarif.format_findings(told("server:\n  replica: 3\n", name)))
+        log = json.loads(report.sarif.format_findings(check_text("server:\n  replica: 3\n", name)))
         (place,) = log["runs"][0]["results"][0]["locations"]
         assert place["physicalLocation"]["artifactLocation"]["uri"] == uri
         assert place["physicalLocation"]["region"] == {"startLine": 2, "startColumn": 3, "endColumn": 10}
@@ -143,7 +143,9 @@ def test_sarif_locations_suit_code_scanning(tmp_path: Path, monkeypatch: pytest.
 
 def test_flag_is_a_logical_location() -> None:
     flag = Finding("unknown-key", "no", path=("a",), spans=(Span("--set a=1", 1, 1),))
-    (result,) = json.loads(report.sarif.format_findings(with_lines([flag], ["values.yaml"])))["runs"][0]["results"]
+    (result,) = json.loads(report.sarif.format_findings(attach_fallback_locations([flag], ["values.yaml"])))["runs"][0][
+        "results"
+    ]
     (place,) = result["locations"]
     assert place["logicalLocations"] == [{"fullyQualifiedName": "a", "kind": "member"}]
     assert place["physicalLocation"]["artifactLocation"] == {"uri": "values.yaml"}
@@ -152,8 +154,8 @@ def test_flag_is_a_logical_location() -> None:
 
 
 def test_github_has_one_annotation_per_finding() -> None:
-    lines = report.github.format_findings(findings()).splitlines()
-    assert len(lines) == len(findings())
+    lines = report.github.format_findings(collect_findings()).splitlines()
+    assert len(lines) == len(collect_findings())
     form = re.compile(
         r"::(error|warning) file=[^,:]+,line=\d+,col=\d+(,endColumn=\d+)?,title=[a-z0-9-]+::[^\r\n]+"
         r"|::notice title=rules-wait::[^\r\n]+"
@@ -171,7 +173,7 @@ def test_github_escapes_command_delimiters() -> None:
 def test_gitlab_entries_suit_code_quality() -> None:
     """Entries have the keys that GitLab requires, and unique fingerprints."""
     flag = Finding("bad-set-syntax", "no", path=("server",), spans=(Span("--set server", 1, 1),))
-    everything = [*findings(), flag, Finding("unknown-key", "no place")]
+    everything = [*collect_findings(), flag, Finding("unknown-key", "no place")]
     data = json.loads(report.gitlab.format_findings(everything))
     assert len({entry["fingerprint"] for entry in data}) == len(data) == len(everything)
     for entry in data:
@@ -182,17 +184,17 @@ def test_gitlab_entries_suit_code_quality() -> None:
 
 
 def test_fingerprints_stay_when_lines_move() -> None:
-    before, after = (told(f"{'# a' * moved}\nserver:\n  replica: 3\n") for moved in (0, 1))
+    before, after = (check_text(f"{'# a' * moved}\nserver:\n  replica: 3\n") for moved in (0, 1))
     marks = [json.loads(report.gitlab.format_findings(each))[0]["fingerprint"] for each in (before, after)]
     assert marks[0] == marks[1]
 
 
 def test_fingerprints_do_not_depend_on_the_wording() -> None:
     """Two findings about the same value in a file still have distinct IDs."""
-    old = told("server:\n  replica: 3\n")
+    old = check_text("server:\n  replica: 3\n")
     new = [replace(finding, message="other words", hint="another hint") for finding in old]
-    assert fingerprints(new) == fingerprints(old)
-    assert len(set(fingerprints([*old, *new]))) == 2 * len(old)
+    assert compute_fingerprints(new) == compute_fingerprints(old)
+    assert len(set(compute_fingerprints([*old, *new]))) == 2 * len(old)
 
 
 def test_sarif_has_the_fingerprints_of_older_versions() -> None:
@@ -203,12 +205,12 @@ def test_sarif_has_the_fingerprints_of_older_versions() -> None:
     assert result["partialFingerprints"] == {
         "chartgen/v1": "5b95a38c42a86905b6e7f70d28227db2",
         "chartgen/v2": "8318b1a3b71d69352a99420a86f28c28",
-        "chartgen/v3": fingerprints([finding])[0],
+        "chartgen/v3": compute_fingerprints([finding])[0],
     }
 
 
 def test_rdjson_counts_columns_in_bytes() -> None:
-    (first, *_) = told('server:\n  "数量": 3\n')
+    (first, *_) = check_text('server:\n  "数量": 3\n')
     data = json.loads(report.rdjson.format_findings([first, Finding("x", "no place")]))
     assert data["source"]["name"] == "chartgen"
     placed, other = sorted(data["diagnostics"], key=lambda entry: entry["code"]["value"])
@@ -224,8 +226,8 @@ def test_rdjson_counts_columns_in_bytes() -> None:
 
 
 def test_concise_has_one_line_per_finding() -> None:
-    lines = report.concise.format_findings(findings()).splitlines()
-    assert len(lines) == len(findings())
+    lines = report.concise.format_findings(collect_findings()).splitlines()
+    assert len(lines) == len(collect_findings())
     form = re.compile(r"([^:]+(:\d+:\d+)?: (error|warning)\[[a-z0-9-]+\]|note\[rules-wait\]) [^\r\n]+")
     assert [line for line in lines if not form.fullmatch(line)] == []
 
@@ -249,22 +251,22 @@ def test_color_in_a_pipe_follows_the_options(
         monkeypatch.delenv(name, raising=False)
     for name, value in environment.items():
         monkeypatch.setenv(name, value)
-    assert terminal.wants_colour(io.StringIO(), wish) is coloured
+    assert terminal.should_use_color(io.StringIO(), wish) is coloured
 
 
 @pytest.mark.parametrize(("said", "width"), [("72", 72), ("", 120), ("wide", 120), ("0", 120)])
 def test_width_in_a_pipe_follows_columns(said: str, width: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", said)
-    assert terminal.columns(io.StringIO()) == width
+    assert terminal.get_terminal_width(io.StringIO()) == width
 
 
 def test_junit_counts_are_correct() -> None:
-    root = ElementTree.fromstring(report.junit.format_findings(findings()))
+    root = ElementTree.fromstring(report.junit.format_findings(collect_findings()))
     (suite,) = root
     cases = list(suite)
     failures = [case for case in cases if case.find("failure") is not None]
     assert (root.tag, suite.tag, {case.tag for case in cases}) == ("testsuites", "testsuite", {"testcase"})
-    assert int(suite.get("tests", "")) == len(cases) == len(findings())
+    assert int(suite.get("tests", "")) == len(cases) == len(collect_findings())
     assert int(suite.get("failures", "")) == len(failures) > 0
     assert all(case.get("classname") and case.get("name") for case in cases)
     assert all(failure.get("message") and failure.get("type") for case in failures for failure in case)
@@ -301,18 +303,18 @@ def test_junit_escapes_any_text() -> None:
 @pytest.mark.parametrize("columns", [120, 80, 40])
 def test_underline_is_aligned_with_its_text(line: str, marked: str | None, columns: int) -> None:
     text = f"server:\n{line}\n" if marked else f"server:\n  extraLabels: {{}}\nclient:{line}\n"
-    (first, *_) = told(text)
+    (first, *_) = check_text(text)
     shown = report.text.format_findings([first], width=columns).splitlines()
     place = next(number for number, row in enumerate(shown) if "^" in row)
     above, below = shown[place - 1], shown[place]
-    assert width(above) <= columns and width(below) <= columns
+    assert measure_width(above) <= columns and measure_width(below) <= columns
     start, end = below.index("^"), below.rindex("^") + 1
     # the characters above the marks
     column, cells = 0, ""
     for char in above:
         if start <= column < end:
             cells += char
-        column += width(char)
+        column += measure_width(char)
     wanted = marked or str(first.path[-1])
     assert wanted.startswith(cells.rstrip()[:5]) and cells.strip()
     assert wanted == cells or len(wanted) > columns - 10
@@ -328,7 +330,7 @@ def test_control_characters_in_values_are_escaped(odd: str) -> None:
     assert odd not in shown and not re.search(r"[\x00-\x09\x0b-\x1f\x7f-\x9f\u202e\u2028]", shown)
 
 
-def in_a_terminal(columns: int, *arguments: str, **environment: str) -> str:
+def run_in_terminal(columns: int, *arguments: str, **environment: str) -> str:
     """Return the program's output in a terminal of the given width."""
     ours, theirs = pty.openpty()
     ioctl(theirs, termios.TIOCSWINSZ, struct.pack("HHHH", 24, columns, 0, 0))
@@ -358,16 +360,16 @@ def in_a_terminal(columns: int, *arguments: str, **environment: str) -> str:
 def test_terminal_output_is_colored(columns: int, tmp_path: Path) -> None:
     file = tmp_path / "v.yaml"
     file.write_text(f"server:\n  replicas: {'x' * 200}\n")
-    shown = in_a_terminal(columns, "check", str(file))
+    shown = run_in_terminal(columns, "check", str(file))
     assert "\x1b[31;1merror\x1b[0m[wrong-type]" in shown
     excerpt = [ESCAPE.sub("", line) for line in shown.splitlines() if "|" in line]
     assert len(excerpt) == 3 and max(map(len, excerpt)) == columns
-    plain = in_a_terminal(columns, "check", str(file), NO_COLOR="1")
+    plain = run_in_terminal(columns, "check", str(file), NO_COLOR="1")
     assert "\x1b" not in plain
     assert ESCAPE.sub("", shown) == plain
 
 
-def codes_in_use() -> set[str]:
+def list_used_codes() -> set[str]:
     """Return the string literals in the source that are used as finding codes."""
     found = set()
     for path in (ROOT / "chartgen").rglob("*.py"):
@@ -384,7 +386,7 @@ def codes_in_use() -> set[str]:
 
 
 def test_each_used_code_is_defined() -> None:
-    assert {"unknown-key", "yaml-syntax", "alias-bomb"} <= codes_in_use()
-    known = rules.kinds().keys()
-    assert codes_in_use() - known == set()
-    assert {one.code for one in findings()} - known == set()
+    assert {"unknown-key", "yaml-syntax", "alias-bomb"} <= list_used_codes()
+    known = rules.list_finding_kinds().keys()
+    assert list_used_codes() - known == set()
+    assert {one.code for one in collect_findings()} - known == set()

@@ -15,7 +15,7 @@ from chartgen import compile
 from chartgen.findings import Fix
 from chartgen.rewrite import fix
 from chartgen.values import source
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 from tests.support.commands import run_chartgen
 from tests.support.sampling import sample_size
 
@@ -30,20 +30,20 @@ client:
 """
 
 
-def mended(text: str) -> str:
-    findings = checked([source.read_text(text, "values.yaml")]).findings
-    return fix.apply(text, [one.mend for one in findings if one.mend is not None])
+def apply_safe_fixes(text: str) -> str:
+    findings = check_sources([source.read_text(text, "values.yaml")]).findings
+    return fix.apply_fixes(text, [one.mend for one in findings if one.mend is not None])
 
 
 def test_safe_fixes_keep_comments_and_order() -> None:
-    once = mended(TEXT)
+    once = apply_safe_fixes(TEXT)
     assert "# our servers" in once
     assert "# three of them" in once
     assert "# on every node" in once
     assert "enabled: true" in once
     assert list(source.read_text(once, "v").data) == ["server", "client"]
     # the key is fixed first; its value can only be validated afterward
-    assert source.read_text(mended(once), "v").data["server"]["replicas"] == 3
+    assert source.read_text(apply_safe_fixes(once), "v").data["server"]["replicas"] == 3
 
 
 RIGHT = """\
@@ -79,7 +79,7 @@ SLIPS = {
 def test_fixed_typos_render_like_the_correct_keys(secure: bool) -> None:
     right = RIGHT if secure else re.sub("  (tls|acls): .*\n", "", RIGHT)
     wrong = re.sub(r"\w+(?=:)", lambda key: SLIPS.get(key[0], key[0]), right)
-    after, done, _ = fix.fixed(wrong, "values.yaml")
+    after, done, _ = fix.fix_text(wrong, "values.yaml")
     assert len(done) == sum(len(re.findall(rf"\b{slip}:", wrong)) for slip in SLIPS.values())
     objects = [list(compile(source.read_text(text, "v").data).objects()) for text in (after, right)]
     assert objects[0] == objects[1]
@@ -87,19 +87,19 @@ def test_fixed_typos_render_like_the_correct_keys(secure: bool) -> None:
 
 def test_valid_text_is_left_alone() -> None:
     text = "server:   {replicas: 3}  # odd spacing\n"
-    assert mended(text) == text
+    assert apply_safe_fixes(text) == text
 
 
 @pytest.mark.parametrize(
     "text", ["server:\n  zzzzzz: 1\n", "global:\n  logLevel: chatty\n", "global:\n  logLevel: infos\n"]
 )
 def test_uncertain_fix_is_not_applied(text: str) -> None:
-    assert mended(text) == text
+    assert apply_safe_fixes(text) == text
 
 
 def test_spelling_from_other_charts_is_converted() -> None:
     text = "global:\n  logLevel: warning  # loud\nserver:\n  logLevel: 'Verbose'\n"
-    assert mended(text) == "global:\n  logLevel: warn  # loud\nserver:\n  logLevel: debug\n"
+    assert apply_safe_fixes(text) == "global:\n  logLevel: warn  # loud\nserver:\n  logLevel: debug\n"
 
 
 @pytest.mark.slow
@@ -114,7 +114,7 @@ def test_hundreds_of_typos_are_fixed_in_one_run(monkeypatch: pytest.MonkeyPatch)
         return read(text, name, **options)
 
     monkeypatch.setattr(source, "read_text", counted)
-    after, done, left = fix.fixed(text, "values.yaml")
+    after, done, left = fix.fix_text(text, "values.yaml")
     right = text.replace("replica:", "replicas:").replace("'2'", "2").replace("typ:", "type:")
     assert (after, len(done), left) == (right, 900, ())
     assert len(times) < 20
@@ -124,7 +124,7 @@ def test_inapplicable_fix_does_not_block_others() -> None:
     text = "a: '1'\nb: &b '2'\nc: *b\nd: '4'\ne: {f: 1}\n"
     mends = [Fix("replace", (key,), 0) for key in "abcd"]
     mends += [Fix("rename", ("a",), "d"), Fix("move", ("e", "f"), ("g", "f"))]
-    assert fix.apply(text, mends) == "a: 0\nb: &b '2'\nc: *b\nd: 0\ng:\n  f: 1\n"
+    assert fix.apply_fixes(text, mends) == "a: 0\nb: &b '2'\nc: *b\nd: 0\ng:\n  f: 1\n"
 
 
 def test_diff_option_writes_nothing(tmp_path: Path) -> None:
@@ -250,7 +250,7 @@ extra: *inject
 @pytest.mark.parametrize("mark", ["", "\ufeff"], ids=["plain", "with a mark"])
 @pytest.mark.parametrize("newline", ["\n", "\r\n"], ids=["lf", "crlf"])
 def test_only_affected_lines_change(newline: str, mark: str, title: str) -> None:
-    after = fix.apply(mark + (title + ODD).replace("\n", newline), MOVES)
+    after = fix.apply_fixes(mark + (title + ODD).replace("\n", newline), MOVES)
     assert after.removeprefix(mark).replace(newline, "\n") == title + MOVED
     assert after.startswith(mark) and "\n" not in after.replace(newline, "")
 
@@ -269,12 +269,12 @@ def test_only_affected_lines_change(newline: str, mark: str, title: str) -> None
     ids=["anchor", "alias", "first of an item", "taken", "gone", "block", "name taken"],
 )
 def test_unsafe_edit_is_skipped(text: str, mend: Fix) -> None:
-    assert fix.apply(text, [mend]) == text
+    assert fix.apply_fixes(text, [mend]) == text
 
 
 def test_emptied_section_is_removed() -> None:
     """An empty section is null, which would remove the defaults."""
-    assert fix.apply("a:\n  b:\n    c: 1\nd: 1\n", [Fix("remove", ("a", "b", "c"))]) == "d: 1\n"
+    assert fix.apply_fixes("a:\n  b:\n    c: 1\nd: 1\n", [Fix("remove", ("a", "b", "c"))]) == "d: 1\n"
 
 
 VALUE = st.one_of(st.booleans(), st.integers(), st.none(), st.text("ab: #'\"|\n", max_size=6))
@@ -288,36 +288,36 @@ def test_move_is_atomic(tree: dict[str, Any], data: st.DataObject) -> None:
     text = yaml.dump(tree, indent=data.draw(st.integers(2, 4)), default_flow_style=data.draw(st.booleans()))
     path, target = (tuple(data.draw(st.lists(st.sampled_from("abcd"), min_size=1, max_size=3))) for _ in "ab")
     before = source.read_text(text, "v").data
-    after = source.read_text(fix.apply(text, [Fix("move", path, target)]), "v").data
+    after = source.read_text(fix.apply_fixes(text, [Fix("move", path, target)]), "v").data
     if after != before:
-        assert under(before, path) == under(after, target) and under(after, path) in (
+        assert get_at_path(before, path) == get_at_path(after, target) and get_at_path(after, path) in (
             GONE,
-            under(after, target),
+            get_at_path(after, target),
         )
         # an empty section can be filled, and a target that already has the same value is kept
         taken = (path, *(target[:length] for length in range(1, len(target))))
-        same = under(before, path) == under(before, target)
+        same = get_at_path(before, path) == get_at_path(before, target)
         rest = {
             one: value
-            for one, value in leaves(before)
+            for one, value in walk_leaves(before)
             if one[: len(path)] != path and one not in taken and not (same and one[: len(target)] == target)
         }
-        assert rest == {one: value for one, value in leaves(after) if one[: len(target)] != target}
+        assert rest == {one: value for one, value in walk_leaves(after) if one[: len(target)] != target}
 
 
 GONE = "gone"
 
 
-def under(node: Any, path: tuple[str, ...]) -> Any:
+def get_at_path(node: Any, path: tuple[str, ...]) -> Any:
     for key in path:
         node = node.get(key, GONE) if isinstance(node, dict) else GONE
     return node
 
 
-def leaves(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], str]]:
+def walk_leaves(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], str]]:
     if isinstance(node, dict):
         for key, item in node.items():
-            yield from leaves(item, (*path, key))
+            yield from walk_leaves(item, (*path, key))
     else:
         yield path, repr(node)
 
@@ -329,9 +329,9 @@ def test_json_file_stays_json() -> None:
     "enabled": true, "managedGatewayClass": {"serviceType": "NodePort"}
   }
 }"""
-    after, _, _ = fix.fixed(text, "values.json", others=(), since="1.4.10", convert=True)
+    after, _, _ = fix.fix_text(text, "values.json", others=(), since="1.4.10", convert=True)
     assert json.loads(after) == {
         "server": {"replicas": 3},
         "connectInject": {"apiGateway": {"managedGatewayClass": {"serviceType": "NodePort"}}},
     }
-    assert fix.unified_diff(text, after, "values.json").endswith("\n }\n\\ No newline at end of file\n")
+    assert fix.format_unified_diff(text, after, "values.json").endswith("\n }\n\\ No newline at end of file\n")

@@ -21,9 +21,9 @@ FILES = [
 ]
 
 
-def meaning(text: str) -> dict[str, Any]:
+def get_effective_values(text: str) -> dict[str, Any]:
     read = source.read_text(text, "v.yaml")
-    return schema.complete(merging.apply_defaults(values.layer([read]), schema.defaults()))
+    return schema.fill_removed_defaults(merging.apply_defaults(values.merge_sources([read]), schema.load_defaults()))
 
 
 @pytest.mark.slow
@@ -31,31 +31,33 @@ def meaning(text: str) -> dict[str, Any]:
 @pytest.mark.parametrize("file", FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_effective_values_are_unchanged(file: Path, ordered: bool) -> None:
     text = file.read_text(encoding="utf-8")
-    after, _, _ = tidy.tidied(text, file.name, ordered=ordered)
-    assert tree.same(meaning(after), meaning(text))
-    again, done, _ = tidy.tidied(after, file.name, ordered=ordered)
+    after, _, _ = tidy.tidy_text(text, file.name, ordered=ordered)
+    assert tree.is_identical(get_effective_values(after), get_effective_values(text))
+    again, done, _ = tidy.tidy_text(after, file.name, ordered=ordered)
     assert (again, done) == (after, [])
     # lines only go, unless several values stand in one
-    assert ordered or is_part_of(after, text)
+    assert ordered or is_subset_of_lines(after, text)
 
 
-def is_part_of(after: str, before: str) -> bool:
+def is_subset_of_lines(after: str, before: str) -> bool:
     """Return whether `after` is `before` with some lines, or some values within a line, removed."""
     lines = iter(before.splitlines())
     return all(any(line == other or ("{" in other and "{" in line) for other in lines) for line in after.splitlines())
 
 
 def test_full_copy_of_the_defaults_becomes_empty() -> None:
-    after, done, left = tidy.tidied(bundle.read("schema/values.yaml").decode(), "values.yaml", since="2.1.1")
+    after, done, left = tidy.tidy_text(
+        bundle.read_bundled_file("schema/values.yaml").decode(), "values.yaml", since="2.1.1"
+    )
     assert source.read_text(after, "v.yaml").data == {}
     assert len(done) > 10 and left == ()
 
 
 def test_full_copy_keeps_its_one_change() -> None:
-    text = bundle.read("schema/values.yaml").decode()
+    text = bundle.read_bundled_file("schema/values.yaml").decode()
     changed = text.replace("\n  replicas: 1\n", "\n  replicas: 3\n", 1)
     assert changed != text
-    after, _, _ = tidy.tidied(changed, "values.yaml", since="2.1.1")
+    after, _, _ = tidy.tidy_text(changed, "values.yaml", since="2.1.1")
     assert source.read_text(after, "v.yaml").data == {"server": {"replicas": 3}}
 
 
@@ -78,14 +80,14 @@ server:
 
 
 def test_only_comments_on_removed_values_are_removed() -> None:
-    after, _, _ = tidy.tidied(COMMENTS, "values.yaml", since="2.1.1")
+    after, _, _ = tidy.tidy_text(COMMENTS, "values.yaml", since="2.1.1")
     gone = [line.strip() for line in COMMENTS.splitlines() if line not in after.splitlines()]
     assert gone == ["# about what goes", "replicas: 1 # beside what goes"]
 
 
 def test_sections_move_with_the_comments_above_them() -> None:
     text = "# about the file\n\n# about the UI\nui: {enabled: false}\n# about the servers\nserver:\n  replicas: 3\n"
-    after, _, _ = tidy.tidied(text, "values.yaml", ordered=True)
+    after, _, _ = tidy.tidy_text(text, "values.yaml", ordered=True)
     assert after == (
         "# about the file\n\n# about the servers\nserver:\n  replicas: 3\n# about the UI\nui: {enabled: false}\n"
     )
@@ -93,9 +95,9 @@ def test_sections_move_with_the_comments_above_them() -> None:
 
 def test_lower_layers_replace_the_defaults() -> None:
     below = [source.read_text("server:\n  replicas: 3\n", "base.yaml")]
-    after, _, _ = tidy.tidied("server:\n  replicas: 3\n  storage: 10Gi\n", "v.yaml", below)
+    after, _, _ = tidy.tidy_text("server:\n  replicas: 3\n  storage: 10Gi\n", "v.yaml", below)
     assert after.strip() == ""
-    after, done, _ = tidy.tidied("server:\n  replicas: 1\n", "v.yaml", below)
+    after, done, _ = tidy.tidy_text("server:\n  replicas: 1\n", "v.yaml", below)
     assert (after, done) == ("server:\n  replicas: 1\n", [])
 
 
@@ -115,13 +117,13 @@ def test_lower_layers_replace_the_defaults() -> None:
     ],
 )
 def test_unusual_yaml_keeps_its_values(text: str) -> None:
-    after, _, _ = tidy.tidied(text, "values.yaml", ordered=True)
-    assert tree.same(meaning(after), meaning(text))
+    after, _, _ = tidy.tidy_text(text, "values.yaml", ordered=True)
+    assert tree.is_identical(get_effective_values(after), get_effective_values(text))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("example", compiled.EXAMPLES[:4], ids=lambda path: path.stem)
 def test_tidied_values_build_an_identical_chart(example: Path, tmp_path: Path) -> None:
-    after, _, _ = tidy.tidied(example.read_text(encoding="utf-8"), example.name, ordered=True)
+    after, _, _ = tidy.tidy_text(example.read_text(encoding="utf-8"), example.name, ordered=True)
     (tmp_path / example.name).write_text(after, encoding="utf-8")
-    assert chartgen.compile(tmp_path / example.name).archive() == compiled.chart(example).archive()
+    assert chartgen.compile(tmp_path / example.name).archive() == compiled.get_chart(example).archive()

@@ -7,15 +7,15 @@ from typing import Any
 
 import pytest
 
-from chartgen.findings import dotted
+from chartgen.findings import format_path
 from chartgen.schema import bundled_paths
 from chartgen.values import source
-from tests.support.checked import checked
-from tests.support.typos import KINDS, misspelt
+from tests.support.checked import check_sources
+from tests.support.typos import KINDS, misspell
 from tools import agent_options, schema_build
 
-WHOLE: dict[str, Any] = schema_build.sources(bundled_paths.SCHEMA)["_agent"]
-OPTIONS = agent_options.of_release(WHOLE, "2.0")
+WHOLE: dict[str, Any] = schema_build.load_sources(bundled_paths.SCHEMA)["_agent"]
+OPTIONS = agent_options.select_for_version(WHOLE, "2.0")
 
 # a realistic production configuration
 PRODUCTION = {
@@ -45,14 +45,14 @@ PRODUCTION = {
 }  # fmt: skip
 
 
-def walk(options: dict[str, Any], path: str = "") -> Iterator[tuple[str, str]]:
+def walk_options(options: dict[str, Any], path: str = "") -> Iterator[tuple[str, str]]:
     for key, kind in options.items():
         here = f"{path}.{key}" if path else key
-        yield from walk(kind, here) if isinstance(kind, dict) else [(here, kind)]
+        yield from walk_options(kind, here) if isinstance(kind, dict) else [(here, kind)]
 
 
 def test_replacement_of_each_renamed_option_exists() -> None:
-    known = dict(walk(OPTIONS))
+    known = dict(walk_options(OPTIONS))
     sections = {name.rpartition(".")[0] for name in known}
     gone = {name: kind.partition(" gone to ")[2] for name, kind in known.items() if " gone to " in kind}
     assert len(gone) > 20
@@ -60,21 +60,21 @@ def test_replacement_of_each_renamed_option_exists() -> None:
 
 
 def test_each_section_rejects_unknown_options() -> None:
-    found = agent_options.definitions(OPTIONS)
+    found = agent_options.build_definitions(OPTIONS)
     assert found["agent.acl.tokens"]["additionalProperties"] is False
     assert found["agent"]["properties"]["acl"] == {"$ref": "#/$defs/agent.acl"}
     assert found["agent"]["properties"]["acl_token"]["deprecationMessage"] == "use acl.tokens.default"
 
 
 def test_newer_consul_version_adds_options() -> None:
-    older, newer = (agent_options.of_release(WHOLE, release) for release in ("2.0", "2.1"))
+    older, newer = (agent_options.select_for_version(WHOLE, release) for release in ("2.0", "2.1"))
     assert newer.keys() - older.keys() == {"feature_gates", "global_registry"}
     assert newer["tls"]["grpc"].keys() - older["tls"]["grpc"].keys() == {"tls_ecdh_curves"}
 
 
 def test_unknown_kind_is_an_error() -> None:
     with pytest.raises(KeyError, match="txt"):
-        agent_options.definitions({"log_level": "txt"})
+        agent_options.build_definitions({"log_level": "txt"})
 
 
 @pytest.mark.slow
@@ -88,7 +88,7 @@ def test_typo_in_any_option_is_reported_and_fixable(kind: str) -> None:
         for name, value in options.items():
             below = place.setdefault(name, {}) if isinstance(value, dict) else None
             for _ in range(20):
-                wrong = misspelt(name, kind, pick)
+                wrong = misspell(name, kind, pick)
                 if wrong and wrong not in options and wrong not in place:
                     place[wrong] = None
                     meant[path + wrong] = path + name
@@ -98,18 +98,18 @@ def test_typo_in_any_option_is_reported_and_fixable(kind: str) -> None:
 
     inject(OPTIONS, config, "server.extraConfig.")
     assert len(meant) > 350
-    found = checked([source.from_mapping({"server": {"extraConfig": config}})]).findings
+    found = check_sources([source.read_mapping({"server": {"extraConfig": config}})]).findings
     # rules look at the text as a whole
     findings = [one for one in found if len(one.path) > 2]
-    assert sorted(dotted(one.path) for one in findings) == sorted(meant)
-    right = [one for one in findings if one.hint == f"did you mean {meant[dotted(one.path)]}?"]
+    assert sorted(format_path(one.path) for one in findings) == sorted(meant)
+    right = [one for one in findings if one.hint == f"did you mean {meant[format_path(one.path)]}?"]
     assert len(right) >= 0.97 * len(meant)
 
 
 @pytest.mark.parametrize("form", [dict, json.dumps], ids=["map", "text"])
 def test_production_configuration_is_accepted(form: Any) -> None:
     values = {"server": {"extraConfig": form(PRODUCTION)}}
-    assert [one for one in checked([source.from_mapping(values)]).findings if one.severity == "error"] == []
+    assert [one for one in check_sources([source.read_mapping(values)]).findings if one.severity == "error"] == []
 
 
 @pytest.mark.parametrize("form", [dict, json.dumps], ids=["map", "text"])
@@ -136,7 +136,7 @@ def test_configuration_that_an_agent_rejects_is_an_error(
 ) -> None:
     for component in ("server", "client"):
         values = {"client": {"enabled": True}} | {component: {"enabled": True, "extraConfig": form(config)}}
-        findings = checked([source.from_mapping(values)]).findings
+        findings = check_sources([source.read_mapping(values)]).findings
         (one,) = [one for one in findings if one.path[:2] == (component, "extraConfig")]
         assert (one.code, one.severity) == (code, "error")
         meant = hint if hint.startswith("{") else f"{component}.extraConfig.{hint}"

@@ -8,16 +8,16 @@ import pytest
 
 import chartgen
 from chartgen import bundle, schema
-from chartgen.findings import dotted
+from chartgen.findings import format_path
 from chartgen.rules import image_versions
 from chartgen.schema import consul_versions
 from chartgen.values import tree
 
-FACTS = json.loads(bundle.read("schema/versions.json"))
-HOLES = json.loads(bundle.read("schema/vulnerabilities.json"))
+FACTS = json.loads(bundle.read_bundled_file("schema/versions.json"))
+HOLES = json.loads(bundle.read_bundled_file("schema/vulnerabilities.json"))
 OWN = {
-    dotted(path): default
-    for path, default in schema.leaves().items()
+    format_path(path): default
+    for path, default in schema.index_defaults().items()
     if isinstance(default, str) and re.fullmatch(r"[\w./-]+:\d+(\.\d+)+", default)
 }
 
@@ -35,11 +35,11 @@ def test_default_images_are_compatible(kind: str) -> None:
         if name in known["names"]
     ]
     assert tags
-    assert {tag.rpartition(".")[0] for tag in tags} == {consul_versions.newest().name}
+    assert {tag.rpartition(".")[0] for tag in tags} == {consul_versions.get_newest_version().name}
 
 
 def test_every_fact_has_its_source() -> None:
-    assert all(one["source"] for one in (*FACTS["images"].values(), *bundle.table("image_features").values()))
+    assert all(one["source"] for one in (*FACTS["images"].values(), *bundle.load_table("image_features").values()))
     assert all(hole["source"] and hole["image"] in FACTS["images"] for hole in HOLES.values())
 
 
@@ -49,11 +49,15 @@ def test_every_vulnerability_has_fixed_versions(cve: str, hole: dict[str, Any]) 
     numbers = [tuple(map(int, release.removesuffix("-ent").split("."))) for release in (hole["from"], *hole["fixed"])]
     assert numbers[1:] == sorted(numbers[1:]) and numbers[0] < numbers[-1]
     assert not hole["fixed"][-1].endswith("-ent")
-    assert all(tree.has(schema.defaults(), setting.split(".")) for setting in hole.get("when", ()))
+    assert all(tree.has_path(schema.load_defaults(), setting.split(".")) for setting in hole.get("when", ()))
 
 
 def test_default_images_have_no_known_vulnerabilities() -> None:
-    assert {image: image_versions.holes(image) for image in OWN.values() if image_versions.holes(image)} == {}
+    assert {
+        image: image_versions.find_vulnerabilities(image)
+        for image in OWN.values()
+        if image_versions.find_vulnerabilities(image)
+    } == {}
 
 
 @pytest.mark.parametrize(
@@ -78,7 +82,7 @@ def test_default_images_have_no_known_vulnerabilities() -> None:
     ],
 )
 def test_known_vulnerabilities_are_found(image: str, cves: bool) -> None:
-    assert bool(image_versions.holes(image)) == cves
+    assert bool(image_versions.find_vulnerabilities(image)) == cves
 
 
 @pytest.mark.parametrize(
@@ -104,11 +108,11 @@ def test_known_vulnerabilities_are_found(image: str, cves: bool) -> None:
     ],
 )
 def test_recommended_image_is_correct(image: str, advised: str) -> None:
-    assert image_versions.advised(image, "2.1") == advised
-    assert not image_versions.holes(advised)
+    assert image_versions.recommend_image(image, "2.1") == advised
+    assert not image_versions.find_vulnerabilities(advised)
 
 
-@pytest.mark.parametrize("release", consul_versions.all_releases())
+@pytest.mark.parametrize("release", consul_versions.load_supported_versions())
 def test_vulnerability_is_only_a_warning(release: str) -> None:
     """Each image has one finding. For 2.0, one of them reports the end of life."""
     values = {"global": {"acls": {"manageSystemACLs": True}, "tls": {"enabled": True}}}

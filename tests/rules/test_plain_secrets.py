@@ -7,7 +7,7 @@ import pytest
 from chartgen import compile
 from chartgen.findings.hints import REMOVED
 from chartgen.values import source, tree
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 
 CODES = ("secret-in-values", "token-in-extra-config")
 
@@ -23,10 +23,10 @@ CODES = ("secret-in-values", "token-in-extra-config")
     ],
 )
 def test_hint_moves_the_secret_to_a_secret_object(values: dict[str, Any]) -> None:
-    (warning,) = (finding for finding in checked([source.from_mapping(values)]).findings if finding.code in CODES)
+    (warning,) = (finding for finding in check_sources([source.read_mapping(values)]).findings if finding.code in CODES)
     (edits,) = warning.hint.ways
     for path, value, _ in edits:
-        values = tree.removed(values, path) if value == REMOVED else tree.replaced(values, path, value)
+        values = tree.remove_value(values, path) if value == REMOVED else tree.replace_value(values, path, value)
 
     chart = compile(values)
 

@@ -16,7 +16,7 @@ SECURE = (
 )
 
 
-@pytest.mark.parametrize("name", runbooks.all_names())
+@pytest.mark.parametrize("name", runbooks.list_runbook_names())
 def test_runbook_commands_pass_shellcheck(name):
     values = ("--set", "client.enabled=true") if name.startswith("enable-") else SECURE
     done = run_chartgen("runbook", name, *values, "--set", "server.replicas=3", "--format", "markdown")
@@ -43,7 +43,7 @@ def test_runbook_renders_with_invalid_values():
 
 def test_every_runbook_is_documented():
     text = (ROOT / "docs" / "guides" / "runbooks.md").read_text(encoding="utf-8")
-    assert [name for name in runbooks.all_names() if f"| `{name}` |" not in text] == []
+    assert [name for name in runbooks.list_runbook_names() if f"| `{name}` |" not in text] == []
 
 
 def test_runbook_uses_the_values_of_a_build_file(tmp_path):

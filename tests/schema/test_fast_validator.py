@@ -16,9 +16,9 @@ from chartgen.values import merging
 from tests.support.sampling import sample_size
 from tools import schema_build
 
-DEFINITIONS = schema.shape()["$defs"]
-LEAVES = [path for path, default in schema.leaves().items() if not isinstance(default, dict)]
-SECTIONS = [path for path, default in schema.leaves().items() if isinstance(default, dict)]
+DEFINITIONS = schema.load_validation_schema()["$defs"]
+LEAVES = [path for path, default in schema.index_defaults().items() if not isinstance(default, dict)]
+SECTIONS = [path for path, default in schema.index_defaults().items() if isinstance(default, dict)]
 
 # valid and invalid values of every type
 WRITTEN = [
@@ -36,34 +36,34 @@ JSON = st.recursive(
 )  # fmt: skip
 
 
-def nested(path: tuple[Any, ...], value: Any) -> Any:
+def nest(path: tuple[Any, ...], value: Any) -> Any:
     for key in reversed(path):
         value = {key: value}
     return value
 
 
-REFERENCE = jsonschema_rs.Draft7Validator(schema.document())
+REFERENCE = jsonschema_rs.Draft7Validator(schema.load_full_schema())
 
 
-def agree(given_values: dict[str, Any]) -> bool:
+def assert_agreement(given_values: dict[str, Any]) -> bool:
     """Validate with both validators and return the shared result."""
     general = bool(REFERENCE.is_valid(given_values))
-    assert fast_validator.fits(given_values, schema.shape(), DEFINITIONS) == general
+    assert fast_validator.matches_schema(given_values, schema.load_validation_schema(), DEFINITIONS) == general
     return general
 
 
 def test_defaults_are_valid() -> None:
     """This is why values that equal their default need no validation."""
-    assert fast_validator.fits(schema.defaults(), schema.shape(), DEFINITIONS)
+    assert fast_validator.matches_schema(schema.load_defaults(), schema.load_validation_schema(), DEFINITIONS)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", LEAVES, ids=".".join)
 def test_every_value_validates_as_in_jsonschema(path: tuple[str, ...]) -> None:
-    default = schema.leaves()[path]
-    decided = {agree(nested(path, value)) for value in (*WRITTEN, default) if value is not None}
+    default = schema.index_defaults()[path]
+    decided = {assert_agreement(nest(path, value)) for value in (*WRITTEN, default) if value is not None}
     # a rule rejects values that chartgen does not build
-    assert False in decided or ".".join(path).startswith(tuple(schema.not_built()))
+    assert False in decided or ".".join(path).startswith(tuple(schema.list_unsupported_sections()))
 
 
 @pytest.mark.slow
@@ -72,17 +72,17 @@ def test_every_value_validates_as_in_jsonschema(path: tuple[str, ...]) -> None:
 def test_random_value_validates_as_in_jsonschema(path: tuple[str, ...], value: Any) -> None:
     if value is not None:
         # also merged over the defaults, where default values are skipped
-        assert agree(nested(path, value)) == validator.fits(
-            merging.apply_defaults(nested(path, value), schema.defaults())
+        assert assert_agreement(nest(path, value)) == validator.is_schema_valid(
+            merging.apply_defaults(nest(path, value), schema.load_defaults())
         )
-    agree(nested(path[:-1], {path[-1] + "x": value}))
+    assert_agreement(nest(path[:-1], {path[-1] + "x": value}))
 
 
 @pytest.mark.parametrize("value", ["dc1", "dc 1", "dc1\n", "", 3])
 def test_every_invalid_value_gets_a_finding(value: Any) -> None:
     """Whatever the fast validator rejects, the full validator explains."""
-    effective = merging.apply_defaults({"global": {"datacenter": value}}, schema.defaults())
-    assert validator.fits(effective) == (validator.check(effective, []) == [])
+    effective = merging.apply_defaults({"global": {"datacenter": value}}, schema.load_defaults())
+    assert validator.is_schema_valid(effective) == (validator.validate_values(effective, []) == [])
 
 
 NUMBERS = st.integers(0, 4)
@@ -119,11 +119,13 @@ SMALL = st.recursive(
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 @given(shape=SHAPES, some=SHAPES.filter(lambda one: "$ref" not in json.dumps(one)), value=SMALL)
 def test_random_schema_validates_as_in_jsonschema(shape: Any, some: Any, value: Any) -> None:
-    assert schema_build.unread_keywords(shape) == set()
+    assert schema_build.find_unsupported_keywords(shape) == set()
     whole = {"allOf": [shape], "$defs": {"some": some}}
-    assert fast_validator.fits(value, shape, {"some": some}) == jsonschema.Draft7Validator(whole).is_valid(value)
+    assert fast_validator.matches_schema(value, shape, {"some": some}) == jsonschema.Draft7Validator(whole).is_valid(
+        value
+    )
 
 
 def test_unsupported_keywords_are_listed() -> None:
     shape = {"properties": {"a": {"items": {"format": "uri"}}, "b": {"anyOf": [{"contains": True}]}}}
-    assert schema_build.unread_keywords(shape) == {"format", "contains"}
+    assert schema_build.find_unsupported_keywords(shape) == {"format", "contains"}

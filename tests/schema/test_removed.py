@@ -7,12 +7,12 @@ import yaml
 
 from chartgen import compile, schema
 from chartgen import values as merging
-from chartgen.findings import Finding, Fix, Path, dotted, single
+from chartgen.findings import Finding, Fix, KeyPath, flatten_findings, format_path
 from chartgen.rewrite import fix
 from chartgen.schema import removed
 from chartgen.values import source
 from tests.support import old_values
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 from tests.support.paths import TESTS
 
 ROWS = [line.split("\t") for line in (TESTS / "data/values-history.tsv").read_text().splitlines()[1:]]
@@ -20,54 +20,60 @@ GONE = [(tuple(path.split(".")), last) for path, _, last in ROWS if last != "2.0
 
 
 def test_every_removed_value_has_an_entry() -> None:
-    assert [path for path, _ in GONE if removed.removed(path) is None] == []
+    assert [path for path, _ in GONE if removed.find_removal(path) is None] == []
 
 
 def test_entries_name_the_last_chart_version() -> None:
     last = dict(GONE)
-    assert {one.entry: one.last for one in removed.entries().values()} == {key: last[key] for key in removed.entries()}
+    assert {one.path: one.last for one in removed.load_removed_values().values()} == {
+        key: last[key] for key in removed.load_removed_values()
+    }
 
 
 def test_replacements_exist() -> None:
     targets = {
         target
-        for one in removed.entries().values()
+        for one in removed.load_removed_values().values()
         for target in (one.to, *(path for path, _ in one.also), *one.unless,
                        *(path for _, news in one.becomes for path, _ in news))
         if target
     }  # fmt: skip
-    assert targets - schema.leaves().keys() == set()
+    assert targets - schema.index_defaults().keys() == set()
 
 
 def test_current_values_are_not_removed() -> None:
     current = [tuple(path.split(".")) for path, _, last in ROWS if last == "2.0.3"]
-    assert [path for path in current if removed.removed(path)] == []
+    assert [path for path in current if removed.find_removal(path)] == []
 
 
-def said(values: dict[str, Any]) -> dict[str, Fix | None]:
+def map_fixes(values: dict[str, Any]) -> dict[str, Fix | None]:
     """Return the fix for each removed value, by path."""
-    top = [key for key in values if removed.removed((key,))]
+    top = [key for key in values if removed.find_removal((key,))]
     paths_ = [(key,) for key in top] or [
-        (key, name) for key, section in values.items() for name in section if removed.removed((key, name))
+        (key, name) for key, section in values.items() for name in section if removed.find_removal((key, name))
     ]
-    effective = merging.effective(values, schema.defaults())
-    return {dotted(one.path): one.mend for path in paths_ for one in single([removed.finding(path, effective)])}
+    effective = merging.effective(values, schema.load_defaults())
+    return {
+        format_path(one.path): one.mend
+        for path in paths_
+        for one in flatten_findings([removed.report_removed_value(path, effective)])
+    }
 
 
 def test_renamed_value_is_moved() -> None:
-    assert said({"global": {"bootstrapACLs": True}}) == {
+    assert map_fixes({"global": {"bootstrapACLs": True}}) == {
         "global.bootstrapACLs": Fix("move", ("global", "bootstrapACLs"), ("global", "acls", "manageSystemACLs"))
     }
 
 
 def test_section_without_effect_is_removed_entirely() -> None:
     values = {"client": {"snapshotAgent": {"enabled": False, "replicas": 2, "configSecret": {"secretName": None}}}}
-    assert said(values) == {"client.snapshotAgent": Fix("remove", ("client", "snapshotAgent"))}
+    assert map_fixes(values) == {"client.snapshotAgent": Fix("remove", ("client", "snapshotAgent"))}
 
 
 def test_keys_with_their_own_entries_are_reported_separately() -> None:
     values = {"connectInject": {"centralConfig": {"enabled": True, "defaultProtocol": "http"}}}
-    assert said(values) == {
+    assert map_fixes(values) == {
         "connectInject.centralConfig.enabled": Fix("remove", ("connectInject", "centralConfig", "enabled")),
         "connectInject.centralConfig.defaultProtocol": None,
     }
@@ -81,7 +87,7 @@ def test_fix_depends_on_the_value() -> None:
         (True, Fix("become", place, ((source_, "NodeIP"),))),
     ):
         values = {"meshGateway": {"enabled": True, "wanAddress": {"useNodeIP": value}}}
-        assert removed.finding(place, values).mend == mend
+        assert removed.report_removed_value(place, values).mend == mend
 
 
 # The current equivalent of each migrated value, according to the changelog of the chart version that removed it
@@ -119,7 +125,7 @@ MEANT: list[tuple[str, Any, dict[str, Any]]] = [
 ]  # fmt: skip
 
 
-def nested(values: dict[str, Any]) -> dict[str, Any]:
+def nest(values: dict[str, Any]) -> dict[str, Any]:
     whole: dict[str, Any] = {}
     for name, value in values.items():
         *above, last = name.split(".")
@@ -130,14 +136,19 @@ def nested(values: dict[str, Any]) -> dict[str, Any]:
     return whole
 
 
-def fixed(values: dict[str, Any]) -> dict[str, Any]:
+def apply_removal_fixes(values: dict[str, Any]) -> dict[str, Any]:
     """Return the values after fixing all removed values, without the surrounding enabled features."""
-    read = source.from_mapping(values)
-    effective = merging.effective(read.data, schema.defaults())
-    gone = [entry.entry for entry in removed.entries().values() if merging.tree.has(values, entry.entry)]
+    read = source.read_mapping(values)
+    effective = merging.effective(read.data, schema.load_defaults())
+    gone = [entry.path for entry in removed.load_removed_values().values() if merging.tree.has_path(values, entry.path)]
     outermost = [path for path in gone if not any(path[: len(other)] == other != path for other in gone)]
-    mends = [one.mend for path in outermost for one in single([removed.finding(path, effective)]) if one.mend]
-    return dict(source.read_text(fix.apply(yaml.safe_dump(values), mends), "v").data)
+    mends = [
+        one.mend
+        for path in outermost
+        for one in flatten_findings([removed.report_removed_value(path, effective)])
+        if one.mend
+    ]
+    return dict(source.read_text(fix.apply_fixes(yaml.safe_dump(values), mends), "v").data)
 
 
 # the other values that an old value needs to take effect, in old and current form
@@ -163,7 +174,7 @@ BESIDE: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
 MODES: tuple[dict[str, Any], ...] = ({}, {"global.tls.enabled": True, "global.acls.manageSystemACLs": True})
 
 
-def objects(values: dict[str, Any]) -> list[Any]:
+def render_objects(values: dict[str, Any]) -> list[Any]:
     return list(compile(values).objects())
 
 
@@ -175,16 +186,16 @@ def test_fix_preserves_the_meaning_of_the_old_value(name: str, value: Any, meant
     counts = False
     for mode in MODES:
         mode = {key: item for key, item in mode.items() if key not in meant}
-        after, wanted = fixed(nested({**mode, **then, name: value})), nested({**mode, **today, **meant})
+        after, wanted = apply_removal_fixes(nest({**mode, **then, name: value})), nest({**mode, **today, **meant})
         assert after == wanted
-        installed = objects(after)
-        assert installed == objects(wanted)
-        counts = counts or installed != objects(nested({**mode, **today}))
+        installed = render_objects(after)
+        assert installed == render_objects(wanted)
+        counts = counts or installed != render_objects(nest({**mode, **today}))
     assert counts
 
 
 def test_every_migrated_value_has_a_meaning_test() -> None:
-    carried = {dotted(one.entry) for one in removed.entries().values() if one.to or one.becomes}
+    carried = {format_path(one.path) for one in removed.load_removed_values().values() if one.to or one.becomes}
     assert [name for name in carried if not any(f"{old}.".startswith(f"{name}.") for old, *_ in MEANT)] == []
 
 
@@ -196,13 +207,15 @@ AROUND = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [dotted(one.entry) for one in removed.entries().values() if not one.to])
+@pytest.mark.parametrize(
+    "name", [format_path(one.path) for one in removed.load_removed_values().values() if not one.to]
+)
 def test_value_without_a_replacement_is_only_removed(name: str) -> None:
     """The current chart ignores it, so no object changes."""
-    around = nested(AROUND)
+    around = nest(AROUND)
     for value in ("x", True, False):
-        values = nested({**AROUND, name: value})
-        assert fixed(values) in (around, values) or any(old == name for old, *_ in MEANT)
+        values = nest({**AROUND, name: value})
+        assert apply_removal_fixes(values) in (around, values) or any(old == name for old, *_ in MEANT)
 
 
 @pytest.mark.parametrize(
@@ -225,40 +238,42 @@ def test_value_without_a_replacement_is_only_removed(name: str) -> None:
     ],
 )  # fmt: skip
 def test_ambiguous_value_is_not_fixed(values: dict[str, Any]) -> None:
-    assert fixed(nested(values)) == nested(values)
+    assert apply_removal_fixes(nest(values)) == nest(values)
 
 
 # a feature that is disabled by default, and an old value that has an effect when it is enabled
 OFF_BY_DEFAULT = {
-    entry.needs: entry.entry
-    for entry in removed.entries().values()
-    if entry.needs and not entry.drop and not merging.tree.at(schema.defaults(), entry.needs)
+    entry.needs: entry.path
+    for entry in removed.load_removed_values().values()
+    if entry.needs and not entry.drop and not merging.tree.get_value(schema.load_defaults(), entry.needs)
 }
 
 
-@pytest.mark.parametrize(("switch", "old"), OFF_BY_DEFAULT.items(), ids=map(dotted, OFF_BY_DEFAULT))
-def test_old_values_are_removed_only_if_their_feature_is_disabled(switch: Path, old: Path) -> None:
-    wanted = {dotted(old): {"unknown": "x"}}
-    alone, off = nested(wanted), nested({dotted(switch): False})
-    after, done, left = fix.fixed(yaml.safe_dump(alone), "v")
+@pytest.mark.parametrize(("switch", "old"), OFF_BY_DEFAULT.items(), ids=map(format_path, OFF_BY_DEFAULT))
+def test_old_values_are_removed_only_if_their_feature_is_disabled(switch: KeyPath, old: KeyPath) -> None:
+    wanted = {format_path(old): {"unknown": "x"}}
+    alone, off = nest(wanted), nest({format_path(switch): False})
+    after, done, left = fix.fix_text(yaml.safe_dump(alone), "v")
     assert (source.read_text(after, "v").data, done) == (alone, [])
     assert [(one.path[: len(old)], one.mend) for one in left] in ([(old, None)], [(old[:1], None)])
-    assert fix.fixed(yaml.safe_dump(alone), "v", others=[])[0].strip() in ("", "{}")
-    both = yaml.safe_dump(nested({**wanted, dotted(switch): False}))
-    assert source.read_text(fix.fixed(both, "v")[0], "v").data == off
+    assert fix.fix_text(yaml.safe_dump(alone), "v", others=[])[0].strip() in ("", "{}")
+    both = yaml.safe_dump(nest({**wanted, format_path(switch): False}))
+    assert source.read_text(fix.fix_text(both, "v")[0], "v").data == off
 
 
 def test_value_that_matters_with_another_is_not_fixed() -> None:
     """Without the injector, nothing runs the requested controllers."""
-    assert said({"controller": {"enabled": True}}) == {"controller": Fix("remove", ("controller",))}
+    assert map_fixes({"controller": {"enabled": True}}) == {"controller": Fix("remove", ("controller",))}
     values = {"controller": {"enabled": True}, "connectInject": {"enabled": False}}
-    assert said(values) == {"controller.enabled": None}
+    assert map_fixes(values) == {"controller.enabled": None}
 
 
 def test_every_entry_has_advice() -> None:
     """The advice is an explanation or the path of the replacement."""
-    assert [dotted(one.entry) for one in removed.entries().values() if not one.why] == []
-    assert [dotted(one.entry) for one in removed.entries().values() if bool(one.advice) == bool(one.to)] == []
+    assert [format_path(one.path) for one in removed.load_removed_values().values() if not one.why] == []
+    assert [
+        format_path(one.path) for one in removed.load_removed_values().values() if bool(one.advice) == bool(one.to)
+    ] == []
 
 
 def test_file_with_every_removed_value_is_migrated_or_reported() -> None:
@@ -270,21 +285,21 @@ def test_file_with_every_removed_value_is_migrated_or_reported() -> None:
         for key in path[:-1]:
             node = node.setdefault(key, {})
         node[path[-1]] = "x"
-    after, done, left = fix.migrate(yaml.dump(values))
-    told = {one.path for one in single((*done, *left)) if one.code.startswith("removed-")}
+    after, done, left = fix.migrate_text(yaml.dump(values))
+    told = {one.path for one in flatten_findings((*done, *left)) if one.code.startswith("removed-")}
     assert [path for path in leaves if not any(path[: len(place)] == place for place in told)] == []
-    assert {one.path for one in single(left) if one.code.startswith("removed-")} == {
+    assert {one.path for one in flatten_findings(left) if one.code.startswith("removed-")} == {
         path for path in told if path not in {one.path for one in done}
     }
-    assert fix.migrate(after)[:2] == (after, [])
+    assert fix.migrate_text(after)[:2] == (after, [])
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("release", old_values.RELEASES)
 def test_full_copy_of_an_old_chart_has_at_most_three_findings(release: str) -> None:
     """Values without effect are errors only if the official chart also rejects them."""
-    text = yaml.safe_dump(old_values.full_copy(release), sort_keys=False)
-    found = told_of(text)
+    text = yaml.safe_dump(old_values.make_full_copy(release), sort_keys=False)
+    found = list_findings(text)
     # each vulnerable image has its own finding
     assert 0 < len([one for one in found if one.code != "known-hole"]) <= 3
     errors = [one for one in found if one.severity == "error"]
@@ -296,41 +311,41 @@ def test_full_copy_of_an_old_chart_has_at_most_three_findings(release: str) -> N
     }
     assert {one.code for one in errors} <= refused
     # fixes do not change images
-    after, _, left = fix.fixed(text, "values.yaml", since="2.0.0")
+    after, _, left = fix.fix_text(text, "values.yaml", since="2.0.0")
     assert [one.code for one in left if one.code.startswith("removed-")] == []
-    assert told_of(after) == left
+    assert list_findings(after) == left
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("release", old_values.RELEASES)
 def test_old_file_with_all_features_has_at_most_three_findings(release: str) -> None:
-    values = old_values.in_use(release)
+    values = old_values.make_copy_with_removed_features(release)
     text = yaml.safe_dump(values, sort_keys=False)
-    about = [one for one in told_of(text) if one.code.startswith("removed-") or "image" in one.code]
+    about = [one for one in list_findings(text) if one.code.startswith("removed-") or "image" in one.code]
     assert 0 < len(about) <= 3
-    gone = [path for path, first, last in old_values.ROWS if old_values.held(values, path) and last != "2.0.3"]
-    told = [one.path for one in single(about)]
-    assert [path for path in gone if not any(_along(tuple(path.split(".")), one) for one in told)] == []
+    gone = [path for path, first, last in old_values.ROWS if old_values.has_value(values, path) and last != "2.0.3"]
+    told = [one.path for one in flatten_findings(about)]
+    assert [path for path in gone if not any(_is_on_same_path(tuple(path.split(".")), one) for one in told)] == []
 
 
-def _along(one: Path, other: Path) -> bool:
+def _is_on_same_path(one: KeyPath, other: KeyPath) -> bool:
     return all(left == right for left, right in zip(one, other, strict=False))
 
 
-def told_of(text: str) -> tuple[Finding, ...]:
-    found = checked([source.read_text(text, "values.yaml")]).findings
+def list_findings(text: str) -> tuple[Finding, ...]:
+    found = check_sources([source.read_text(text, "values.yaml")]).findings
     return tuple(one for one in found if one.code != "rules-wait")
 
 
 def test_removed_value_without_effect_is_a_fixable_warning() -> None:
     text = "connectInject:\n  healthChecks:\n    enabled: true\nserver:\n  replicas: 3\n"
-    assert [(one.code, one.severity) for one in told_of(text)] == [("removed-value", "warning")]
-    assert fix.fixed(text, "values.yaml")[0] == "server:\n  replicas: 3\n"
+    assert [(one.code, one.severity) for one in list_findings(text)] == [("removed-value", "warning")]
+    assert fix.fix_text(text, "values.yaml")[0] == "server:\n  replicas: 3\n"
 
 
 def test_value_that_equals_its_replacement_can_be_removed() -> None:
-    [one] = checked(
-        [source.from_mapping({"global": {"bootstrapACLs": False, "acls": {"manageSystemACLs": False}}})]
+    [one] = check_sources(
+        [source.read_mapping({"global": {"bootstrapACLs": False, "acls": {"manageSystemACLs": False}}})]
     ).findings
     assert one.hint == "remove it: global.acls.manageSystemACLs has the same value"
 
@@ -341,11 +356,11 @@ def test_removed_value_with_an_effect_is_an_error() -> None:
         "global:\n  cloud:\n    enabled: true\n",
         "connectInject:\n  certs:\n    secretName: webhook\n",
     ):
-        assert [(one.code, one.severity) for one in told_of(text)] == [("removed-value", "error")]
+        assert [(one.code, one.severity) for one in list_findings(text)] == [("removed-value", "error")]
 
 
 def test_changed_defaults_are_not_reported_for_other_files() -> None:
     """An Argo CD Application or another chart's values do not rely on them."""
     for text in ("apiVersion: argoproj.io/v1alpha1\nkind: Application\n", "master: {}\nreplica: {}\nsentinel: {}\n"):
-        (finding,) = fix.migrate(text)[2]
+        (finding,) = fix.migrate_text(text)[2]
         assert finding.code in ("object-as-values", "values-of-another-chart")

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from chartgen.lsp import analysis, hover, outline
 from chartgen.lsp import diagnostics as findings
-from chartgen.lsp.text import Text
+from chartgen.lsp.text import DocumentText
 
 VALUES = """\
 server:
@@ -17,12 +17,16 @@ client:
 
 
 def test_diagnostics_hover_and_outline_have_no_secret(tmp_path: Path) -> None:
-    place = analysis.place(tmp_path / "values.yaml", [tmp_path])
-    result = analysis.analyse(Text(VALUES), place, analysis.ClientSettings(files="all"))
+    place = analysis.find_project_context(tmp_path / "values.yaml", [tmp_path])
+    result = analysis.analyze_document(DocumentText(VALUES), place, analysis.ClientSettings(files="all"))
 
-    diagnostics = findings.shown(result)
+    diagnostics = findings.list_diagnostics(result)
     assert {"secret-in-values", "token-in-extra-config"} <= {diagnostic.code for diagnostic in diagnostics}
     assert "Zq7" not in repr(diagnostics)
-    for answer in (hover.shown(result, 2, 4)[0], hover.shown(result, 4, 4)[0], repr(outline.symbols(result))):
+    for answer in (
+        hover.describe_key_at(result, 2, 4)[0],
+        hover.describe_key_at(result, 4, 4)[0],
+        repr(outline.list_symbols(result)),
+    ):
         assert "characters)" in answer
         assert "Zq7" not in answer

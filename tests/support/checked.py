@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 
 from chartgen.compiler import pipeline
-from chartgen.compiler.checks import Checked
+from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
-from chartgen.values.inputs import Read
+from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
 
 
-def checked(sources: Sequence[Source], *, strict: bool = True) -> Checked:
-    return pipeline.check(Read(tuple(sources)), Options(strict=strict))
+def check_sources(sources: Sequence[Source], *, strict: bool = True) -> CheckResult:
+    return pipeline.check(LoadedValues(tuple(sources)), Options(strict=strict))

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from tests.cluster import programs
-from tests.cluster.api import Api, Asker
+from tests.cluster.api import Api, DryRunner
 from tests.cluster.helm import Helm
 
 # the newest Kubernetes with the newest Helm, and the oldest with the oldest
@@ -21,5 +21,5 @@ class Cluster:
 
     version: str
     api: Api
-    asker: Asker
+    asker: DryRunner
     helm: Helm

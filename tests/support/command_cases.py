@@ -11,7 +11,7 @@ from tests.support.commands import run_chartgen
 _RULES = re.compile(r'^(  rules +).*(?:\n {13}.*)*|^( +"rules": )\[\n(?s:.*?)\n +\]', re.MULTILINE)
 
 
-def told(folder: Path, there: Path) -> str:
+def run_case(folder: Path, there: Path) -> str:
     """Run a case's command in the directory `there`, and return its output, written files and exit code."""
     shutil.copytree(folder, there, ignore=shutil.ignore_patterns("command", "stdin", "output.txt"))
     for file in there.glob("dot-*"):

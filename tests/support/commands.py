@@ -34,7 +34,7 @@ def run_chartgen(*arguments: str, stdin: str | bytes = "", cwd: Path | None = No
         mock.patch.object(program, "_redirect_to_null"),
     ):
         returncode = program._run([os.fspath(argument) for argument in arguments])
-    return Result(returncode, _written(stdout), _written(stderr))
+    return Result(returncode, _read_stream(stdout), _read_stream(stderr))
 
 
 def run_process(*arguments: str, stdin: str | bytes = "", cwd: Path | None = None) -> Result:
@@ -64,6 +64,6 @@ def _text_stream(content: bytes = b"") -> io.TextIOWrapper:
     return io.TextIOWrapper(io.BytesIO(content), encoding="utf-8", errors="surrogateescape", write_through=True)
 
 
-def _written(stream: io.TextIOWrapper) -> str:
+def _read_stream(stream: io.TextIOWrapper) -> str:
     stream.seek(0)
     return stream.buffer.read().decode(errors="surrogateescape")

@@ -2,18 +2,18 @@
 
 from chartgen import diff as comparison
 from chartgen.compiler.options import Options
-from chartgen.diff.state import State
+from chartgen.diff.state import ReleaseState
 from chartgen.impact.object_diff import Change
 from chartgen.target import Target
-from chartgen.values.inputs import Inputs
+from chartgen.values.inputs import ValuesArguments
 
 TARGET = Target("mesh", "consul")
-NOTHING = Inputs()
+NOTHING = ValuesArguments()
 
 
-def read(old: object, new: object, around: Inputs = NOTHING) -> tuple[State, State]:
-    return comparison.read(str(old), str(new), around, Options(), TARGET)
+def load_sides(old: object, new: object, around: ValuesArguments = NOTHING) -> tuple[ReleaseState, ReleaseState]:
+    return comparison.load_states(str(old), str(new), around, Options(), TARGET)
 
 
-def between(old: object, new: object, around: Inputs = NOTHING) -> tuple[Change, ...]:
-    return comparison.compared(*read(old, new, around), TARGET)
+def compare_sides(old: object, new: object, around: ValuesArguments = NOTHING) -> tuple[Change, ...]:
+    return comparison.compare_states(*load_sides(old, new, around), TARGET)

@@ -13,23 +13,23 @@ SETS = sorted((TESTS / "cases" / "compiled").glob("*.yaml"))
 
 
 @cache
-def chart(path: Path) -> chartgen.Chart:
+def get_chart(path: Path) -> chartgen.Chart:
     """Compile a values file once."""
     return chartgen.compile(path)
 
 
-def objects(path: Path) -> list[tuple[str, Any]]:
+def list_objects(path: Path) -> list[tuple[str, Any]]:
     """Return each output file and object for the release `mesh` in the namespace `consul`."""
-    return list(chart(path).objects("mesh", "consul", upgrade=True))
+    return list(get_chart(path).objects("mesh", "consul", upgrade=True))
 
 
-def containers(node: Any) -> Iterator[dict[str, Any]]:
+def find_containers(node: Any) -> Iterator[dict[str, Any]]:
     """Yield every container in an object, at any depth."""
     if isinstance(node, dict):
         for key, item in node.items():
             if key in ("containers", "initContainers") and isinstance(item, list):
                 yield from item
-            yield from containers(item)
+            yield from find_containers(item)
     elif isinstance(node, list):
         for item in node:
-            yield from containers(item)
+            yield from find_containers(item)

@@ -7,34 +7,34 @@ from typing import NamedTuple
 from chartgen.schema import consul_versions
 from tests.support.paths import TESTS
 from tools import crd_expansion
-from tools.crd_notation import Definition, load
+from tools.crd_notation import Crd, load_crds
 
-RELEASES = list(consul_versions.all_releases())
+RELEASES = list(consul_versions.load_supported_versions())
 RESOURCES = TESTS / "crds"
-SOURCES = crd_expansion.sources()
+SOURCES = crd_expansion.list_sources()
 
 
-class Shipped(NamedTuple):
+class BundledCrd(NamedTuple):
     """A CRD, the first Consul version that has it, and the name of its source."""
 
     release: str
     source: str
-    definition: Definition
+    definition: Crd
 
 
-def shipped() -> Iterator[Shipped]:
-    seen: list[Definition] = []
+def list_bundled_crds() -> Iterator[BundledCrd]:
+    seen: list[Crd] = []
     for release in RELEASES:
         for source in SOURCES:
-            new = [one for one in load(source, release) if one not in seen]
+            new = [one for one in load_crds(source, release) if one not in seen]
             seen += new
-            yield from (Shipped(release, source.stem, one) for one in new)
+            yield from (BundledCrd(release, source.stem, one) for one in new)
 
 
-ALL = list(shipped())
+ALL = list(list_bundled_crds())
 
 
-def manifests(file: str, shipped: Shipped) -> list[str]:
+def read_manifests(file: str, shipped: BundledCrd) -> list[str]:
     """Return the sample manifests for a CRD. `# since 2.1` excludes a manifest from older Consul versions."""
     texts = (RESOURCES / shipped.source / file).read_text("utf-8").split("---\n")
     since = [re.match(r"# since (\S+)\n", text) for text in texts]

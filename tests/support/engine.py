@@ -28,7 +28,7 @@ def render(
     return {path.partition("/")[2]: text for path, text in out.items()}
 
 
-def objects(folder: Path, **options: Any) -> list[dict[str, Any]]:
+def render_objects(folder: Path, **options: Any) -> list[dict[str, Any]]:
     """Return every rendered object, parsed by Helm's YAML parser."""
     found = []
     for path, text in sorted(render(folder, **options).items()):
@@ -45,10 +45,10 @@ def lint(folder: Path) -> list[str]:
     """Return Helm's errors and warnings for a chart directory."""
     result = helm_python.lint(str(folder))
     messages = result.get("messages", []) if isinstance(result, dict) else result
-    return [str(one) for one in messages if _severity(one) >= 2]
+    return [str(one) for one in messages if _get_severity(one) >= 2]
 
 
-def _severity(message: Any) -> int:
+def _get_severity(message: Any) -> int:
     """Return Helm's level: 1 for info, 2 for warning, 3 for error."""
     level = message.get("severity", 0) if isinstance(message, dict) else getattr(message, "severity", 0)
     if isinstance(level, str):

@@ -47,7 +47,7 @@ _MISTAKES: tuple[dict[str, Any], ...] = (
 )
 
 
-def region(number: int) -> dict[str, Any]:
+def make_region_layer(number: int) -> dict[str, Any]:
     return {
         "global": {"logJSON": bool(number % 2)},
         "server": {
@@ -57,25 +57,25 @@ def region(number: int) -> dict[str, Any]:
     }
 
 
-def cluster(number: int, draw: Draw, mistakes: float = 0.0) -> dict[str, Any]:
+def make_cluster_layer(number: int, draw: Draw, mistakes: float = 0.0) -> dict[str, Any]:
     name = f"cluster-{number:04d}"
     made: dict[str, Any] = {"global": {"datacenter": name}}
     for choice in draw.sample(_CHOICES, draw.randint(1, 6)):
-        _add(made, choice(draw, name))
+        _merge_into(made, choice(draw, name))
     if draw.random() < mistakes:
-        _add(made, draw.choice(_MISTAKES))
+        _merge_into(made, draw.choice(_MISTAKES))
     return made
 
 
-def _add(made: dict[str, Any], more: dict[str, Any]) -> None:
+def _merge_into(made: dict[str, Any], more: dict[str, Any]) -> None:
     for key, value in more.items():
         if isinstance(value, dict) and isinstance(made.get(key), dict):
-            _add(made[key], value)
+            _merge_into(made[key], value)
         else:
             made[key] = value
 
 
-def written(folder: Path, clusters: int, *, seed: int = 1, mistakes: float = 0.0) -> list[tuple[str, ...]]:
+def write_fleet(folder: Path, clusters: int, *, seed: int = 1, mistakes: float = 0.0) -> list[tuple[str, ...]]:
     """Write a fleet's values files and build file. Return the layers of each cluster."""
     draw = Draw(seed)
     (folder / "regions").mkdir(parents=True)
@@ -83,12 +83,12 @@ def written(folder: Path, clusters: int, *, seed: int = 1, mistakes: float = 0.0
     (folder / "chartgen.yaml").write_text(BUILD_FILE)
     (folder / "base.yaml").write_bytes(BASE.read_bytes())
     for number in range(REGIONS):
-        (folder / "regions" / f"{number}.yaml").write_text(yaml.safe_dump(region(number)))
+        (folder / "regions" / f"{number}.yaml").write_text(yaml.safe_dump(make_region_layer(number)))
         (folder / "clusters" / str(number)).mkdir()
     layers = []
     for number in range(clusters):
         in_region = str(draw.randrange(REGIONS))
         path = folder / "clusters" / in_region / f"{number:04d}.yaml"
-        path.write_text(yaml.safe_dump(cluster(number, draw, mistakes), sort_keys=False))
+        path.write_text(yaml.safe_dump(make_cluster_layer(number, draw, mistakes), sort_keys=False))
         layers.append((str(folder / "base.yaml"), str(folder / "regions" / f"{in_region}.yaml"), str(path)))
     return layers

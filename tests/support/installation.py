@@ -5,7 +5,7 @@ from typing import Any
 import chartgen
 from tests.cluster.api import Api
 from tests.cluster.inventory import WORKLOADS
-from tests.cluster.kept import as_stored, dropped
+from tests.cluster.kept import find_dropped_fields, normalize_as_stored
 from tests.support.cluster import Cluster
 
 RELEASE = "mesh"
@@ -32,7 +32,9 @@ def make_namespaces(api: Api, chart: chartgen.Chart, namespace: str) -> None:
         api.make_namespace(name)
 
 
-def kept(cluster: Cluster, chart: chartgen.Chart, namespace: str, moment: str, release: str = RELEASE) -> None:
+def assert_chart_is_installed(
+    cluster: Cluster, chart: chartgen.Chart, namespace: str, moment: str, release: str = RELEASE
+) -> None:
     """Assert that each object is on the server as written, and that each hook for the event succeeded."""
     hooks = {f"pre-{moment}", f"post-{moment}"}
     expected_hooks = set()
@@ -47,10 +49,10 @@ def kept(cluster: Cluster, chart: chartgen.Chart, namespace: str, moment: str, r
             continue
         live = cluster.api.live(data, namespace)
         name = f"{file}: {data['kind']} {data['metadata']['name']}"
-        if not live and _ended_by_a_hook(data):
+        if not live and _is_deleted_by_hook(data):
             continue
         assert live, name
-        assert not list(dropped(as_stored(data), live)), name
+        assert not list(find_dropped_fields(normalize_as_stored(data), live)), name
     told = cluster.helm.status(release, namespace)
     ran = {
         (one["kind"], one["name"])
@@ -61,5 +63,5 @@ def kept(cluster: Cluster, chart: chartgen.Chart, namespace: str, moment: str, r
     assert told["info"]["status"] == "deployed"
 
 
-def _ended_by_a_hook(data: dict[str, Any]) -> bool:
+def _is_deleted_by_hook(data: dict[str, Any]) -> bool:
     return bool(data["kind"] == "Job")

@@ -6,16 +6,16 @@ from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.lsp import diagnostics
 from chartgen.values import source
-from chartgen.values.inputs import Read
+from chartgen.values.inputs import LoadedValues
 
 
-def checked(text: str, name: str = "values.yaml") -> list[tuple[str, int, str]]:
+def list_check_findings(text: str, name: str = "values.yaml") -> list[tuple[str, int, str]]:
     """Return the code, line and message of each finding of `check`."""
-    found = pipeline.check(Read((source.read_text(text, name),)), Options()).findings
-    return sorted((one.code, one.spans[0].line if one.spans else 1, diagnostics.message(one)) for one in found)
+    found = pipeline.check(LoadedValues((source.read_text(text, name),)), Options()).findings
+    return sorted((one.code, one.spans[0].line if one.spans else 1, diagnostics.format_message(one)) for one in found)
 
 
-def told(diagnostics: list[lsp.Diagnostic]) -> list[tuple[str, int, str]]:
+def summarize_diagnostics(diagnostics: list[lsp.Diagnostic]) -> list[tuple[str, int, str]]:
     """Return the code, line and message of each diagnostic, except hints."""
     return sorted(
         (str(one.code), one.range.start.line + 1, one.message)

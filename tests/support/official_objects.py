@@ -13,23 +13,27 @@ OBSERVED_1_21 = OBSERVED.with_name("1.21")
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 
 
-def lines(file: Path) -> list[dict[str, Any]]:
+def read_json_lines(file: Path) -> list[dict[str, Any]]:
     return [json.loads(line) for line in gzip.decompress(file.read_bytes()).splitlines()]
 
 
 Observed = dict[str, tuple[dict[str, Any], list[dict[str, Any]]]]
 
 
-def of_cases(names: Sequence[str], folder: Path = OBSERVED) -> Observed:
+def load_official_cases(names: Sequence[str], folder: Path = OBSERVED) -> Observed:
     """Return the values and objects of each case."""
-    cases = {case["id"]: case for case in lines(folder / "cases.jsonl.gz") if case["id"] in names}
-    expected = {case["id"]: case["objects"] for case in lines(folder / "expected.jsonl.gz") if case["id"] in names}
+    cases = {case["id"]: case for case in read_json_lines(folder / "cases.jsonl.gz") if case["id"] in names}
+    expected = {
+        case["id"]: case["objects"] for case in read_json_lines(folder / "expected.jsonl.gz") if case["id"] in names
+    }
     wanted = {key for objects in expected.values() for key, _ in objects}
-    objects = {seen["hash"]: seen["object"] for seen in lines(folder / "objects.jsonl.gz") if seen["hash"] in wanted}
+    objects = {
+        seen["hash"]: seen["object"] for seen in read_json_lines(folder / "objects.jsonl.gz") if seen["hash"] in wanted
+    }
     return {name: (cases[name], [objects[key] for key, _ in expected[name]]) for name in names}
 
 
-def as_chart(objects: list[dict[str, Any]], folder: Path) -> Path:
+def write_static_chart(objects: list[dict[str, Any]], folder: Path) -> Path:
     """Write a chart that installs exactly these objects."""
     (folder / "templates").mkdir(parents=True)
     (folder / "Chart.yaml").write_text("apiVersion: v2\nname: consul\nversion: 2.0.3\n")

@@ -93,13 +93,13 @@ ON = {
 _SIZES = {"cpu": "50m", "memory": "50Mi"}
 
 
-def number(release: str) -> tuple[int, ...]:
+def parse_version(release: str) -> tuple[int, ...]:
     return tuple(map(int, release.split(".")))
 
 
-def full_copy(release: str) -> dict[str, Any]:
+def make_full_copy(release: str) -> dict[str, Any]:
     """Return all default values of a chart version, as users often copy them."""
-    at = [path for path, first, last in ROWS if number(first) <= number(release) <= number(last)]
+    at = [path for path, first, last in ROWS if parse_version(first) <= parse_version(release) <= parse_version(last)]
     copy: dict[str, Any] = {}
     for path in at:
         if any(other.startswith(f"{path}.") for other in at):
@@ -108,19 +108,20 @@ def full_copy(release: str) -> dict[str, Any]:
         node: Any = copy
         for step in above:
             node = node.setdefault(step, {})
-        standard = schema.leaves().get((*above, key), WAS.get(path))
+        standard = schema.index_defaults().get((*above, key), WAS.get(path))
         node[key] = _SIZES[key] if standard is None and key in _SIZES else standard
     _, copy["global"]["image"], copy["global"]["imageK8S"] = max(
-        (one for one in IMAGES if number(one[0]) <= number(release)), key=lambda one: number(one[0])
+        (one for one in IMAGES if parse_version(one[0]) <= parse_version(release)),
+        key=lambda one: parse_version(one[0]),
     )
     if "imageConsulDataplane" in copy["global"]:
         copy["global"]["imageConsulDataplane"] = "hashicorp/consul-dataplane:1.0.0"
     return copy
 
 
-def in_use(release: str) -> dict[str, Any]:
+def make_copy_with_removed_features(release: str) -> dict[str, Any]:
     """Return a full copy that enables every feature that has since been removed."""
-    copy = full_copy(release)
+    copy = make_full_copy(release)
     for path, value in ON.items():
         *above, key = path.split(".")
         node: Any = copy
@@ -131,7 +132,7 @@ def in_use(release: str) -> dict[str, Any]:
     return copy
 
 
-def held(values: dict[str, Any], path: str) -> bool:
+def has_value(values: dict[str, Any], path: str) -> bool:
     """Return whether the values set this path."""
     node: Any = values
     for key in path.split("."):

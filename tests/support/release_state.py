@@ -15,7 +15,7 @@ class State(NamedTuple):
     schemas: dict[str, Any]
 
 
-def state(api: Api, objects: list[dict[str, Any]], namespace: str) -> tuple[State, bool]:
+def read_state(api: Api, objects: list[dict[str, Any]], namespace: str) -> tuple[State, bool]:
     """Return a release's state without CRD schemas, and whether the controllers have observed all of it."""
     wanted = {api.paths(data, namespace)[1] for data in objects}
     kinds = {(data["kind"], api.paths(data, namespace)[0]) for data in objects}
@@ -37,18 +37,18 @@ def state(api: Api, objects: list[dict[str, Any]], namespace: str) -> tuple[Stat
     return State(found, pods, {}), seen
 
 
-def at_rest(api: Api, objects: list[dict[str, Any]], namespace: str) -> State:
+def wait_until_settled(api: Api, objects: list[dict[str, Any]], namespace: str) -> State:
     """Return the state once the controllers have observed it and it is stable across several polls."""
     last, looks = None, 0
     for _ in range(240):
-        now, seen = state(api, objects, namespace)
+        now, seen = read_state(api, objects, namespace)
         last, looks = now, looks + 1 if seen and now == last else 0
         if looks == 5:
-            return now._replace(schemas=schemas(api, objects, namespace))
+            return now._replace(schemas=read_crd_schemas(api, objects, namespace))
         time.sleep(0.5)
     raise AssertionError("the release does not come to rest")
 
 
-def schemas(api: Api, objects: list[dict[str, Any]], namespace: str) -> dict[str, Any]:
+def read_crd_schemas(api: Api, objects: list[dict[str, Any]], namespace: str) -> dict[str, Any]:
     definitions = [data for data in objects if data["kind"] == "CustomResourceDefinition"]
     return {data["metadata"]["name"]: api.live(data, namespace).get("spec") for data in definitions}

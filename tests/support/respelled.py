@@ -7,28 +7,28 @@ from typing import Any
 BEFORE = "# as it was written before"
 
 
-def respelled(data: Mapping[str, Any]) -> dict[str, Any]:
-    made: dict[str, Any] = _node(data, "", "")
+def reformat_object(data: Mapping[str, Any]) -> dict[str, Any]:
+    made: dict[str, Any] = _reformat_node(data, "", "")
     if made["kind"] == "CustomResourceDefinition":
         for version in made["spec"]["versions"]:
             version["schema"]["openAPIV3Schema"]["description"] = "As it was described before."
     return made
 
 
-def _node(node: Any, key: str, parent: str) -> Any:
+def _reformat_node(node: Any, key: str, parent: str) -> Any:
     if isinstance(node, Mapping):
         # key order is insignificant
-        return {name: _node(node[name], name, key) for name in sorted(node, reverse=True)}
+        return {name: _reformat_node(node[name], name, key) for name in sorted(node, reverse=True)}
     if isinstance(node, list):
         if key == "verbs":
             return [*reversed(node)]
-        return [_node(item, key, parent) for item in node]
+        return [_reformat_node(item, key, parent) for item in node]
     if isinstance(node, str):
-        return _text(node, key, parent)
+        return _reformat_string(node, key, parent)
     return node
 
 
-def _text(text: str, key: str, parent: str) -> str:
+def _reformat_string(text: str, key: str, parent: str) -> str:
     if key in ("command", "args") and "\n" in text.strip():
         return f"{BEFORE}\n{text}"
     if parent == "annotations" and "checksum" in key:

@@ -16,11 +16,11 @@ import pytest
 
 import chartgen
 from chartgen import schema
-from chartgen.findings import Rejected, dotted
+from chartgen.findings import Rejected, format_path
 from chartgen.schema import bundled_paths, consul_versions, fast_validator, nodes
-from chartgen.validation.install_time import definitions
+from chartgen.validation.install_time import collect_referenced_definitions
 from chartgen.values import merging, source, tree
-from chartgen.values.access_tracking import touches
+from chartgen.values.access_tracking import paths_overlap
 from tests.support import compiled
 from tools import install_time
 
@@ -62,11 +62,11 @@ class Scenario:
         return dict(merging.merge_layers(source.read_file(str(self.base)).data, nest(self.changes)))
 
     def compile(self) -> chartgen.Chart:
-        return chartgen.compile(self.build_values, late=[*map(dotted, self.late)], consul=self.consul)
+        return chartgen.compile(self.build_values, late=[*map(format_path, self.late)], consul=self.consul)
 
     def bake(self) -> "Scenario":
         """Return the scenario that builds the install-time values into the chart."""
-        changes = tree.leaves(merging.merge_layers(nest(self.changes), nest(self.install_values)))
+        changes = tree.collect_leaves(merging.merge_layers(nest(self.changes), nest(self.install_values)))
         return replace(
             self,
             changes={path: value for path, value in changes.items() if path},
@@ -85,7 +85,7 @@ def list_seeds(fast: int, slow: int) -> list[Any]:
 def nest(values: Mapping[KeyPath, Any]) -> dict[str, Any]:
     nested: dict[str, Any] = {}
     for path, value in values.items():
-        nested = tree.replaced(nested, path, value)
+        nested = tree.replace_value(nested, path, value)
     return nested
 
 
@@ -114,8 +114,8 @@ def draw_changes(random: Random, scenario: Scenario, key_paths: Sequence[KeyPath
 
 def draw_nulls(random: Random, scenario: Scenario) -> Scenario:
     """Set some values and sections to null, except where the compiler rejects it."""
-    with consul_versions.use(scenario.consul):
-        key_paths = random.sample([path for path in schema.leaves() if len(path) > 1], 25)
+    with consul_versions.use_consul_version(scenario.consul):
+        key_paths = random.sample([path for path in schema.index_defaults() if len(path) > 1], 25)
     return _add_changes(scenario, dict.fromkeys(key_paths))
 
 
@@ -142,33 +142,37 @@ def draw_install_values(random: Random, scenario: Scenario, key_paths: Sequence[
 
 @cache
 def list_values(consul: str) -> list[KeyPath]:
-    with consul_versions.use(consul):
-        return install_time.settings()
+    with consul_versions.use_consul_version(consul):
+        return install_time.list_supported_paths()
 
 
 @cache
 def list_late_values(consul: str) -> list[KeyPath]:
     """Return the values that the documentation offers for `--late`."""
     needed_at_build = json.loads((bundled_paths.ROOT / "schema/install_time.json").read_text(encoding="utf-8"))
-    return [path for path in list_values(consul) if dotted(path) not in needed_at_build]
+    return [path for path in list_values(consul) if format_path(path) not in needed_at_build]
 
 
 def _draw_values(
     random: Random, consul: str, key_paths: Sequence[KeyPath], limits: Mapping[KeyPath, Sequence[Any]] | None = None
 ) -> dict[KeyPath, Any]:
     drawn = {}
-    with consul_versions.use(consul):
+    with consul_versions.use_consul_version(consul):
         for path in key_paths:
-            node = nodes.at(path) or {}
+            node = nodes.find_node(path) or {}
             shape = {"allOf": [node, *(limits or {}).get(path, ())]}
             pool = (*_STRINGS, *_OTHERS, *_list_enum_values(node))
-            if choices := [value for value in pool if fast_validator.fits(value, shape, schema.shape()["$defs"])]:
+            if choices := [
+                value
+                for value in pool
+                if fast_validator.matches_schema(value, shape, schema.load_validation_schema()["$defs"])
+            ]:
                 drawn[path] = random.choice(choices)
     return drawn
 
 
 def _list_enum_values(node: Mapping[str, Any]) -> list[Any]:
-    referenced = definitions(node)
+    referenced = collect_referenced_definitions(node)
     return [value for path, values in tree.walk([node, referenced]) if path[-1:] == ("enum",) for value in values]
 
 
@@ -188,7 +192,7 @@ def _add_valid(
     errors = _find_errors(apply({**valid, **drawn})) if drawn else []
     if not errors:
         return {**valid, **drawn}
-    innocent = [item for item in drawn.items() if not any(error and touches(item[0], error) for error in errors)]
+    innocent = [item for item in drawn.items() if not any(error and paths_overlap(item[0], error) for error in errors)]
     if len(innocent) < len(drawn):
         return _add_valid(valid, dict(innocent), apply)
     if len(drawn) == 1:

@@ -22,45 +22,47 @@ MARKER = re.compile(r"zq[0-9]+z|ZQ[0-9]+Z")
 _DEEPEST = 14
 
 
-def places(*, structures: bool = False) -> list[Place]:
+def list_string_paths(*, structures: bool = False) -> list[Place]:
     """Return every value that accepts any string, including list items and entries of free-form maps.
 
     With `structures`, return the values that accept a map or list, or a string that contains one.
     """
-    document = schema.document()
-    return list(dict.fromkeys(_places(document, document["$defs"], (), (), structures)))
+    document = schema.load_full_schema()
+    return list(dict.fromkeys(_walk_string_paths(document, document["$defs"], (), (), structures)))
 
 
-def _places(node: Any, shared: Any, place: Place, seen: tuple[str, ...], structures: bool) -> Iterator[Place]:
+def _walk_string_paths(
+    node: Any, shared: Any, place: Place, seen: tuple[str, ...], structures: bool
+) -> Iterator[Place]:
     if not isinstance(node, dict) or len(place) > _DEEPEST:
         return
     if "$ref" in node:
         name = node["$ref"].rpartition("/")[2]
         if name not in seen:
-            yield from _places(shared[name], shared, place, (*seen, name), structures)
+            yield from _walk_string_paths(shared[name], shared, place, (*seen, name), structures)
         return
     types = node.get("type", [])
     if "string" in types and "enum" not in node and structures == bool({"object", "array"} & set(types)):
         yield place
     for part in ("allOf", "anyOf", "oneOf"):
         for branch in node.get(part, ()):
-            yield from _places(branch, shared, place, seen, structures)
+            yield from _walk_string_paths(branch, shared, place, seen, structures)
     for key, item in node.get("properties", {}).items():
-        yield from _places(item, shared, (*place, key), seen, structures)
+        yield from _walk_string_paths(item, shared, (*place, key), seen, structures)
     free = (node.get("additionalProperties"), *node.get("patternProperties", {}).values())
     # custom top-level keys reach no object
     for item in free if place else ():
         if item and not structures:
             yield (*place, KEY)
         if item is True and not structures:
-            yield (*place, _entry(place))
+            yield (*place, _make_entry_name(place))
         elif item:
-            yield from _places(item, shared, (*place, _entry(place)), seen, structures)
+            yield from _walk_string_paths(item, shared, (*place, _make_entry_name(place)), seen, structures)
     if isinstance(node.get("items"), dict):
-        yield from _places(node["items"], shared, (*place, 0), seen, structures)
+        yield from _walk_string_paths(node["items"], shared, (*place, 0), seen, structures)
 
 
-def _entry(place: Place) -> str:
+def _make_entry_name(place: Place) -> str:
     """Return a key for a free-form map that is unique among merged maps."""
     return f"note-{place[0]}-{len(place)}"
 
@@ -107,19 +109,19 @@ class Text:
         return replace(self, text=json.dumps(self.text, ensure_ascii=False)[1:-1])
 
 
-def markers(objects: Any) -> set[int]:
+def find_markers(objects: Any) -> set[int]:
     """Return the numbers of all markers in the objects."""
     return {int(one[2:-1]) for one in MARKER.findall(json.dumps(objects))}
 
 
-def scripts(node: Any) -> Iterator[str]:
+def find_scripts(node: Any) -> Iterator[str]:
     """Return the shell scripts of an object's containers."""
-    for container in compiled.containers({"containers": [node]}):
+    for container in compiled.find_containers({"containers": [node]}):
         if _is_shell(container.get("command")):
             yield container["command"][-1]
 
 
-def misplaced(marked: Any, actual: Any, text: Text) -> list[Wrong]:
+def find_mismatches(marked: Any, actual: Any, text: Text) -> list[Wrong]:
     """Return the location, marked value and actual value wherever the string was not preserved."""
     return list(_compare(marked, actual, text, "", False))
 
@@ -147,7 +149,7 @@ def _compare(marked: Any, actual: Any, text: Text, where: str, script: bool) -> 
         for number, (one, other) in enumerate(zip(marked, actual, strict=True)):
             yield from _compare(one, other, text, f"{where}/{number}", script)
     elif isinstance(marked, str) and MARKER.search(marked):
-        if script and len(words(marked)) > 1:
+        if script and len(split_words(marked)) > 1:
             yield from _compare_scripts(marked, actual, text, where)
         else:
             yield from _compare_text(marked, actual, text, where)
@@ -160,7 +162,7 @@ def _is_shell(command: Any) -> bool:
 
 
 def _compare_scripts(marked: str, actual: str, text: Text, where: str) -> Iterator[Wrong]:
-    expected, found = words(marked), words(actual)
+    expected, found = split_words(marked), split_words(actual)
     # flags are sorted by name, and the string may be a name
     left = list(found)
     for one in expected:
@@ -174,7 +176,7 @@ def _compare_scripts(marked: str, actual: str, text: Text, where: str) -> Iterat
 
 
 def _compare_text(marked: str, actual: str, text: Text, where: str) -> Iterator[Wrong]:
-    read = _language(marked)
+    read = _find_parser(marked)
     if read is not None:
         try:
             found = read(actual)
@@ -197,7 +199,7 @@ def _entry_of(marker: str, text: Text) -> str:
     return name if text.fill(marker) == marker else f'index .Data.data "{marker}"'
 
 
-def _language(text: str) -> Callable[[str], Any] | None:
+def _find_parser(text: str) -> Callable[[str], Any] | None:
     """Return a parser for embedded JSON or multiline YAML, or None for other strings."""
     stripped = text.strip()
     for read, looks in ((json.loads, stripped[:1] in ("{", "[")), (yaml12.parse_yaml, "\n" in text)):
@@ -210,12 +212,12 @@ def _language(text: str) -> Callable[[str], Any] | None:
     return None
 
 
-def active(character: str) -> str:
+def mark_active(character: str) -> str:
     """Return the placeholder for a character that the shell interprets."""
     return chr(0xE000 + ord(character))
 
 
-def words(script: str) -> list[str]:
+def split_words(script: str) -> list[str]:
     """Split a POSIX shell script into words and operators, marking characters that the shell would expand."""
     found: list[str] = []
     word: list[str] | None = None
@@ -226,7 +228,7 @@ def words(script: str) -> list[str]:
         nonlocal word
         if word is not None:
             found.append("".join(word))
-            if len(found) > 1 and found[-2] == active("<") * 2:
+            if len(found) > 1 and found[-2] == mark_active("<") * 2:
                 pending.append(found[-1])
         word = None
 
@@ -256,7 +258,7 @@ def words(script: str) -> list[str]:
                     word.append(script[position + 1].replace("\n", ""))
                     position += 2
                     continue
-                word.append(active(script[position]) if script[position] in "$`" else script[position])
+                word.append(mark_active(script[position]) if script[position] in "$`" else script[position])
                 position += 1
             position += 1
             continue
@@ -273,18 +275,20 @@ def words(script: str) -> list[str]:
                 if script[position : position + 2] in ("<<", ">>", "&&", "||", ";;")
                 else character
             )
-            found.append("".join(active(one) for one in operator))
+            found.append("".join(mark_active(one) for one in operator))
             position += len(operator)
             if character == "\n":
                 for delimiter in pending:
                     closing = script.find(f"\n{delimiter}\n", position - 1)
                     closing = closing if closing >= 0 else size
-                    found.append("".join(active(one) if one in "$`\\" else one for one in script[position:closing]))
+                    found.append(
+                        "".join(mark_active(one) if one in "$`\\" else one for one in script[position:closing])
+                    )
                     position = closing + 1
                 pending = []
             continue
         else:
-            word = (word or []) + [active(character) if character in "$`*?[~" else character]
+            word = (word or []) + [mark_active(character) if character in "$`*?[~" else character]
         position += 1
     end()
     return found

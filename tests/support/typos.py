@@ -6,7 +6,7 @@ import string
 KINDS = ("deletion", "insertion", "substitution", "transposition")
 
 
-def misspelt(word: str, kind: str, pick: random.Random) -> str:
+def misspell(word: str, kind: str, pick: random.Random) -> str:
     """Return the word with one typo."""
     place = pick.randrange(len(word))
     if kind == "deletion":

@@ -9,13 +9,13 @@ from typing import Any
 
 from tests.cluster import programs
 from tests.registry.server import Registry
-from tests.support.json_output import shaped
+from tests.support.json_output import parse_json_output
 
 VALUES = "server:\n  replicas: 3\n"
 HELMS = tuple(programs.HELM.values())[: programs.USED]
 
 
-class Desk:
+class Workstation:
     """A directory with charts, and a separate home for Helm's and Docker's files."""
 
     def __init__(self, folder: Path) -> None:
@@ -31,7 +31,7 @@ class Desk:
         return self._run([sys.executable, "-m", "chartgen", *arguments], stdin, variables)
 
     def helm(self, version: str, *arguments: str) -> subprocess.CompletedProcess[str]:
-        program = programs.program(programs.helm(version), "helm")
+        program = programs.ensure_program(programs.helm(version), "helm")
         return self._run([str(program), *arguments], "", {})
 
     def build(self, version: str = "0.1.0", values: str = VALUES, options: tuple[str, ...] = ()) -> Path:
@@ -46,7 +46,7 @@ class Desk:
         command = ("push", str(archive), f"oci://{registry.host}/charts", *plain, *options, "--format", "json")
         done = self.chartgen(*command, **variables)
         assert done.stderr == ""
-        return {**shaped("push", done.stdout), "exit": done.returncode}
+        return {**parse_json_output("push", done.stdout), "exit": done.returncode}
 
     def codes(self, archive: Path, registry: Registry, *options: str, **variables: str) -> list[str]:
         """Return the finding codes of a failed push."""

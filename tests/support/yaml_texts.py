@@ -106,12 +106,12 @@ class _Writer:
         return text
 
 
-def document(random: Random) -> str:
+def draw_document(random: Random) -> str:
     """Return a YAML document: usually a valid map with anchors, merges, tags and all scalar styles."""
     return _Writer(random).document()
 
 
-def damaged(text: str, random: Random) -> str:
+def corrupt(text: str, random: Random) -> str:
     """Insert or replace characters in one or two places."""
     for _ in range(random.randint(1, 2)):
         place = random.randrange(len(text))

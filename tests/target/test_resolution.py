@@ -3,31 +3,40 @@
 from itertools import permutations
 
 from chartgen.schema import consul_versions
-from chartgen.target import PARTS, Candidate, Origin, Target, resolve_target
+from chartgen.target import PARTS, Target, TargetCandidate, TargetOrigin, resolve_target
 
 
 def test_defaults_are_unknown_and_print_as_placeholders() -> None:
     target = resolve_target()
-    assert (target.consul, target.release, target.namespace) == (consul_versions.newest().name, "consul", "default")
+    assert (target.consul, target.release, target.namespace) == (
+        consul_versions.get_newest_version().name,
+        "consul",
+        "default",
+    )
     assert not any(map(target.is_known, PARTS))
     assert (target.printed_release, target.printed_namespace) == ("RELEASE", "NAMESPACE")
 
 
 def test_each_part_comes_from_the_best_candidate_in_any_order() -> None:
     candidates = [
-        Candidate(Origin.FLAG, release="mesh"),
-        Candidate(Origin.BUILD_FILE, release="other", namespace="eu"),
-        Candidate(Origin.MANIFESTS, consul="2.0", namespace="us"),
-        Candidate(Origin.PREVIOUS_VERSION, consul="1.21"),
+        TargetCandidate(TargetOrigin.FLAG, release="mesh"),
+        TargetCandidate(TargetOrigin.BUILD_FILE, release="other", namespace="eu"),
+        TargetCandidate(TargetOrigin.MANIFESTS, consul="2.0", namespace="us"),
+        TargetCandidate(TargetOrigin.PREVIOUS_VERSION, consul="1.21"),
     ]
     for order in permutations(candidates):
         target = resolve_target(order)
         assert target == Target("mesh", "eu", "2.0")
-        assert [*map(target.get_origin, PARTS)] == [Origin.MANIFESTS, Origin.FLAG, Origin.BUILD_FILE, Origin.DEFAULT]
+        assert [*map(target.get_origin, PARTS)] == [
+            TargetOrigin.MANIFESTS,
+            TargetOrigin.FLAG,
+            TargetOrigin.BUILD_FILE,
+            TargetOrigin.DEFAULT,
+        ]
 
 
 def test_only_a_flag_or_the_build_file_states_the_consul_version() -> None:
-    for origin in Origin:
-        with resolve_target([Candidate(origin, consul="2.0")]).use_consul():
-            assert consul_versions.current().name == "2.0"
-            assert consul_versions.is_stated() == (origin in (Origin.FLAG, Origin.BUILD_FILE))
+    for origin in TargetOrigin:
+        with resolve_target([TargetCandidate(origin, consul="2.0")]).use_consul():
+            assert consul_versions.get_current_version().name == "2.0"
+            assert consul_versions.is_version_explicit() == (origin in (TargetOrigin.FLAG, TargetOrigin.BUILD_FILE))

@@ -47,6 +47,6 @@ def test_existing_auth_methods_are_not_created() -> None:
 def test_name_can_be_an_install_time_value(tmp_path: Path) -> None:
     built = {"global": {"acls": {"authMethod": {"name": "west"}}}}
     chart = chartgen.compile([COMPONENTS, built], strict=False, late=["global.acls.authMethod.name"])
-    text = str(engine.objects(chart.write(tmp_path / "chart"), values=NAMED))
+    text = str(engine.render_objects(chart.write(tmp_path / "chart"), values=NAMED))
     assert set(METHOD.findall(text)) == {"east"}
     assert re.search(r"-auth-method-name-prefix=\W*east", text)

@@ -3,12 +3,12 @@
 import pytest
 
 import chartgen
-from tests.support.patches import codes
+from tests.support.patches import list_patch_findings
 
 ON = {"enabled": True}
 
 
-def objects(values, **options):
+def render_objects(values, **options):
     found = chartgen.compile({"connectInject": ON, **values}, **options).objects("mesh", "consul")
     return {
         (data["kind"], data["metadata"]["name"].removeprefix("mesh-consul-")): data["spec"]
@@ -19,7 +19,7 @@ def objects(values, **options):
 
 @pytest.mark.parametrize("consul", ["2.0", "2.1"])
 def test_deployment_with_an_autoscaler_has_no_replicas(consul):
-    made = objects({"meshGateway": {**ON, "replicas": 2, "autoscaling": ON}}, consul=consul)
+    made = render_objects({"meshGateway": {**ON, "replicas": 2, "autoscaling": ON}}, consul=consul)
     assert "replicas" not in made["Deployment", "mesh-gateway"]
     scaler = made["HorizontalPodAutoscaler", "mesh-gateway"]
     assert scaler["scaleTargetRef"]["name"] == "mesh-consul-mesh-gateway"
@@ -34,7 +34,7 @@ def test_gateway_uses_its_own_values_or_the_defaults(section):
         {"name": "three", "autoscaling": {"maxReplicas": 9}},
     ]
     defaults = {"replicas": 3, "autoscaling": {**ON, "maxReplicas": 7}}
-    made = objects({section: {**ON, "defaults": defaults, "gateways": gateways}})
+    made = render_objects({section: {**ON, "defaults": defaults, "gateways": gateways}})
     scalers = {name: spec["maxReplicas"] for (kind, name), spec in made.items() if kind == "HorizontalPodAutoscaler"}
     assert scalers == {"one": 7, "three": 9}
     assert [made["Deployment", name].get("replicas") for name in ("one", "two", "three")] == [None, 2, None]
@@ -54,4 +54,4 @@ def test_gateway_uses_its_own_values_or_the_defaults(section):
 )
 def test_invalid_extra_autoscaler_is_reported(spec, found):
     scaler = f"{{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {{name: a}}, spec: {spec}}}"
-    assert {code for code, _ in codes(f"objects: [{scaler}]")} == {found}
+    assert {code for code, _ in list_patch_findings(f"objects: [{scaler}]")} == {found}

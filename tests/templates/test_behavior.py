@@ -18,7 +18,7 @@ from tests.support.paths import TESTS
 CASES = sorted((TESTS / "cases" / "behaviour").glob("*.yaml"))
 
 
-def field(node: Any, path: str) -> Any:
+def get_field(node: Any, path: str) -> Any:
     """Return the value at a dotted path, or None if it is missing."""
     for key in path.split("."):
         if isinstance(node, list):
@@ -41,7 +41,7 @@ def test_objects_match_the_case(path: Path) -> None:
     made = {f"{one['kind']}/{one['metadata']['name']}": one for _, one in chart.objects("mesh", "consul")}
     for name, wanted in case.get("objects", {}).items():
         for at, value in wanted.get("is", {}).items():
-            assert field(made[name], at) == value, at
+            assert get_field(made[name], at) == value, at
         text = json.dumps(made[name]).replace('\\"', '"')
         assert [one for one in wanted.get("says", ()) if one not in text] == []
         assert [one for one in wanted.get("silent", ()) if one in text] == []

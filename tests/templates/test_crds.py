@@ -18,16 +18,16 @@ import yaml12
 
 import chartgen
 from chartgen.render import crds
-from tests.support.crds import ALL, RELEASES, RESOURCES, SOURCES, manifests
+from tests.support.crds import ALL, RELEASES, RESOURCES, SOURCES, read_manifests
 from tools import crd_expansion
-from tools.crd_notation import Definition, NotationError, load
+from tools.crd_notation import Crd, NotationError, load_crds
 
 EACH = pytest.mark.parametrize(
     "definition", [pytest.param(one.definition, id=f"{one.release}-{one.definition.file}") for one in ALL]
 )
 
 
-def schemas(definition: Definition) -> Iterator[tuple[str, dict[str, Any]]]:
+def list_schemas(definition: Crd) -> Iterator[tuple[str, dict[str, Any]]]:
     for version in definition.body["spec"]["versions"]:
         yield version["name"], version["schema"]["openAPIV3Schema"]
 
@@ -44,7 +44,7 @@ OUTSIDE_JUNCTORS = {"description", "type", "default", "additionalProperties", "n
 SCALARS = {"string", "integer", "number", "boolean"}
 
 
-def flaws(schema: dict[str, Any], path: str = "") -> Iterator[str]:
+def find_structural_errors(schema: dict[str, Any], path: str = "") -> Iterator[str]:
     """Yield each reason, with its location, why `schema` is not structural."""
     kind = schema.get("type")
     either = schema.get("x-kubernetes-int-or-string")
@@ -65,7 +65,7 @@ def flaws(schema: dict[str, Any], path: str = "") -> Iterator[str]:
         yield f"{path}: additionalProperties is false"
     if ("items" in schema) != (kind == "array"):
         yield f"{path}: items and type array go together"
-    yield from _list_flaws(schema, path)
+    yield from _find_list_errors(schema, path)
     for name in schema.get("required", []):
         if name not in schema.get("properties", {}):
             yield f"{path}: required {name} is no property"
@@ -74,23 +74,23 @@ def flaws(schema: dict[str, Any], path: str = "") -> Iterator[str]:
             yield f"{path}: a rule without expression"
     for junctor in JUNCTORS:
         for branch in schema.get(junctor, []):
-            yield from _branch_flaws(branch, schema, f"{path}.{junctor}")
+            yield from _find_junctor_errors(branch, schema, f"{path}.{junctor}")
     if "not" in schema:
-        yield from _branch_flaws(schema["not"], schema, f"{path}.not")
+        yield from _find_junctor_errors(schema["not"], schema, f"{path}.not")
     for name, one in schema.get("properties", {}).items():
-        yield from flaws(one, f"{path}.{name}")
+        yield from find_structural_errors(one, f"{path}.{name}")
     for keyword in ("items", "additionalProperties"):
         if isinstance(schema.get(keyword), dict):
-            yield from flaws(schema[keyword], f"{path}[]")
+            yield from find_structural_errors(schema[keyword], f"{path}[]")
     if "default" in schema:
         value = schema["default"]
-        if pruned(schema, value) != value:
+        if prune(schema, value) != value:
             yield f"{path}: its default has unknown fields"
-        for error in validator(schema).iter_errors(defaulted(schema, value)):
+        for error in make_validator(schema).iter_errors(apply_defaults(schema, value)):
             yield f"{path}: its default is invalid: {error.message}"
 
 
-def _list_flaws(schema: dict[str, Any], path: str) -> Iterator[str]:
+def _find_list_errors(schema: dict[str, Any], path: str) -> Iterator[str]:
     kind, how = schema.get("type"), schema.get("x-kubernetes-list-type")
     keys = schema.get("x-kubernetes-list-map-keys")
     if how and (kind != "array" or how not in ("atomic", "set", "map")):
@@ -117,7 +117,7 @@ def _list_flaws(schema: dict[str, Any], path: str) -> Iterator[str]:
             yield f"{path}: a set of what is not atomic"
 
 
-def _branch_flaws(branch: dict[str, Any], outside: dict[str, Any], path: str) -> Iterator[str]:
+def _find_junctor_errors(branch: dict[str, Any], outside: dict[str, Any], path: str) -> Iterator[str]:
     """Junctors may only narrow a schema, except for the types of int-or-string."""
     types_only = outside.get("x-kubernetes-int-or-string") and branch in (
         {"type": "integer"},
@@ -130,13 +130,13 @@ def _branch_flaws(branch: dict[str, Any], outside: dict[str, Any], path: str) ->
         if name not in outside.get("properties", {}):
             yield f"{path}: {name} is not outside as well"
         else:
-            yield from _branch_flaws(one, outside["properties"][name], f"{path}.{name}")
+            yield from _find_junctor_errors(one, outside["properties"][name], f"{path}.{name}")
 
 
 @EACH
-def test_schema_is_structural(definition: Definition) -> None:
-    for version, schema in schemas(definition):
-        assert not list(flaws(schema, version))
+def test_schema_is_structural(definition: Crd) -> None:
+    for version, schema in list_schemas(definition):
+        assert not list(find_structural_errors(schema, version))
         assert schema["type"] == "object"
         assert schema["properties"]["metadata"] == {"type": "object"}
 
@@ -166,12 +166,12 @@ def test_schema_is_structural(definition: Definition) -> None:
     ],
 )  # fmt: skip
 def test_structural_errors_are_detected(schema: dict[str, Any], flaw: str) -> None:
-    assert list(flaws(schema)) == [flaw]
+    assert list(find_structural_errors(schema)) == [flaw]
 
 
 @EACH
-def test_crd_is_valid_for_kubernetes(definition: Definition) -> None:
-    text = definition.text(crds.LABELS_LINE).replace("@LABELS@", '{"component": "crd"}')
+def test_crd_is_valid_for_kubernetes(definition: Crd) -> None:
+    text = definition.to_yaml(crds.LABELS_LINE).replace("@LABELS@", '{"component": "crd"}')
     document = yaml12.parse_yaml(text)
     kubernetes_validate.validate(document, "1.33", strict=True)
     assert document["metadata"]["name"] == definition.name
@@ -180,7 +180,7 @@ def test_crd_is_valid_for_kubernetes(definition: Definition) -> None:
 
 
 @EACH
-def test_every_field_is_described(definition: Definition) -> None:
+def test_every_field_is_described(definition: Crd) -> None:
     def silent(schema: dict[str, Any], path: str) -> Iterator[str]:
         for name, one in schema.get("properties", {}).items():
             if not one.get("description"):
@@ -190,7 +190,7 @@ def test_every_field_is_described(definition: Definition) -> None:
             if keyword in schema:
                 yield from silent(schema[keyword], f"{path}[]")
 
-    for version, schema in schemas(definition):
+    for version, schema in list_schemas(definition):
         # a CRD must not describe metadata, which Kubernetes defines itself
         assert list(silent(schema, version)) == [f"{version}.metadata"]
 
@@ -198,41 +198,43 @@ def test_every_field_is_described(definition: Definition) -> None:
 # ---------------------------------------------------------------- custom resources
 
 
-def pruned(schema: dict[str, Any], value: Any) -> Any:
+def prune(schema: dict[str, Any], value: Any) -> Any:
     """Remove unknown fields, as the API server does."""
     if isinstance(value, list):
-        return [pruned(schema.get("items", {}), one) for one in value]
+        return [prune(schema.get("items", {}), one) for one in value]
     if not isinstance(value, dict):
         return value
     known, rest = schema.get("properties", {}), schema.get("additionalProperties")
     keep = schema.get("x-kubernetes-preserve-unknown-fields")
     return {
-        name: pruned(known.get(name, rest or {}), one) if name in known or rest else one
+        name: prune(known.get(name, rest or {}), one) if name in known or rest else one
         for name, one in value.items()
         if name in known or rest or keep
     }
 
 
-def defaulted(schema: dict[str, Any], value: Any) -> Any:
+def apply_defaults(schema: dict[str, Any], value: Any) -> Any:
     """Fill in the schema's defaults for missing fields."""
     if isinstance(value, list):
-        return [defaulted(schema.get("items", {}), one) for one in value]
+        return [apply_defaults(schema.get("items", {}), one) for one in value]
     if not isinstance(value, dict):
         return value
     known, rest = schema.get("properties", {}), schema.get("additionalProperties") or {}
     missing = {
         name: copy.deepcopy(one["default"]) for name, one in known.items() if "default" in one and name not in value
     }
-    return {name: defaulted(known.get(name, rest), one) for name, one in (value | missing).items()}
+    return {name: apply_defaults(known.get(name, rest), one) for name, one in (value | missing).items()}
 
 
-def _pattern(validator: Any, pattern: str, value: Any, schema: Any) -> Iterator[jsonschema.ValidationError]:
+def _validate_pattern(validator: Any, pattern: str, value: Any, schema: Any) -> Iterator[jsonschema.ValidationError]:
     """Go allows `(?i)` after `^`, but Python allows it only at the start."""
     if isinstance(value, str) and not re.search(re.sub(r"^\^\(\?i\)", "(?i)^", pattern), value):
         yield jsonschema.ValidationError(f"{value!r} does not match {pattern!r}")
 
 
-def _keys(validator: Any, keys: list[str], value: Any, schema: Any) -> Iterator[jsonschema.ValidationError]:
+def _validate_list_keys(
+    validator: Any, keys: list[str], value: Any, schema: Any
+) -> Iterator[jsonschema.ValidationError]:
     seen = [tuple(one.get(key) for key in keys) for one in value if isinstance(one, dict)]
     if len(set(seen)) < len(seen):
         yield jsonschema.ValidationError(f"two entries have the same {keys}")
@@ -242,57 +244,57 @@ FORMATS = jsonschema.FormatChecker(formats=())
 
 
 @FORMATS.checks("date-time", raises=ValueError)
-def _date_time(value: object) -> bool:
+def _is_date_time(value: object) -> bool:
     return not isinstance(value, str) or ("T" in value and bool(datetime.datetime.fromisoformat(value)))
 
 
 @FORMATS.checks("byte", raises=binascii.Error)
-def _byte(value: object) -> bool:
+def _is_base64(value: object) -> bool:
     return not isinstance(value, str) or base64.b64decode(value, validate=True) is not None
 
 
 @FORMATS.checks("duration")
-def _duration(value: object) -> bool:
+def _is_duration(value: object) -> bool:
     units = r"[+-]?((\d+(\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h))+|0"
     return not isinstance(value, str) or re.fullmatch(units, value) is not None
 
 
 OpenAPI = jsonschema.validators.extend(
-    jsonschema.Draft202012Validator, {"pattern": _pattern, "x-kubernetes-list-map-keys": _keys}
+    jsonschema.Draft202012Validator, {"pattern": _validate_pattern, "x-kubernetes-list-map-keys": _validate_list_keys}
 )
 
 
-def validator(schema: dict[str, Any]) -> Any:
+def make_validator(schema: dict[str, Any]) -> Any:
     return OpenAPI(schema, format_checker=FORMATS)
 
 
-def resources(file: str) -> list[Any]:
+def list_resources(file: str) -> list[Any]:
     """Return each sample manifest with the schema of each version that it can use."""
     return [
         pytest.param(text, schema, id=f"{one.release}-{one.definition.file}-{version}-{number}")
         for one in ALL
-        for number, text in enumerate(manifests(file, one), 1)
-        for version, schema in schemas(one.definition)
+        for number, text in enumerate(read_manifests(file, one), 1)
+        for version, schema in list_schemas(one.definition)
     ]
 
 
-def wrong_places(schema: dict[str, Any], text: str) -> set[str]:
-    stored = defaulted(schema, pruned(schema, yaml12.parse_yaml(text)))
-    return {".".join(map(str, error.absolute_path)) for error in validator(schema).iter_errors(stored)}
+def find_error_paths(schema: dict[str, Any], text: str) -> set[str]:
+    stored = apply_defaults(schema, prune(schema, yaml12.parse_yaml(text)))
+    return {".".join(map(str, error.absolute_path)) for error in make_validator(schema).iter_errors(stored)}
 
 
-@pytest.mark.parametrize(("text", "schema"), resources("valid.yaml"))
+@pytest.mark.parametrize(("text", "schema"), list_resources("valid.yaml"))
 def test_valid_resource_is_accepted(text: str, schema: dict[str, Any]) -> None:
-    assert not wrong_places(schema, text)
+    assert not find_error_paths(schema, text)
     manifest = yaml12.parse_yaml(text)
-    assert pruned(schema, manifest)["spec"] == manifest["spec"], "a field is not known"
+    assert prune(schema, manifest)["spec"] == manifest["spec"], "a field is not known"
 
 
-@pytest.mark.parametrize(("text", "schema"), resources("invalid.yaml"))
+@pytest.mark.parametrize(("text", "schema"), list_resources("invalid.yaml"))
 def test_invalid_resource_is_rejected_at_the_field(text: str, schema: dict[str, Any]) -> None:
     place = re.search(r"^# wrong at (\S+):", text, re.MULTILINE)
     assert place
-    assert wrong_places(schema, text) == {place[1].replace("(top)", "")}
+    assert find_error_paths(schema, text) == {place[1].replace("(top)", "")}
 
 
 @pytest.mark.parametrize("source", [source.stem for source in SOURCES])
@@ -306,7 +308,7 @@ def test_every_kind_has_resources(source: str) -> None:
         (f"{one.definition.body['spec']['group']}/{version}", one.definition.kind)
         for one in ALL
         if one.source == source
-        for version, _ in schemas(one.definition)
+        for version, _ in list_schemas(one.definition)
     }
     for text in valid + invalid:
         manifest = yaml12.parse_yaml(text)
@@ -318,9 +320,9 @@ def test_every_kind_has_resources(source: str) -> None:
 
 @pytest.mark.parametrize("release", RELEASES)
 def test_generated_crds_match_their_sources(release: str) -> None:
-    found = crds.expanded(release)
+    found = crds.load_crds(release)
     assert [(one.file, one.name, one.kind) for one in found] == [
-        (one.file, one.name, one.kind) for one in crd_expansion.definitions(release)
+        (one.file, one.name, one.kind) for one in crd_expansion.load_all_crds(release)
     ]
     for one in found:
         assert one.text.count("@LABELS@") <= 1
@@ -331,12 +333,12 @@ def test_generated_crds_match_their_sources(release: str) -> None:
 
 
 def test_identical_crds_are_stored_once() -> None:
-    texts = [path.read_text("utf-8") for path in crds.EXPANDED.rglob("crd-*.yaml")]
+    texts = [path.read_text("utf-8") for path in crds.EXPANDED_DIRECTORY.rglob("crd-*.yaml")]
     assert len(set(texts)) == len(texts)
 
 
 def test_compact_lists_stay_compact() -> None:
-    lines = sum(len(path.read_text("utf-8").splitlines()) for path in crds.SOURCES.glob("*.yaml"))
+    lines = sum(len(path.read_text("utf-8").splitlines()) for path in crds.SOURCE_DIRECTORY.glob("*.yaml"))
     assert lines < 2500
 
 
@@ -350,7 +352,7 @@ def test_chart_installs_the_expected_crds(case: dict[str, Any]) -> None:
     chart = chartgen.compile(case["values"], strict=False)
     found = [one for one in chart.documents if one.kind == "CustomResourceDefinition"]
     assert [one.template for one in found] == [
-        one.file for one in crds.expanded(RELEASES[-1]) if one.when in case["installs"]
+        one.file for one in crds.load_crds(RELEASES[-1]) if one.when in case["installs"]
     ]
     for one in found:
         # what identifies a definition is what its text says
@@ -378,23 +380,23 @@ crds:
 """
 
 
-def compact(folder: Path, fields: str, more: str = "", head: str = HEAD, release: str = "2.0") -> Definition:
+def parse_notation(folder: Path, fields: str, more: str = "", head: str = HEAD, release: str = "2.0") -> Crd:
     (folder / "_shared.yaml").write_text(SHARED)
     block = "".join(f"  {line}\n" for line in fields.splitlines())
     (folder / "things.yaml").write_text(f"{head}{more}fields: |\n{block}")
-    (definition,) = load(folder / "things.yaml", release)
+    (definition,) = load_crds(folder / "things.yaml", release)
     return definition
 
 
-def properties(folder: Path, fields: str, more: str = "", release: str = "2.0") -> dict[str, Any]:
-    (_, schema), *_ = schemas(compact(folder, fields, more, release=release))
+def get_properties(folder: Path, fields: str, more: str = "", release: str = "2.0") -> dict[str, Any]:
+    (_, schema), *_ = list_schemas(parse_notation(folder, fields, more, release=release))
     return {name: one for name, one in schema["properties"].items() if name not in ("apiVersion", "kind", "metadata")}
 
 
 @pytest.mark.parametrize("case", yaml12.parse_yaml((RESOURCES / "notation.yaml").read_text("utf-8")),
                          ids=lambda case: case["line"].splitlines()[0])  # fmt: skip
 def test_notation_expands_to_the_expected_schema(tmp_path: Path, case: dict[str, Any]) -> None:
-    (schema,) = properties(tmp_path, case["line"]).values()
+    (schema,) = get_properties(tmp_path, case["line"]).values()
     assert schema == case["schema"]
 
 
@@ -402,13 +404,13 @@ def test_notation_expands_to_the_expected_schema(tmp_path: Path, case: dict[str,
                          ids=lambda case: case["says"])  # fmt: skip
 def test_invalid_notation_is_rejected(tmp_path: Path, case: dict[str, Any]) -> None:
     with pytest.raises(NotationError) as caught:
-        compact(tmp_path, case["fields"], case.get("more", ""))
+        parse_notation(tmp_path, case["fields"], case.get("more", ""))
     assert str(caught.value) == case["says"]
 
 
 def test_types_can_be_extended_and_have_required_fields(tmp_path: Path) -> None:
     types = "types: |\n  Base object  # Base.\n    a! string\n    b integer\n"
-    (extended,) = properties(tmp_path, "x [Base] # Both.\n  b! string\n  c boolean", types).values()
+    (extended,) = get_properties(tmp_path, "x [Base] # Both.\n  b! string\n  c boolean", types).values()
     assert extended["description"] == "Both."
     assert extended["items"]["required"] == ["a", "b"]
     assert [one["type"] for one in extended["items"]["properties"].values()] == [
@@ -420,7 +422,7 @@ def test_types_can_be_extended_and_have_required_fields(tmp_path: Path) -> None:
 
 def test_named_defaults_are_resolved(tmp_path: Path) -> None:
     more = "defaults:\n  start: {size: 1}\n"
-    fields = properties(tmp_path, "a object = $start\n  size integer\nb string = $group", more)
+    fields = get_properties(tmp_path, "a object = $start\n  size integer\nb string = $group", more)
     assert fields["a"]["default"] == {"size": 1}
     assert fields["b"]["default"] == "example.com"
 
@@ -428,7 +430,9 @@ def test_named_defaults_are_resolved(tmp_path: Path) -> None:
 def test_versions_columns_and_names_are_expanded(tmp_path: Path) -> None:
     head = HEAD.replace("{v1: stored}", "{v1: stored, v1beta1: served deprecated, v1alpha1: unserved}")
     head = head.replace("crds:", "scope: Cluster\ncolumns: [age, Size integer .spec.size priority 1]\ncrds:")
-    definition = compact(tmp_path, "spec object\nstatus object", "", head + "    short: [th]\n    singular: one\n")
+    definition = parse_notation(
+        tmp_path, "spec object\nstatus object", "", head + "    short: [th]\n    singular: one\n"
+    )
     spec = definition.body["spec"]
     assert spec["scope"] == "Cluster"
     assert spec["names"] == {
@@ -448,7 +452,7 @@ def test_versions_columns_and_names_are_expanded(tmp_path: Path) -> None:
 def test_fields_and_types_can_depend_on_the_consul_version(tmp_path: Path) -> None:
     types = "types: |\n  Size until:2.0 integer\n  Size since:2.1 string\n"
     fields = "a! since:2.1 string\nb until:2.0 boolean\nc Size\nd object\n  e since:2.1 string\n  f string"
-    old, new = (properties(tmp_path, fields, types, release) for release in ("2.0", "2.1"))
+    old, new = (get_properties(tmp_path, fields, types, release) for release in ("2.0", "2.1"))
     assert (list(old), list(old["d"]["properties"]), old["c"]) == (
         ["b", "c", "d"],
         ["f"],
@@ -463,8 +467,8 @@ def test_fields_and_types_can_depend_on_the_consul_version(tmp_path: Path) -> No
 
 def test_fields_can_depend_on_the_api_version(tmp_path: Path) -> None:
     head = HEAD.replace("{v1: stored}", "{v1: stored, v1beta1: served}")
-    definition = compact(tmp_path, "spec in:v1 string 1..\nspec in:v1beta1 string", head=head)
-    assert [schema["properties"]["spec"] for _, schema in schemas(definition)] == [
+    definition = parse_notation(tmp_path, "spec in:v1 string 1..\nspec in:v1beta1 string", head=head)
+    assert [schema["properties"]["spec"] for _, schema in list_schemas(definition)] == [
         {"type": "string", "minLength": 1},
         {"type": "string"},
     ]
@@ -477,16 +481,16 @@ def test_crds_can_depend_on_the_consul_version(tmp_path: Path) -> None:
         entry.replace("things", "new") + '    since: "2.1"\n',
     )
     head = HEAD.partition("  - file")[0]
-    assert compact(tmp_path, "spec object", head=head + old + new, release="2.0").file == "crd-old.yaml"
-    assert compact(tmp_path, "spec object", head=head + old + new, release="2.1").file == "crd-new.yaml"
+    assert parse_notation(tmp_path, "spec object", head=head + old + new, release="2.0").file == "crd-old.yaml"
+    assert parse_notation(tmp_path, "spec object", head=head + old + new, release="2.1").file == "crd-new.yaml"
     (tmp_path / "things.yaml").write_text('since: "2.1"\n' + (tmp_path / "things.yaml").read_text())
-    assert load(tmp_path / "things.yaml", "2.0") == []
+    assert load_crds(tmp_path / "things.yaml", "2.0") == []
 
 
 GATEWAY_API = ["gatewayclasses", "gateways", "httproutes", "referencegrants"]
 
 
-def definitions(values):
+def list_crds(values):
     """Return the names of a chart's CRDs, and whether the injector watches TCPRoute."""
     chart = chartgen.compile({"global": {"crds": {"existing": ""}}, **values})
     found = [data for _, data in chart.objects() if data["kind"] == "CustomResourceDefinition"]
@@ -498,9 +502,9 @@ def test_chart_omits_existing_crds():
     listed = "".join(
         f"customresourcedefinition.apiextensions.k8s.io/{name}\n" for name in [*there, "meshes.consul.hashicorp.com"]
     )
-    every, _ = definitions({})
-    assert definitions({"global": {"crds": {"existing": listed}}}) == (every - {*there}, True)
+    every, _ = list_crds({})
+    assert list_crds({"global": {"crds": {"existing": listed}}}) == (every - {*there}, True)
     by_others = {"apiGateway": {"manageExternalCRDs": False}}
-    assert definitions({"global": {"crds": {"existing": listed}}, "connectInject": by_others})[1] is False
+    assert list_crds({"global": {"crds": {"existing": listed}}, "connectInject": by_others})[1] is False
     listed += "tcproutes.gateway.networking.k8s.io\n"
-    assert definitions({"global": {"crds": {"existing": listed}}, "connectInject": by_others})[1] is True
+    assert list_crds({"global": {"crds": {"existing": listed}}, "connectInject": by_others})[1] is True

@@ -17,37 +17,37 @@ pytestmark = pytest.mark.slow
 
 @pytest.mark.parametrize("path", compiled.SETS, ids=lambda path: path.stem)
 def test_helm_lints_and_renders_the_chart(path: Path, tmp_path: Path) -> None:
-    chart = compiled.chart(path)
+    chart = compiled.get_chart(path)
     folder = chart.write(tmp_path / "consul")
     assert engine.lint(folder) == []
-    rendered = engine.objects(folder, release="mesh", namespace="consul", upgrade=True)
+    rendered = engine.render_objects(folder, release="mesh", namespace="consul", upgrade=True)
     listed = [
         one
         for one in yaml12.parse_yaml(chart.manifests("mesh", "consul", upgrade=True, every_hook=True), multi=True)
         if one
     ]
-    assert sorted(rendered, key=identity) == sorted(listed, key=identity)
+    assert sorted(rendered, key=get_identity) == sorted(listed, key=get_identity)
 
 
-def identity(data: dict[str, Any]) -> tuple[str, str]:
+def get_identity(data: dict[str, Any]) -> tuple[str, str]:
     return data["kind"], data["metadata"]["name"]
 
 
 @pytest.mark.parametrize("path", [*compiled.EXAMPLES, *compiled.SETS], ids=lambda path: path.stem)
 def test_key_order_does_not_affect_the_chart(path: Path, tmp_path: Path) -> None:
     shuffled = tmp_path / path.name
-    shuffled.write_text(json.dumps(mixed(source.read_file(str(path)).data, random.Random(path.stem))))
-    assert chartgen.compile(shuffled).files == compiled.chart(path).files
+    shuffled.write_text(json.dumps(shuffle_keys(source.read_file(str(path)).data, random.Random(path.stem))))
+    assert chartgen.compile(shuffled).files == compiled.get_chart(path).files
 
 
-def mixed(node: Any, order: random.Random) -> Any:
+def shuffle_keys(node: Any, order: random.Random) -> Any:
     """Return the data with the keys of every map shuffled."""
     if isinstance(node, dict):
         keys = list(node)
         order.shuffle(keys)
-        return {key: mixed(node[key], order) for key in keys}
+        return {key: shuffle_keys(node[key], order) for key in keys}
     if isinstance(node, list):
-        return [mixed(item, order) for item in node]
+        return [shuffle_keys(item, order) for item in node]
     return node
 
 

@@ -8,35 +8,35 @@ from tests.support import engine
 from tests.support.paths import ROOT
 
 
-def jobs(values: dict[str, Any] | Path, folder: Path, **options: Any) -> dict[str, dict[str, Any]]:
+def render_jobs(values: dict[str, Any] | Path, folder: Path, **options: Any) -> dict[str, dict[str, Any]]:
     """Return every Job that Helm renders, by name without the release prefix."""
     chart = chartgen.compile(values)
-    found = engine.objects(chart.write(folder), release="r", **options)
+    found = engine.render_objects(chart.write(folder), release="r", **options)
     return {
         one["metadata"]["name"].removeprefix("r-").removeprefix("consul-"): one for one in found if one["kind"] == "Job"
     }
 
 
-def moments(job: dict[str, Any]) -> set[str]:
+def get_hook_events(job: dict[str, Any]) -> set[str]:
     return {one.strip() for one in job["metadata"]["annotations"]["helm.sh/hook"].split(",")}
 
 
 def test_catalog_sync_node_is_removed_with_catalog_sync(tmp_path: Path) -> None:
     values = {"syncCatalog": {"cleanupNodeOnRemoval": True, "enabled": False}}
-    installed, upgraded = (jobs(values, tmp_path / str(on), upgrade=on) for on in (False, True))
-    assert moments(installed["sync-catalog-cleanup-on-uninstall"]) == {"pre-delete"}
+    installed, upgraded = (render_jobs(values, tmp_path / str(on), upgrade=on) for on in (False, True))
+    assert get_hook_events(installed["sync-catalog-cleanup-on-uninstall"]) == {"pre-delete"}
     assert set(upgraded) - set(installed) == {"sync-catalog-cleanup-on-upgrade"}
-    assert moments(upgraded["sync-catalog-cleanup-on-upgrade"]) == {"pre-upgrade"}
+    assert get_hook_events(upgraded["sync-catalog-cleanup-on-upgrade"]) == {"pre-upgrade"}
 
 
 def test_catalog_sync_node_survives_an_upgrade(tmp_path: Path) -> None:
     values = {"syncCatalog": {"cleanupNodeOnRemoval": True, "enabled": True}}
-    assert "sync-catalog-cleanup-on-upgrade" not in jobs(values, tmp_path / "chart", upgrade=True)
+    assert "sync-catalog-cleanup-on-upgrade" not in render_jobs(values, tmp_path / "chart", upgrade=True)
 
 
 def test_partition_is_created_before_installation(tmp_path: Path) -> None:
-    found = jobs(ROOT / "examples" / "admin-partition.yaml", tmp_path / "chart")
-    assert moments(found["partition-init"]) == {"pre-install"}
+    found = render_jobs(ROOT / "examples" / "admin-partition.yaml", tmp_path / "chart")
+    assert get_hook_events(found["partition-init"]) == {"pre-install"}
     container = found["partition-init"]["spec"]["template"]["spec"]["containers"][0]
     env = {one["name"]: one for one in container["env"]}
     assert env["CONSUL_PARTITION"]["value"] == "team-1"
@@ -58,15 +58,17 @@ def test_default_partition_needs_no_job(tmp_path: Path) -> None:
 
 def test_license_job_runs_only_without_autoload(tmp_path: Path) -> None:
     license = {"secretName": "license", "secretKey": "key"}
-    loaded = jobs({"global": {"enterpriseLicense": license}}, tmp_path / "loaded")
-    applied = jobs({"global": {"enterpriseLicense": {**license, "enableLicenseAutoload": False}}}, tmp_path / "applied")
+    loaded = render_jobs({"global": {"enterpriseLicense": license}}, tmp_path / "loaded")
+    applied = render_jobs(
+        {"global": {"enterpriseLicense": {**license, "enableLicenseAutoload": False}}}, tmp_path / "applied"
+    )
     assert set(applied) - set(loaded) == {"enterprise-license"}
 
 
 def test_manifests_are_saved_before_an_upgrade_and_applied_after(tmp_path: Path) -> None:
-    found = jobs({"global": {"generateManifests": True}}, tmp_path / "chart")
+    found = render_jobs({"global": {"generateManifests": True}}, tmp_path / "chart")
     saving, applying = found["generate-manifests"], found["apply-manifests-in-pvc"]
-    assert (moments(saving), moments(applying)) == ({"pre-upgrade"}, {"post-upgrade"})
+    assert (get_hook_events(saving), get_hook_events(applying)) == ({"pre-upgrade"}, {"post-upgrade"})
     claims = {
         volume["persistentVolumeClaim"]["claimName"]
         for job in (saving, applying)

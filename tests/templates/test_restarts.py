@@ -15,14 +15,14 @@ BASE: dict[str, Any] = {
 WORKLOADS = ("StatefulSet", "DaemonSet", "Deployment")
 
 
-def pods(given: dict[str, Any]) -> dict[str, Any]:
+def render_pod_templates(given: dict[str, Any]) -> dict[str, Any]:
     """Return the pod template of each workload by name."""
     found = (data for _, data in chartgen.compile(given).objects("r"))
     return {one["metadata"]["name"]: one["spec"]["template"] for one in found if one["kind"] in WORKLOADS}
 
 
-def restarted(change: dict[str, Any]) -> set[str]:
-    before, after = pods(BASE), pods(merging.apply_defaults(change, BASE))
+def list_restarted(change: dict[str, Any]) -> set[str]:
+    before, after = render_pod_templates(BASE), render_pod_templates(merging.apply_defaults(change, BASE))
     return {name for name in before if before[name] != after[name]}
 
 
@@ -44,4 +44,4 @@ def restarted(change: dict[str, Any]) -> set[str]:
     ids=lambda one: str(sorted(one)) if isinstance(one, set) else str(one),
 )
 def test_only_affected_workloads_restart(change: dict[str, Any], expected: set[str]) -> None:
-    assert restarted(change) == expected
+    assert list_restarted(change) == expected

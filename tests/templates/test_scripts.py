@@ -34,10 +34,10 @@ class Script:
     variables: frozenset[str]
 
 
-def scripts(path: Path) -> list[Script]:
+def list_scripts(path: Path) -> list[Script]:
     found = []
-    for file, data in compiled.objects(path):
-        for container in compiled.containers(data):
+    for file, data in compiled.list_objects(path):
+        for container in compiled.find_containers(data):
             command = [*(container.get("command") or []), *(container.get("args") or [])]
             if not command or command[0].rpartition("/")[2] != "sh":
                 continue
@@ -54,7 +54,7 @@ ALL = [*compiled.EXAMPLES, *compiled.SETS]
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ALL, ids=lambda path: path.stem)
 def test_scripts_are_valid(path: Path, tmp_path: Path) -> None:
-    numbered = dict(enumerate(dict.fromkeys(scripts(path))))
+    numbered = dict(enumerate(dict.fromkeys(list_scripts(path))))
     assert numbered or path.stem == "nothing"
     for number, script in numbered.items():
         file = tmp_path / f"{number}.sh"
@@ -69,10 +69,10 @@ def test_scripts_are_valid(path: Path, tmp_path: Path) -> None:
         )
         known = script.variables | GIVEN | {name for names in assigned for name in names}
         assert used <= known, (script.where, used - known)
-    assert complaints(tmp_path, numbered) == []
+    assert run_shellcheck(tmp_path, numbered) == []
 
 
-def complaints(folder: Path, numbered: dict[int, Script]) -> list[tuple[str, str, str]]:
+def run_shellcheck(folder: Path, numbered: dict[int, Script]) -> list[tuple[str, str, str]]:
     """Return the location, line and message of each ShellCheck finding in a directory."""
     files = [str(folder / f"{number}.sh") for number in numbered]
     if not files:
@@ -92,6 +92,6 @@ def complaints(folder: Path, numbered: dict[int, Script]) -> list[tuple[str, str
 def test_shellcheck_findings_are_detected(tmp_path: Path) -> None:
     script = Script("here", "", "-ec", frozenset())
     (tmp_path / "0.sh").write_text("#!/bin/sh -ec\ncp $FROM /tmp\n")
-    assert [message for _, _, message in complaints(tmp_path, {0: script})] == [
+    assert [message for _, _, message in run_shellcheck(tmp_path, {0: script})] == [
         "SC2086 Double quote to prevent globbing and word splitting."
     ]

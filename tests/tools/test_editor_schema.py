@@ -13,10 +13,10 @@ from chartgen.schema import bundled_paths, consul_versions, nodes
 from tests.support.sampling import sample_size
 from tools import schema_build
 
-READ = schema_build.sources(bundled_paths.SCHEMA)
-WHOLE = schema_build.schema(READ, consul_versions.newest().name)
-EDITORS = schema_build.editor_form(WHOLE, READ["_removed"], READ["_words"]["names"])
-LEAVES = {leaf.path: leaf for leaf in schema_build.leaves(WHOLE)}
+READ = schema_build.load_sources(bundled_paths.SCHEMA)
+WHOLE = schema_build.build_values_schema(READ, consul_versions.get_newest_version().name)
+EDITORS = schema_build.build_editor_schema(WHOLE, READ["_removed"], READ["_words"]["names"])
+LEAVES = {leaf.path: leaf for leaf in schema_build.iter_leaves(WHOLE)}
 PLAIN, BENT = jsonschema_rs.Draft7Validator(WHOLE), jsonschema_rs.Draft7Validator(EDITORS)
 
 # valid and invalid values
@@ -35,7 +35,7 @@ VALUES = st.recursive(
 )  # fmt: skip
 
 
-def at(path: tuple[str, ...]) -> dict[str, Any]:
+def get_node(path: tuple[str, ...]) -> dict[str, Any]:
     node = EDITORS
     for key in path:
         node = node["properties"][key]
@@ -76,17 +76,17 @@ def test_both_schemas_accept_the_same_keys(path: tuple[str, ...], key: str, valu
 
 
 def test_editor_keywords_appear_only_in_the_editor_schema() -> None:
-    assert schema.FOR_EDITORS in json.dumps(EDITORS)
-    document = schema.document()
-    assert schema.FOR_EDITORS not in json.dumps(document)
+    assert schema.EDITOR_ONLY_KEYWORD in json.dumps(EDITORS)
+    document = schema.load_full_schema()
+    assert schema.EDITOR_ONLY_KEYWORD not in json.dumps(document)
     assert document["properties"]["server"]["additionalProperties"] is False
     assert document["$defs"]["toleration"]["properties"]["tolerationSeconds"]["type"] == "integer"
-    assert document["$id"] == schema_build.ADDRESS
+    assert document["$id"] == schema_build.SCHEMA_URL
 
 
 def test_each_value_has_a_title_description_and_default() -> None:
     for path, leaf in LEAVES.items():
-        node = at(path)
+        node = get_node(path)
         assert node["title"] == ".".join(path)
         assert node["description"] == leaf.node["description"]
         assert node["default"] == leaf.default and type(node["default"]) is type(leaf.default)
@@ -116,7 +116,7 @@ def test_each_value_has_a_title_description_and_default() -> None:
 )  # fmt: skip
 def test_nodes_are_adapted_for_editors(given: dict[str, Any], expected: dict[str, Any]) -> None:
     whole = {"properties": {"one": given}, "$defs": {}}
-    node = schema_build.editor_form(whole)["properties"]["one"]
+    node = schema_build.build_editor_schema(whole)["properties"]["one"]
     assert {key: node.get(key) for key in expected} == expected
 
 
@@ -127,7 +127,7 @@ def test_nodes_are_adapted_for_editors(given: dict[str, Any], expected: dict[str
 )  # fmt: skip
 def test_not_becomes_a_pattern_with_a_message(text: str, valid: bool) -> None:
     given = {"type": "string", "not": {"pattern": "^provider="}, "errorMessage": "Expected an address"}
-    node = schema_build.editor_form({"properties": {"one": given}, "$defs": {}})["properties"]["one"]
+    node = schema_build.build_editor_schema({"properties": {"one": given}, "$defs": {}})["properties"]["one"]
     assert "not" not in node and node["allOf"][-1]["patternErrorMessage"] == "Expected an address"
     assert jsonschema_rs.Draft7Validator(node).is_valid(text) is valid
     assert jsonschema_rs.Draft7Validator(given).is_valid(text) is valid
@@ -136,6 +136,6 @@ def test_not_becomes_a_pattern_with_a_message(text: str, valid: bool) -> None:
 def test_snippets_reproduce_their_examples() -> None:
     for value in ([{"a": "x", "b": 3}], {"a": "*", "b": ["${HOSTNAME}", "10"]}, {"a": 'say "}"'}):
         whole = {"properties": {"one": {"items": {}, "examples": [value]}}, "$defs": {}}
-        assert nodes.snippets(schema_build.editor_form(whole)["properties"]["one"]) == [value]
+        assert nodes.expand_snippets(schema_build.build_editor_schema(whole)["properties"]["one"]) == [value]
     written = {"defaultSnippets": [{"body": {"${1:key}": "${2|In,NotIn|}"}}]}
-    assert nodes.snippets(written) == [{"key": "In"}]
+    assert nodes.expand_snippets(written) == [{"key": "In"}]

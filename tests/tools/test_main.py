@@ -8,7 +8,7 @@ import pytest
 
 from chartgen.schema import bundled_paths
 from tests.support.commands import run_process
-from tests.support.git import committed
+from tests.support.git import commit_all
 from tools import __main__ as generator
 from tools import doc_rows, lint_sources
 
@@ -75,7 +75,7 @@ GOOD = "The colour of the door that guests see first."
 def test_mistakes_in_values_are_named_with_their_file(value: dict[str, str], expected: list[str]) -> None:
     values = {"door": {"type": "string", "default": "", "description": GOOD}, "window": {"default": "", **value}}
     read = {"house": {"type": "object", "description": "A house.", "properties": values}}
-    found = [*lint_sources.of_values({"properties": read}, read)]
+    found = [*lint_sources.lint_values({"properties": read}, read)]
     assert len(found) == len(expected)
     assert all(
         text in line and line.startswith("schema/house.yaml: house.window ")
@@ -86,11 +86,9 @@ def test_mistakes_in_values_are_named_with_their_file(value: dict[str, str], exp
 def test_missing_descriptions_and_definitions_are_reported() -> None:
     house = {"type": "object", "properties": {"door": {"$ref": "#/$defs/dor", "default": ""}}}
     read = {"house": house, "_defs": {"door": {}}, "_agent": {}}
-    (section,) = (each for each in lint_sources.of_values({"properties": read}, read) if "section" in each)
+    (section,) = (each for each in lint_sources.lint_values({"properties": read}, read) if "section" in each)
     assert section == "schema/house.yaml: the section house needs a description"
-    assert [*lint_sources.unknown_definitions(read)] == [
-        "schema/house.yaml: definition dor not found in schema/_defs.yaml"
-    ]
+    assert [*lint_sources.lint_references(read)] == ["schema/house.yaml: definition dor not found in schema/_defs.yaml"]
 
 
 def test_components_need_a_description_and_a_condition(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -99,7 +97,7 @@ def test_components_need_a_description_and_a_condition(tmp_path: Path, monkeypat
         (tmp_path / name).mkdir()
         (tmp_path / name / "component.yaml").write_text(text)
     (tmp_path / "empty").mkdir()
-    assert [each.partition("/component.yaml ")[::2] for each in lint_sources.of_components()] == [
+    assert [each.partition("/component.yaml ")[::2] for each in lint_sources.lint_components()] == [
         ("templates/bad", "must begin with a comment that describes the component"),
         ("templates/empty", "must begin with a comment that describes the component"),
         ("templates/empty", "needs `when`: the condition that enables the component"),
@@ -111,7 +109,7 @@ def test_rules_need_an_example(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setattr(lint_sources, "CASES", tmp_path)
     (tmp_path / "server-replicas-even").mkdir()
     (tmp_path / "server-replicas-even/values.yaml").write_text("server: {replicas: 2}\n")
-    found = [*lint_sources.of_rules()]
+    found = [*lint_sources.lint_rules()]
     assert not any("server-replicas-even" in line for line in found)
     assert (
         "tests/cases/rejected/known-hole/values.yaml is missing; add values that violate the rule known-hole" in found
@@ -121,7 +119,7 @@ def test_rules_need_an_example(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) 
 def test_missing_rows_are_added_below_the_others() -> None:
     page = "| name | |\n|---|---|\n| `b` | as people wrote it |\n\ntext\n"
     rows = {"a": "| `a` | new |", "b": "| `b` | new |"}
-    assert doc_rows.with_rows(page, rows) == page.replace("it |\n", "it |\n| `a` | new |\n")
+    assert doc_rows.insert_missing_rows(page, rows) == page.replace("it |\n", "it |\n| `a` | new |\n")
 
 
 @pytest.mark.slow
@@ -132,7 +130,7 @@ def test_git_ignores_what_users_build(tmp_path: Path) -> None:
         bundled_paths.ROOT / "charts" / generator.EXAMPLE / "0.1.0", tmp_path / "charts/consul-quickstart/0.1.0"
     )
     shutil.copy(bundled_paths.ROOT / "charts" / f"{generator.EXAMPLE}-0.1.0.tgz", tmp_path / "charts")
-    committed(tmp_path)
+    commit_all(tmp_path)
     quickstart = str(bundled_paths.ROOT / "examples" / "quickstart.yaml")
     for arguments in (["--name", generator.EXAMPLE], [], ["--set", "server.logLevel=debug"]):
         done = run_process("build", "-f", quickstart, *arguments, cwd=tmp_path)

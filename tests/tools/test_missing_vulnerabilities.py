@@ -10,7 +10,7 @@ import yaml
 from tools import missing_vulnerabilities
 
 
-def record(cve: str, affected: list[dict[str, Any]], **more: Any) -> dict[str, Any]:
+def make_record(cve: str, affected: list[dict[str, Any]], **more: Any) -> dict[str, Any]:
     """Return a minimal record in the cvelistV5 format."""
     told = {
         "affected": affected,
@@ -26,7 +26,7 @@ def record(cve: str, affected: list[dict[str, Any]], **more: Any) -> dict[str, A
     }
 
 
-def product(name: str, repository: str, first: str, end: str, *changes: str) -> dict[str, Any]:
+def make_product(name: str, repository: str, first: str, end: str, *changes: str) -> dict[str, Any]:
     versions = {"version": first, "lessThan": end, "status": "affected", "versionType": "semver"}
     if changes:
         versions["changes"] = [{"at": at, "status": "unaffected"} for at in changes]
@@ -39,8 +39,8 @@ def product(name: str, repository: str, first: str, end: str, *changes: str) -> 
 
 
 CONSUL = [
-    product("Consul", "consul", "1.13.0", "2.2.1"),
-    product("Consul Enterprise", "consul", "1.13.0", "2.2.1", "2.1.10", "1.21.30"),
+    make_product("Consul", "consul", "1.13.0", "2.2.1"),
+    make_product("Consul Enterprise", "consul", "1.13.0", "2.2.1", "2.1.10", "1.21.30"),
 ]
 ENVOY = [
     {
@@ -60,15 +60,15 @@ ENVOY = [
     [
         (CONSUL, ("consul", "1.13.0", ("1.21.30-ent", "2.1.10-ent", "2.2.1"))),
         (
-            [product("Tooling", "consul-k8s", "0.42.0", "2.2.1", "1.8.20")],
+            [make_product("Tooling", "consul-k8s", "0.42.0", "2.2.1", "1.8.20")],
             ("control_plane", "0.42.0", ("1.8.20", "2.2.1")),
         ),
         (ENVOY, ("dataplane", "0.1.0", ("1.35.11", "1.36.7"))),
     ],
 )
 def test_record_becomes_a_row(affected: list[dict[str, Any]], row: tuple[str, str, tuple[str, ...]]) -> None:
-    (found,) = missing_vulnerabilities.rows(record("CVE-2027-1", affected))
-    assert (found.image, found.first, found.fixed) == row
+    (found,) = missing_vulnerabilities.parse_record(make_record("CVE-2027-1", affected))
+    assert (found.image, found.first_affected, found.fixed) == row
     # the printed text is a row of the table
     assert yaml.safe_load(str(found)) == {
         "CVE-2027-1": {
@@ -80,13 +80,13 @@ def test_record_becomes_a_row(affected: list[dict[str, Any]], row: tuple[str, st
 
 def test_records_of_other_products_are_skipped() -> None:
     others = [
-        product("Tooling", "terraform-provider-consul", "1.0.0", "2.0.0"),
+        make_product("Tooling", "terraform-provider-consul", "1.0.0", "2.0.0"),
         {"vendor": "Red Hat", "product": "envoy", "versions": []},
     ]
-    assert [*missing_vulnerabilities.rows(record("CVE-2027-1", others))] == []
+    assert [*missing_vulnerabilities.parse_record(make_record("CVE-2027-1", others))] == []
     # a record that was withdrawn
     assert [
-        *missing_vulnerabilities.rows(
+        *missing_vulnerabilities.parse_record(
             {"cveMetadata": {"cveId": "CVE-2027-1"}, "containers": {"cna": {"rejectedReasons": []}}}
         )
     ] == []
@@ -97,7 +97,7 @@ def test_only_missing_rows_are_printed(tmp_path: Path, capsys: pytest.CaptureFix
     folder.mkdir(parents=True)
 
     def write(cve: str, affected: list[dict[str, Any]]) -> None:
-        (folder / f"{cve}.json").write_text(json.dumps(record(cve, affected)), encoding="utf-8")
+        (folder / f"{cve}.json").write_text(json.dumps(make_record(cve, affected)), encoding="utf-8")
 
     # one in the table, one that it leaves out
     write("CVE-2026-87090", CONSUL)

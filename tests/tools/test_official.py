@@ -12,15 +12,15 @@ from chartgen.values import tree
 from tests.support import answering_chart
 from tools.official import defaults as settings
 from tools.official import report
-from tools.official.objects import NAMESPACE, RELEASE, Official, results
-from tools.official.trials import DEFAULTS, Trial, all_trials, compiled, is_own
+from tools.official.objects import NAMESPACE, RELEASE, OfficialChart, run_trials
+from tools.official.trials import DEFAULTS, Trial, compile_trial, generate_trials, is_chartgen_only
 
 IMAGES = {
     "image": "hashicorp/consul:2.2.0",
     "imageK8S": "hashicorp/consul-k8s-control-plane:2.2.0",
     "imageConsulDataplane": "hashicorp/consul-dataplane:2.2.0",
 }
-NUMBER = consul_versions.current().version
+NUMBER = consul_versions.get_current_version().version
 VERSIONS = [
     *(
         f"- `global.{key}` is `{image}`, here `{NUMBER}` (`schema/_consul_versions.yaml`)"
@@ -31,72 +31,72 @@ VERSIONS = [
 SETTINGS = ("ui.service.type", "server.priorityClassName", "dns.type", "ui.ingress.hosts")
 
 
-def defaults() -> dict[str, Any]:
+def make_defaults() -> dict[str, Any]:
     """Return the values.yaml of an official chart for the current Consul version."""
-    found = copy.deepcopy(dict(schema.defaults()))
-    for path in schema.leaves():
-        if is_own(path):
-            found = tree.removed(found, path)
-    return tree.replaced(found, ("global",), {**found["global"], **IMAGES})
+    found = copy.deepcopy(dict(schema.load_defaults()))
+    for path in schema.index_defaults():
+        if is_chartgen_only(path):
+            found = tree.remove_value(found, path)
+    return tree.replace_value(found, ("global",), {**found["global"], **IMAGES})
 
 
-def tried() -> list[Trial]:
-    chosen = {trial.name: trial for trial in all_trials() if trial.name in (DEFAULTS, *SETTINGS)}
+def list_trials() -> list[Trial]:
+    chosen = {trial.name: trial for trial in generate_trials() if trial.name in (DEFAULTS, *SETTINGS)}
     return [
         *chosen.values(),
         Trial("gateway.yaml", {"meshGateway": {"enabled": True}, "connectInject": {"enabled": False}}),
     ]
 
 
-def written(folder: Path, values: dict[str, Any], change: Any = None) -> Official:
+def write_official_chart(folder: Path, values: dict[str, Any], change: Any = None) -> OfficialChart:
     """Write an official chart with these defaults. `change` alters a trial's objects, or returns None to reject it."""
     answers = []
-    for trial in tried():
-        given, chart = compiled(trial, IMAGES, consul_versions.current().name)
+    for trial in list_trials():
+        given, chart = compile_trial(trial, IMAGES, consul_versions.get_current_version().name)
         made = chart if chart is not None else compile({}, strict=False)
         objects: Any = (
             [copy.deepcopy(data) for _, data in made.objects(RELEASE, NAMESPACE)] if chart or change else None
         )
         answers.append((given, change(trial.name, objects) if change else objects))
     about = {"version": "2.2.0", "appVersion": "2.2.0", "kubeVersion": ">=1.32.0-0"}
-    return Official(str(answering_chart.write(folder, about, values, answers)))
+    return OfficialChart(str(answering_chart.write(folder, about, values, answers)))
 
 
-def reported(folder: Path, official: Official) -> str:
-    release = consul_versions.current().name
-    found = results(str(folder), release, tried())
-    return report.page(official, release, settings.different(official.values, release), found)
+def format_report(folder: Path, official: OfficialChart) -> str:
+    release = consul_versions.get_current_version().name
+    found = run_trials(str(folder), release, list_trials())
+    return report.format_report(official, release, settings.compare_defaults(official.values, release), found)
 
 
-def named(objects: list[dict[str, Any]], title: str) -> dict[str, Any]:
+def find_object(objects: list[dict[str, Any]], title: str) -> dict[str, Any]:
     (found,) = (each for each in objects if f"{each['kind']}/{each['metadata']['name']}" == title)
     return found
 
 
 def test_same_chart_has_no_differences(tmp_path: Path) -> None:
-    text = reported(tmp_path / "chart", written(tmp_path / "chart", defaults()))
+    text = format_report(tmp_path / "chart", write_official_chart(tmp_path / "chart", make_defaults()))
     assert [line for line in text.splitlines() if line.startswith("- ")] == VERSIONS
 
 
 @pytest.mark.slow
 def test_each_difference_is_reported(tmp_path: Path) -> None:
-    values = tree.removed(defaults(), ("ui", "dashboardURLTemplates"))
-    values = tree.replaced(values, ("server", "newSwitch"), True)
-    values = tree.replaced(values, ("connectInject", "replicas"), 3)
+    values = tree.remove_value(make_defaults(), ("ui", "dashboardURLTemplates"))
+    values = tree.replace_value(values, ("server", "newSwitch"), True)
+    values = tree.replace_value(values, ("connectInject", "replicas"), 3)
 
     def change(trial: str, objects: list[dict[str, Any]]) -> list[dict[str, Any]] | None:
         if trial == "dns.type":
             return None
-        named(objects, "Service/consul-consul-ui")["spec"]["ports"][0]["port"] = 81
-        objects.remove(named(objects, "Service/consul-consul-dns"))
+        find_object(objects, "Service/consul-consul-ui")["spec"]["ports"][0]["port"] = 81
+        objects.remove(find_object(objects, "Service/consul-consul-dns"))
         objects.append({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "consul-consul-new"}})
         if trial == "server.priorityClassName":
-            named(objects, "StatefulSet/consul-consul-server")["spec"]["template"]["spec"]["hostIPC"] = True
-        definition = named(objects, "CustomResourceDefinition/meshes.consul.hashicorp.com")
+            find_object(objects, "StatefulSet/consul-consul-server")["spec"]["template"]["spec"]["hostIPC"] = True
+        definition = find_object(objects, "CustomResourceDefinition/meshes.consul.hashicorp.com")
         definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["extra"] = {"type": "string"}
         return objects
 
-    text = reported(tmp_path / "chart", written(tmp_path / "chart", values, change))
+    text = format_report(tmp_path / "chart", write_official_chart(tmp_path / "chart", values, change))
     assert [line for line in text.splitlines() if line.startswith(("- ", "newSwitch"))] == [
         "- `connectInject.replicas` has the default `3`, here `1`",
         "- `server.newSwitch` is new, with the default `true`",
@@ -118,14 +118,14 @@ def test_each_difference_is_reported(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_prerequisites_of_a_value_are_found() -> None:
     """Most values belong to a feature that is disabled by default, or need a second value."""
-    trials = [trial for trial in all_trials() if trial.name in ("ui.ingress.hosts", "syncCatalog.k8sTag")]
+    trials = [trial for trial in generate_trials() if trial.name in ("ui.ingress.hosts", "syncCatalog.k8sTag")]
     for trial in trials:
-        given, chart = compiled(trial, {}, consul_versions.current().name)
-        assert chart is not None and tree.at(given, (*trial.setting[:-1], "enabled")) is True
+        given, chart = compile_trial(trial, {}, consul_versions.get_current_version().name)
+        assert chart is not None and tree.get_value(given, (*trial.path[:-1], "enabled")) is True
 
 
 @pytest.mark.parametrize(("version", "release"), [("2.2.0", "2.1"), ("2.0.4", "2.0"), ("1.18.3", "1.21")])
 def test_nearest_consul_version_is_used(version: str, release: str) -> None:
-    from tools.official.trials import nearest
+    from tools.official.trials import find_nearest_version
 
-    assert nearest(version) == release
+    assert find_nearest_version(version) == release

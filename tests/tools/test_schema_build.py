@@ -20,10 +20,10 @@ from tests.support import engine
 from tests.support.paths import TESTS
 from tools import schema_build
 
-READ = schema_build.sources(bundled_paths.SCHEMA)
-WHOLE = schema_build.schema(READ, consul_versions.newest().name)
-EDITORS = schema_build.editor_form(WHOLE, READ["_removed"], READ["_words"]["names"])
-LEAVES = {".".join(leaf.path): leaf for leaf in schema_build.leaves(WHOLE)}
+READ = schema_build.load_sources(bundled_paths.SCHEMA)
+WHOLE = schema_build.build_values_schema(READ, consul_versions.get_newest_version().name)
+EDITORS = schema_build.build_editor_schema(WHOLE, READ["_removed"], READ["_words"]["names"])
+LEAVES = {".".join(leaf.path): leaf for leaf in schema_build.iter_leaves(WHOLE)}
 KNOWN = [line.split("\t") for line in (TESTS / "data" / "leaves.tsv").read_text(encoding="utf-8").splitlines()[1:]]
 EXAMPLES = sorted((bundled_paths.ROOT / "examples").glob("*.yaml"))
 
@@ -34,7 +34,7 @@ def chart(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("chart")
     (folder / "Chart.yaml").write_text("apiVersion: v2\nname: consul\nversion: 1.0.0\n")
     (folder / "values.schema.json").write_text(json.dumps(EDITORS))
-    (folder / "values.yaml").write_text(schema_build.values_file(WHOLE))
+    (folder / "values.yaml").write_text(schema_build.render_values_file(WHOLE))
     (folder / "templates").mkdir()
     (folder / "templates" / "one.yaml").write_text(
         "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one}\ndata: {datacenter: {{ .Values.global.datacenter }}}\n"
@@ -42,26 +42,29 @@ def chart(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
-def nodes(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], dict[str, Any]]]:
+def walk_nodes(node: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], dict[str, Any]]]:
     """Yield every schema below `node` with its location."""
     yield path, node
     for keyword in ("properties", "patternProperties", "$defs"):
         for key, child in node.get(keyword, {}).items():
             # `true` and `false` are schemas, too
-            yield from nodes(child if isinstance(child, dict) else {}, (*path, keyword, key))
+            yield from walk_nodes(child if isinstance(child, dict) else {}, (*path, keyword, key))
     for keyword in ("items", "additionalProperties"):
         if isinstance(node.get(keyword), dict):
-            yield from nodes(node[keyword], (*path, keyword))
+            yield from walk_nodes(node[keyword], (*path, keyword))
     for keyword in ("allOf", "anyOf", "oneOf"):
         for place, child in enumerate(node.get(keyword, ())):
-            yield from nodes(child, (*path, keyword, str(place)))
+            yield from walk_nodes(child, (*path, keyword, str(place)))
 
 
 def test_every_official_value_exists_with_its_default() -> None:
-    defaults = {".".join(leaf.path): leaf.default for leaf in schema_build.leaves(schema_build.schema(READ, "2.0"))}
+    defaults = {
+        ".".join(leaf.path): leaf.default
+        for leaf in schema_build.iter_leaves(schema_build.build_values_schema(READ, "2.0"))
+    }
     assert {path: defaults.get(path) for path, _ in KNOWN} == {
         # images get newer patches
-        path: json.loads(default.replace(":2.0.3", f":{consul_versions.named('2.0').version}"))
+        path: json.loads(default.replace(":2.0.3", f":{consul_versions.get_supported_version('2.0').version}"))
         for path, default in KNOWN
     }
 
@@ -69,41 +72,41 @@ def test_every_official_value_exists_with_its_default() -> None:
 def test_each_section_declares_additional_properties() -> None:
     sections = [
         (path, node)
-        for path, node in nodes(WHOLE)
+        for path, node in walk_nodes(WHOLE)
         if "properties" in node and "$defs" not in path and "items" not in path
     ]
     assert sections and [path for path, node in sections if "additionalProperties" not in node] == []
 
 
 def test_references_have_no_sibling_keywords() -> None:
-    assert [path for path, node in nodes(EDITORS) if "$ref" in node and len(node) > 1] == []
+    assert [path for path, node in walk_nodes(EDITORS) if "$ref" in node and len(node) > 1] == []
 
 
 def test_each_reference_has_a_target() -> None:
-    named = {node["$ref"].rpartition("/")[2] for _, node in nodes(WHOLE) if "$ref" in node}
+    named = {node["$ref"].rpartition("/")[2] for _, node in walk_nodes(WHOLE) if "$ref" in node}
     assert named <= WHOLE["$defs"].keys()
 
 
 def test_schema_uses_only_widely_supported_keywords() -> None:
     jsonschema.Draft7Validator.check_schema(EDITORS)
     assert EDITORS["$schema"] == "http://json-schema.org/draft-07/schema#"
-    keywords = {keyword for _, node in nodes(EDITORS) for keyword in node}
+    keywords = {keyword for _, node in walk_nodes(EDITORS) for keyword in node}
     assert not keywords & {"format", "unevaluatedProperties", "unevaluatedItems", "prefixItems"}
-    assert all(node["$ref"].startswith("#/") for _, node in nodes(EDITORS) if "$ref" in node)
-    patterns = [node["pattern"] for _, node in nodes(EDITORS) if "pattern" in node]
-    patterns += [pattern for _, node in nodes(EDITORS) for pattern in node.get("patternProperties", ())]
+    assert all(node["$ref"].startswith("#/") for _, node in walk_nodes(EDITORS) if "$ref" in node)
+    patterns = [node["pattern"] for _, node in walk_nodes(EDITORS) if "pattern" in node]
+    patterns += [pattern for _, node in walk_nodes(EDITORS) for pattern in node.get("patternProperties", ())]
     assert patterns and not [one for one in patterns if "(?" in one]
 
 
 def test_schema_is_small_enough_for_editors() -> None:
-    assert len(schema_build.outputs()["schema/values.schema.json"]) < 1_000_000
+    assert len(schema_build.generate_files()["schema/values.schema.json"]) < 1_000_000
 
 
 def test_defaults_and_examples_are_valid() -> None:
     validator = jsonschema_rs.Draft7Validator(WHOLE)
-    assert [error.message for error in validator.iter_errors(schema_build.defaults(WHOLE))] == []
+    assert [error.message for error in validator.iter_errors(schema_build.extract_defaults(WHOLE))] == []
     wrong = []
-    for path, node in nodes(WHOLE):
+    for path, node in walk_nodes(WHOLE):
         if "examples" not in node:
             continue
         inner = jsonschema_rs.Draft7Validator({**node, "$defs": WHOLE["$defs"]})
@@ -115,29 +118,29 @@ def test_defaults_and_examples_are_valid() -> None:
     "read", [YAML(typ="safe").load, yaml.safe_load, yaml12.parse_yaml], ids=["ruamel", "pyyaml", "yaml12"]
 )
 def test_values_file_reads_back_as_the_defaults(read: Any) -> None:
-    assert read(schema_build.values_file(WHOLE)) == schema_build.defaults(WHOLE)
+    assert read(schema_build.render_values_file(WHOLE)) == schema_build.extract_defaults(WHOLE)
 
 
 def test_runtime_shapes_have_no_descriptions() -> None:
-    shapes = schema_build.shapes(WHOLE)
-    left = [path for path, node in nodes(shapes) if node.keys() & {"description", "default", "examples"}]
+    shapes = schema_build.strip_annotations(WHOLE)
+    left = [path for path, node in walk_nodes(shapes) if node.keys() & {"description", "default", "examples"}]
     assert left == []
 
 
 def test_reference_names_each_value() -> None:
-    text = schema_build.reference(WHOLE)
+    text = schema_build.render_reference(WHOLE)
     assert [path for path in LEAVES if f"| `{path}` |" not in text] == []
 
 
 def test_helm_reads_the_same_schema(chart: Path) -> None:
-    assert engine.objects(chart)[0]["data"] == {"datacenter": "dc1"}
-    assert engine.objects(chart, values={"server": {"tolerations": [{"key": "a", "operator": "Exists"}]}})
+    assert engine.render_objects(chart)[0]["data"] == {"datacenter": "dc1"}
+    assert engine.render_objects(chart, values={"server": {"tolerations": [{"key": "a", "operator": "Exists"}]}})
 
 
 @pytest.mark.parametrize("file", EXAMPLES, ids=lambda path: path.name)
 def test_helm_accepts_every_example(chart: Path, file: Path) -> None:
     values = helm_python.values_from_yaml(file.read_text(encoding="utf-8"))
-    assert values and engine.objects(chart, values=values)
+    assert values and engine.render_objects(chart, values=values)
 
 
 @pytest.mark.parametrize(
@@ -158,7 +161,7 @@ def test_helm_accepts_every_example(chart: Path, file: Path) -> None:
 )
 def test_helm_rejects_invalid_values(chart: Path, values: dict[str, Any], told: str) -> None:
     with pytest.raises(HelmError, match=re.escape(told)):
-        engine.objects(chart, values=values)
+        engine.render_objects(chart, values=values)
     assert not jsonschema_rs.Draft7Validator(WHOLE).is_valid(values)
     assert not jsonschema_rs.Draft7Validator(EDITORS).is_valid(values)
 
@@ -172,13 +175,13 @@ def test_helm_rejects_invalid_values(chart: Path, values: dict[str, Any], told: 
     ids=["alone", "with siblings"],
 )
 def test_reference_is_rewritten_for_draft_07(beside: dict[str, Any], expected: dict[str, Any]) -> None:
-    built = schema_build._built({"$ref": "#/$defs/amount", **beside}, {"amount": {"type": "integer"}})
+    built = schema_build._build_node({"$ref": "#/$defs/amount", **beside}, {"amount": {"type": "integer"}})
     assert built.items() >= expected.items()
 
 
 def test_definition_takes_the_defaults_of_its_use() -> None:
     definition = {"properties": {"a": {"type": "string"}, "b": {"type": "string"}}}
-    built = schema_build._built({"$ref": "#/$defs/pair", "default": {"a": "x"}}, {"pair": definition})
+    built = schema_build._build_node({"$ref": "#/$defs/pair", "default": {"a": "x"}}, {"pair": definition})
     assert built["properties"]["a"]["default"] == "x"
     assert "default" not in built and "default" not in built["properties"]["b"]
     assert built["additionalProperties"] is False
@@ -186,7 +189,7 @@ def test_definition_takes_the_defaults_of_its_use() -> None:
 
 def test_default_without_a_property_is_an_error() -> None:
     with pytest.raises(KeyError, match="lost"):
-        schema_build._built({"properties": {"a": {}}, "default": {"lost": 1}}, {})
+        schema_build._build_node({"properties": {"a": {}}, "default": {"lost": 1}}, {})
 
 
 @pytest.mark.parametrize(

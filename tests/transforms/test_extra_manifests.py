@@ -5,9 +5,9 @@ import yaml
 
 import chartgen
 from chartgen.publishing import rebuild
-from chartgen.transforms.images import Renaming
+from chartgen.transforms.images import ImageRewrite
 from tests.support.commands import run_chartgen
-from tests.support.patches import built, codes, installed
+from tests.support.patches import compile_with_patches, list_patch_findings, render_with_helm
 from tests.support.paths import ROOT
 
 EXAMPLES = ROOT / "examples"
@@ -17,8 +17,8 @@ BANNER = "objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: banner}, 
 
 
 def test_rest_of_the_chart_stays_the_same(tmp_path):
-    before = installed(chartgen.compile({}), tmp_path / "a")
-    after = installed(built(SNAPSHOTS.read_text()), tmp_path / "b")
+    before = render_with_helm(chartgen.compile({}), tmp_path / "a")
+    after = render_with_helm(compile_with_patches(SNAPSHOTS.read_text()), tmp_path / "b")
     added = {key: after.pop(key) for key in after.keys() - before.keys()}
     assert after == before
     assert set(added) == {("CronJob", "mesh-consul-snapshot"), ("PersistentVolumeClaim", "mesh-consul-snapshots")}
@@ -29,51 +29,55 @@ def test_rest_of_the_chart_stays_the_same(tmp_path):
 
 def test_template_braces_are_escaped(tmp_path):
     text = "objects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: '{{ .Values.x }} {{ .Release.Name }}'}}]"
-    assert installed(built(text), tmp_path)["ConfigMap", "a"]["data"] == {"a": "{{ .Values.x }} mesh"}
+    assert render_with_helm(compile_with_patches(text), tmp_path)["ConfigMap", "a"]["data"] == {
+        "a": "{{ .Values.x }} mesh"
+    }
 
 
 def test_objects_are_in_helm_install_order():
-    kinds = [data["kind"] for data in yaml.safe_load_all(built(SNAPSHOTS.read_text()).manifests()) if data]
+    kinds = [
+        data["kind"] for data in yaml.safe_load_all(compile_with_patches(SNAPSHOTS.read_text()).manifests()) if data
+    ]
     assert kinds.index("PersistentVolumeClaim") < kinds.index("StatefulSet") < kinds.index("CronJob")
 
 
 def test_chart_contains_the_file_and_can_be_verified(tmp_path):
-    chart = built(SNAPSHOTS.read_text(), images=Renaming("registry.example.com"))
+    chart = compile_with_patches(SNAPSHOTS.read_text(), images=ImageRewrite("registry.example.com"))
     made = chart.publish(tmp_path)
     assert (made.folder / "patches" / "1.yaml").read_text() == SNAPSHOTS.read_text()
     assert "| CronJob | RELEASE-consul-snapshot |" in (made.folder / "README.md").read_text()
     assert "registry.example.com/hashicorp/consul:" in (made.folder / "templates" / "objects.yaml").read_text()
-    assert rebuild.verified(str(made.archive)).findings == ()
+    assert rebuild.verify_chart(str(made.archive)).findings == ()
 
 
 def test_extra_manifests_work_with_install_time_values(tmp_path):
-    chart = built(SNAPSHOTS.read_text(), late=("server.replicas", "global.name"))
-    assert ("CronJob", "mesh-consul-snapshot") in installed(chart, tmp_path)
+    chart = compile_with_patches(SNAPSHOTS.read_text(), late=("server.replicas", "global.name"))
+    assert ("CronJob", "mesh-consul-snapshot") in render_with_helm(chart, tmp_path)
 
 
 def test_patches_change_added_objects():
     text = BANNER + "\npatches: [{kind: ConfigMap, name: banner, merge: {data: {text: bye}}}]"
-    assert {"text": "bye"} in [data.get("data") for _, data in built(text).objects()]
+    assert {"text": "bye"} in [data.get("data") for _, data in compile_with_patches(text).objects()]
 
 
 def test_references_resolve_with_a_fixed_chart_name():
     """The values fix the names, while the patch file uses the Helm expression."""
-    assert built(SNAPSHOTS.read_text(), {"global": {"name": "consul"}})
+    assert compile_with_patches(SNAPSHOTS.read_text(), {"global": {"name": "consul"}})
     config = """objects:
   - apiVersion: v1
     kind: ConfigMap
     metadata: {name: '{{ include "consul.fullname" . }}-server-config'}
 """
-    assert codes(config, {"global": {"name": "consul"}}) == [("object-twice", 4)]
+    assert list_patch_findings(config, {"global": {"name": "consul"}}) == [("object-twice", 4)]
     patch = """patches:
   - kind: StatefulSet
     name: server
     merge: {spec: {template: {spec: {volumes: [{name: a, configMap: {name: '{{ include "consul.fullname" . }}-server-config'}}]}}}}
 """
-    assert built(patch, {"global": {"name": "consul"}})
+    assert compile_with_patches(patch, {"global": {"name": "consul"}})
 
 
-def pods(account):
+def make_workload_spec(account):
     """Return the spec of a workload whose pods use this service account."""
     pod = f"spec: {{serviceAccountName: {account}, containers: [{{name: a, image: 'a:1'}}]}}"
     return f"spec: {{selector: {{matchLabels: {{a: b}}}}, template: {{metadata: {{labels: {{a: b}}}}, {pod}}}}}"
@@ -92,13 +96,13 @@ def pods(account):
         ("apiVersion: v1\n    kind: Configmap\n    metadata: {name: a}", ("bad-object", 4)),
         ("apiVersion: v1\n    kind: Secret\n    metadata: {name: a}\n    data: {b: hello}", ("refused-by-kubernetes", 6)),
         (f"{CRON_JOB}\n      schedule: 0 3 * *\n      jobTemplate: {{}}", ("refused-by-kubernetes", 7)),
-        (f"{CRON_JOB}\n      schedule: '@daily'\n      jobTemplate: {{{pods('default')}}}", ("refused-by-kubernetes", 8)),
+        (f"{CRON_JOB}\n      schedule: '@daily'\n      jobTemplate: {{{make_workload_spec('default')}}}", ("refused-by-kubernetes", 8)),
         ("apiVersion: v1\n    kind: ConfigMap\n    metadata: {name: A}", ("refused-by-kubernetes", 5)),
         ("apiVersion: v1\n    kind: ConfigMap\n    metadata: {name: a}\n    data:\n      b: 1", ("refused-by-kubernetes", 7)),
         ("apiVersion: apps/v1\n    kind: Deployment\n    metadata: {name: a}\n    spec: b", ("refused-by-kubernetes", 6)),
         ("apiVersion: networking.k8s.io/v1\n    kind: Ingress\n    metadata: {name: a}", ("refused-by-kubernetes", 3)),
         ("apiVersion: apps/v1\n    kind: Deployment\n    metadata: {name: a}\n    "
-         + pods("'{{ .Release.Name }}-consul-a'"), ("dangling-reference", 6)),
+         + make_workload_spec("'{{ .Release.Name }}-consul-a'"), ("dangling-reference", 6)),
         ("apiVersion: v1\n    kind: ConfigMap\n    metadata:\n      name: '{{ .Release.Name }}-consul-server-config'",
          ("object-twice", 6)),
         ("apiVersion: consul.hashicorp.com/v1alpha1\n    kind: Mesh\n    metadata: {name: mesh}",
@@ -106,7 +110,7 @@ def pods(account):
     ],
 )  # fmt: skip
 def test_invalid_objects_are_reported_with_their_line(entry, found):
-    assert found in codes(f"# a comment\nobjects:\n  - {entry}\n")
+    assert found in list_patch_findings(f"# a comment\nobjects:\n  - {entry}\n")
 
 
 @pytest.mark.parametrize(
@@ -116,7 +120,7 @@ def test_dangling_pod_reference_is_reported_for_each_kind(kind, spec):
     container = "{name: a, image: 'a:1', envFrom: [{configMapRef: {name: '{{ .Release.Name }}-consul-a'}}]}"
     job = f"{{template: {{spec: {{restartPolicy: Never, containers: [{container}]}}}}}}"
     text = f"objects:\n  - apiVersion: batch/v1\n    kind: {kind}\n    metadata: {{name: a}}\n    spec: {spec % job}\n"
-    assert [*codes(text)] == [("dangling-reference", 5)]
+    assert [*list_patch_findings(text)] == [("dangling-reference", 5)]
 
 
 @pytest.mark.parametrize(
@@ -136,7 +140,7 @@ def test_dangling_pod_reference_is_reported_for_each_kind(kind, spec):
 )
 def test_unknown_kind_is_rejected(api_version, kind, expected):
     with pytest.raises(chartgen.Rejected) as caught:
-        built(f"objects: [{{apiVersion: {api_version}, kind: {kind}, metadata: {{name: a}}}}]")
+        compile_with_patches(f"objects: [{{apiVersion: {api_version}, kind: {kind}, metadata: {{name: a}}}}]")
     assert [(each.code, each.expected) for each in caught.value.diagnostics] == [("bad-object", expected)]
 
 
@@ -146,14 +150,14 @@ def test_unknown_kind_is_rejected(api_version, kind, expected):
         "{apiVersion: monitoring.coreos.com/v1, kind: Servicemonitor, metadata: {name: a}}",
         "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {matchLabels: {a: b}}}}",
         "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}}",
-        f"{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: a}}, {pods('of-the-cluster')}}}",
+        f"{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: a}}, {make_workload_spec('of-the-cluster')}}}",
         "{apiVersion: serving.knative.dev/v1, kind: Service, metadata: {name: a}, spec: {template: {}}}",
         "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}, spec: {selector: {matchLabels: {a: b}}}}",
-        f"{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: a}}, {pods('default')}}}",
+        f"{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: a}}, {make_workload_spec('default')}}}",
     ],
 )
 def test_other_cluster_objects_are_accepted(entry):
-    assert built(f"objects: [{entry}]").diagnostics == chartgen.compile({}).diagnostics
+    assert compile_with_patches(f"objects: [{entry}]").diagnostics == chartgen.compile({}).diagnostics
 
 
 def test_every_command_includes_extra_manifests(tmp_path):
@@ -177,4 +181,4 @@ def test_every_command_includes_extra_manifests(tmp_path):
 def test_hook_with_an_invalid_weight_still_renders():
     hook = "annotations: {helm.sh/hook: post-install, helm.sh/hook-weight: first}"
     text = f"objects: [{{apiVersion: v1, kind: ConfigMap, metadata: {{name: banner, {hook}}}}}]"
-    assert "name: banner" in built(text).manifests()
+    assert "name: banner" in compile_with_patches(text).manifests()

@@ -14,20 +14,27 @@ from chartgen.findings import Rejected
 from chartgen.kubernetes import fields
 from chartgen.publishing import rebuild
 from chartgen.render.document import Document
-from chartgen.transforms import Alterations, json_patch, patching
-from chartgen.transforms.images import Renaming
-from chartgen.transforms.strategic_merge import GONE, PatchFails, merged
+from chartgen.transforms import Transforms, json_patch, patching
+from chartgen.transforms.images import ImageRewrite
+from chartgen.transforms.strategic_merge import DELETED, PatchError, apply_merge_patch
 from tests.support import compiled
 from tests.support.commands import run_chartgen
-from tests.support.patches import REFUSED, built, codes, file_of, installed, read
+from tests.support.patches import (
+    REFUSED,
+    compile_with_patches,
+    list_patch_findings,
+    make_patch_file,
+    read_patches,
+    render_with_helm,
+)
 from tests.support.paths import ROOT
 
 EXAMPLE = ROOT / "examples" / "patches" / "patches.yaml"
 
 
 def test_only_patched_objects_change(tmp_path: Path) -> None:
-    before = installed(pipeline.compile_sources(pipeline.read({}), Options()), tmp_path / "a")
-    after = installed(built(EXAMPLE.read_text()), tmp_path / "b")
+    before = render_with_helm(pipeline.compile_sources(pipeline.load_values({}), Options()), tmp_path / "a")
+    after = render_with_helm(compile_with_patches(EXAMPLE.read_text()), tmp_path / "b")
     servers, injector = ("StatefulSet", "mesh-consul-server"), ("Deployment", "mesh-consul-connect-injector")
     assert {key for key in before if before[key] != after[key]} == {servers, injector}
     pod, old = (one[servers]["spec"]["template"]["spec"] for one in (after, before))
@@ -55,7 +62,7 @@ patches:
                   - configMapRef: {name: '{{ include "consul.fullname" . }}-server-config'}
                 command: ["{{ with secret \\"a\\" }}{{ .Data }}"]
 """
-    servers = installed(built(text), tmp_path)[("StatefulSet", "mesh-consul-server")]
+    servers = render_with_helm(compile_with_patches(text), tmp_path)[("StatefulSet", "mesh-consul-server")]
     assert servers["metadata"]["labels"]["team"] == "consul-mesh"
     assert servers["metadata"]["labels"]["release"] == "mesh"
     container = servers["spec"]["template"]["spec"]["containers"][0]
@@ -65,21 +72,21 @@ patches:
 
 
 def test_chart_stores_its_patches_and_verifies(tmp_path: Path) -> None:
-    chart = built(EXAMPLE.read_text(), images=Renaming("registry.example.com"))
+    chart = compile_with_patches(EXAMPLE.read_text(), images=ImageRewrite("registry.example.com"))
     made = chart.publish(tmp_path)
     assert (made.folder / "patches" / "1.yaml").read_text() == EXAMPLE.read_text()
-    assert rebuild.verified(str(made.archive)).findings == ()
+    assert rebuild.verify_chart(str(made.archive)).findings == ()
     (made.folder / "patches" / "1.yaml").write_text(EXAMPLE.read_text().replace("gvisor", "kata"))
-    files = {finding.spans[0].source for finding in rebuild.verified(str(made.folder)).findings}
+    files = {finding.spans[0].source for finding in rebuild.verify_chart(str(made.folder)).findings}
     assert f"{made.folder}/templates/server-statefulset.yaml" in files
 
 
 def test_patch_files_apply_in_order() -> None:
     first, second = (
-        read(f"patches: [{{kind: StatefulSet, name: server, merge: {{spec: {{minReadySeconds: {number}}}}}}}]")
+        read_patches(f"patches: [{{kind: StatefulSet, name: server, merge: {{spec: {{minReadySeconds: {number}}}}}}}]")
         for number in (1, 2)
     )
-    chart = pipeline.compile_sources(pipeline.read({}), Options(alterations=Alterations(patches=(first, second))))
+    chart = pipeline.compile_sources(pipeline.load_values({}), Options(transforms=Transforms(patches=(first, second))))
     (servers,) = (data for _, data in chart.objects() if data["kind"] == "StatefulSet")
     assert servers["spec"]["minReadySeconds"] == 2
     assert sorted(name for name in chart.files if name.startswith("patches/")) == [
@@ -93,7 +100,7 @@ def test_images_added_by_patches_are_mirrored() -> None:
         "patches: [{kind: StatefulSet, name: server, merge: {spec: {template: {spec: {containers: "
         "[{name: a, image: 'example/a:1.0.0'}]}}}}}]"
     )
-    chart = built(text, images=Renaming("registry.example.com"))
+    chart = compile_with_patches(text, images=ImageRewrite("registry.example.com"))
     (servers,) = (data for _, data in chart.objects() if data["kind"] == "StatefulSet")
     assert servers["spec"]["template"]["spec"]["containers"][-1]["image"] == "registry.example.com/example/a:1.0.0"
 
@@ -111,9 +118,9 @@ def test_patched_configuration_restarts_pods(tmp_path: Path) -> None:
         }
 
     plain, first, second = (
-        checksums(pipeline.compile_sources(pipeline.read({}), Options())),
-        checksums(built(text % "{}")),
-        checksums(built(text % '{"log_level": "WARN"}')),
+        checksums(pipeline.compile_sources(pipeline.load_values({}), Options())),
+        checksums(compile_with_patches(text % "{}")),
+        checksums(compile_with_patches(text % '{"log_level": "WARN"}')),
     )
     servers = "consul-consul-server"
     assert len({plain[servers], first[servers], second[servers]}) == 3
@@ -122,9 +129,9 @@ def test_patched_configuration_restarts_pods(tmp_path: Path) -> None:
 
 def test_patch_can_delete_an_object(tmp_path: Path) -> None:
     text = "patches: [{kind: PodDisruptionBudget, name: server, merge: {$patch: delete}}]"
-    assert ("PodDisruptionBudget", "mesh-consul-server") not in installed(built(text), tmp_path)
+    assert ("PodDisruptionBudget", "mesh-consul-server") not in render_with_helm(compile_with_patches(text), tmp_path)
     needed = "patches:\n  - kind: ConfigMap\n    name: server-config\n    merge: {$patch: delete}\n"
-    assert codes(needed) == [("dangling-reference", 4)]
+    assert list_patch_findings(needed) == [("dangling-reference", 4)]
 
 
 @pytest.mark.parametrize(
@@ -161,19 +168,19 @@ def test_patch_can_delete_an_object(tmp_path: Path) -> None:
     ],
 )  # fmt: skip
 def test_failing_patch_is_reported_with_its_line(patch: str, found: str) -> None:
-    for code, line in codes(f"# a comment\npatches:\n  - {patch}\n"):
+    for code, line in list_patch_findings(f"# a comment\npatches:\n  - {patch}\n"):
         assert code == found
         assert 3 <= line <= 6
 
 
-def with_patch(name: str, way: str) -> Chart:
-    return built(file_of(name, way), {})
+def compile_case(name: str, way: str) -> Chart:
+    return compile_with_patches(make_patch_file(name, way), {})
 
 
 @pytest.mark.parametrize("name", REFUSED)
 def test_invalid_patched_object_is_rejected(name: str) -> None:
     with pytest.raises(Rejected) as caught:
-        with_patch(name, "refused")
+        compile_case(name, "refused")
     errors = [finding for finding in caught.value.diagnostics if finding.severity == "error"]
     assert errors
     for finding in errors:
@@ -183,13 +190,13 @@ def test_invalid_patched_object_is_rejected(name: str) -> None:
 
 @pytest.mark.parametrize("name", REFUSED)
 def test_valid_patched_object_is_accepted(name: str) -> None:
-    with_patch(name, "admitted")
+    compile_case(name, "admitted")
 
 
 @pytest.mark.parametrize("text", ["{}", "patches: {}", "patches: []", "patches: [1]", "patch: [{kind: a, name: b}]"])
 def test_malformed_patch_file_is_rejected(text: str) -> None:
     with pytest.raises(Rejected) as caught:
-        read(text)
+        read_patches(text)
     assert {finding.code for finding in caught.value.diagnostics} == {"bad-patch"}
 
 
@@ -200,17 +207,21 @@ patches:
   - {kind: StatefulSet, name: server, merge: {spec: {replicas: 1}}}
   - {kind: StatefulSet, name: server, json: [{op: remove, path: /spec/x}]}
 """
-    assert codes(text) == [("patch-without-object", 2), ("patch-changes-nothing", 3), ("patch-fails", 4)]
+    assert list_patch_findings(text) == [("patch-without-object", 2), ("patch-changes-nothing", 3), ("patch-fails", 4)]
 
 
 def test_names_match_with_or_without_prefix_and_by_glob() -> None:
     for name in ("server", "consul-server", "RELEASE-consul-server", "ser*"):
-        assert built(f"patches: [{{kind: StatefulSet, name: {name}, merge: {{spec: {{minReadySeconds: 5}}}}}}]")
-    everywhere = built("patches: [{kind: Deployment, name: '*', merge: {metadata: {labels: {team: a}}}}]")
+        assert compile_with_patches(
+            f"patches: [{{kind: StatefulSet, name: {name}, merge: {{spec: {{minReadySeconds: 5}}}}}}]"
+        )
+    everywhere = compile_with_patches(
+        "patches: [{kind: Deployment, name: '*', merge: {metadata: {labels: {team: a}}}}]"
+    )
     deployments = [data for _, data in everywhere.objects() if data["kind"] == "Deployment"]
     assert len(deployments) > 1
     assert all(data["metadata"]["labels"]["team"] == "a" for data in deployments)
-    assert built(
+    assert compile_with_patches(
         "patches: [{kind: StatefulSet, name: mesh-server, merge: {spec: {minReadySeconds: 5}}}]",
         {"global": {"name": "mesh"}},
     )
@@ -225,7 +236,7 @@ patches:
       - {op: add, path: /metadata/annotations, value: {}}
       - {op: copy, from: /metadata/name, path: /metadata/annotations/of}
 """
-    for _, data in built(text).objects():
+    for _, data in compile_with_patches(text).objects():
         if data["kind"] == "Deployment":
             assert data["metadata"]["annotations"] == {"of": data["metadata"]["name"]}
 
@@ -240,11 +251,11 @@ def test_time_for_json_patches_grows_linearly(path: str, together: bool) -> None
         operations = [{"op": "add", "path": path.format(number), "value": "x"} for number in range(count)]
         bodies = [operations] if together else [[operation] for operation in operations]
         text = json.dumps({"patches": [{"kind": "Pod", "name": "a", "json": body} for body in bodies]})
-        file = read(text)
+        file = read_patches(text)
         start = time.process_time()
-        patched = patching.applied([Document(data, "")], [file])
+        patched = patching.apply_patches([Document(data, "")], [file])
         taken = time.process_time() - start
-        assert len(patched.documents[0].marks) == count and not patched.findings
+        assert len(patched.documents[0].changed_fields) == count and not patched.findings
         return taken
 
     # four times as many would take sixteen times as long if each were compared with all others
@@ -300,22 +311,22 @@ POD = {"spec": {"containers": [{"name": "a", "image": "a:1", "args": ["x"]}], "t
 )  # fmt: skip
 def test_strategic_merge_gives_the_expected_result(data: str, patch: str, result: str) -> None:
     before = yaml.safe_load(data)
-    assert merged(before, yaml.safe_load(patch), "Pod", [], lists=True) == yaml.safe_load(result)
+    assert apply_merge_patch(before, yaml.safe_load(patch), "Pod", [], lists=True) == yaml.safe_load(result)
     assert before == yaml.safe_load(data)
 
 
 def test_lists_of_custom_resources_are_replaced() -> None:
     data, patch = {"spec": {"containers": [{"name": "a"}]}}, {"spec": {"containers": [{"name": "b"}]}}
-    assert merged(data, patch, "Mesh", [], lists=False) == patch
+    assert apply_merge_patch(data, patch, "Mesh", [], lists=False) == patch
 
 
 def test_whole_object_is_deleted() -> None:
-    assert merged(POD, {"$patch": "delete"}, "Pod", [], lists=True) is GONE
+    assert apply_merge_patch(POD, {"$patch": "delete"}, "Pod", [], lists=True) is DELETED
 
 
 def test_deleting_a_missing_item_fails() -> None:
-    with pytest.raises(PatchFails) as caught:
-        merged(POD, {"spec": {"containers": [{"name": "b", "$patch": "delete"}]}}, "Pod", [], lists=True)
+    with pytest.raises(PatchError) as caught:
+        apply_merge_patch(POD, {"spec": {"containers": [{"name": "b", "$patch": "delete"}]}}, "Pod", [], lists=True)
     assert caught.value.path == ("spec", "containers", 0)
     assert caught.value.expected == "a"
 
@@ -323,7 +334,7 @@ def test_deleting_a_missing_item_fails() -> None:
 def test_operations_copy_only_their_path() -> None:
     """Successive patches of one object share the data that none of them changes."""
     old = {"a": {"b": [{"c": 1}, {"d": 2}]}, "e": {"f": 3}}
-    new = json_patch._copied_along(old, "/a/b/0/c")
+    new = json_patch._copy_along_pointer(old, "/a/b/0/c")
     assert new == old
     assert new["a"]["b"][0] is not old["a"]["b"][0]
     assert new["a"]["b"][1] is old["a"]["b"][1] and new["e"] is old["e"]
@@ -337,7 +348,7 @@ def test_operations_copy_only_their_path() -> None:
     ],
 )
 def test_only_move_and_copy_use_from(operation: str, team: str) -> None:
-    chart = built(f"patches: [{{kind: StatefulSet, name: server, json: [{operation}]}}]")
+    chart = compile_with_patches(f"patches: [{{kind: StatefulSet, name: server, json: [{operation}]}}]")
     (servers,) = (data for _, data in chart.objects() if data["kind"] == "StatefulSet")
     assert servers["metadata"]["labels"]["team"] == team
 
@@ -350,13 +361,17 @@ def test_only_move_and_copy_use_from(operation: str, team: str) -> None:
     ],
 )
 def test_operation_on_a_missing_path_fails(operation: str) -> None:
-    assert codes(f"patches: [{{kind: StatefulSet, name: server, json: [{operation}]}}]") == [("patch-fails", 1)]
+    assert list_patch_findings(f"patches: [{{kind: StatefulSet, name: server, json: [{operation}]}}]") == [
+        ("patch-fails", 1)
+    ]
 
 
 def test_patch_that_makes_an_object_inconsistent_fails() -> None:
     body = "[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/port/number, value: [80]}]"
     values = {"ui": {"ingress": {"enabled": True, "hosts": [{"host": "consul.example.com"}]}}}
-    assert codes(f"patches:\n  - {{kind: Ingress, name: ui, json: {body}}}\n", values) == [("refused-by-kubernetes", 2)]
+    assert list_patch_findings(f"patches:\n  - {{kind: Ingress, name: ui, json: {body}}}\n", values) == [
+        ("refused-by-kubernetes", 2)
+    ]
 
 
 def test_misspelled_fields_are_reported() -> None:
@@ -374,7 +389,7 @@ patches:
 objects:
   - {apiVersion: v1, kind: ConfigMap, metadata: {name: own, lables: {a: b}}}
 """
-    found = [finding for finding in built(text, {}).diagnostics if finding.code == "no-such-field"]
+    found = [finding for finding in compile_with_patches(text, {}).diagnostics if finding.code == "no-such-field"]
     assert sorted((finding.severity, finding.spans[0].line, finding.hint) for finding in found) == [
         ("warning", 8, "did you mean hostNetwork?"),
         ("warning", 10, "did you mean livenessProbe?"),
@@ -385,5 +400,5 @@ objects:
 @pytest.mark.slow
 @pytest.mark.parametrize("path", (*compiled.EXAMPLES, *compiled.SETS[::3]), ids=lambda path: path.stem)
 def test_unpatched_objects_have_no_field_errors(path: Path) -> None:
-    for file, data in compiled.objects(path):
-        assert (file, [*fields.findings(data)]) == (file, [])
+    for file, data in compiled.list_objects(path):
+        assert (file, [*fields.validate_object(data)]) == (file, [])

@@ -11,16 +11,16 @@ import chartgen
 from chartgen import schema
 from chartgen.findings import Finding, Span
 from chartgen.values import source
-from tests.support.checked import checked
+from tests.support.checked import check_sources
 from tests.support.sampling import sample_size
 
 
-def findings(text: str, *, strict: bool = True) -> tuple[Finding, ...]:
-    found = checked([source.read_text(text, "values.yaml")], strict=strict).findings
+def list_findings(text: str, *, strict: bool = True) -> tuple[Finding, ...]:
+    found = check_sources([source.read_text(text, "values.yaml")], strict=strict).findings
     return tuple(one for one in found if one.severity != "note")
 
 
-def pointed(span: Span) -> str:
+def get_underlined_text(span: Span) -> str:
     return span.text[span.column - 1 : span.end_column - 1]
 
 
@@ -40,18 +40,18 @@ def pointed(span: Span) -> str:
     ],
 )
 def test_finding_points_to_the_key_inside_the_string(written: str, shown: str) -> None:
-    (one,) = (told for told in findings(f"server:\n  tolerations: {written}\n") if told.code == "unknown-key")
+    (one,) = (told for told in list_findings(f"server:\n  tolerations: {written}\n") if told.code == "unknown-key")
     assert one.hint == "did you mean server.tolerations[0].effect?"
-    assert pointed(one.spans[0]) == shown
+    assert get_underlined_text(one.spans[0]) == shown
 
 
 def test_location_is_correct_with_crlf() -> None:
-    (one,) = findings("server:\r\n  tolerations: |\r\n    - key: a\r\n      efect: NoSchedule\r\n")
-    assert (one.spans[0].line, pointed(one.spans[0])) == (4, "efect")
+    (one,) = list_findings("server:\r\n  tolerations: |\r\n    - key: a\r\n      efect: NoSchedule\r\n")
+    assert (one.spans[0].line, get_underlined_text(one.spans[0])) == (4, "efect")
 
 
 def test_truncated_text_is_reported_at_its_end() -> None:
-    (one,) = findings('server:\n  tolerations: "x: [a"\n')
+    (one,) = list_findings('server:\n  tolerations: "x: [a"\n')
     assert (one.spans[0].line, one.spans[0].column) == (2, 22)
 
 
@@ -69,16 +69,16 @@ def test_location_is_correct_for_any_json_and_quoting(meta: dict[str, int]) -> N
         return
     single = "'" + config.replace("'", "''") + "'"
     for written in (json.dumps(config), json.dumps(config, ensure_ascii=False), single, f"|\n    {config}\n"):
-        (one,) = findings(f"server:\n  extraConfig: {written}\n")
+        (one,) = list_findings(f"server:\n  extraConfig: {written}\n")
         assert one.hint == "did you mean server.extraConfig.log_level?"
-        assert "log_levl" in pointed(one.spans[0]).replace("\\", "")
+        assert "log_levl" in get_underlined_text(one.spans[0]).replace("\\", "")
 
 
 def test_finding_in_a_flag_points_to_the_flag() -> None:
     from chartgen.values import set_flag
 
-    flag = set_flag.parse("set-json", 'server.tolerations="[{efect: NoSchedule}]"', {})
-    (one, *_) = checked([flag]).findings
+    flag = set_flag.parse_set_flag("set-json", 'server.tolerations="[{efect: NoSchedule}]"', {})
+    (one, *_) = check_sources([flag]).findings
     assert one.hint == "did you mean server.tolerations[0].effect?"
     assert one.spans[0].source.startswith("--set-json")
 
@@ -99,38 +99,38 @@ def test_finding_in_a_flag_points_to_the_flag() -> None:
     ],
 )  # fmt: skip
 def test_possibly_valid_text_is_accepted(text: str) -> None:
-    assert [one for one in findings(text) if one.severity == "error"] == []
+    assert [one for one in list_findings(text) if one.severity == "error"] == []
 
 
 def test_json_that_is_not_yaml_is_parsed() -> None:
     text = 'server:\n  extraConfig: |\n    {"node_meta": {"a": "\\ud83d\\ude00"}, "log_levl": "info"}\n'
-    (one,) = findings(text)
+    (one,) = list_findings(text)
     assert one.hint == "did you mean server.extraConfig.log_level?"
 
 
 def test_template_action_is_shown_as_a_placeholder() -> None:
-    (one,) = findings('server: {tolerations: "{ {{ .Release.Name }}: }"}')
+    (one,) = list_findings('server: {tolerations: "{ {{ .Release.Name }}: }"}')
     assert (one.code, one.found) == ("wrong-type", '{"{{ }}": null} (a map)')
     assert one.hint.isprintable() and "\ue000" not in one.hint
 
 
 def test_lenient_mode_only_warns() -> None:
     text = 'server: {extraConfig: \'{"log_levl": "info"}\', tolerations: "- efect: NoSchedule"}'
-    assert {one.severity for one in findings(text, strict=False)} == {"warning"}
-    assert {one.severity for one in findings(text)} == {"error"}
+    assert {one.severity for one in list_findings(text, strict=False)} == {"warning"}
+    assert {one.severity for one in list_findings(text)} == {"error"}
 
 
 @pytest.mark.parametrize(("on", "severity"), [("true", "error"), ("false", "warning")])
 def test_invalid_yaml_is_an_error_only_where_helm_parses_it(on: str, severity: str) -> None:
-    (one,) = findings(f'client: {{enabled: {on}, annotations: "a: ["}}', strict=False)
+    (one,) = list_findings(f'client: {{enabled: {on}, annotations: "a: ["}}', strict=False)
     assert (one.code, one.severity) == ("yaml-syntax", severity)
 
 
 def test_default_strings_are_valid() -> None:
-    whole: Any = schema.defaults()
+    whole: Any = schema.load_defaults()
     texts = {"server": {"affinity": whole["server"]["affinity"], "extraConfig": whole["server"]["extraConfig"]},
              "connectInject": {"namespaceSelector": whole["connectInject"]["namespaceSelector"]}}  # fmt: skip
-    assert checked([source.from_mapping(texts)]).findings == ()
+    assert check_sources([source.read_mapping(texts)]).findings == ()
 
 
 @pytest.mark.parametrize("section", ["server", "client", "meshGateway"])
@@ -153,5 +153,5 @@ def test_string_replaces_the_default(section: str) -> None:
 @pytest.mark.parametrize("text", ["x", "[a]", "5"])
 @pytest.mark.parametrize("setting", ["server:\n  annotations", "ui:\n  service:\n    annotations"])
 def test_non_map_string_is_one_error_in_lenient_mode(setting: str, text: str) -> None:
-    (one,) = findings(f'{setting}: "{text}"\n', strict=False)
+    (one,) = list_findings(f'{setting}: "{text}"\n', strict=False)
     assert (one.code, one.severity, one.spans[0].source) == ("wrong-type", "error", "values.yaml")

@@ -8,45 +8,45 @@ from typing import Any
 import pytest
 
 from chartgen import bundle, schema
-from chartgen.findings import Finding, Path, dotted
+from chartgen.findings import Finding, KeyPath, format_path
 from chartgen.schema import nodes, suggest
 from chartgen.validation import unknown_keys
 from chartgen.values import source
-from tests.support.checked import checked
-from tests.support.typos import KINDS, misspelt
+from tests.support.checked import check_sources
+from tests.support.typos import KINDS, misspell
 
 # these maps accept any key
 FREE = {("client", "nodeMeta")}
 
 
-def leaves() -> Iterator[tuple[Path, Any]]:
+def walk_defaults() -> Iterator[tuple[KeyPath, Any]]:
     """Yield the path and default of each value, descending into default sections."""
 
-    def walk(node: dict[str, Any], path: Path) -> Iterator[tuple[Path, Any]]:
+    def walk(node: dict[str, Any], path: KeyPath) -> Iterator[tuple[KeyPath, Any]]:
         for key, child in node.get("properties", {}).items():
             if "default" in child:
                 yield (*path, key), child["default"]
             else:
                 yield from walk(child, (*path, key))
 
-    return walk(schema.document(), ())
+    return walk(schema.load_full_schema(), ())
 
 
-def injected(kind: str, seed: int) -> tuple[dict[str, Any], dict[Path, Path]]:
+def inject_typos(kind: str, seed: int) -> tuple[dict[str, Any], dict[KeyPath, KeyPath]]:
     """Return values with a typo in each segment of each path, and the intended path for each typo."""
     pick = random.Random(f"{kind} {seed}")
     values: dict[str, Any] = {}
-    meant: dict[Path, Path] = {}
+    meant: dict[KeyPath, KeyPath] = {}
     # one value per section, chosen by the seed
-    chosen: dict[Path, tuple[Path, Any]] = {}
-    for path, default in pick.sample(list(leaves()), k=len(list(leaves()))):
+    chosen: dict[KeyPath, tuple[KeyPath, Any]] = {}
+    for path, default in pick.sample(list(walk_defaults()), k=len(list(walk_defaults()))):
         for length in range(1, len(path) + 1):
             chosen.setdefault(path[:length], (path, default))
     for right, (path, value) in chosen.items():
         parent, word = right[:-1], str(right[-1])
-        known = set(_node(parent).get("properties", {}))
+        known = set(_get_node(parent).get("properties", {}))
         for _ in range(20):
-            wrong = (*parent, misspelt(word, kind, pick))
+            wrong = (*parent, misspell(word, kind, pick))
             if wrong[-1] and wrong[-1] not in known and wrong not in meant and parent not in FREE:
                 meant[wrong] = path
                 _put(values, (*wrong, *path[len(right) :]), value)
@@ -54,14 +54,14 @@ def injected(kind: str, seed: int) -> tuple[dict[str, Any], dict[Path, Path]]:
     return values, meant
 
 
-def _node(path: Path) -> dict[str, Any]:
-    node = schema.document()
+def _get_node(path: KeyPath) -> dict[str, Any]:
+    node = schema.load_full_schema()
     for key in path:
         node = node["properties"][key]
     return node
 
 
-def _put(values: dict[str, Any], path: Path, value: Any) -> None:
+def _put(values: dict[str, Any], path: KeyPath, value: Any) -> None:
     for key in path[:-1]:
         values = values.setdefault(str(key), {})
     values[str(path[-1])] = value
@@ -72,20 +72,20 @@ def strip_caveat(hint: str) -> str:
     return re.sub(r"\.? Changing \S+ can disrupt a running cluster; run `chartgen diff` first$", "", hint)
 
 
-def told(values: dict[str, Any]) -> list[Finding]:
-    found = checked([source.from_mapping(values)]).findings
+def list_findings(values: dict[str, Any]) -> list[Finding]:
+    found = check_sources([source.read_mapping(values)]).findings
     return [one for one in found if one.severity != "note"]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_typo_is_reported_once_with_the_right_suggestion(kind: str) -> None:
-    values, meant = injected(kind, seed=1)
+    values, meant = inject_typos(kind, seed=1)
     assert len(meant) > 550
     # one section at a time, because reports are capped at 500 findings
-    findings = [one for key, section in values.items() for one in told({key: section})]
-    assert sorted(map(dotted, (one.path for one in findings))) == sorted(map(dotted, meant))
-    right = [one for one in findings if strip_caveat(one.hint) == f"did you mean {dotted(meant[one.path])}?"]
+    findings = [one for key, section in values.items() for one in list_findings({key: section})]
+    assert sorted(map(format_path, (one.path for one in findings))) == sorted(map(format_path, meant))
+    right = [one for one in findings if strip_caveat(one.hint) == f"did you mean {format_path(meant[one.path])}?"]
     assert len(right) >= 0.99 * len(meant)
 
 
@@ -129,7 +129,7 @@ def test_every_typo_is_reported_once_with_the_right_suggestion(kind: str) -> Non
     ],
 )  # fmt: skip
 def test_suggestion_considers_location_and_spelling(values: dict[str, Any], hint: str) -> None:
-    (one,) = told(values)
+    (one,) = list_findings(values)
     assert (one.code, strip_caveat(one.hint)) == ("unknown-key", hint)
 
 
@@ -157,7 +157,7 @@ def test_suggestion_considers_location_and_spelling(values: dict[str, Any], hint
     ],
 )
 def test_only_certain_suggestions_have_a_fix(values: dict[str, Any], certain: bool) -> None:
-    (one,) = told(values)
+    (one,) = list_findings(values)
     assert (one.mend is not None) == certain
 
 
@@ -171,25 +171,25 @@ def test_only_certain_suggestions_have_a_fix(values: dict[str, Any], certain: bo
     ],
 )
 def test_free_form_maps_accept_any_key(values: dict[str, Any]) -> None:
-    assert told(values) == []
+    assert list_findings(values) == []
 
 
 def test_case_difference_counts_as_one_edit() -> None:
-    assert suggest.closest("LOGJSON", ["logJSON", "logLevel"]) == "logJSON"
-    assert suggest.closest("infp", ["info", "debug"]) == "info"
-    assert suggest.closest("zzz", ["info", "debug"]) == ""
+    assert suggest.find_closest("LOGJSON", ["logJSON", "logLevel"]) == "logJSON"
+    assert suggest.find_closest("infp", ["info", "debug"]) == "info"
+    assert suggest.find_closest("zzz", ["info", "debug"]) == ""
 
 
 def test_synonyms_point_to_existing_values() -> None:
     """No synonym is itself a value."""
-    known = {dotted(path) for path in schema.leaves()} | schema.defaults().keys()
+    known = {format_path(path) for path in schema.index_defaults()} | schema.load_defaults().keys()
     lists = {"ingressGateways.gateways"}
-    assert set(bundle.table("words")["paths"].values()) - known - lists == set()
-    assert bundle.table("words")["paths"].keys() & known == set()
-    names = {path[-1] for path in schema.leaves()}
+    assert set(bundle.load_table("words")["paths"].values()) - known - lists == set()
+    assert bundle.load_table("words")["paths"].keys() & known == set()
+    names = {path[-1] for path in schema.index_defaults()}
     for definition in ("pod", "agent"):
-        names |= schema.document()["$defs"][definition]["properties"].keys()
-    assert set(bundle.table("words")["names"].values()) <= names
+        names |= schema.load_full_schema()["$defs"][definition]["properties"].keys()
+    assert set(bundle.load_table("words")["names"].values()) <= names
 
 
 WORDS = [
@@ -244,7 +244,7 @@ WORDS = [
 
 @pytest.mark.parametrize(("values", "hint"), WORDS)
 def test_keys_of_other_charts_get_a_hint(values: dict[str, Any], hint: str) -> None:
-    (one,) = told(values)
+    (one,) = list_findings(values)
     assert strip_caveat(one.hint) == hint
 
 
@@ -273,18 +273,18 @@ SILENT = [
 
 @pytest.mark.parametrize("values", SILENT)
 def test_misleading_hint_is_withheld(values: dict[str, Any]) -> None:
-    (one,) = told(values)
+    (one,) = list_findings(values)
     assert one.mend is None
     assert not one.hint.startswith("did you mean")
 
 
-def places() -> Iterator[tuple[Path, Path, Any]]:
+def list_misplacements() -> Iterator[tuple[KeyPath, KeyPath, Any]]:
     """Return the correct path, wrong path and value for each value in each other section."""
-    sections = [(key,) for key, node in schema.document()["properties"].items() if node.get("properties")]
-    for right, default in leaves():
+    sections = [(key,) for key, node in schema.load_full_schema()["properties"].items() if node.get("properties")]
+    for right, default in walk_defaults():
         for section in sections:
             wrong = (*section, right[-1])
-            if section != right[:1] and right[-1] not in _node(section)["properties"] and section not in FREE:
+            if section != right[:1] and right[-1] not in _get_node(section)["properties"] and section not in FREE:
                 yield right, wrong, default
 
 
@@ -292,13 +292,19 @@ def places() -> Iterator[tuple[Path, Path, Any]]:
 def test_misplaced_key_gets_no_misleading_hint() -> None:
     """A hint names a value in the same section, a global value, or the only value with that name."""
     astray = []
-    for _, wrong, value in places():
-        one = unknown_keys.finding(wrong, _node(wrong[:-1])["properties"], value)
+    for _, wrong, value in list_misplacements():
+        one = unknown_keys.explain_unknown_key(wrong, _get_node(wrong[:-1])["properties"], value)
         meant = one.meant
         near = not meant or meant[0] in (wrong[0], "global") or len(meant) == 1 or meant[-1] != wrong[-1]
-        if not near and sum(path[-1] == wrong[-1] and path[0] != "global" for path in nodes.named(str(wrong[-1]))) > 1:
-            fitting = [path for path, node in nodes.places(())[str(wrong[-1])] if nodes.how_well_fits(node, value) < 2]
-            astray += [(dotted(wrong), dotted(meant))] if len(fitting) > 1 else []
+        if (
+            not near
+            and sum(path[-1] == wrong[-1] and path[0] != "global" for path in nodes.find_paths_named(str(wrong[-1])))
+            > 1
+        ):
+            fitting = [
+                path for path, node in nodes.index_by_key(())[str(wrong[-1])] if nodes.rate_match(node, value) < 2
+            ]
+            astray += [(format_path(wrong), format_path(meant))] if len(fitting) > 1 else []
     assert astray == []
 
 
@@ -309,17 +315,19 @@ def test_fixed_value_is_valid_at_its_new_path() -> None:
     # sections left out, besides sections that are wrong
     outside = [
         (right, (right[0], right[-1]), default)
-        for right, default in leaves()
-        if len(right) > 2 and right[-1] not in _node(right[:1])["properties"] and right[:-1] not in FREE
+        for right, default in walk_defaults()
+        if len(right) > 2 and right[-1] not in _get_node(right[:1])["properties"] and right[:-1] not in FREE
     ]
     pick = random.Random(1)
-    for _, wrong, default in (*pick.sample(list(places()), k=300), *pick.sample(outside, k=100)):
+    for _, wrong, default in (*pick.sample(list(list_misplacements()), k=300), *pick.sample(outside, k=100)):
         for value in (default, {"x": 1}, [1], "x", 3, None, "3"):
-            one = unknown_keys.finding(wrong, _node(wrong[:-1])["properties"], value)
+            one = unknown_keys.explain_unknown_key(wrong, _get_node(wrong[:-1])["properties"], value)
             if one.mend is None:
                 continue
             mended += 1
             moved: dict[str, Any] = {}
             _put(moved, one.meant, value)
-            assert [left for left in told(moved) if left.code in ("unknown-key", "wrong-type") and not left.mend] == []
+            assert [
+                left for left in list_findings(moved) if left.code in ("unknown-key", "wrong-type") and not left.mend
+            ] == []
     assert mended > 5

@@ -9,44 +9,44 @@ from hypothesis import strategies as st
 from chartgen import Rejected, explain, render, schema
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.render import Rendered
+from chartgen.render import RenderResult
 from chartgen.render.template_cache import TemplateCache
 from chartgen.schema import fast_validator
-from chartgen.schema.facts import _WITH_RESOURCES, Facts
+from chartgen.schema.facts import _RESOURCE_KEYS, Facts
 from chartgen.values import source
-from chartgen.values.access_tracking import SetAside, touches, view
-from tests.support.checked import checked
+from chartgen.values.access_tracking import InvalidValueError, create_view, paths_overlap
+from tests.support.checked import check_sources
 from tests.support.sampling import sample_size
 
 SECTIONS = {"a": {"b": {}}}
 
 
-def values(given: dict[str, Any]) -> Rendered:
-    found = checked([source.from_mapping(given)], strict=False)
+def render_values(given: dict[str, Any]) -> RenderResult:
+    found = check_sources([source.read_mapping(given)], strict=False)
     return render.render(found.view, found.facts)
 
 
 def test_only_the_leaf_is_recorded() -> None:
-    seen = view({"a": {"b": {"c": 1, "d": [2]}}}, SECTIONS)
-    assert seen.reads.of(lambda: seen["a"]["b"]["c"]) == (1, {("a", "b", "c")})
-    assert seen.reads.of(lambda: seen["a"]["b"]["d"][0]) == (2, {("a", "b", "d")})
+    seen = create_view({"a": {"b": {"c": 1, "d": [2]}}}, SECTIONS)
+    assert seen.reads.track(lambda: seen["a"]["b"]["c"]) == (1, {("a", "b", "c")})
+    assert seen.reads.track(lambda: seen["a"]["b"]["d"][0]) == (2, {("a", "b", "d")})
     # the absence of a key is also a read
-    assert seen.reads.of(lambda: seen["a"].get("x")) == (None, {("a", "x")})
-    assert seen.reads.of(lambda: list(seen["a"]["b"]))[1] == {("a", "b")}
+    assert seen.reads.track(lambda: seen["a"].get("x")) == (None, {("a", "x")})
+    assert seen.reads.track(lambda: list(seen["a"]["b"]))[1] == {("a", "b")}
 
 
 def test_reads_of_a_fact_count_for_each_caller() -> None:
-    known = Facts(schema.view(schema.complete(schema.defaults())))
-    first = known.values.reads.of(lambda: known.tls_init)[1]
+    known = Facts(schema.create_values_view(schema.fill_removed_defaults(schema.load_defaults())))
+    first = known.values.reads.track(lambda: known.tls_init)[1]
     assert ("global", "tls", "enabled") in first
-    assert known.values.reads.of(lambda: known.tls_init)[1] == first
+    assert known.values.reads.track(lambda: known.tls_init)[1] == first
 
 
 def test_invalid_value_is_hidden_but_its_siblings_are_readable() -> None:
-    seen = view({"a": {"b": {"c": 1, "d": 2}, "e": 3}}, SECTIONS, {("a", "b", "c", 0), ("a", "x")})
+    seen = create_view({"a": {"b": {"c": 1, "d": 2}, "e": 3}}, SECTIONS, {("a", "b", "c", 0), ("a", "x")})
     assert seen["a"]["b"]["d"] == 2
     for read in (lambda: seen["a"]["b"]["c"], lambda: seen["a"]["x"]):
-        with pytest.raises(SetAside):
+        with pytest.raises(InvalidValueError):
             read()
     # iteration yields only valid values
     assert dict(seen["a"]["b"]) == {"d": 2}
@@ -66,7 +66,7 @@ def test_invalid_value_is_hidden_but_its_siblings_are_readable() -> None:
     ],
 )  # fmt: skip
 def test_one_mistake_hides_no_other(text: str, found: set[str], waiting: set[str]) -> None:
-    result = checked([source.read_text(text, "values.yaml")])
+    result = check_sources([source.read_text(text, "values.yaml")])
     told = {one.code for one in result.findings}
     assert found <= told
     assert not waiting & told
@@ -76,7 +76,9 @@ def test_one_mistake_hides_no_other(text: str, found: set[str], waiting: set[str
 
 def test_skipped_rules_are_reported_in_one_note() -> None:
     (note,) = [
-        one for one in checked([source.from_mapping({"server": {"replicas": "x"}})]).findings if one.severity == "note"
+        one
+        for one in check_sources([source.read_mapping({"server": {"replicas": "x"}})]).findings
+        if one.severity == "note"
     ]
     assert note.message == "some checks were skipped because server.replicas is invalid"
     assert not note.spans
@@ -107,29 +109,29 @@ def test_cached_results_equal_a_fresh_render(runs: list[list[tuple[str, str, Any
         given: dict[str, Any] = {}
         for section, key, value in run:
             given.setdefault(section, {})[key] = value
-        with_cache = values(given)
+        with_cache = render_values(given)
         with pytest.MonkeyPatch.context() as patched:
             patched.setattr(render, "_CACHE", TemplateCache())
-            without = values(given)
+            without = render_values(given)
         assert [(one.template, one.data, one.reads) for one in with_cache.documents] == [
             (one.template, one.data, one.reads) for one in without.documents
         ]
-        assert with_cache.texts == without.texts
+        assert with_cache.text_files == without.text_files
 
 
 def test_documents_whose_values_have_not_changed_are_reused() -> None:
-    before, after = values({}), values({"server": {"replicas": 3}})
+    before, after = render_values({}), render_values({"server": {"replicas": 3}})
     kept = {one.template for one in after.documents if any(one is other for other in before.documents)}
     assert "server-statefulset.yaml" not in kept
     assert {"ui-service.yaml", "connect-inject-deployment.yaml"} <= kept
     changed = ("server", "replicas")
-    assert {one.template for one in before.documents if any(touches(read, changed) for read in one.reads)}.isdisjoint(
-        kept
-    )
+    assert {
+        one.template for one in before.documents if any(paths_overlap(read, changed) for read in one.reads)
+    }.isdisjoint(kept)
 
 
 def test_resources_keys_match_the_schema() -> None:
-    whole = schema.shape()
+    whole = schema.load_validation_schema()
     part = {"name": "a", "resources": {"limits": {"cpu": 1}}}
     held: set[str] = set()
 
@@ -138,15 +140,15 @@ def test_resources_keys_match_the_schema() -> None:
             if key in below:
                 walk(inner, below[key])
             elif key == "resources" or any(
-                fast_validator.fits(value, inner, whole["$defs"])
+                fast_validator.matches_schema(value, inner, whole["$defs"])
                 for value in (part, [part], {"resources": {}}, {"server": {"resources": {}}})
             ):
                 held.add(key)
 
-    walk(whole, schema.sections())
-    held -= {path.rpartition(".")[2] for path in schema.not_built()}
+    walk(whole, schema.load_sections())
+    held -= {path.rpartition(".")[2] for path in schema.list_unsupported_sections()}
     # the rest is configuration of other programs
-    assert {key for key in held if not key.endswith("Config")} == _WITH_RESOURCES
+    assert {key for key in held if not key.endswith("Config")} == _RESOURCE_KEYS
 
 
 @pytest.mark.parametrize(
@@ -158,8 +160,8 @@ def test_resources_keys_match_the_schema() -> None:
     ],
 )  # fmt: skip
 def test_object_is_traced_back_to_its_values(what: str, field: str, lines: list[str]) -> None:
-    result = checked([source.read_text("server: {replicas: 3}\n", "values.yaml")], strict=False)
-    told = explain.answer(what, result, field)
+    result = check_sources([source.read_text("server: {replicas: 3}\n", "values.yaml")], strict=False)
+    told = explain.explain_as_text(what, result, field)
     assert [line for line in lines if line not in told] == []
 
 
@@ -174,12 +176,12 @@ def test_object_is_traced_back_to_its_values(what: str, field: str, lines: list[
 )
 def test_unknown_object_or_field_is_rejected(what: str, field: str, code: str) -> None:
     with pytest.raises(Rejected) as rejected:
-        explain.answer(what, checked([]), field)
+        explain.explain_as_text(what, check_sources([]), field)
     assert [one.code for one in rejected.value.diagnostics] == [code]
 
 
 def test_loaded_values_compile_with_any_options() -> None:
-    read = pipeline.read({"server": {"replicas": 3}, "nothing": 1})
+    read = pipeline.load_values({"server": {"replicas": 3}, "nothing": 1})
     assert pipeline.compile_sources(read, Options(strict=False, version="2.0.0")).version == "2.0.0"
     with pytest.raises(Rejected):
         pipeline.compile_sources(read, Options())

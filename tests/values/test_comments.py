@@ -26,7 +26,7 @@ server: # chartgen: ignore[server-replicas-even]
 
 
 def test_each_comment_applies_to_the_right_line() -> None:
-    found, unread = comments.ignores(source.read_text(TEXT.encode(), "v.yaml"))
+    found, unread = comments.parse_ignore_comments(source.read_text(TEXT.encode(), "v.yaml"))
     assert [(ignore.codes, ignore.line) for ignore in found] == [
         (("unknown-key",), 0),
         (("server-replicas-even",), 2),
@@ -44,11 +44,11 @@ def test_each_comment_applies_to_the_right_line() -> None:
 
 @pytest.mark.parametrize("words", ["ignore", "ignore[]", "ingore[a]", "ignore[a", "ignore a", "ignore[A b]", ""])
 def test_malformed_comment_is_reported(words: str) -> None:
-    found, (told,) = comments.ignores(source.read_text(f"a: 1 # chartgen: {words}\n".encode(), "v.yaml"))
+    found, (told,) = comments.parse_ignore_comments(source.read_text(f"a: 1 # chartgen: {words}\n".encode(), "v.yaml"))
     assert found == []
     assert (told.code, told.spans[0].line, told.spans[0].column, told.found) == ("bad-ignore", 1, 6, words)
 
 
 def test_file_without_ignore_comments_is_not_scanned(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(comments, "_comments", None)
-    assert comments.ignores(source.read_text(b"a: 1 # ignore[x]\n", "v.yaml")) == ([], [])
+    monkeypatch.setattr(comments, "_iter_directives", None)
+    assert comments.parse_ignore_comments(source.read_text(b"a: 1 # ignore[x]\n", "v.yaml")) == ([], [])

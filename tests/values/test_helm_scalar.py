@@ -29,7 +29,7 @@ values = st.recursive(
 )
 
 
-def printed(all_values: list[Any], folder: Path) -> list[str]:
+def format_with_helm(all_values: list[Any], folder: Path) -> list[str]:
     """Return each value as a Helm template prints it."""
     (folder / "templates").mkdir(parents=True, exist_ok=True)
     (folder / "Chart.yaml").write_text("apiVersion: v2\nname: c\nversion: 1.0.0\n", encoding="utf-8")
@@ -41,7 +41,7 @@ def printed(all_values: list[Any], folder: Path) -> list[str]:
 
 
 def test_formatting_matches_go(tmp_path: Path) -> None:
-    assert list(map(helm_scalar.go_text, VALUES)) == printed(VALUES, tmp_path)
+    assert list(map(helm_scalar.format_go_value, VALUES)) == format_with_helm(VALUES, tmp_path)
 
 
 @pytest.mark.slow
@@ -53,4 +53,4 @@ def test_formatting_matches_go(tmp_path: Path) -> None:
 )
 @given(drawn=st.lists(values, min_size=20, max_size=60))
 def test_random_value_formatting_matches_go(drawn: list[Any], tmp_path: Path) -> None:
-    assert list(map(helm_scalar.go_text, drawn)) == printed(drawn, tmp_path)
+    assert list(map(helm_scalar.format_go_value, drawn)) == format_with_helm(drawn, tmp_path)

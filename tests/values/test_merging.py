@@ -33,20 +33,20 @@ MAPS = st.dictionaries(st.sampled_from("abc"), TREES, max_size=3)
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True)
 @given(MAPS, MAPS, MAPS)
 def test_merging_does_not_touch_its_inputs(base: dict, user: dict, over: dict) -> None:
-    files = [source.from_mapping(user), source.from_mapping(over)]
+    files = [source.read_mapping(user), source.read_mapping(over)]
     flag = Source("--set", {}, edits=((("a", "b", "c"), 1),))
     before = copy.deepcopy((base, [file.data for file in files]))
-    merged = merging.apply_defaults(values.layer(files), base)
-    with suppress(set_flag.Blocked):
-        values.layer([*files, flag])
+    merged = merging.apply_defaults(values.merge_sources(files), base)
+    with suppress(set_flag.AssignmentConflictError):
+        values.merge_sources([*files, flag])
     assert (base, [file.data for file in files]) == before
-    assert merging.apply_defaults(values.layer(files), base) == merged
+    assert merging.apply_defaults(values.merge_sources(files), base) == merged
 
 
 def test_section_from_one_file_is_not_copied() -> None:
     """This lets results for that section be reused with other files."""
-    base, own = (source.from_mapping(data) for data in ({"a": {"b": {"c": 1}, "d": 2}}, {"a": {"d": 3, "e": {}}}))
-    layered = values.layer([base, own])
+    base, own = (source.read_mapping(data) for data in ({"a": {"b": {"c": 1}, "d": 2}}, {"a": {"d": 3, "e": {}}}))
+    layered = values.merge_sources([base, own])
     assert layered == {"a": {"b": {"c": 1}, "d": 3, "e": {}}}
     assert layered["a"]["b"] is base.data["a"]["b"]
     assert layered["a"]["e"] is own.data["a"]["e"]
@@ -58,7 +58,7 @@ def test_null_removes_a_default_and_lists_replace() -> None:
 
 
 def test_defaults_are_valid() -> None:
-    assert validator.check(schema.defaults(), []) == []
+    assert validator.validate_values(schema.load_defaults(), []) == []
 
 
 FULL = st.recursive(
@@ -73,7 +73,9 @@ FULL = st.recursive(
 @given(st.dictionaries(st.sampled_from("abc"), FULL, max_size=3), MAPS)
 def test_merging_matches_helm(base: dict, user: dict) -> None:
     """Maps are merged, lists and scalars are replaced, and null removes a value."""
-    assert merging.apply_defaults(values.layer([source.from_mapping(user)]), base) == engine([base], user)
+    assert merging.apply_defaults(values.merge_sources([source.read_mapping(user)]), base) == merge_with_helm(
+        [base], user
+    )
 
 
 @pytest.mark.slow
@@ -81,20 +83,20 @@ def test_merging_matches_helm(base: dict, user: dict) -> None:
 @given(st.lists(MAPS, min_size=2, max_size=4))
 def test_files_are_merged_as_helm(files: list[dict]) -> None:
     """Helm merges the documents of a chart's values like files, and drops nulls at the end."""
-    merged = values.layer([source.from_mapping(one) for one in files])
-    assert without_nulls(merged) == without_nulls(engine(files, {}))
+    merged = values.merge_sources([source.read_mapping(one) for one in files])
+    assert remove_nulls(merged) == remove_nulls(merge_with_helm(files, {}))
 
 
-def engine(defaults: list[dict], user: dict) -> Any:
+def merge_with_helm(defaults: list[dict], user: dict) -> Any:
     with tempfile.TemporaryDirectory() as folder:
         (Path(folder) / "Chart.yaml").write_text("apiVersion: v2\nname: x\nversion: 0.1.0\n")
         (Path(folder) / "values.yaml").write_text("\n---\n".join(map(json.dumps, defaults)))
         return Chart.load(folder).merge_values(user)
 
 
-def without_nulls(value: Any) -> Any:
+def remove_nulls(value: Any) -> Any:
     if isinstance(value, dict):
-        return {key: without_nulls(item) for key, item in value.items() if item is not None}
+        return {key: remove_nulls(item) for key, item in value.items() if item is not None}
     return value
 
 
@@ -111,7 +113,7 @@ def test_set_flags_have_helm_precedence(tmp_path: Path) -> None:
 
 
 # each source sets its own number, so that a value reveals its source
-def numbered(number: int) -> st.SearchStrategy[dict[str, Any]]:
+def make_numbered_trees(number: int) -> st.SearchStrategy[dict[str, Any]]:
     leaf = st.just(number) | st.just(number) | st.none()
     tree = st.recursive(
         leaf,
@@ -131,7 +133,14 @@ FLAG_TEXTS = st.lists(
 
 @pytest.mark.slow
 @settings(max_examples=sample_size(60), deadline=None, derandomize=True)
-@given(numbered(0), numbered(1), numbered(2), FLAG_TEXTS, numbered(4), FLAG_TEXTS)
+@given(
+    make_numbered_trees(0),
+    make_numbered_trees(1),
+    make_numbered_trees(2),
+    FLAG_TEXTS,
+    make_numbered_trees(4),
+    FLAG_TEXTS,
+)
 def test_each_value_is_traced_to_its_source(
     base: dict, one: dict, two: dict, plain: list[str], whole: dict, indexed: list[str]
 ) -> None:
@@ -141,27 +150,27 @@ def test_each_value_is_traced_to_its_source(
         json.dumps(whole),
         ",".join(f"{key}=5" for key in indexed),
     ]
-    kinds: list[set_flag.Kind] = ["set", "set-json", "set"]
+    kinds: list[set_flag.FlagKind] = ["set", "set-json", "set"]
     for kind, text in zip(kinds, texts, strict=True):
         try:
-            sources.append(set_flag.parse(kind, text, values.layer(sources)))
+            sources.append(set_flag.parse_set_flag(kind, text, values.merge_sources(sources)))
         except Rejected:
             sources.append(Source("nothing", {}))
-    effective = merging.apply_defaults(values.layer(sources), base)
-    for path, value in leaves(effective):
-        found = values.origin(path, sources)
+    effective = merging.apply_defaults(values.merge_sources(sources), base)
+    for path, value in walk_leaves(effective):
+        found = values.find_origin(path, sources)
         if isinstance(value, int):
             assert (sources.index(found.source) + 1 if found and found.exact else 0) == value, path
-    for path, value in leaves(values.layer(sources)):
+    for path, value in walk_leaves(values.merge_sources(sources)):
         if value is None and all(isinstance(key, str) for key in path):
             # an explicit null
-            assert values.origin(path, sources), path
+            assert values.find_origin(path, sources), path
 
 
-def leaves(node: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, ...], Any]]:
+def walk_leaves(node: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, ...], Any]]:
     if isinstance(node, (dict, list)):
         for key, item in node.items() if isinstance(node, dict) else enumerate(node):
-            yield from leaves(item, (*path, key))
+            yield from walk_leaves(item, (*path, key))
     else:
         yield path, node
 
@@ -210,4 +219,4 @@ def test_walk_yields_each_value_with_its_path() -> None:
         (("a", 1, "b"), None),
         (("c",), {}),
     ]
-    assert tree.leaves(data, ("x",)) == {("x", "a"): data["a"], ("x", "c"): {}}
+    assert tree.collect_leaves(data, ("x",)) == {("x", "a"): data["a"], ("x", "c"): {}}

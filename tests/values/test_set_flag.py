@@ -80,16 +80,16 @@ _JSON = st.recursive(
 _JSON_SETTINGS = st.lists(st.tuples(_INDEXED, _JSON).map("=".join), min_size=1, max_size=3).map(",".join)
 
 
-def _engine(kind: str, text: str) -> Any:
+def _parse_with_helm(kind: str, text: str) -> Any:
     try:
         return ENGINE[kind](text)
     except helm_python.HelmError:
         return "refused"
 
 
-def _ours(kind: Any, text: str) -> Any:
+def _parse_with_chartgen(kind: Any, text: str) -> Any:
     try:
-        return values.layer([set_flag.parse(kind, text, {})])
+        return values.merge_sources([set_flag.parse_set_flag(kind, text, {})])
     except Rejected as rejected:
         assert all(one.spans and one.message for one in rejected.diagnostics)
         return "refused"
@@ -99,10 +99,10 @@ def _ours(kind: Any, text: str) -> Any:
 @settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(st.sampled_from(["set", "set-string", "set-literal", "set-json"]), _TEXT)
 def test_random_text_parses_as_in_helm_or_is_rejected(kind: str, text: str) -> None:
-    ours = _ours(kind, text)
+    ours = _parse_with_chartgen(kind, text)
     if ours != "refused" and not (kind == "set-json" and text.lstrip().startswith("{")):
-        engine = _engine(kind, text)
-        warnings = [one.code for one in set_flag.parse(kind, text, {}).warnings]
+        engine = _parse_with_helm(kind, text)
+        warnings = [one.code for one in set_flag.parse_set_flag(kind, text, {}).warnings]
         assert ("lost-by-helm" in warnings) == (engine != ours), (ours, engine)
 
 
@@ -112,67 +112,67 @@ def test_random_text_parses_as_in_helm_or_is_rejected(kind: str, text: str) -> N
 def test_assignments_parse_as_in_helm(kind: str, text: str) -> None:
     # Helm loses an empty value of a map in a list when nothing follows it: a[0].b=
     text += ",end=1"
-    assert _ours(kind, text) == _engine(kind, text)
+    assert _parse_with_chartgen(kind, text) == _parse_with_helm(kind, text)
 
 
 @pytest.mark.slow
 @settings(max_examples=sample_size(250), deadline=None, derandomize=True)
 @given(_JSON_SETTINGS)
 def test_json_assignments_parse_as_in_helm(text: str) -> None:
-    assert _ours("set-json", text) == _engine("set-json", text)
+    assert _parse_with_chartgen("set-json", text) == _parse_with_helm("set-json", text)
 
 
 @pytest.mark.parametrize("text", ["=1", ".a=1", "[0]=1", "a[0", "a[0]", "a[0].=1", "a={1}.b=2", "a={1,2}b=3"])
 def test_input_that_helm_silently_drops_is_rejected(text: str) -> None:
-    assert _engine("set", text) != "refused"
-    assert _ours("set", text) == "refused"
+    assert _parse_with_helm("set", text) != "refused"
+    assert _parse_with_chartgen("set", text) == "refused"
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_byte_order_mark_is_stripped(encoding: str, tmp_path: Path) -> None:
     file = tmp_path / "ca.pem"
     file.write_bytes("-----BEGIN CERTIFICATE-----\n".encode(encoding))
-    read = set_flag.parse("set-file", f"a[0]={file}", {})
+    read = set_flag.parse_set_flag("set-file", f"a[0]={file}", {})
     assert read.data == {"a": ["-----BEGIN CERTIFICATE-----\n"]}
-    read = set_flag.parse("set-json", 'a=\ufeff{"b": 1}', {})
+    read = set_flag.parse_set_flag("set-json", 'a=\ufeff{"b": 1}', {})
     assert read.data == {"a": {"b": 1}}
 
 
 def test_flags_override_files() -> None:
     file = Source("values.yaml", {"a": {"list": [1, 2]}, "b": {"x": 1}})
     sources = [file]
-    sources.append(set_flag.parse("set-json", 'a.list[3]=4,b={"y":2}', values.layer(sources)))
-    sources.append(set_flag.parse("set-json", '{"b": {"z": 3}}', values.layer(sources)))
-    assert values.layer(sources) == {"a": {"list": [1, 2, None, 4]}, "b": {"y": 2, "z": 3}}
+    sources.append(set_flag.parse_set_flag("set-json", 'a.list[3]=4,b={"y":2}', values.merge_sources(sources)))
+    sources.append(set_flag.parse_set_flag("set-json", '{"b": {"z": 3}}', values.merge_sources(sources)))
+    assert values.merge_sources(sources) == {"a": {"list": [1, 2, None, 4]}, "b": {"y": 2, "z": 3}}
     assert file.data == {"a": {"list": [1, 2]}, "b": {"x": 1}}
 
 
 def test_error_points_into_the_flag() -> None:
     with pytest.raises(Rejected) as caught:
-        set_flag.parse("set", "a=1,b.c[x]=2", {})
+        set_flag.parse_set_flag("set", "a=1,b.c[x]=2", {})
     (span,) = caught.value.diagnostics[0].spans
     assert (span.source, span.text[span.column - 1 : span.end_column - 1]) == ("--set a=1,b.c[x]=2", "x")
 
 
 def test_flag_cannot_descend_into_a_scalar() -> None:
     with pytest.raises(Rejected, match=r"server is not a map"):
-        set_flag.parse("set", "server.replicas=3", {"server": 1})
+        set_flag.parse_set_flag("set", "server.replicas=3", {"server": 1})
 
 
 def test_set_file_keeps_the_content_verbatim(tmp_path: Any) -> None:
     file = tmp_path / "ca.pem"
     file.write_bytes(b"one, {two}\r\n")
-    assert set_flag.parse("set-file", f"a.b={file}", {}).data == {"a": {"b": "one, {two}\r\n"}}
+    assert set_flag.parse_set_flag("set-file", f"a.b={file}", {}).data == {"a": {"b": "one, {two}\r\n"}}
     for bad in (tmp_path, tmp_path / "none"):
         with pytest.raises(Rejected) as caught:
-            set_flag.parse("set-file", f"a={bad}", {})
+            set_flag.parse_set_flag("set-file", f"a={bad}", {})
         assert caught.value.diagnostics[0].spans[0].column == 3
 
 
 @pytest.mark.parametrize("text", ["a=9007199254740993", '{"a": 9007199254740993}'])
 def test_json_number_that_loses_precision_is_reported(text: str) -> None:
-    read = set_flag.parse("set-json", text, {})
-    assert values.layer([read]) == {"a": 9007199254740992} == helm_python.parse_set_json("a=9007199254740993")
+    read = set_flag.parse_set_flag("set-json", text, {})
+    assert values.merge_sources([read]) == {"a": 9007199254740992} == helm_python.parse_set_json("a=9007199254740993")
     ((warning,), (span,)) = read.warnings, read.warnings[0].spans
     assert (warning.code, span.text[span.column - 1 : span.end_column - 1]) == (
         "digits-lost",

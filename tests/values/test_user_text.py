@@ -1,7 +1,7 @@
 """Formatting of users' text as Markdown."""
 
-from chartgen.values.user_text import block
+from chartgen.values.user_text import format_code_block
 
 
 def test_code_block_can_be_empty():
-    assert block([]) == ["```", "```"]
+    assert format_code_block([]) == ["```", "```"]

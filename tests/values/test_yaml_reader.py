@@ -35,7 +35,7 @@ PLAIN = st.text("abcxyz0123456789_.:+-eExXoO~", min_size=1, max_size=8)
 @settings(max_examples=sample_size(400), deadline=None, derandomize=True)
 @given(PLAIN, st.sampled_from(["", "!!int ", "!!float ", "!!bool ", "!!str ", "!!null ", "!!binary "]))
 def test_random_plain_scalar_parses_as_in_helm(text: str, tag: str) -> None:
-    as_helm(f"k: {tag}{text}\n", OURS_ALONE)
+    assert_same_as_helm(f"k: {tag}{text}\n", OURS_ALONE)
 
 
 @pytest.mark.slow
@@ -43,10 +43,10 @@ def test_random_plain_scalar_parses_as_in_helm(text: str, tag: str) -> None:
 def test_random_document_parses_as_in_helm(seed: int) -> None:
     random = Random(seed)
     for _ in range(sample_size(400)):
-        as_helm(yaml_texts.document(random), OURS_ALONE)
+        assert_same_as_helm(yaml_texts.draw_document(random), OURS_ALONE)
     for _ in range(sample_size(100)):
         # almost YAML; libyaml rejects slightly more than its Go port
-        as_helm(yaml_texts.damaged(yaml_texts.document(random), random), {*OURS_ALONE, "yaml-syntax"})
+        assert_same_as_helm(yaml_texts.corrupt(yaml_texts.draw_document(random), random), {*OURS_ALONE, "yaml-syntax"})
 
 
 # what stands where, in blocks and between brackets
@@ -73,7 +73,7 @@ DOCUMENTS = [
     ids=repr,
 )
 def test_layout_parses_as_in_helm(text: str) -> None:
-    as_helm(text, {*OURS_ALONE, "first-key-indented"})
+    assert_same_as_helm(text, {*OURS_ALONE, "first-key-indented"})
 
 
 def test_placeholders_are_read_by_the_given_function() -> None:
@@ -82,7 +82,7 @@ def test_placeholders_are_read_by_the_given_function() -> None:
     assert read.data == {"a": "\ufdd00\ufdd1", "b": ['"x \ufdd012\ufdd1', 1], "\ufdd00\ufdd1": "c"}
 
 
-def as_helm(text: str, reasons: set[str]) -> None:
+def assert_same_as_helm(text: str, reasons: set[str]) -> None:
     """Assert that both parsers agree on `text`, or that only chartgen rejects it for one of `reasons`."""
     try:
         expected = helm_python.values_from_yaml(text) or {}
@@ -203,21 +203,21 @@ def test_parser_works_without_libyaml(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(yaml, "__with_libyaml__", False)
     random = Random(7)
     for _ in range(sample_size(150)):
-        text = yaml_texts.document(random)
+        text = yaml_texts.draw_document(random)
         if "\\ud83d" not in text:
-            as_helm(text, {*OURS_ALONE, "yaml-syntax"})
+            assert_same_as_helm(text, {*OURS_ALONE, "yaml-syntax"})
     with pytest.raises(Rejected):
         source.read_text('a: "\\ud83d"', "v")
 
 
 def test_python_data_is_converted_as_in_helm() -> None:
     given = {"a": 2**53 + 1, "b": 3.0, True: 1e20, 5: (1, "x")}
-    read = source.from_mapping(given)
+    read = source.read_mapping(given)
     assert read.data == {"a": 2**53, "b": 3, "true": 10**20, "5": [1, "x"]}
     assert [one.code for one in read.warnings] == ["digits-lost"]
     for bad in ({None: 1}, {"a": float("nan")}, {"a": 10**400}, {"a": {1, 2}}, {"a": "\ud800"}):
         with pytest.raises(Rejected):
-            source.from_mapping(bad)
+            source.read_mapping(bad)
 
 
 BOMB = "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n" + "".join(

@@ -7,7 +7,7 @@ import click
 
 from chartgen.schema import consul_versions
 from tools.official import defaults, report, trials
-from tools.official.objects import Official, results
+from tools.official.objects import OfficialChart, run_trials
 
 
 @click.command()
@@ -15,17 +15,19 @@ from tools.official.objects import Official, results
     "--values", "files", multiple=True, type=click.Path(exists=True, dir_okay=False), help="Also try this file."
 )
 @click.option("--all", "whole", is_flag=True, help="Show all rows.")
-@click.option("--consul", type=click.Choice([*consul_versions.all_releases()]), help="Compare with this release.")
+@click.option(
+    "--consul", type=click.Choice([*consul_versions.load_supported_versions()]), help="Compare with this release."
+)
 @click.argument("charts", nargs=-1, required=True, type=click.Path(exists=True))
 def main(charts: Sequence[str], files: Sequence[str], *, whole: bool, consul: str | None) -> None:
     """Print what is different between official charts, folders or archives, and chartgen."""
     for path in charts:
-        official = Official(path)
-        release = consul or trials.nearest(str(official.about.get("appVersion")))
-        with consul_versions.use(release):
-            changed_settings = defaults.different(official.values, release)
-            trial_results = results(path, release, [*trials.all_trials(files)])
-        click.echo(report.page(official, release, changed_settings, trial_results, whole=whole))
+        official = OfficialChart(path)
+        release = consul or trials.find_nearest_version(str(official.metadata.get("appVersion")))
+        with consul_versions.use_consul_version(release):
+            changed_settings = defaults.compare_defaults(official.values, release)
+            trial_results = run_trials(path, release, [*trials.generate_trials(files)])
+        click.echo(report.format_report(official, release, changed_settings, trial_results, whole=whole))
 
 
 if __name__ == "__main__":

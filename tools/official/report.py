@@ -5,8 +5,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from chartgen.schema import consul_versions
-from tools.official.defaults import Setting
-from tools.official.objects import DEFINITION, THERE, Official, Result
+from tools.official.defaults import DefaultDifference
+from tools.official.objects import CRD_KIND, PRESENT, OfficialChart, TrialResult
 from tools.official.trials import DEFAULTS
 
 # the maximum number of rows per section, unless `--all` is given
@@ -14,15 +14,20 @@ _MAX_ROWS = 25
 _MAX_VALUE_LENGTH = 90
 
 
-def page(
-    official: Official, release: str, settings: Sequence[Setting], results: Sequence[Result], *, whole: bool = False
+def format_report(
+    official: OfficialChart,
+    release: str,
+    settings: Sequence[DefaultDifference],
+    results: Sequence[TrialResult],
+    *,
+    whole: bool = False,
 ) -> str:
     """Return the report for an official chart as Markdown."""
-    version = str(official.about.get("version"))
-    name = ".".join(str(official.about.get("appVersion")).split(".")[:2])
+    version = str(official.metadata.get("version"))
+    name = ".".join(str(official.metadata.get("appVersion")).split(".")[:2])
     limit = len(results) if whole else _MAX_ROWS
     settings_rows = [str(setting) for setting in settings]
-    schema_snippets = [row for setting in settings if (row := setting.row(name))]
+    schema_snippets = [row for setting in settings if (row := setting.format_schema_snippet(name))]
     objects, crds = _format_differences(results)
     parts = [
         (
@@ -32,10 +37,10 @@ def page(
         ),
         (_pluralize(len(objects), "difference") + " in objects", _format_list(objects, limit)),
         *_iter_rejection_sections(results, limit),
-        ("Images and Kubernetes", [*_versions(official, release)]),
+        ("Images and Kubernetes", [*_compare_versions(official, release)]),
         (_pluralize(len(crds), "difference") + " in definitions of custom resources", _format_list(crds, limit)),
     ]
-    title = f"# {official.about.get('name')} {version}, compared with chartgen for Consul {release}\n"
+    title = f"# {official.metadata.get('name')} {version}, compared with chartgen for Consul {release}\n"
     summary = f"{len(results)} sets of values were compared.\n"
     return "\n".join(
         [title, summary, *(f"## {heading}\n\n" + "\n".join(rows) + "\n" for heading, rows in parts if rows)]
@@ -55,23 +60,23 @@ class _DifferenceGroup(NamedTuple):
     """One difference that several objects share, with each object's template and the trials that show it."""
 
     objects: dict[str, str]
-    trials: dict[str, Result]
+    trials: dict[str, TrialResult]
 
 
-def _format_differences(results: Sequence[Result]) -> tuple[list[str], list[str]]:
+def _format_differences(results: Sequence[TrialResult]) -> tuple[list[str], list[str]]:
     """Return the rows for ordinary objects, with differences under the defaults first, and the rows for CRDs."""
     groups: dict[tuple[str, ...], _DifferenceGroup] = defaultdict(lambda: _DifferenceGroup({}, {}))
     for result in results:
         for difference in result.differences:
             # objects that exist on only one side are not grouped together
-            group = groups[difference.field or difference.object, difference.official, difference.here]
+            group = groups[difference.field or difference.object, difference.official, difference.chartgen]
             group.objects[difference.object] = difference.template
             group.trials[result.trial] = result
     rows, crd_rows = [], []
     for (field, official, here), group in groups.items():
         first = min(group.objects)
         text = f"{_summarize_names(group.objects)}: {_describe_difference(field, official, here)}{_describe_cause(group.trials)}"
-        if first.startswith(DEFINITION):
+        if first.startswith(CRD_KIND):
             crd_rows.append(text)
         else:
             template = group.objects[first]
@@ -84,7 +89,7 @@ def _summarize_names(names: Collection[str]) -> str:
 
 
 def _describe_difference(field: str, official: str, here: str) -> str:
-    if THERE in (official, here):
+    if PRESENT in (official, here):
         return "only in the official chart" if official else "only here"
     return f"`{field}` is {_format_value(official)}, here {_format_value(here)}"
 
@@ -93,7 +98,7 @@ def _format_value(text: str) -> str:
     return f"`{text if len(text) <= _MAX_VALUE_LENGTH else text[:_MAX_VALUE_LENGTH] + '…'}`" if text else "not set"
 
 
-def _describe_cause(trials: Mapping[str, Result]) -> str:
+def _describe_cause(trials: Mapping[str, TrialResult]) -> str:
     """Name the smallest trial that shows a difference, or return "" if the defaults show it."""
     if DEFAULTS in trials:
         return ""
@@ -102,15 +107,15 @@ def _describe_cause(trials: Mapping[str, Result]) -> str:
     return f", with {smallest.trial}" + (f" and {more} other sets" if more else "")
 
 
-def _iter_rejection_sections(results: Sequence[Result], limit: int) -> Iterator[tuple[str, list[str]]]:
+def _iter_rejection_sections(results: Sequence[TrialResult], limit: int) -> Iterator[tuple[str, list[str]]]:
     for side, title in (("here", "Refused here only"), ("official", "Refused by the official chart only")):
-        names = [*dict.fromkeys(result.trial for result in results if result.refused == side)]
+        names = [*dict.fromkeys(result.trial for result in results if result.rejected_by == side)]
         if names:
             yield f"{title}: {len(names)}", _format_list(names, limit)
 
 
-def _versions(official: Official, release: str) -> Iterator[str]:
-    known = consul_versions.named(release)
+def _compare_versions(official: OfficialChart, release: str) -> Iterator[str]:
+    known = consul_versions.get_supported_version(release)
     expected_tags = {
         "image": known.version,
         "imageK8S": known.control_plane,
@@ -120,4 +125,4 @@ def _versions(official: Official, release: str) -> Iterator[str]:
         if not str(image).endswith(f":{expected_tags[key]}"):
             yield f"- `global.{key}` is `{image}`, here `{expected_tags[key]}` (`schema/_consul_versions.yaml`)"
     oldest, newest = known.kubernetes
-    yield f"- it asks for Kubernetes `{official.about.get('kubeVersion')}`; here {oldest} to {newest} are supported"
+    yield f"- it asks for Kubernetes `{official.metadata.get('kubeVersion')}`; here {oldest} to {newest} are supported"

@@ -1,20 +1,20 @@
 """The sets of values that both charts are compared with: the defaults, user files, and one changed value at a time."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from pathlib import Path as File
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from chartgen import Chart, Rejected, schema
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
-from chartgen.explain.affected_objects import others
-from chartgen.findings import Finding, Hint, Path, dotted, single
+from chartgen.explain.affected_objects import iter_alternative_values
+from chartgen.findings import Finding, Hint, KeyPath, flatten_findings, format_path
 from chartgen.findings.hints import REMOVED, Edit
 from chartgen.schema import consul_versions
 from chartgen.values import source, tree
 
 # values that only chartgen has
-OWN = (
+CHARTGEN_ONLY_PATHS = (
     ("pods",),
     ("global", "crds", "existing"),
     ("global", "metrics", "podMonitors"),
@@ -35,60 +35,60 @@ class Trial(NamedTuple):
 
     name: str
     values: Mapping[str, Any]
-    setting: Path = ()
+    path: KeyPath = ()
 
 
-def all_trials(files: Sequence[str] = ()) -> Iterator[Trial]:
+def generate_trials(files: Sequence[str] = ()) -> Iterator[Trial]:
     """Yield trials for the defaults, then for each file, then for alternatives to each official value."""
     yield Trial(DEFAULTS, {})
     for file in files:
-        yield Trial(file, source.read_file(str(File(file))).data)
-    defaults = schema.defaults()
-    for path, default in schema.leaves().items():
-        if not is_own(path) and not (isinstance(default, Mapping) and default):
-            for value in [*others(defaults, path)][:_MAX_ALTERNATIVES]:
-                yield Trial(dotted(path), tree.replaced({}, path, value), path)
+        yield Trial(file, source.read_file(str(Path(file))).data)
+    defaults = schema.load_defaults()
+    for path, default in schema.index_defaults().items():
+        if not is_chartgen_only(path) and not (isinstance(default, Mapping) and default):
+            for value in [*iter_alternative_values(defaults, path)][:_MAX_ALTERNATIVES]:
+                yield Trial(format_path(path), tree.replace_value({}, path, value), path)
 
 
-def is_own(path: Path) -> bool:
+def is_chartgen_only(path: KeyPath) -> bool:
     """Return whether a value exists only in chartgen."""
-    return any(path[: len(own)] == own for own in OWN)
+    return any(path[: len(own)] == own for own in CHARTGEN_ONLY_PATHS)
 
 
-def compiled(trial: Trial, images: Mapping[str, Any], release: str) -> tuple[Mapping[str, Any], Chart | None]:
+def compile_trial(trial: Trial, images: Mapping[str, Any], release: str) -> tuple[Mapping[str, Any], Chart | None]:
     """Compile a trial. Return its values with their prerequisites added, and the chart (None if rejected).
 
     The prerequisites come from the hints of findings. `images` are the official chart's images.
     """
-    values: Mapping[str, Any] = tree.replaced(
+    values: Mapping[str, Any] = tree.replace_value(
         trial.values, ("global",), {**images, **(trial.values.get("global") or {})}
     )
     chart: Chart | None = None
     for _ in range(_MAX_FIX_ROUNDS):
         try:
-            chart = pipeline.compile_sources(pipeline.read(values), Options(strict=False, consul=release))
+            chart = pipeline.compile_sources(pipeline.load_values(values), Options(strict=False, consul=release))
             findings = chart.diagnostics
         except Rejected as rejected:
             chart, findings = None, rejected.diagnostics
-        edits = next(_iter_suggested_edits(trial.setting, findings), None) if trial.setting else None
+        edits = next(_iter_suggested_edits(trial.path, findings), None) if trial.path else None
         if edits is None:
             break
         for edit in edits:
-            values = tree.replaced(values, edit.path, edit.value)
+            values = tree.replace_value(values, edit.path, edit.value)
     return values, chart
 
 
-def _iter_suggested_edits(setting: Path, findings: Sequence[Finding]) -> Iterator[tuple[Edit, ...]]:
+def _iter_suggested_edits(setting: KeyPath, findings: Sequence[Finding]) -> Iterator[tuple[Edit, ...]]:
     """Yield the sets of edits that hints suggest, except those that remove or disable a value or change `setting`."""
-    for finding in single(findings):
+    for finding in flatten_findings(findings):
         if finding.severity == "error" or finding.code == "settings-of-what-is-off":
-            for edits in finding.hint.ways if isinstance(finding.hint, Hint) else ():
+            for edits in finding.hint.alternatives if isinstance(finding.hint, Hint) else ():
                 if all(edit.value not in (REMOVED, False) and edit.path[: len(setting)] != setting for edit in edits):
                     yield edits
 
 
-def nearest(version: str) -> str:
+def find_nearest_version(version: str) -> str:
     """Return the Consul version to compare with: that of `version`, else the newest earlier one, else the oldest."""
-    number = consul_versions.number(".".join(version.split(".")[:2]))
-    older = [name for name, release in consul_versions.all_releases().items() if release.number <= number]
-    return older[-1] if older else next(iter(consul_versions.all_releases()))
+    number = consul_versions.parse_version_number(".".join(version.split(".")[:2]))
+    older = [name for name, release in consul_versions.load_supported_versions().items() if release.sort_key <= number]
+    return older[-1] if older else next(iter(consul_versions.load_supported_versions()))

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from chartgen.kubernetes import manifest_reader
-from chartgen.kubernetes.accessors import mapped, part
+from chartgen.kubernetes.accessors import as_map, get_map
 from chartgen.target.inputs import inspect_manifests
 from chartgen.transforms import Baseline
 from chartgen.values import files, source
@@ -15,14 +15,14 @@ from chartgen.values.findings import reject
 from chartgen.version import check_format
 
 
-def read(path: str, release: str | None = None, namespace: str | None = None) -> Baseline:
+def read_baseline(path: str, release: str | None = None, namespace: str | None = None) -> Baseline:
     """Read a baseline from manifests (a file, or `-` for standard input) or from a `*.adopted.yaml` file.
 
     For manifests, `release` and `namespace` default to what the objects indicate. Raise `Rejected` for any other input.
     """
-    data, name = files.read(path), files.display_name(path)
-    if objects := manifest_reader.if_any(name, data):
-        return of_objects(map(manifest_reader.without_additions_if_live, objects), name, release, namespace)
+    data, name = files.read_input(path), files.get_display_name(path)
+    if objects := manifest_reader.parse_if_manifests(name, data):
+        return create_baseline(map(manifest_reader.strip_cluster_fields_if_live, objects), name, release, namespace)
     return _parse_baseline_file(source.read_text(data, name).data, name)
 
 
@@ -36,14 +36,14 @@ def _parse_baseline_file(data: Mapping[str, Any], name: str) -> Baseline:
         and all(map(_is_object, objects))
     ):
         reject("no-baseline", f"{name} contains neither manifests nor a baseline", name)
-    return Baseline(release, namespace, tuple(objects), is_whole=False)
+    return Baseline(release, namespace, tuple(objects), is_complete=False)
 
 
 def _is_object(data: Any) -> bool:
-    return bool(mapped(data).get("kind") and part(data, "metadata").get("name"))
+    return bool(as_map(data).get("kind") and get_map(data, "metadata").get("name"))
 
 
-def of_objects(
+def create_baseline(
     objects: Iterable[Mapping[str, Any]], name: str, release: str | None = None, namespace: str | None = None
 ) -> Baseline:
     """Build a baseline from manifests.

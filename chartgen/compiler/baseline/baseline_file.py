@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from chartgen.compiler.baseline import read
-from chartgen.render.yaml_writer import block_yaml
-from chartgen.transforms import Alterations, KeptBaseline
+from chartgen.compiler.baseline import read_baseline
+from chartgen.render.yaml_writer import format_block_yaml
+from chartgen.transforms import KeptBaseline, Transforms
 from chartgen.values.writing import write_file
 from chartgen.version import FORMAT
 
@@ -25,26 +25,26 @@ def is_baseline_file(path: str) -> bool:
     return Path(path).stem.endswith(_SUFFIX)
 
 
-def path_for(files: Sequence[str]) -> str | None:
+def get_baseline_path(files: Sequence[str]) -> str | None:
     """Return the path of the baseline file, next to the last values file; None for standard input or no files."""
     return str(Path(files[-1]).with_suffix(f"{_SUFFIX}.yaml")) if files and files[-1] != "-" else None
 
 
-def with_baseline(files: Sequence[str], alterations: Alterations | None) -> Alterations | None:
-    """Add the chart's baseline file to `alterations`, if the file exists and no baseline is set yet.
+def add_stored_baseline(files: Sequence[str], transforms: Transforms | None) -> Transforms | None:
+    """Add the chart's baseline file to `transforms`, if the file exists and no baseline is set yet.
 
     Raise `Rejected` if the file is invalid.
     """
-    path = path_for(files)
-    current = alterations or Alterations()
+    path = get_baseline_path(files)
+    current = transforms or Transforms()
     if path is None or current.baseline is not None or not Path(path).is_file():
-        return alterations
-    return current._replace(baseline=read(path))
+        return transforms
+    return current._replace(baseline=read_baseline(path))
 
 
-def text(kept: KeptBaseline) -> str:
+def format_baseline(kept: KeptBaseline) -> str:
     """Format the content of a baseline file."""
-    return _HEADER + block_yaml(
+    return _HEADER + format_block_yaml(
         {
             "format": FORMAT,
             "release": kept.release,
@@ -55,7 +55,7 @@ def text(kept: KeptBaseline) -> str:
 
 
 @contextmanager
-def written(path: str, kept: KeptBaseline | None) -> Iterator[None]:
+def write_with_rollback(path: str, kept: KeptBaseline | None) -> Iterator[None]:
     """Write the baseline file, or delete it if `kept` is None. Restore the old file if the block raises.
 
     Raise FileExistsError if there is a file that chartgen did not write.
@@ -65,11 +65,11 @@ def written(path: str, kept: KeptBaseline | None) -> Iterator[None]:
     if old_content and not _is_written_by_chartgen(old_content):
         problem = "was not replaced because chartgen did not write it. Rename it, and build again"
         raise FileExistsError(errno.ENOTEMPTY, problem, path)
-    _write(target, text(kept).encode() if kept is not None else None)
+    _write_or_delete(target, format_baseline(kept).encode() if kept is not None else None)
     try:
         yield
     except BaseException:
-        _write(target, old_content)
+        _write_or_delete(target, old_content)
         raise
 
 
@@ -79,7 +79,7 @@ def _is_written_by_chartgen(content: bytes) -> bool:
     return b"`chartgen build --baseline`" in content or {b"release", b"namespace", b"objects"} <= keys
 
 
-def _write(target: Path, content: bytes | None) -> None:
+def _write_or_delete(target: Path, content: bytes | None) -> None:
     """Replace a file atomically, or delete it if `content` is None."""
     if content is None:
         target.unlink(missing_ok=True)

@@ -11,27 +11,27 @@ from typing import Any
 
 from chartgen.findings import Rejected
 from chartgen.impact.effects import is_hook
-from chartgen.impact.object_diff import identity, means_the_same
-from chartgen.impact.workloads import referred
-from chartgen.kubernetes.pod_template import pod_spec
+from chartgen.impact.object_diff import get_identity, is_equivalent_object
+from chartgen.impact.workloads import find_referenced_names
+from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.render import document, scalar
-from chartgen.render.document import Answer, BaselineObject, Document
+from chartgen.render.document import BaselineObject, Document, ExpressionEvaluator
 from chartgen.transforms import Baseline, KeptBaseline
 from chartgen.values import tree
 
 
-def kept(
-    documents: tuple[Document, ...], baseline: Baseline, answer: Answer
+def adopt_equivalent_objects(
+    documents: tuple[Document, ...], baseline: Baseline, evaluate: ExpressionEvaluator
 ) -> tuple[tuple[Document, ...], KeptBaseline | None]:
     """Attach equivalent baseline objects to the documents; return the documents and what was kept (None if nothing).
 
-    `answer` evaluates placeholders for the baseline's Helm release.
+    `evaluate` evaluates placeholders for the baseline's Helm release.
 
     Secrets are not kept, because they would be stored in a file, nor are hooks, because Helm recreates them. A workload
     whose ConfigMap changed must restart, so its old object is not kept either.
     """
-    live_by_identity = {identity(live_object, baseline.namespace): live_object for live_object in baseline.objects}
-    installed = [_installed(rendered, answer) for rendered in documents]
+    live_by_identity = {get_identity(live_object, baseline.namespace): live_object for live_object in baseline.objects}
+    installed = [_resolve_object(rendered, evaluate) for rendered in documents]
     # the equivalent baseline objects, by the index of their document
     equivalent: dict[int, Mapping[str, Any]] = {}
     changed_maps: set[str] = set()
@@ -39,11 +39,11 @@ def kept(
         # Helm recreates hooks, and install-time values may differ from the baseline's at the next upgrade
         if is_hook(data) or documents[index].template_data is not None:
             continue
-        live = live_by_identity.get(identity(data, baseline.namespace))
-        if live is not None and means_the_same(live, data):
+        live = live_by_identity.get(get_identity(data, baseline.namespace))
+        if live is not None and is_equivalent_object(live, data):
             equivalent[index] = live
         elif data.get("kind") == "ConfigMap":
-            changed_maps.add(document.name_of(data))
+            changed_maps.add(document.get_object_name(data))
     adopted = {
         index: live
         for index, live in equivalent.items()
@@ -60,20 +60,22 @@ def kept(
     # a later build compares the ConfigMaps of these objects, to find out whether the pods must restart
     referenced = {name for index in adopted for name in _list_config_maps(installed[index])}
     same_maps = [live for index, live in equivalent.items() if index not in adopted and live.get("kind") == "ConfigMap"]
-    maps = sorted((live for live in same_maps if document.name_of(live) in referenced), key=document.name_of)
+    maps = sorted(
+        (live for live in same_maps if document.get_object_name(live) in referenced), key=document.get_object_name
+    )
     objects = (*adopted.values(), *maps)
-    sorted_objects = sorted(objects, key=lambda data: identity(data, baseline.namespace))
-    digest = hashlib.sha256(scalar.json_text(tree.ordered(sorted_objects)).encode()).hexdigest()
+    sorted_objects = sorted(objects, key=lambda data: get_identity(data, baseline.namespace))
+    digest = hashlib.sha256(scalar.format_inline_json(tree.sort_keys(sorted_objects)).encode()).hexdigest()
     return tuple(updated), KeptBaseline(baseline.release, baseline.namespace, objects, digest, len(adopted))
 
 
-def _installed(rendered: Document, answer: Answer) -> dict[str, Any]:
+def _resolve_object(rendered: Document, evaluate: ExpressionEvaluator) -> dict[str, Any]:
     """Return the object as Helm installs it.
 
     If only Helm can evaluate a template in it, return it unresolved, so that it equals no live object.
     """
     try:
-        data: dict[str, Any] = document.resolved(rendered.data, answer)
+        data: dict[str, Any] = document.resolve_placeholders(rendered.data, evaluate)
     except Rejected:
         return rendered.data
     return data
@@ -81,4 +83,4 @@ def _installed(rendered: Document, answer: Answer) -> dict[str, Any]:
 
 def _list_config_maps(data: Mapping[str, Any]) -> set[str]:
     """Return the names of the ConfigMaps that a workload's pods reference."""
-    return referred(pod_spec(data), "ConfigMap")
+    return find_referenced_names(get_pod_spec(data), "ConfigMap")

@@ -12,84 +12,86 @@ from typing import Any
 
 from chartgen import render, schema
 from chartgen.compiler import transform_stages
-from chartgen.compiler.checks import Checked
+from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.install_values import templates
 from chartgen.compiler.install_values.expressions import omit_null_entries
-from chartgen.compiler.install_values.value import InstallValue, Limits, Reason
+from chartgen.compiler.install_values.value import BuildTimeReason, Constraints, InstallValue
 from chartgen.compiler.options import Options
-from chartgen.findings import Finding, Path, Rejected, Span, dotted
-from chartgen.render import Rendered
+from chartgen.findings import Finding, KeyPath, Rejected, Span, format_path
+from chartgen.render import RenderResult
 from chartgen.render.document import Document
-from chartgen.render.scalar import json_text
+from chartgen.render.scalar import format_inline_json
 from chartgen.schema import nodes
 from chartgen.schema.facts import Facts
 from chartgen.values import tree
-from chartgen.values.access_tracking import touches
-from chartgen.values.placeholders import expressions, go_entry
+from chartgen.values.access_tracking import paths_overlap
+from chartgen.values.placeholders import decode_placeholders, format_go_lookup
 
 # the chart's named templates derive object names from these values
-_NAME_PATHS: tuple[Path, ...] = (("fullnameOverride",), ("nameOverride",), ("global", "name"))
+_NAME_PATHS: tuple[KeyPath, ...] = (("fullnameOverride",), ("nameOverride",), ("global", "name"))
 _NAME_SCHEMA = {"pattern": "^[A-Za-z0-9._-]*$"}
 
 
-def added(
-    rendered: Rendered, found: Checked, options: Options
-) -> tuple[Rendered, Mapping[Path, Any], tuple[Finding, ...]]:
+def render_install_values(
+    rendered: RenderResult, checked: CheckResult, options: Options
+) -> tuple[RenderResult, Mapping[KeyPath, Any], tuple[Finding, ...]]:
     """Render with install-time values; return the documents, the JSON Schemas of each value and any findings.
 
     Raise `Rejected` if a template needs one of these values at build time.
     """
-    paths: list[Path] = [tuple(name.split(".")) for name in sorted(set(options.late))]
-    if errors := [*_check_parents(paths, schema.settled(found.merged.effective))]:
+    paths: list[KeyPath] = [tuple(name.split(".")) for name in sorted(set(options.late))]
+    if errors := [*_check_parents(paths, schema.normalize_values(checked.merged.effective))]:
         raise Rejected(errors)
-    limits = Limits()
+    limits = Constraints()
     try:
-        installed = with_values(found.merged.effective, paths, limits, options.only, options.cluster)
+        installed = render_with_expressions(
+            checked.merged.effective, paths, limits, options.only, options.parsed_kube_version
+        )
     except Rejected:
         if not limits.reasons:
             raise
     if limits.reasons:
         raise Rejected([_report_needed_at_build(path, reason) for path, reason in limits.reasons.items()])
-    patched, _, _ = transform_stages.adjusted(installed, found, at_install=True)
-    schemas = {path: [nodes.at(path) or {}, *limits.schemas.get(path, ())] for path in paths}
-    documents = tuple(combined(rendered.documents, patched.documents))
+    patched, _, _ = transform_stages.transform_documents(installed, checked, at_install=True)
+    schemas = {path: [nodes.find_node(path) or {}, *limits.schemas.get(path, ())] for path in paths}
+    documents = tuple(attach_template_data(rendered.documents, patched.documents))
     findings = (
-        *_report_build_only_rules(found, paths),
+        *_report_build_only_rules(checked, paths),
         *_report_ineffective_values(paths, installed.documents, patched.documents),
     )
-    return rendered._replace(documents=documents, texts=patched.texts), schemas, findings
+    return rendered._replace(documents=documents, text_files=patched.text_files), schemas, findings
 
 
-def _check_parents(paths: Iterable[Path], values: Mapping[str, Any]) -> Iterator[Finding]:
+def _check_parents(paths: Iterable[KeyPath], values: Mapping[str, Any]) -> Iterator[Finding]:
     """Report install-time values below a null or a string, where Helm cannot look them up."""
     for path in paths:
         parents = (path[:length] for length in range(1, len(path)))
-        if parent := next((parent for parent in parents if not isinstance(tree.at(values, parent), dict)), None):
+        if parent := next((parent for parent in parents if not isinstance(tree.get_value(values, parent), dict)), None):
             yield Finding(
                 "install-value-decides",
-                f"{dotted(path)} cannot be an install-time value because {dotted(parent)} is not a map in your values",
+                f"{format_path(path)} cannot be an install-time value because {format_path(parent)} is not a map in your values",
                 path=path,
                 spans=(Span("--late", 0, 0),),
-                hint=f"write {dotted(parent)} as a map, or omit --late {dotted(path)}",
+                hint=f"write {format_path(parent)} as a map, or omit --late {format_path(path)}",
             )
 
 
-def _report_needed_at_build(path: Path, reason: Reason) -> Finding:
+def _report_needed_at_build(path: KeyPath, reason: BuildTimeReason) -> Finding:
     return Finding(
         "install-value-decides",
-        f"{dotted(path)} cannot be an install-time value because {reason.text}",
+        f"{format_path(path)} cannot be an install-time value because {reason.text}",
         path=path,
         spans=(Span("--late", 0, 0),),
         hint="set it in your values file" if reason.is_missing else "build a separate chart for each value",
     )
 
 
-def _report_build_only_rules(checked: Checked, paths: Sequence[Path]) -> Iterator[Finding]:
+def _report_build_only_rules(checked: CheckResult, paths: Sequence[KeyPath]) -> Iterator[Finding]:
     """Yield a note that lists the rules that read install-time values but only run at build time."""
     codes = [
         code
         for code, read_paths in checked.reads.items()
-        if any(touches(read_path, path) for read_path in read_paths for path in paths)
+        if any(paths_overlap(read_path, path) for read_path in read_paths for path in paths)
     ]
     if codes:
         yield Finding(
@@ -99,12 +101,12 @@ def _report_build_only_rules(checked: Checked, paths: Sequence[Path]) -> Iterato
 
 
 def _report_ineffective_values(
-    paths: Iterable[Path], documents: Iterable[Document], patched: Iterable[Document]
+    paths: Iterable[KeyPath], documents: Iterable[Document], patched: Iterable[Document]
 ) -> Iterator[Finding]:
     """Warn about install-time values that no object contains, or that a patch replaces in some object."""
     before, after = _join_expressions(documents), _join_expressions(patched)
     for path in paths:
-        pattern = re.compile(rf"{re.escape(go_name(path))}(?!\w)")
+        pattern = re.compile(rf"{re.escape(format_go_operand(path))}(?!\w)")
         uses, remaining = len(pattern.findall(before)), len(pattern.findall(after))
         if path in _NAME_PATHS or (uses and remaining == uses):
             continue
@@ -112,7 +114,7 @@ def _report_ineffective_values(
         effect = "will not affect every object" if remaining else "will have no effect"
         yield Finding(
             "install-value-without-effect",
-            f"setting {dotted(path)} at install time {effect} because {reason}",
+            f"setting {format_path(path)} at install time {effect} because {reason}",
             path=path,
             spans=(Span("--late", 0, 0),),
             hint="remove the patch, or omit --late" if uses else "enable the component that uses it, or omit --late",
@@ -121,38 +123,42 @@ def _report_ineffective_values(
 
 def _join_expressions(documents: Iterable[Document]) -> str:
     """Return the Helm expressions in the documents as one string."""
-    return "\n".join(expression.text for document in documents for expression in expressions(json_text(document.head)))
+    return "\n".join(
+        expression.text
+        for document in documents
+        for expression in decode_placeholders(format_inline_json(document.head))
+    )
 
 
-def go_name(path: Path) -> str:
+def format_go_operand(path: KeyPath) -> str:
     """Return the Go template operand for a value."""
     operand = "$.Values"
     for key in path:
-        entry = go_entry(operand, str(key))
+        entry = format_go_lookup(operand, str(key))
         operand = f"({entry})" if entry.startswith("index ") else entry
     return operand
 
 
-def with_values(
+def render_with_expressions(
     effective: Mapping[str, Any],
-    paths: Iterable[Path],
-    limits: Limits,
+    paths: Iterable[KeyPath],
+    limits: Constraints,
     only: str = "",
     kube_version: tuple[int, int] | None = None,
-) -> Rendered:
+) -> RenderResult:
     """Render the documents with install-time values at `paths`, recording the templates' constraints in `limits`."""
-    complete = schema.complete(effective)
+    complete = schema.fill_removed_defaults(effective)
     for path in paths:
-        built = tree.at(complete, path)
-        value = InstallValue(go_name(path), built, {path: built}, limits, is_setting=True)
-        complete = tree.replaced(complete, path, value)
+        built = tree.get_value(complete, path)
+        value = InstallValue(format_go_operand(path), built, {path: built}, limits, is_single_value=True)
+        complete = tree.replace_value(complete, path, value)
         if path in _NAME_PATHS:
             limits.schemas[path] = [_NAME_SCHEMA]
-    view = schema.view(complete)
-    return render.render(view, Facts(view), only, kube_version, templates.shared())
+    view = schema.create_values_view(complete)
+    return render.render(view, Facts(view), only, kube_version, templates.get_environment())
 
 
-def combined(documents: Sequence[Document], installed: Sequence[Document]) -> Iterator[Document]:
+def attach_template_data(documents: Sequence[Document], installed: Sequence[Document]) -> Iterator[Document]:
     """Yield the documents, with `template_data` set on those that contain install-time values."""
     for document, counterpart in zip(documents, installed, strict=True):
         yield (

@@ -5,11 +5,11 @@ import re
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from chartgen.compiler.install_values.value import OPTIONAL_KEY, InstallValue, install_values_in
+from chartgen.compiler.install_values.value import OPTIONAL_KEY, InstallValue, iter_install_values
 from chartgen.render import scalar
 from chartgen.render.scalar import Markup
 from chartgen.values import placeholders
-from chartgen.values.placeholders import placeholder
+from chartgen.values.placeholders import make_placeholder
 
 NOT_NULL: Mapping[str, Any] = {"not": {"type": "null"}}
 # marks a dict key as an install-time map whose entries belong in the dict
@@ -18,32 +18,32 @@ _AS_YAML = 'include "consul.yaml" '
 _STRING = re.compile(r'"(?:[^"\\]|\\.)*"')
 
 
-def expression(data: Any) -> str:
+def to_expression(data: Any) -> str:
     """Return the Go expression for data that may contain install-time values, such as `(list "a" $.Values.b)`."""
-    data = merged(data)
+    data = collapse_map(data)
     if isinstance(data, InstallValue):
         return data.go
     if data is None:
         return "nil"
     if isinstance(data, str):
-        return placeholders.go_text(data)
+        return placeholders.convert_to_go_expression(data)
     if isinstance(data, dict):
-        return f"(dict {' '.join(f'{expression(key)} {expression(item)}' for key, item in data.items())})"
+        return f"(dict {' '.join(f'{to_expression(key)} {to_expression(item)}' for key, item in data.items())})"
     if isinstance(data, (list, tuple)):
-        return f"(list {' '.join(map(expression, data))})"
+        return f"(list {' '.join(map(to_expression, data))})"
     return json.dumps(data)
 
 
-def include(helper: str, *arguments: str) -> str:
+def format_include(helper: str, *arguments: str) -> str:
     """Return an expression that calls one of the chart's named templates."""
     argument = arguments[0] if len(arguments) == 1 else f"(list {' '.join(arguments)})"
     return f'(include "consul.{helper}" {argument})'
 
 
-def at_build(data: Any) -> Any:
+def resolve_build_values(data: Any) -> Any:
     """Return `data` with each install-time value replaced by its build-time value."""
-    data = merged(data)
-    return data.at_build if isinstance(data, InstallValue) else _map_children(data, at_build)
+    data = collapse_map(data)
+    return data.at_build if isinstance(data, InstallValue) else _map_children(data, resolve_build_values)
 
 
 def _map_children(data: Any, transform: Callable[[Any], Any]) -> Any:
@@ -56,22 +56,22 @@ def _map_children(data: Any, transform: Callable[[Any], Any]) -> Any:
 # ---------------------------------------------------------------- maps
 
 
-def merge(*maps: Any) -> InstallValue:
+def merge_maps(*maps: Any) -> InstallValue:
     """Merge maps, at least one of which is an install-time value. Later maps override earlier ones."""
     operands = [operand for operand in maps if isinstance(operand, InstallValue) or operand]
     entries: dict[Any, Any] = {}
     for operand in operands:
-        entries |= at_build(operand) or {}
+        entries |= resolve_build_values(operand) or {}
     arguments = " ".join(
-        f"({operand.go} | default dict)" if isinstance(operand, InstallValue) else expression(operand)
+        f"({operand.go} | default dict)" if isinstance(operand, InstallValue) else to_expression(operand)
         for operand in operands
     )
-    first = next(install_values_in(operands))
-    return first.result(f'(include "consul.merged" (list {arguments}) | fromJson)', entries, operands)
+    first = next(iter_install_values(operands))
+    return first.derive(f'(include "consul.merged" (list {arguments}) | fromJson)', entries, operands)
 
 
-def update(into: dict[Any, Any], more: Any) -> None:
-    """Implement `into.update(more)` for templates. An install-time map is stored as a key, which `merged` resolves."""
+def update_map(into: dict[Any, Any], more: Any) -> None:
+    """Implement `into.update(more)` for templates. An install-time map is stored as a key, which `collapse_map` resolves."""
     if isinstance(more, InstallValue):
         into[more] = _ENTRIES
         return
@@ -82,8 +82,8 @@ def update(into: dict[Any, Any], more: Any) -> None:
     into.update(more)
 
 
-def merged(data: Any) -> Any:
-    """Collapse a dict to one install-time value if `update` added install-time maps to it; otherwise return `data`."""
+def collapse_map(data: Any) -> Any:
+    """Collapse a dict to one install-time value if `update_map` added install-time maps to it; otherwise return `data`."""
     if not isinstance(data, dict) or all(item is not _ENTRIES for item in data.values()):
         return data
     maps: list[Any] = [{}]
@@ -92,18 +92,18 @@ def merged(data: Any) -> Any:
             maps += [key, {}]
         else:
             maps[-1][key] = item
-    return merge(*maps)
+    return merge_maps(*maps)
 
 
 # ---------------------------------------------------------------- what templates write
 
 
-def with_placeholders(data: Any) -> Any:
+def insert_placeholders(data: Any) -> Any:
     """Replace each install-time value with a placeholder that Helm renders as JSON, which is also valid YAML."""
-    data = merged(data)
+    data = collapse_map(data)
     if isinstance(data, InstallValue):
-        return placeholder(f"{_AS_YAML}{data.go}", plain=True, yields="line")
-    return _map_children(data, with_placeholders)
+        return make_placeholder(f"{_AS_YAML}{data.go}", plain=True, yields="line")
+    return _map_children(data, insert_placeholders)
 
 
 def omit_null_entries(data: Any) -> Any:
@@ -113,14 +113,14 @@ def omit_null_entries(data: Any) -> Any:
     late_expressions = {key: go for key, item in data.items() if (go := _get_expression(item))}
     if late_expressions and len(late_expressions) == len(data):
         # without any entry, a block map would be null instead of empty
-        entries = " ".join(f"{expression(key)} {go}" for key, go in late_expressions.items())
-        return placeholder(f"{_AS_YAML}(dict {entries})", plain=True, yields="line")
+        entries = " ".join(f"{to_expression(key)} {go}" for key, go in late_expressions.items())
+        return make_placeholder(f"{_AS_YAML}(dict {entries})", plain=True, yields="line")
     rewritten = {}
     for key, item in data.items():
         if key in late_expressions:
             rewritten[
                 placeholders.make_entries_key(
-                    f'include "consul.entry" (list {expression(key)} {late_expressions[key]})'
+                    f'include "consul.entry" (list {to_expression(key)} {late_expressions[key]})'
                 )
             ] = ""
         else:
@@ -129,10 +129,10 @@ def omit_null_entries(data: Any) -> Any:
 
 
 def _get_expression(data: Any) -> str:
-    """Return the Go expression behind a placeholder of `with_placeholders`; "" for any other data."""
+    """Return the Go expression behind a placeholder of `insert_placeholders`; "" for any other data."""
     if not isinstance(data, str) or not placeholders.PLACEHOLDER.fullmatch(data):
         return ""
-    parsed = placeholders.expression(data)
+    parsed = placeholders.decode_placeholder(data)
     return parsed.text.removeprefix(_AS_YAML) if parsed.plain and parsed.text.startswith(_AS_YAML) else ""
 
 
@@ -140,30 +140,30 @@ def finalize(value: Any) -> Any:
     """Return the string that a template outputs for an `{{ expression }}`."""
     if isinstance(value, InstallValue) and value.yields in ("line", "lines"):
         return Markup(value)
-    return scalar.finalize(with_placeholders(value))
+    return scalar.finalize(insert_placeholders(value))
 
 
-def json_text(text: str) -> str:
+def rewrite_json_strings(text: str) -> str:
     """Rewrite JSON so that Helm renders each string that contains an install-time value."""
 
     def replace_string(found: re.Match[str]) -> str:
-        if not placeholders.yields_more_than("word", found[0]):
+        if not placeholders.can_yield_more_than("word", found[0]):
             return found[0]
-        action = placeholders.scalar_as_template(found[0])
-        return placeholder(action.removeprefix("{{ ").removesuffix(" }}"), yields="line")
+        action = placeholders.convert_scalar_to_template(found[0])
+        return make_placeholder(action.removeprefix("{{ ").removesuffix(" }}"), yields="line")
 
     return _STRING.sub(replace_string, text)
 
 
-def in_json(data: Any) -> Any:
+def prepare_for_json(data: Any) -> Any:
     """Prepare `data` for JSON embedded in a string, where null keys must be omitted at build time."""
-    data = merged(data)
+    data = collapse_map(data)
     if isinstance(data, InstallValue):
-        return with_placeholders(data)
+        return insert_placeholders(data)
     for item in data.values() if isinstance(data, dict) else ():
         if isinstance(item, InstallValue):
             if item.at_build is None or " nil" in item.go:
-                item.refuse(OPTIONAL_KEY)
-            elif item.is_setting:
-                item.limits.require(next(iter(item.settings)), NOT_NULL)
-    return _map_children(data, in_json)
+                item.reject(OPTIONAL_KEY)
+            elif item.is_single_value:
+                item.constraints.require(next(iter(item.chart_values)), NOT_NULL)
+    return _map_children(data, prepare_for_json)

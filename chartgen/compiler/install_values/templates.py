@@ -9,8 +9,14 @@ from functools import cache, partial
 from typing import Any, cast
 
 from chartgen.compiler.install_values import functions
-from chartgen.compiler.install_values.expressions import NOT_NULL, at_build, expression, finalize, update
-from chartgen.compiler.install_values.value import MISSING, InstallValue
+from chartgen.compiler.install_values.expressions import (
+    NOT_NULL,
+    finalize,
+    resolve_build_values,
+    to_expression,
+    update_map,
+)
+from chartgen.compiler.install_values.value import UNSET_AT_BUILD, InstallValue
 from chartgen.render import environment
 from chartgen.render.filters import FILTERS
 from chartgen.render.scalar import Markup
@@ -21,7 +27,9 @@ def evaluate_or(left: Any, right: Callable[[], Any]) -> Any:
     if not isinstance(left, InstallValue) or (left.at_build and not isinstance(left.at_build, bool)):
         return left or right()
     fallback = right()
-    return left.result(f"({left.go} | default {expression(fallback)})", left.at_build or at_build(fallback), fallback)
+    return left.derive(
+        f"({left.go} | default {to_expression(fallback)})", left.at_build or resolve_build_values(fallback), fallback
+    )
 
 
 def evaluate_conditional(test: Any, yes: Callable[[], Any], no: Callable[[], Any]) -> Any:
@@ -29,11 +37,11 @@ def evaluate_conditional(test: Any, yes: Callable[[], Any], no: Callable[[], Any
     if not isinstance(test, InstallValue) or not isinstance(test.at_build, bool):
         return yes() if test else no()
     if_true, if_false = yes(), no()
-    go = f"(ternary {expression(if_true)} {expression(if_false)} (not (empty {test.go})))"
-    return test.result(go, at_build(if_true if test.at_build else if_false), if_true, if_false)
+    go = f"(ternary {to_expression(if_true)} {to_expression(if_false)} (not (empty {test.go})))"
+    return test.derive(go, resolve_build_values(if_true if test.at_build else if_false), if_true, if_false)
 
 
-class Environment(environment.ValuesEnvironment):
+class InstallTimeEnvironment(environment.ValuesEnvironment):
     """The Jinja environment that supports install-time values."""
 
     concatenate = staticmethod(functions.concatenate)
@@ -42,19 +50,21 @@ class Environment(environment.ValuesEnvironment):
     format_output = staticmethod(finalize)
 
     def extend_context(self, usual: Mapping[str, Any]) -> Mapping[str, Any]:
-        return functions.functions(usual)
+        return functions.extend_functions(usual)
 
     def getattr(self, obj: Any, attribute: str) -> Any:
         if attribute == "update" and type(obj) is dict:
-            return partial(update, obj)
+            return partial(update_map, obj)
         return super().getattr(obj, attribute)
 
 
 @cache
-def shared() -> environment.ValuesEnvironment:
+def get_environment() -> environment.ValuesEnvironment:
     """Return the environment for install-time values, created once per process."""
-    env = environment.of_kind(Environment)
-    env.filters.update({name: functions.extended(name, env.filters[name]) for name in {*FILTERS, *functions.OWN}})
+    env = environment.create_environment(InstallTimeEnvironment)
+    env.filters.update(
+        {name: functions.extend_filter(name, env.filters[name]) for name in {*FILTERS, *functions.INSTALL_TIME_FILTERS}}
+    )
     env.filters["indented"] = lambda value, width: Markup(str(finalize(value)).replace("\n", "\n" + " " * width))
     env.tests.update(
         {
@@ -69,10 +79,10 @@ def shared() -> environment.ValuesEnvironment:
 def _wrap_test(usual: Callable[[Any], bool]) -> Callable[[Any], bool]:
     def test(value: Any) -> bool:
         if isinstance(value, InstallValue) and value.at_build is None:
-            value.refuse(MISSING)
-        elif isinstance(value, InstallValue) and value.is_setting and usual(None):
+            value.reject(UNSET_AT_BUILD)
+        elif isinstance(value, InstallValue) and value.is_single_value and usual(None):
             # the template takes the branch for a non-null value, so it must stay non-null
-            value.limits.require(next(iter(value.settings)), NOT_NULL)
-        return usual(at_build(value))
+            value.constraints.require(next(iter(value.chart_values)), NOT_NULL)
+        return usual(resolve_build_values(value))
 
     return test

@@ -4,7 +4,7 @@ A template uses it like any other value, and each operation becomes part of a Go
 `server.replicas + 1` becomes `(add $.Values.server.replicas 1)`.
 
 If a template needs the actual value, for example to decide whether to output a line, it gets the build-time value.
-`Limits` records what must therefore still hold at install time.
+`Constraints` records what must therefore still hold at install time.
 """
 
 import json
@@ -14,41 +14,41 @@ from dataclasses import KW_ONLY, dataclass
 from traceback import walk_stack
 from typing import Any, NamedTuple
 
-from chartgen.findings import Path
+from chartgen.findings import KeyPath
 from chartgen.values import placeholders
 
 # the JSON Schema of a value that is truthy in a Go template
-SET: Mapping[str, Any] = {
+TRUTHY_SCHEMA: Mapping[str, Any] = {
     "minLength": 1, "minItems": 1, "minProperties": 1, "not": {"enum": [None, False, 0]},
 }  # fmt: skip
 # reasons why a template needs a value at build time; @ stands for the template location
-SWITCH = "it is used in a condition at @"
-PARTS = "@ needs its value at build time"
-MISSING = "it is unset at build time, so @ omits the field that uses it"
+USED_IN_CONDITION = "it is used in a condition at @"
+NEEDED_AT_BUILD = "@ needs its value at build time"
+UNSET_AT_BUILD = "it is unset at build time, so @ omits the field that uses it"
 OPTIONAL_KEY = "it determines whether a key appears in the JSON at @"
 # the template with the expressions of all component.yaml files
 _COMPONENTS = "components"
 
 
-class Reason(NamedTuple):
+class BuildTimeReason(NamedTuple):
     """The reason why a value cannot be set at install time: what a template does with it, and where."""
 
-    why: str
-    place: str
+    template: str
+    location: str
 
     @property
     def is_missing(self) -> bool:
         """Whether specifying a value at build time would remove this reason."""
-        return self.why == MISSING
+        return self.template == UNSET_AT_BUILD
 
     @property
     def text(self) -> str:
-        if self.place == _COMPONENTS:
+        if self.location == _COMPONENTS:
             return "it determines which objects the chart contains"
-        return self.why.replace("@", self.place)
+        return self.template.replace("@", self.location)
 
 
-class Limits:
+class Constraints:
     """The constraints that templates place on install-time values.
 
     `reasons` has the values that cannot be set at install time. `schemas` has the JSON Schemas that each value must
@@ -56,14 +56,14 @@ class Limits:
     """
 
     def __init__(self) -> None:
-        self.reasons: dict[Path, Reason] = {}
-        self.schemas: dict[Path, list[Mapping[str, Any]]] = {}
+        self.reasons: dict[KeyPath, BuildTimeReason] = {}
+        self.schemas: dict[KeyPath, list[Mapping[str, Any]]] = {}
 
-    def refuse(self, setting: Path, why: str) -> None:
+    def reject(self, setting: KeyPath, why: str) -> None:
         if location := _find_template_location():
-            self.reasons.setdefault(setting, Reason(why, location))
+            self.reasons.setdefault(setting, BuildTimeReason(why, location))
 
-    def require(self, setting: Path, schema: Mapping[str, Any]) -> None:
+    def require(self, setting: KeyPath, schema: Mapping[str, Any]) -> None:
         schemas = self.schemas.setdefault(setting, [])
         if schema not in schemas and _find_template_location():
             schemas.append(schema)
@@ -85,7 +85,7 @@ def _find_template_location() -> str:
 
 def _make_build_time_operator(operation: Callable[..., Any]) -> Callable[..., Any]:
     """Create an operator method that needs the build-time value."""
-    return lambda value, *others: operation(value.needed(), *others)
+    return lambda value, *others: operation(value.require_at_build(), *others)
 
 
 @dataclass(eq=False, slots=True)
@@ -96,100 +96,103 @@ class InstallValue:
     # the result of the expression for the build-time values
     at_build: Any
     # the chart values in the expression, with their build-time values
-    settings: Mapping[Path, Any]
-    limits: Limits
+    chart_values: Mapping[KeyPath, Any]
+    constraints: Constraints
     _: KW_ONLY
     # whether the expression is just one chart value
-    is_setting: bool = False
+    is_single_value: bool = False
     # the kind of string, as in `placeholders`; "" for a value of any type
     yields: str = ""
 
-    def result(
-        self, go: str, at_build: Any, *others: Any, yields: str = "", is_setting: bool = False
+    def derive(
+        self, go: str, at_build: Any, *others: Any, yields: str = "", is_single_value: bool = False
     ) -> "InstallValue":
         """Return the `InstallValue` for the expression `go`, which is built from this value and `others`."""
-        settings = dict(self.settings)
-        for other in install_values_in(others):
-            settings |= other.settings
-        return InstallValue(go, at_build, settings, self.limits, is_setting=is_setting, yields=yields)
+        settings = dict(self.chart_values)
+        for other in iter_install_values(others):
+            settings |= other.chart_values
+        return InstallValue(go, at_build, settings, self.constraints, is_single_value=is_single_value, yields=yields)
 
     @property
     def text(self) -> str:
         """The Go expression that converts the value to a string."""
         return self.go if self.yields else f'(include "consul.text" (list {self.go}))'
 
-    def refuse(self, why: str) -> None:
+    def reject(self, why: str) -> None:
         """Record why the chart values in this expression cannot be set at install time."""
-        for setting in self.settings:
-            self.limits.refuse(setting, why)
+        for setting in self.chart_values:
+            self.constraints.reject(setting, why)
 
-    def needed(self) -> Any:
+    def require_at_build(self) -> Any:
         """Return the build-time value for a template that inspects it, and reject it as an install-time value."""
-        self.refuse(PARTS)
+        self.reject(NEEDED_AT_BUILD)
         return self.at_build
 
     def __str__(self) -> str:
-        return placeholders.placeholder(self.text, yields=self.yields or "text")
+        return placeholders.make_placeholder(self.text, yields=self.yields or "text")
 
     def __bool__(self) -> bool:
         """Return whether the value is truthy at build time; if so, require it to be truthy at install time too."""
-        for setting, at_build in self.settings.items():
+        for setting, at_build in self.chart_values.items():
             if isinstance(at_build, bool):
-                self.limits.refuse(setting, SWITCH)
+                self.constraints.reject(setting, USED_IN_CONDITION)
             elif at_build:
-                self.limits.require(setting, SET)
+                self.constraints.require(setting, TRUTHY_SCHEMA)
             elif not self.at_build:
-                self.limits.refuse(setting, MISSING)
+                self.constraints.reject(setting, UNSET_AT_BUILD)
         return bool(self.at_build)
 
     def __eq__(self, other: object) -> Any:
-        """Return a `Comparison` for Helm to evaluate, or compare at build time and reject the value if Helm cannot.
+        """Return a `ConstantComparison` for Helm to evaluate, or compare at build time and reject the value if Helm cannot.
 
-        If a template branches on the `Comparison`, the value must differ from `other` at install time.
+        If a template branches on the `ConstantComparison`, the value must differ from `other` at install time.
         """
-        if isinstance(other, (InstallValue, dict, list)) or not self.is_setting:
-            self.refuse(SWITCH)
+        if isinstance(other, (InstallValue, dict, list)) or not self.is_single_value:
+            self.reject(USED_IN_CONDITION)
             return self.at_build == (other.at_build if isinstance(other, InstallValue) else other)
         go = f"(eq (toJson {self.go}) (toJson {json.dumps(other)}))"
-        return Comparison(go, self.at_build == other, self.settings, self.limits, constant=other)
+        return ConstantComparison(go, self.at_build == other, self.chart_values, self.constraints, constant=other)
 
     __hash__ = object.__hash__
 
     def __getattr__(self, name: str) -> Any:
-        return getattr(self.needed(), name)
+        return getattr(self.require_at_build(), name)
 
     def __getitem__(self, key: Any) -> Any:
         if isinstance(key, int) and isinstance(self.at_build, list) and self.at_build:
-            return self.result(f"(index {self.go} {key})", self.at_build[key])
-        return self.needed()[key]
+            return self.derive(f"(index {self.go} {key})", self.at_build[key])
+        return self.require_at_build()[key]
 
     def __add__(self, other: Any) -> Any:
         if isinstance(self.at_build, int) and isinstance(other, int):
-            return self.result(f"(add {self.go} {other})", self.at_build + other)
-        return self.needed() + other
+            return self.derive(f"(add {self.go} {other})", self.at_build + other)
+        return self.require_at_build() + other
 
     def __radd__(self, other: Any) -> Any:
         if isinstance(other, list) and not any(isinstance(item, (dict, list)) for item in other):
             operands = (
-                item.text if isinstance(item, InstallValue) else placeholders.go_text(str(item)) for item in other
+                item.text if isinstance(item, InstallValue) else placeholders.convert_to_go_expression(str(item))
+                for item in other
             )
             go = f"(concat (list {' '.join(operands)}) ({self.go} | default list))"
-            return self.result(go, other + list(self.at_build or []), other)
-        return other + self.needed()
+            return self.derive(go, other + list(self.at_build or []), other)
+        return other + self.require_at_build()
 
     def __sub__(self, other: Any) -> Any:
-        return self.result(f"(sub {self.go} {other})", self.at_build - other)
+        return self.derive(f"(sub {self.go} {other})", self.at_build - other)
 
     def __floordiv__(self, other: Any) -> Any:
-        return self.result(f"(div {self.go} {other})", self.at_build // other)
+        return self.derive(f"(div {self.go} {other})", self.at_build // other)
 
     def __lt__(self, other: Any) -> bool:
         """Compare the build-time value with a bound, and require the same result at install time."""
         is_below = bool(self.at_build < other)
-        if self.is_setting and isinstance(self.at_build, int) and isinstance(other, int):
-            self.limits.require(next(iter(self.settings)), {"maximum": other - 1} if is_below else {"minimum": other})
+        if self.is_single_value and isinstance(self.at_build, int) and isinstance(other, int):
+            self.constraints.require(
+                next(iter(self.chart_values)), {"maximum": other - 1} if is_below else {"minimum": other}
+            )
         else:
-            self.refuse(PARTS)
+            self.reject(NEEDED_AT_BUILD)
         return is_below
 
     __iter__ = _make_build_time_operator(iter)
@@ -202,22 +205,22 @@ class InstallValue:
 
 
 @dataclass(eq=False, slots=True)
-class Comparison(InstallValue):
+class ConstantComparison(InstallValue):
     """A test of whether an install-time value equals a constant."""
 
     constant: Any
 
     def __bool__(self) -> bool:
         if self.at_build:
-            self.refuse(SWITCH)
-        for setting in self.settings:
-            self.limits.require(setting, {"not": {"const": self.constant}})
+            self.reject(USED_IN_CONDITION)
+        for setting in self.chart_values:
+            self.constraints.require(setting, {"not": {"const": self.constant}})
         return bool(self.at_build)
 
 
-def install_values_in(data: Any) -> Iterator[InstallValue]:
+def iter_install_values(data: Any) -> Iterator[InstallValue]:
     """Yield every install-time value in `data`, recursively."""
     if isinstance(data, InstallValue):
         yield data
     for item in data.values() if isinstance(data, dict) else data if isinstance(data, (list, tuple)) else ():
-        yield from install_values_in(item)
+        yield from iter_install_values(item)

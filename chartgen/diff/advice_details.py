@@ -8,10 +8,10 @@ from typing import Any
 
 from chartgen import schema
 from chartgen.diff.consul_change import ConsulChange
-from chartgen.diff.state import State
-from chartgen.findings import dotted
-from chartgen.impact.consequences import worst_first
-from chartgen.impact.effects import HARMFUL
+from chartgen.diff.state import ReleaseState
+from chartgen.findings import format_path
+from chartgen.impact.consequences import sort_by_severity
+from chartgen.impact.effects import HARMFUL_CONSEQUENCES
 from chartgen.impact.steps import Advice, Step, ValueEdit
 from chartgen.schema import consul_versions
 from chartgen.values import tree
@@ -23,11 +23,11 @@ _ENABLED_BY_RUNBOOK = ("global.tls.enabled", "global.acls.manageSystemACLs")
 
 
 def complete_advice(
-    advice: Sequence[Advice], old: State, new: State, consul_change: ConsulChange | None
+    advice: Sequence[Advice], old: ReleaseState, new: ReleaseState, consul_change: ConsulChange | None
 ) -> tuple[Advice, ...]:
     """Return the advice, most severe first, with concrete values and runbook commands in its steps."""
     completed: list[Advice] = []
-    for item in worst_first(advice):
+    for item in sort_by_severity(advice):
         # A runbook upgrades from the values that it is given, so it would undo an earlier procedure.
         earlier = next((other.about for other in completed if _has_own_upgrades(other)), "")
         steps = [_complete_step(step, old, new, earlier) for step in item.steps]
@@ -38,7 +38,7 @@ def complete_advice(
 
 
 def _create_version_reminder(version: str) -> Step:
-    is_supported = consul_versions.of_version(version) is not None
+    is_supported = consul_versions.find_minor_version(version) is not None
     chart = f"charts built with --consul {version}" if is_supported else "the official chart version that runs now"
     return Step(
         f"Stay on Consul {version} during these steps: use {chart}, with the current images. "
@@ -47,10 +47,10 @@ def _create_version_reminder(version: str) -> Step:
 
 
 def _has_own_upgrades(advice: Advice) -> bool:
-    return advice.consequence in HARMFUL or any(step.edits or step.runbook for step in advice.steps)
+    return advice.consequence in HARMFUL_CONSEQUENCES or any(step.edits or step.runbook for step in advice.steps)
 
 
-def _complete_step(step: Step, old: State, new: State, earlier: str) -> Step:
+def _complete_step(step: Step, old: ReleaseState, new: ReleaseState, earlier: str) -> Step:
     resolved = {edit.key: edit for original in step.edits for edit in _resolve_copy(original, old, new)}
     if not step.runbook:
         return replace(step, edits=tuple(resolved.values()))
@@ -61,7 +61,7 @@ def _complete_step(step: Step, old: State, new: State, earlier: str) -> Step:
     return _link_runbook(step, edits, old, new)
 
 
-def _resolve_copy(edit: ValueEdit, old: State, new: State) -> Iterator[ValueEdit]:
+def _resolve_copy(edit: ValueEdit, old: ReleaseState, new: ReleaseState) -> Iterator[ValueEdit]:
     """Expand an edit that copies from the new values into concrete edits, if those values are known.
 
     Within a section, only booleans and Secret references matter for a step; the last upgrade applies the rest. Options
@@ -71,21 +71,21 @@ def _resolve_copy(edit: ValueEdit, old: State, new: State) -> Iterator[ValueEdit
         yield edit
         return
     path = tuple(edit.key.split("."))
-    value = tree.at(new.values, path)
+    value = tree.get_value(new.values, path)
     if not isinstance(value, dict):
         yield ValueEdit("remove" if value is None else "set", edit.key, value)
         return
-    running: Any = tree.at(schema.defaults() if old.values is None else old.values, path) or {}
-    changed = tree.leaves(tree.different(value, running), path)
+    running: Any = tree.get_value(schema.load_defaults() if old.values is None else old.values, path) or {}
+    changed = tree.collect_leaves(tree.diff_from_defaults(value, running), path)
     if old.values is None:
         # without the old values, those that return to their defaults cannot be listed
         yield edit
     for key, item in changed.items():
         if isinstance(item, bool) or key[-1] in ("secretName", "secretKey"):
-            yield ValueEdit("remove" if item is None else "set", dotted(key), item)
+            yield ValueEdit("remove" if item is None else "set", format_path(key), item)
 
 
-def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: State, new: State) -> Step:
+def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: ReleaseState, new: ReleaseState) -> Step:
     release, namespace = old.target.printed_release, old.target.printed_namespace
     commands, text, options = [], step.text, old.input_options
     if options is None:
@@ -96,7 +96,7 @@ def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: State, new: State
     if old.flags is None:
         reminder = "Check that this command has the --late, --mirror, --digests and --patches of the running chart:"
         text = f"{text.removesuffix(':')}. {reminder}"
-    elif missing := [flag for flag in _BUILD_FLAGS if flag in old.arguments and flag not in build_options]:
+    elif missing := [flag for flag in _BUILD_FLAGS if flag in old.flag_arguments and flag not in build_options]:
         text = f"{text.removesuffix(':')}. Add the running chart's {' and '.join(missing)} to this command:"
     flags = [word for edit in edits for word in ("--set-json", f"{edit.key}={json.dumps(edit.value)}")]
     # the runbook itself reports what is unknown
@@ -107,7 +107,7 @@ def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: State, new: State
     return Step(text, tuple(commands), runbook=step.runbook)
 
 
-def _list_build_options(old: State, new: State) -> tuple[str, ...]:
+def _list_build_options(old: ReleaseState, new: ReleaseState) -> tuple[str, ...]:
     """Return the options that rebuild the running chart, as far as they are known."""
     if old.flags is None:
         # manifests do not record how they were built
@@ -115,5 +115,7 @@ def _list_build_options(old: State, new: State) -> tuple[str, ...]:
     if old.build_options:
         return old.build_options
     # a chart records only the digests of the files that it was built with
-    pairs = ((flag, argument) for flag in ("--late", "--mirror") for argument in old.arguments.get(flag, "").split())
+    pairs = (
+        (flag, argument) for flag in ("--late", "--mirror") for argument in old.flag_arguments.get(flag, "").split()
+    )
     return tuple(word for pair in pairs for word in pair)

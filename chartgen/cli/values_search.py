@@ -11,10 +11,10 @@ from chartgen.chart import reader
 from chartgen.cli.output import Output
 from chartgen.compiler.baseline import baseline_file
 from chartgen.discovery import classify
-from chartgen.discovery.classify import Owner
+from chartgen.discovery.classify import FileClassification
 from chartgen.findings import Finding, Rejected, Span
-from chartgen.project.entries import charts_in
-from chartgen.project.file_source import Disk
+from chartgen.project.entries import expand_charts
+from chartgen.project.file_source import DiskFiles
 from chartgen.values import files, source
 
 _SUFFIXES = (".yaml", ".yml", ".json")
@@ -23,7 +23,7 @@ _SKIPPED_DIRECTORIES = frozenset((".git", ".hg", ".svn", ".venv", "node_modules"
 _IgnoreFile = tuple[Path, GitIgnoreSpec]
 
 
-class Found(NamedTuple):
+class SearchResult(NamedTuple):
     """A search result: values files, a note for each ambiguous file that was skipped, and chartgen.yaml files."""
 
     files: Sequence[str] = ()
@@ -31,16 +31,21 @@ class Found(NamedTuple):
     build_files: Sequence[Path] = ()
 
 
-def values_files(
-    paths: Sequence[str], output: Output, *, to_write: bool = False, skip_others: bool = False, plausible: bool = False
-) -> Found:
+def find_values_files(
+    paths: Sequence[str],
+    output: Output,
+    *,
+    for_writing: bool = False,
+    skip_others: bool = False,
+    include_probable: bool = False,
+) -> SearchResult:
     """Return each path that is a file, and the values files in each path that is a directory, sorted by name.
 
     With `to_write`, discovered symlinks are skipped, because they may point anywhere. With `skip_others`, a path that
     is a file is filtered like a discovered file. With `plausible`, files that are probably Consul's are included, and
     the caller reports the skipped files; otherwise they are printed here.
     """
-    results: list[Found] = []
+    results: list[SearchResult] = []
     listed = (
         _collect_listed_files({directory for path in paths for directory in Path(path).parents}) if skip_others else ()
     )
@@ -48,32 +53,34 @@ def values_files(
         # Path("") would be the current directory
         if not path or not Path(path).is_dir():
             if skip_others:
-                results.append(_filter_file(path, listed, output, to_write=to_write, plausible=plausible))
+                results.append(_filter_file(path, listed, output, to_write=for_writing, plausible=include_probable))
             else:
-                results.append(Found([path]))
-        elif is_compiled(Path(path)):
+                results.append(SearchResult([path]))
+        elif is_compiled_chart(Path(path)):
             output.info(f"skipped {path}: a compiled chart")
         else:
-            results.append(_search_directory(Path(path), output, to_write=to_write, plausible=plausible))
-    return Found(
+            results.append(_search_directory(Path(path), output, to_write=for_writing, plausible=include_probable))
+    return SearchResult(
         [file for result in results for file in result.files],
         [note for result in results for note in result.skipped],
         [file for result in results for file in result.build_files],
     )
 
 
-def _filter_file(path: str, listed: Collection[Path], output: Output, *, to_write: bool, plausible: bool) -> Found:
+def _filter_file(
+    path: str, listed: Collection[Path], output: Output, *, to_write: bool, plausible: bool
+) -> SearchResult:
     """Keep a file that a hook passed only if it has values for Consul."""
     file = Path(path)
     verdict, reason, _ = _classify_file(file, Path(), listed, chosen=True, plausible=plausible)
     if to_write and file.is_symlink():
         verdict, reason = "none", f"symlink to {file.readlink()}"
     if verdict == "ours":
-        return Found([path])
+        return SearchResult([path])
     if plausible and verdict == "uncertain":
-        return Found(skipped=[_report_skipped(file, reason)])
+        return SearchResult(skipped=[_report_skipped(file, reason)])
     output.info(f"skipped {file.as_posix()}: {reason}")
-    return Found()
+    return SearchResult()
 
 
 def _report_skipped(file: Path, reason: str) -> Finding:
@@ -82,13 +89,13 @@ def _report_skipped(file: Path, reason: str) -> Finding:
     return Finding("file-skipped", f"{name} was not checked: {reason}", spans=(Span(name, 0, 0),), hint=hint)
 
 
-def _search_directory(directory: Path, output: Output, *, to_write: bool, plausible: bool) -> Found:
+def _search_directory(directory: Path, output: Output, *, to_write: bool, plausible: bool) -> SearchResult:
     owners = _classify_files(directory, to_write=to_write, plausible=plausible)
     verdicts = {ownership.verdict for ownership in owners.values()}
     if not to_write and "ours" in verdicts and "other" not in verdicts:
         # if the only chart with values here is Consul, an ambiguous file such as `server: {replicas: 3}` is Consul's
         owners = {
-            file: Owner("ours") if ownership == classify.SHARED_SETTINGS else ownership
+            file: FileClassification("ours") if ownership == classify.ONLY_SHARED_KEYS else ownership
             for file, ownership in owners.items()
         }
     consul_files = [file.as_posix() for file, ownership in owners.items() if ownership.verdict == "ours"]
@@ -104,19 +111,19 @@ def _search_directory(directory: Path, output: Output, *, to_write: bool, plausi
     suffix = "" if output.verbose or not skipped else " (-v lists them)"
     output.info(f"{directory}: {len(consul_files)} values {noun}, skipped {len(skipped)} {others}{suffix}")
     notes = [_report_skipped(file, owners[file].reason) for file in uncertain]
-    return Found(consul_files, notes, [file for file in owners if file.name == project.FILE])
+    return SearchResult(consul_files, notes, [file for file in owners if file.name == project.FILE])
 
 
-def _classify_files(directory: Path, *, to_write: bool, plausible: bool) -> dict[Path, Owner]:
+def _classify_files(directory: Path, *, to_write: bool, plausible: bool) -> dict[Path, FileClassification]:
     """Classify each file under a directory by whose values it holds."""
     parent_ignores = [
         ignore_file for parent in _list_parents_in_repository(directory) for ignore_file in _read_gitignore(parent)
     ]
-    walked = [*_walk(directory, parent_ignores)]
+    walked = [*_walk_yaml_files(directory, parent_ignores)]
     regular_files = {file.resolve() for file in walked if not file.is_symlink()}
     listed = _collect_listed_files([Path(), *(file.parent for file in walked if file.name == project.FILE)])
     return {
-        file: Owner("none", f"symlink to {file.readlink()}")
+        file: FileClassification("none", f"symlink to {file.readlink()}")
         if file.is_symlink() and (to_write or file.resolve() in regular_files)
         else _classify_file(file, directory, listed, plausible=plausible)
         for file in walked
@@ -128,15 +135,15 @@ def _collect_listed_files(directories: Iterable[Path]) -> frozenset[Path]:
     listed: set[Path] = set()
     for directory in directories:
         try:
-            build_file = project.read(str(directory / project.FILE))
-            builds = charts_in(build_file, Disk(str(directory))).builds
+            build_file = project.load_build_file(str(directory / project.FILE))
+            builds = expand_charts(build_file, DiskFiles(str(directory))).builds
         except Rejected:
             continue
         listed.update((directory / name).resolve() for build in builds for name in build.files)
     return frozenset(listed)
 
 
-def _walk(directory: Path, ignored: Sequence[_IgnoreFile]) -> Iterator[Path]:
+def _walk_yaml_files(directory: Path, ignored: Sequence[_IgnoreFile]) -> Iterator[Path]:
     """Yield the YAML and JSON files under a directory, recursively.
 
     Skip files that git ignores, the templates and CRDs of charts, and charts that chartgen compiled.
@@ -148,16 +155,16 @@ def _walk(directory: Path, ignored: Sequence[_IgnoreFile]) -> Iterator[Path]:
         if entry.name in (*_SKIPPED_DIRECTORIES, *chart_directories) or _is_ignored(entry, is_directory, ignored):
             continue
         if is_directory:
-            if not is_compiled(entry):
-                yield from _walk(entry, ignored)
+            if not is_compiled_chart(entry):
+                yield from _walk_yaml_files(entry, ignored)
         elif entry.suffix in _SUFFIXES and entry.is_file():
             yield entry
 
 
-def is_compiled(directory: Path) -> bool:
+def is_compiled_chart(directory: Path) -> bool:
     """Return whether a directory is a chart that chartgen compiled, whose values are only a copy."""
     file = directory / "Chart.yaml"
-    return file.is_file() and reader.is_ours(file.read_text(encoding="utf-8", errors="replace"))
+    return file.is_file() and reader.is_compiled_by_chartgen(file.read_text(encoding="utf-8", errors="replace"))
 
 
 def _list_parents_in_repository(directory: Path) -> list[Path]:
@@ -190,30 +197,30 @@ def _is_ignored(entry: Path, is_directory: bool, ignored: Sequence[_IgnoreFile])
 
 def _classify_file(
     file: Path, root: Path, listed: Collection[Path], *, chosen: bool = False, plausible: bool = False
-) -> Owner:
+) -> FileClassification:
     """Determine whose values a file holds.
 
     A file that cannot be parsed is classified by the keys in its text. One that cannot be read counts as Consul's.
     """
     if baseline_file.is_baseline_file(file.name):
-        return Owner("none", "a baseline file")
+        return FileClassification("none", "a baseline file")
     try:
-        text = files.read(str(file)).decode(errors="replace")
+        text = files.read_input(str(file)).decode(errors="replace")
     except Rejected:
-        return Owner("ours")
+        return FileClassification("ours")
     error_code = ""
     try:
         data = source.read_text(text, file.name).data
     except Rejected as rejected:
-        error_code, data = rejected.diagnostics[0].code, classify.outline(text)
-    ownership = classify.of_file(file, data, root, text=text, listed=file.resolve() in listed, chosen=chosen)
-    if plausible and ownership.verdict == "uncertain" and classify.is_plausible(file, data, root):
-        return Owner("ours")
+        error_code, data = rejected.diagnostics[0].code, classify.recover_key_outline(text)
+    ownership = classify.classify_file(file, data, root, text=text, listed=file.resolve() in listed, chosen=chosen)
+    if plausible and ownership.verdict == "uncertain" and classify.is_likely_consul_file(file, data, root):
+        return FileClassification("ours")
     if plausible and ownership.verdict == "other":
         # one unknown key beside known ones may be a mistake in values for Consul
-        is_near_miss = classify.of_file(file, data, root, text=text, chosen=True).verdict != "other"
+        is_near_miss = classify.classify_file(file, data, root, text=text, chosen=True).verdict != "other"
         if is_near_miss and not classify.has_other_chart_nearby(file, root):
-            return Owner("uncertain", ownership.reason)
+            return FileClassification("uncertain", ownership.reason)
     if error_code and ownership.verdict in ("other", "none"):
-        return Owner("none", f"cannot be parsed as values ({error_code})")
+        return FileClassification("none", f"cannot be parsed as values ({error_code})")
     return ownership
