@@ -91,7 +91,7 @@ SETUP = {
 PLACEHOLDER_VALUES = {
     "[FILE]": "first.yaml", "FILE...": "values.yaml", "FILE": "values.yaml", "OLD": "values.yaml", "NEW": "values.yaml",
     "CHART": "charts/consul-0.1.0.tgz", "DIRECTORY...": "charts", "PATH": "server.replicas", "KEY": "server.replicas",
-    "SETTING": "server.replicas", "CODE": "unknown-key", "TASK": "uninstall", "COMMAND": "check", "SHELL": "bash",
+    "CODE": "unknown-key", "TASK": "uninstall", "COMMAND": "check", "SHELL": "bash",
     "NAMESPACE": "consul", "RELEASE": "consul", "NAME": "consul", "CHART_VERSION": "1.6.3", "STEP": "--help",
 }  # fmt: skip
 PLACEHOLDER = re.compile(rf"(?<![\w$])(?:{'|'.join(map(re.escape, PLACEHOLDER_VALUES))})(?!\w)")
