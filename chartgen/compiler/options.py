@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from chartgen.compiler.selection import Selection
+from chartgen.findings import Span
 from chartgen.kubernetes import kube_version as kube_versions
 from chartgen.schema import consul_versions
 from chartgen.target import Target, TargetCandidate, TargetOrigin, inputs, resolve_target
@@ -41,6 +42,10 @@ class Options(NamedTuple):
     about: Mapping[str, Any] = {}
     # what is known about the target apart from the values
     candidates: tuple[TargetCandidate, ...] = ()
+    # the version of the official chart that the values are for: exact, such as `1.6.3`, or a range, such as `~1.6`
+    chart_version: str | None = None
+    # where a deployment pins that version
+    chart_version_span: Span | None = None
 
     def with_candidates(self, *candidates: TargetCandidate) -> "Options":
         """Return the options with more candidates for the target."""
