@@ -26,6 +26,7 @@ def render_notes(values: Any, folder: Path) -> str:
     return out["templates/NOTES.txt"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.stem)
 def test_notes_refer_only_to_existing_objects(example: Path, tmp_path: Path) -> None:
     """Each object in a command is part of the chart or is created by one of its Jobs."""

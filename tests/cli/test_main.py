@@ -243,6 +243,7 @@ def test_unwritable_stderr_is_not_reported_as_findings(arguments: list[str], cod
     assert (done.returncode, done.stdout) == (code, b"")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "code"),
     [
@@ -260,6 +261,7 @@ def test_reader_that_stops_early_does_not_change_the_exit_code(command: str, cod
     assert (done.returncode, done.stderr) == (code, "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("closed", ["1", "2"])
 @pytest.mark.parametrize(
     "arguments", [["check", "values.yaml"], ["check", "values.yaml", "--format", "json"]], ids=" ".join

@@ -30,6 +30,7 @@ def project(request, tmp_path):
     return shutil.copytree(DATA / request.param, tmp_path / request.param)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("call", sorted({call for calls in RECORDED.values() for call in calls}))
 def test_recorded_call_has_its_exit_code_keys_and_files(call, tmp_path):
     now = observe(call, run_chartgen, tmp_path)

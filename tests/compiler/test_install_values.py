@@ -51,6 +51,7 @@ def list_differences(folder, base, values):
     return {name: (found.get(name), data) for name, data in expected.items() if found.get(name) != data}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "values",
     [

@@ -26,6 +26,7 @@ def check_case(folder: Path, options: Options) -> tuple[Finding, ...]:
     return pipeline.check(LoadedValues((read,)), options).findings
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", REJECTED, ids=lambda path: path.name)
 def test_ignoring_everything_leaves_only_fatal_errors(folder: Path) -> None:
     """The remaining findings are those that lenient mode also rejects."""
@@ -35,6 +36,7 @@ def test_ignoring_everything_leaves_only_fatal_errors(folder: Path) -> None:
     assert {finding.code for finding in left} == refused
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", REJECTED[::5], ids=lambda path: path.name)
 def test_select_and_ignore_are_complementary(folder: Path) -> None:
     findings = check_case(folder, Options())

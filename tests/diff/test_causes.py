@@ -278,6 +278,7 @@ def _write_patch_removing_dns(folder: Path) -> Path:
     return path
 
 
+@pytest.mark.slow
 def test_differing_build_flags_are_listed(tmp_path: Path) -> None:
     old, new = load_sides(publish_chart("kept", tmp_path), publish_chart("mirrored", tmp_path))
     assert comparison.diff_build_flags(old, new) == (

@@ -51,6 +51,7 @@ def test_verdict_matches_the_case(folder: Path) -> None:
     assert said == expected.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", CASES, ids=lambda path: path.name)
 def test_rollback_changes_the_same_fields(folder: Path) -> None:
     old, new = read_objects(folder / "old.yaml"), read_objects(folder / "new.yaml")

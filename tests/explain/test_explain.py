@@ -206,6 +206,7 @@ def test_misspelled_subject_gets_a_suggestion(what: str, meant: str) -> None:
     assert one.hint == meant
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("code", [*rules.list_finding_kinds()])
 def test_every_finding_code_is_described(code: str) -> None:
     shown = explain_subject(code)

@@ -101,6 +101,7 @@ def test_install_time_strings_keep_their_permissions() -> None:
     assert [*list_permissions(chart)] == ["consul"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("late", [[], ["server.ports.serflan.port"]])
 def test_servers_advertise_a_custom_gossip_port(tmp_path: Path, late: list[str]) -> None:
     """Agents that discover the server pods need to know the port."""

@@ -31,6 +31,7 @@ def test_invalid_values_are_rejected(name: str) -> None:
         chartgen.compile([BASE, values])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_valid_values_are_accepted(name: str) -> None:
     values = CASES[name]["admitted"]

@@ -42,6 +42,7 @@ def list_ports(template):
                 yield port["containerPort"], port.get("protocol") or "TCP"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", compiled.EXAMPLES, ids=lambda path: path.stem)
 def test_each_port_of_a_component_is_open(path):
     objects = [data for _, data in chartgen.compile([path, OPEN]).objects("mesh", "consul")]

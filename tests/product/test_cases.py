@@ -49,6 +49,7 @@ def test_report_matches_the_case(folder: Path) -> None:
     assert told == expected.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("slug", sorted(rules.rules_by_code()))
 def test_every_rule_has_a_rejected_case(slug: str) -> None:
     """Check in lenient mode, because the schema may reject the same values first."""
@@ -71,6 +72,7 @@ def test_every_near_miss_belongs_to_a_rule() -> None:
     assert len(beside) > 50 and beside <= rules.rules_by_code().keys()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path", _find_case_files("near-miss*.yaml"), ids=lambda path: f"{path.parent.name}-{path.stem}"
 )
@@ -103,6 +105,7 @@ def test_migration_matches_the_case_and_is_idempotent(folder: Path) -> None:
     assert (again, done) == (after, [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", ACCEPTED, ids=lambda path: path.stem)
 def test_realistic_values_have_no_findings(file: Path, tmp_path: Path) -> None:
     """Helm also renders the compiled chart."""

@@ -84,6 +84,7 @@ def test_chart_readme_shows_values_literally() -> None:
     assert '| `global.datacenter` | ``"a`b\\|c"`` |\n' in text
 
 
+@pytest.mark.slow
 def test_long_diff_fits_into_a_comment(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -22,11 +22,13 @@ def test_example_has_no_errors(example: Path) -> None:
     assert [one for one in chartgen.compile(example).diagnostics if one.severity == "error"] == []
 
 
+@pytest.mark.slow
 def test_example_passes_helm_lint(example: Path, tmp_path: Path) -> None:
     folder = chartgen.compile(example).write(tmp_path / "consul")
     assert engine.lint(folder) == []
 
 
+@pytest.mark.slow
 def test_helm_renders_the_same_objects_as_chartgen(example: Path, tmp_path: Path) -> None:
     chart = chartgen.compile(example)
     rendered = engine.render_objects(chart.write(tmp_path / "consul"), release="mesh", namespace="consul")

@@ -132,7 +132,7 @@ def test_chart_does_not_differ_from_its_helm_template_output(seed: int, tmp_path
     assert_no_differences_from_helm(scenarios.draw_scenario(Random(seed)), tmp_path)
 
 
-@pytest.mark.parametrize("seed", list_seeds(fast=1, slow=6))
+@pytest.mark.parametrize("seed", list_seeds(fast=0, slow=7))
 def test_restart_is_reported_exactly_when_helm_replaces_pods(seed: int, tmp_path: Path) -> None:
     random = Random(f"restart {seed}")
     before = scenarios.draw_scenario(random)

@@ -80,6 +80,7 @@ def test_schema_has_all_workloads() -> None:
     }
 
 
+@pytest.mark.slow
 def test_explain_names_the_value_that_takes_precedence() -> None:
     field = "spec.template.spec.priorityClassName"
     own = ("--set", "server.priorityClassName=own")

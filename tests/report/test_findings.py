@@ -385,6 +385,7 @@ def list_used_codes() -> set[str]:
     return {text for text in found if re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)+", text)}
 
 
+@pytest.mark.slow
 def test_each_used_code_is_defined() -> None:
     assert {"unknown-key", "yaml-syntax", "alias-bomb"} <= list_used_codes()
     known = rules.list_finding_kinds().keys()

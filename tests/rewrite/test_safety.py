@@ -18,6 +18,7 @@ def fix(directory: Path, text: str, *options: str) -> tuple[str, str]:
     return (directory / "values.yaml").read_text(), result.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "unsafe",
     [

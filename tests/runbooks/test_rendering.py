@@ -16,6 +16,7 @@ SECURE = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", runbooks.list_runbook_names())
 def test_runbook_commands_pass_shellcheck(name):
     values = ("--set", "client.enabled=true") if name.startswith("enable-") else SECURE

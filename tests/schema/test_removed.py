@@ -6,11 +6,10 @@ import pytest
 import yaml
 
 from chartgen import compile, schema
-from chartgen import values as merging
 from chartgen.findings import Finding, Fix, KeyPath, flatten_findings, format_path
 from chartgen.rewrite import fix
 from chartgen.schema import removed
-from chartgen.values import source
+from chartgen.values import merging, source
 from tests.support import old_values
 from tests.support.checked import check_sources
 from tests.support.paths import TESTS
@@ -52,7 +51,7 @@ def map_fixes(values: dict[str, Any]) -> dict[str, Fix | None]:
     paths_ = [(key,) for key in top] or [
         (key, name) for key, section in values.items() for name in section if removed.find_removal((key, name))
     ]
-    effective = merging.effective(values, schema.load_defaults())
+    effective = merging.apply_defaults(values, schema.load_defaults())
     return {
         format_path(one.path): one.mend
         for path in paths_
@@ -139,7 +138,7 @@ def nest(values: dict[str, Any]) -> dict[str, Any]:
 def apply_removal_fixes(values: dict[str, Any]) -> dict[str, Any]:
     """Return the values after fixing all removed values, without the surrounding enabled features."""
     read = source.read_mapping(values)
-    effective = merging.effective(read.data, schema.load_defaults())
+    effective = merging.apply_defaults(read.data, schema.load_defaults())
     gone = [entry.path for entry in removed.load_removed_values().values() if merging.tree.has_path(values, entry.path)]
     outermost = [path for path in gone if not any(path[: len(other)] == other != path for other in gone)]
     mends = [

@@ -30,6 +30,7 @@ COMPONENTS = {
 NAMED = {"global": {"acls": {"authMethod": {"name": "east"}}}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("values", [COMPONENTS, ROOT / "examples" / "federation-secondary.yaml"])
 def test_every_login_uses_the_name(values: dict[str, Any] | Path) -> None:
     default, named = (chartgen.compile([values, more], strict=False).manifests() for more in ({}, NAMED))

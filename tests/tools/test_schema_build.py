@@ -98,10 +98,12 @@ def test_schema_uses_only_widely_supported_keywords() -> None:
     assert patterns and not [one for one in patterns if "(?" in one]
 
 
+@pytest.mark.slow
 def test_schema_is_small_enough_for_editors() -> None:
     assert len(schema_build.generate_files()["schema/values.schema.json"]) < 1_000_000
 
 
+@pytest.mark.slow
 def test_defaults_and_examples_are_valid() -> None:
     validator = jsonschema_rs.Draft7Validator(WHOLE)
     assert [error.message for error in validator.iter_errors(schema_build.extract_defaults(WHOLE))] == []
@@ -137,12 +139,14 @@ def test_helm_reads_the_same_schema(chart: Path) -> None:
     assert engine.render_objects(chart, values={"server": {"tolerations": [{"key": "a", "operator": "Exists"}]}})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", EXAMPLES, ids=lambda path: path.name)
 def test_helm_accepts_every_example(chart: Path, file: Path) -> None:
     values = helm_python.values_from_yaml(file.read_text(encoding="utf-8"))
     assert values and engine.render_objects(chart, values=values)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "told"),
     [

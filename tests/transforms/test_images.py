@@ -42,6 +42,7 @@ def make_digests(file: Path, known: set[str]) -> Path:
     return file
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("example", compiled.EXAMPLES, ids=lambda path: path.stem)
 def test_every_image_is_rewritten_and_nothing_else_changes(example: Path, tmp_path: Path) -> None:
     before = list(compiled.get_chart(example).objects("mesh", "consul"))
