@@ -207,7 +207,7 @@ def _render_string(
     # the replacement has the same length, to keep the positions
     return placeholders.PLACEHOLDER.sub(
         lambda match: _PLACEHOLDER_FILLER * len(match[0]), rendered.text
-    ), rendered.origin
+    ), rendered.find_source_offset
 
 
 def _find_line_starts(text: str) -> list[int]:
