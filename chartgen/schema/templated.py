@@ -68,10 +68,10 @@ def _walk_templated_strings(node: Any, path_tree: Mapping[str, Any], path: KeyPa
 
 
 class RenderedConfig(NamedTuple):
-    """A configuration file as the chart writes it. `origin` maps its offsets to offsets in the original string."""
+    """A configuration file as the chart writes it. `find_source_offset` maps its offsets to offsets in the original string."""
 
     text: str
-    origin: Callable[[int], int]
+    find_source_offset: Callable[[int], int]
 
 
 def render_config(values: Mapping[str, Any], text: str) -> RenderedConfig | None:
@@ -79,8 +79,8 @@ def render_config(values: Mapping[str, Any], text: str) -> RenderedConfig | None
 
     Return None if only Helm can render it, or if Helm would fail, which a rule reports.
     """
-    origin: Callable[[int], int]
-    rendered, origin = text, lambda offset: offset
+    find_source_offset: Callable[[int], int]
+    rendered, find_source_offset = text, lambda offset: offset
     if "{{" in text:
         # imported lazily: few values contain templates, and the evaluator is a fifth of what a check would load
         from chartgen.schema import template_results
@@ -88,9 +88,9 @@ def render_config(values: Mapping[str, Any], text: str) -> RenderedConfig | None
         expansion = template_results.try_expand(text, template_results.create_compile_context(values))
         if expansion is None:
             return None
-        rendered, origin = expansion.text, expansion.find_source_offset
+        rendered, find_source_offset = expansion.text, expansion.find_source_offset
     start = len(rendered) - len(rendered.lstrip(_STRIPPED_CHARACTERS))
-    return RenderedConfig(strip_config(rendered), lambda offset: origin(offset + start))
+    return RenderedConfig(strip_config(rendered), lambda offset: find_source_offset(offset + start))
 
 
 def strip_config(text: str) -> str:
