@@ -11,6 +11,7 @@ from typing import NoReturn
 
 from chartgen.chart import checksums, reader
 from chartgen.chart.models import PATCHES
+from chartgen.discovery.compiled_charts import is_compiled_by_chartgen
 from chartgen.findings import Rejected
 from chartgen.render import components, crds
 from chartgen.schema import consul_versions
@@ -46,7 +47,7 @@ def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Itera
     if all(entry.name in _FILE_MANAGER_FILES for entry in directory.iterdir()):
         return
     chart_yaml = directory / "Chart.yaml"
-    if not chart_yaml.is_file() or not reader.is_compiled_by_chartgen(chart_yaml.read_text("utf-8", errors="replace")):
+    if not chart_yaml.is_file() or not is_compiled_by_chartgen(chart_yaml.read_text("utf-8", errors="replace")):
         _reject(directory, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
     if foreign := _find_foreign_files(directory, archives):
         _reject(
@@ -60,7 +61,7 @@ def check_archive(archive: Path) -> None:
     """Raise FileExistsError unless `archive` is missing, is empty, or is a chart that chartgen wrote."""
     if not archive.exists() or not archive.stat().st_size:
         return
-    if not reader.is_compiled_by_chartgen(_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
+    if not is_compiled_by_chartgen(_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
         _reject(archive, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
 
 

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from chartgen.chart import index, reader
 from chartgen.chart.archive import pack_chart
+from chartgen.discovery.compiled_charts import is_compiled_by_chartgen
 from chartgen.findings import Rejected
 from chartgen.values import source
 
@@ -89,7 +90,7 @@ def _iter_chart_entries(charts: Iterable[Path]) -> Iterator[index.Entry]:
         name, version = metadata["name"], metadata["version"]
         if path.is_file():
             yield index.make_entry(metadata, compute_digest(name, path), path.name)
-        elif (path.name == name or path.parts[-2:] == (name, version)) and reader.is_compiled_by_chartgen(
+        elif (path.name == name or path.parts[-2:] == (name, version)) and is_compiled_by_chartgen(
             files["Chart.yaml"].decode()
         ):
             yield index.make_entry(metadata, compute_digest(name, path), f"{name}-{version}.tgz")

@@ -28,12 +28,6 @@ def read_chart_files(path: Path) -> dict[str, bytes]:
     return contents
 
 
-def is_compiled_by_chartgen(chart_yaml: str) -> bool:
-    """Return whether any version of chartgen compiled the chart with this Chart.yaml."""
-    # the first versions wrote no annotations
-    return "chartgen/name" in chart_yaml or "compiled from values by chartgen" in chart_yaml
-
-
 def read_directory_files(path: Path) -> dict[str, bytes]:
     """Return the content of each file under a directory, by relative path; empty if the directory does not exist."""
     return {file.relative_to(path).as_posix(): file.read_bytes() for file in sorted(path.rglob("*")) if file.is_file()}

@@ -1,26 +1,22 @@
 """Find Consul values files in directories."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from pathspec import GitIgnoreSpec
-
 from chartgen import project
-from chartgen.chart import reader
 from chartgen.cli.output import Output
 from chartgen.compiler.baseline import baseline_file
 from chartgen.discovery import classify
 from chartgen.discovery.classify import FileClassification
+from chartgen.discovery.compiled_charts import is_compiled_chart
+from chartgen.discovery.walk import walk_files
 from chartgen.findings import Finding, Rejected, Span
 from chartgen.project.entries import expand_charts
 from chartgen.project.file_source import DiskFiles
 from chartgen.values import files, source
 
 _SUFFIXES = (".yaml", ".yml", ".json")
-_SKIPPED_DIRECTORIES = frozenset((".git", ".hg", ".svn", ".venv", "node_modules", "__pycache__"))
-# a directory and its parsed .gitignore
-_IgnoreFile = tuple[Path, GitIgnoreSpec]
 
 
 class SearchResult(NamedTuple):
@@ -116,10 +112,7 @@ def _search_directory(directory: Path, output: Output, *, to_write: bool, plausi
 
 def _classify_files(directory: Path, *, to_write: bool, plausible: bool) -> dict[Path, FileClassification]:
     """Classify each file under a directory by whose values it holds."""
-    parent_ignores = [
-        ignore_file for parent in _list_parents_in_repository(directory) for ignore_file in _read_gitignore(parent)
-    ]
-    walked = [*_walk_yaml_files(directory, parent_ignores)]
+    walked = [file for file in walk_files(directory) if file.suffix in _SUFFIXES]
     regular_files = {file.resolve() for file in walked if not file.is_symlink()}
     listed = _collect_listed_files([Path(), *(file.parent for file in walked if file.name == project.FILE)])
     return {
@@ -141,58 +134,6 @@ def _collect_listed_files(directories: Iterable[Path]) -> frozenset[Path]:
             continue
         listed.update((directory / name).resolve() for build in builds for name in build.files)
     return frozenset(listed)
-
-
-def _walk_yaml_files(directory: Path, ignored: Sequence[_IgnoreFile]) -> Iterator[Path]:
-    """Yield the YAML and JSON files under a directory, recursively.
-
-    Skip files that git ignores, the templates and CRDs of charts, and charts that chartgen compiled.
-    """
-    ignored = [*ignored, *_read_gitignore(directory)]
-    chart_directories = ("templates", "crds") if (directory / "Chart.yaml").is_file() else ()
-    for entry in sorted(directory.iterdir()):
-        is_directory = entry.is_dir() and not entry.is_symlink()
-        if entry.name in (*_SKIPPED_DIRECTORIES, *chart_directories) or _is_ignored(entry, is_directory, ignored):
-            continue
-        if is_directory:
-            if not is_compiled_chart(entry):
-                yield from _walk_yaml_files(entry, ignored)
-        elif entry.suffix in _SUFFIXES and entry.is_file():
-            yield entry
-
-
-def is_compiled_chart(directory: Path) -> bool:
-    """Return whether a directory is a chart that chartgen compiled, whose values are only a copy."""
-    file = directory / "Chart.yaml"
-    return file.is_file() and reader.is_compiled_by_chartgen(file.read_text(encoding="utf-8", errors="replace"))
-
-
-def _list_parents_in_repository(directory: Path) -> list[Path]:
-    """Return a directory's ancestors within its git repository, outermost first."""
-    start = directory.resolve()
-    for depth, ancestor in enumerate((start, *start.parents)):
-        if (ancestor / ".git").exists():
-            return [*reversed(start.parents[:depth])]
-    return []
-
-
-def _read_gitignore(directory: Path) -> list[_IgnoreFile]:
-    """Return a list with the directory's parsed .gitignore, or an empty list if it has none."""
-    file = directory / ".gitignore"
-    if not file.is_file():
-        return []
-    return [(directory, GitIgnoreSpec.from_lines(file.read_text(encoding="utf-8", errors="replace").splitlines()))]
-
-
-def _is_ignored(entry: Path, is_directory: bool, ignored: Sequence[_IgnoreFile]) -> bool:
-    is_ignored = False
-    for directory, spec in ignored:
-        path = entry if not directory.is_absolute() or entry.is_absolute() else entry.resolve()
-        include = spec.check_file(path.relative_to(directory).as_posix() + "/" * is_directory).include
-        if include is not None:
-            # the nearest .gitignore wins
-            is_ignored = include
-    return is_ignored
 
 
 def _classify_file(

@@ -107,7 +107,8 @@ class Selector:
 def create_selector(selection: Selection, sources: Sequence[Source]) -> Selector:
     """Create the selector for findings in these sources by parsing their ignore comments."""
     parsed = [comments.parse_ignore_comments(source) for source in sources]
-    all_ignores = [ignore for ignores, _ in parsed for ignore in ignores]
+    # several sources can be embedded in one file
+    all_ignores = [*dict.fromkeys(ignore for ignores, _ in parsed for ignore in ignores)]
     return Selector(selection, sources, all_ignores, [warning for _, invalid in parsed for warning in invalid])
 
 

@@ -10,7 +10,7 @@ Tool = Literal["terraform", "flux", "argocd", "helmfile", "kustomize", "umbrella
 
 
 class Unknown(NamedTuple):
-    """A value that the repository does not determine, and why. The path `()` is a whole source, which may set any key."""
+    """A value that the repository does not determine, and why. The path `()` is a source that may set any key."""
 
     path: KeyPath
     span: Span
@@ -25,6 +25,10 @@ class Layer(NamedTuple):
 
     source: Source
     unknown: tuple[Unknown, ...] = ()
+    # problems in reading it, such as invalid YAML
+    findings: tuple[Finding, ...] = ()
+    # text that the tool marks as sensitive, which findings never show
+    secrets: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -45,7 +49,7 @@ class Deployment:
     namespace: str | None = None
     # every file that the deployment was read from
     files: frozenset[str] = frozenset()
-    # problems in reading it, such as a values file that is missing or is not valid YAML
+    # problems in reading it, apart from those of its layers
     findings: tuple[Finding, ...] = ()
 
 

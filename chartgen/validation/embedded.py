@@ -242,7 +242,7 @@ def _make_locator(path: KeyPath, text: str, owner: Source | None) -> OffsetLocat
     if owner is None:
         return lambda offset: Span("<values>", 0, 0)
     (full_span,), value_span = values.find_value_spans(path, [owner]), owner.value_spans.get(path)
-    if value_span is None or not owner.lines:
+    if value_span is None or not owner.lines or value_span.source != owner.name:
         return lambda offset: full_span
     # the scalar begins after its anchor and tag
     prefix = re.compile(r"(?:[&!]\S*\s+)*").match(value_span.text, value_span.column - 1)

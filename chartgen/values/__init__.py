@@ -44,11 +44,14 @@ def find_key_spans(path: KeyPath, sources: Sequence[Source], *, exact: bool = Fa
 
 
 def find_value_spans(path: KeyPath, sources: Sequence[Source]) -> tuple[Span, ...]:
-    """Return the location of the value at `path` if it is on its key's line, otherwise the location of the key."""
+    """Return the location of the value at `path`, or that of its key if the value is a block below the key."""
     for source in reversed(sources):
         if path in source.spans:
             key, value = source.spans[path], source.value_spans.get(path)
-            return (value if value is not None and value.line == key.line else key,)
+            if value is None or value.line == key.line:
+                return (value or key,)
+            is_block = not source.edits and isinstance(tree.get_value(source.data, path), (dict, list))
+            return (value if source.is_embedded and (value.source != key.source or not is_block) else key,)
     return find_key_spans(path, sources)
 
 

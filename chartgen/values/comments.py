@@ -15,7 +15,7 @@ from chartgen.values.source import Source
 from chartgen.values.yaml_text import YamlLoader
 
 _MARKER = "chartgen:"
-_COMMENT = r"(?:^|\s)(#\s*chartgen:\s*(.*?)\s*)$"
+_COMMENT = r"(?:^|\s)((?:#|//)\s*chartgen:\s*(.*?)\s*)$"
 _IGNORE = r"(ignore|ignore-file)\[\s*([a-z0-9*-]+(?:\s*,\s*[a-z0-9*-]+)*)\s*\](?:\s.*)?"
 
 
@@ -59,14 +59,14 @@ def _find_next_content_lines(lines: Sequence[str]) -> list[int]:
     for number in range(len(lines), 0, -1):
         numbers.append(following or number)
         text = lines[number - 1].lstrip()
-        if text and not text.startswith("#"):
+        if text and not text.startswith(("#", "//")):
             following = number
     return numbers[::-1]
 
 
 def _iter_directives(source: Source) -> Iterator[tuple[Span, str]]:
     """Yield the location and text of each `chartgen:` comment, skipping any `#` inside a scalar."""
-    scalars = list(_iter_scalar_ranges("\n".join(source.lines)))
+    scalars = [] if source.is_embedded else list(_iter_scalar_ranges("\n".join(source.lines)))
     starts = [start for start, _ in scalars]
     for number, line in enumerate(source.lines, 1):
         if _MARKER not in line or (match := re.search(_COMMENT, line.rstrip("\r\n"))) is None:

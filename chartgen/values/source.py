@@ -30,6 +30,9 @@ class Source(NamedTuple):
     warnings: tuple[Finding, ...] = ()
     # the lines of a file, for locations inside a value
     lines: Sequence[str] = ()
+    # whether the values are only part of the file, such as a heredoc: `lines` may not be YAML, and a value may be
+    # written far from its key
+    is_embedded: bool = False
 
 
 def read_file(path: str) -> Source:

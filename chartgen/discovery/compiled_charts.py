@@ -1,0 +1,15 @@
+"""Recognize the charts that chartgen compiled."""
+
+from pathlib import Path
+
+
+def is_compiled_by_chartgen(chart_yaml: str) -> bool:
+    """Return whether any version of chartgen compiled the chart with this Chart.yaml."""
+    # the first versions wrote no annotations
+    return "chartgen/name" in chart_yaml or "compiled from values by chartgen" in chart_yaml
+
+
+def is_compiled_chart(directory: Path) -> bool:
+    """Return whether a directory is a chart that chartgen compiled, whose values are only a copy."""
+    file = directory / "Chart.yaml"
+    return file.is_file() and is_compiled_by_chartgen(file.read_text(encoding="utf-8", errors="replace"))

@@ -1,0 +1,54 @@
+"""The registry of readers: one for each tool that deploys Helm charts."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from importlib import import_module
+from typing import NamedTuple
+
+from chartgen.discovery.deployment import Deployment, Discovery, Layer
+from chartgen.discovery.repository import Repository
+
+YAML_SUFFIXES = (".yaml", ".yml")
+
+
+class Reader(NamedTuple):
+    """A module of this package with a function `read_deployments(repository) -> Discovery`.
+
+    It is imported only if a file with one of the `suffixes` contains one of the `markers`, or exists if there are none.
+    """
+
+    module: str
+    suffixes: tuple[str, ...]
+    markers: tuple[str, ...] = ()
+
+
+READERS: tuple[Reader, ...] = ()
+
+
+def discover_deployments(repository: Repository) -> Discovery:
+    """Run each reader that has candidate files, and combine the results in the order of their locations."""
+    results = list(_run_readers(repository))
+    deployments = [_attach_lines(repository, deployment) for result in results for deployment in result.deployments]
+    own_files = {name for deployment in deployments for name in deployment.files}
+    return Discovery(
+        tuple(sorted(deployments, key=lambda deployment: deployment.span[:2])),
+        frozenset(name for result in results for name in result.foreign_files) - own_files,
+        tuple(finding for result in results for finding in result.findings),
+    )
+
+
+def _run_readers(repository: Repository) -> Iterator[Discovery]:
+    for reader in READERS:
+        if repository.find_files(reader.suffixes, *reader.markers):
+            yield import_module(f"chartgen.discovery.{reader.module}").read_deployments(repository)
+
+
+def _attach_lines(repository: Repository, deployment: Deployment) -> Deployment:
+    """Give embedded layers the lines of their files, for ignore comments, and complete the deployment's files."""
+
+    def attach(layer: Layer) -> Layer:
+        text = repository.read_text(layer.source.name) if layer.source.is_embedded else None
+        return layer if text is None else layer._replace(source=layer.source._replace(lines=text.split("\n")))
+
+    files = {*deployment.files, deployment.span.source, *(layer.source.name for layer in deployment.layers)}
+    return replace(deployment, layers=tuple(map(attach, deployment.layers)), files=frozenset(files))

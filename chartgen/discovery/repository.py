@@ -1,0 +1,113 @@
+"""Read-only access to a repository's files, which never leaves the repository."""
+
+import os
+from collections.abc import Mapping
+from functools import cached_property
+from pathlib import Path
+
+from chartgen.discovery.walk import find_git_root, walk_files
+from chartgen.findings import Rejected
+from chartgen.values import files
+
+
+class Repository:
+    """The git repository that contains `directory`, or only that directory if there is none.
+
+    Files are identified by the names that findings show: normalized paths with forward slashes, relative to the current
+    directory unless `directory` is absolute. `buffers` holds an editor's unsaved text by path, and hides those files.
+    """
+
+    def __init__(self, directory: str | Path = ".", buffers: Mapping[str, str] | None = None) -> None:
+        self._directory = Path(directory)
+        self._real_root = find_git_root(self._directory) or self._directory.resolve()
+        self.root = self.normalize(self._find_root())
+        self._buffers = {self.normalize(path): _normalize_text(text) for path, text in (buffers or {}).items()}
+        self._texts: dict[str, str | None] = {**self._buffers}
+
+    def _find_root(self) -> Path:
+        """Return the root, spelled like `directory` if that was reached through a symlink."""
+        start = Path(os.path.normpath(self._directory.absolute()))
+        return next((path for path in (start, *start.parents) if path.resolve() == self._real_root), self._real_root)
+
+    def normalize(self, path: str | Path) -> str:
+        """Return the name of a path that is absolute or relative to the current directory."""
+        name = os.path.normpath(Path.cwd() / path) if self._directory.is_absolute() else os.path.relpath(path or ".")
+        return name.replace(os.sep, "/")
+
+    @cached_property
+    def files(self) -> tuple[str, ...]:
+        """The names of all files that git does not ignore, sorted, without charts' templates and compiled charts."""
+        names = {path.as_posix() for path in walk_files(Path(self.root), skip_unreadable=True)}
+        if self.root.startswith(".."):
+            names = set(map(self.normalize, names))
+        return tuple(sorted({*names, *filter(self.contains, self._buffers)}))
+
+    def find_files(self, suffixes: str | tuple[str, ...], *substrings: str) -> list[str]:
+        """Return the files whose names end with a suffix and, if substrings are given, that contain one of them."""
+        names = [name for name in self.files if name.endswith(suffixes)]
+        if not substrings:
+            return names
+        return [name for name in names if (text := self.read_text(name)) and any(part in text for part in substrings)]
+
+    def resolve(self, directory: str, path: str) -> str | None:
+        """Return the name of `path` relative to `directory`, or None if it is outside the repository or a URL.
+
+        The file or directory need not exist.
+        """
+        if "://" in path or "\0" in path:
+            return None
+        name = self.normalize(Path(directory, path))
+        return name if self.contains(name) else None
+
+    def contains(self, name: str) -> bool:
+        """Return whether a path is inside the repository after following symlinks."""
+        return "\0" not in name and f"{os.path.realpath(name)}{os.sep}".startswith(self._real_prefix)
+
+    @cached_property
+    def _real_prefix(self) -> str:
+        return str(self._real_root).rstrip(os.sep) + os.sep
+
+    def is_file(self, name: str) -> bool:
+        """Return whether a file exists in the repository, even if git ignores it."""
+        return name in self._buffers or (self.contains(name) and os.access(name, os.F_OK) and Path(name).is_file())
+
+    def is_directory(self, name: str) -> bool:
+        """Return whether a directory exists in the repository."""
+        return self.contains(name) and os.access(name, os.F_OK) and Path(name).is_dir()
+
+    def list_directory(self, name: str) -> list[str]:
+        """Return the files directly in a directory, sorted, including those that git ignores."""
+        if not self.is_directory(name) or not os.access(name, os.R_OK):
+            return []
+        on_disk = (self.normalize(path) for path in Path(name).iterdir())
+        unsaved = (buffer for buffer in self._buffers if Path(buffer).parent == Path(name))
+        return sorted(filter(self.is_file, {*on_disk, *unsaved}))
+
+    def read_text(self, name: str) -> str | None:
+        """Return a file's text with LF line endings and no byte order mark.
+
+        Return None if the file is missing, outside the repository, unreadable, too large or not text.
+        """
+        if name not in self._texts:
+            self._texts[name] = _read_text(name) if self.is_file(name) else None
+        return self._texts[name]
+
+
+def get_directory(name: str) -> str:
+    """Return the name of the directory that contains a file."""
+    return Path(name).parent.as_posix()
+
+
+def _read_text(name: str) -> str | None:
+    try:
+        # not through `files.read_input`, which allocates the size limit for each file and treats `-` as a pipe
+        path = Path(name)
+        if path.stat().st_size > files.MAX_BYTES:
+            return None
+        return _normalize_text(files.decode_text(path.read_bytes(), name))
+    except (OSError, Rejected):
+        return None
+
+
+def _normalize_text(text: str) -> str:
+    return text.removeprefix("\ufeff").replace("\r\n", "\n")
