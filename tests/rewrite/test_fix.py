@@ -32,7 +32,7 @@ client:
 
 def apply_safe_fixes(text: str) -> str:
     findings = check_sources([source.read_text(text, "values.yaml")]).findings
-    return fix.apply_fixes(text, [one.mend for one in findings if one.mend is not None])
+    return fix.apply_fixes(text, [one.fix for one in findings if one.fix is not None])
 
 
 def test_safe_fixes_keep_comments_and_order() -> None:

@@ -9,7 +9,7 @@ from chartgen import compile, schema
 from chartgen.findings import Finding, Fix, KeyPath, flatten_findings, format_path
 from chartgen.rewrite import fix
 from chartgen.schema import removed
-from chartgen.values import merging, source
+from chartgen.values import merging, source, tree
 from tests.support import old_values
 from tests.support.checked import check_sources
 from tests.support.paths import TESTS
@@ -53,7 +53,7 @@ def map_fixes(values: dict[str, Any]) -> dict[str, Fix | None]:
     ]
     effective = merging.apply_defaults(values, schema.load_defaults())
     return {
-        format_path(one.path): one.mend
+        format_path(one.path): one.fix
         for path in paths_
         for one in flatten_findings([removed.report_removed_value(path, effective)])
     }
@@ -86,7 +86,7 @@ def test_fix_depends_on_the_value() -> None:
         (True, Fix("become", place, ((source_, "NodeIP"),))),
     ):
         values = {"meshGateway": {"enabled": True, "wanAddress": {"useNodeIP": value}}}
-        assert removed.report_removed_value(place, values).mend == mend
+        assert removed.report_removed_value(place, values).fix == mend
 
 
 # The current equivalent of each migrated value, according to the changelog of the chart version that removed it
@@ -139,13 +139,13 @@ def apply_removal_fixes(values: dict[str, Any]) -> dict[str, Any]:
     """Return the values after fixing all removed values, without the surrounding enabled features."""
     read = source.read_mapping(values)
     effective = merging.apply_defaults(read.data, schema.load_defaults())
-    gone = [entry.path for entry in removed.load_removed_values().values() if merging.tree.has_path(values, entry.path)]
+    gone = [entry.path for entry in removed.load_removed_values().values() if tree.has_path(values, entry.path)]
     outermost = [path for path in gone if not any(path[: len(other)] == other != path for other in gone)]
     mends = [
-        one.mend
+        one.fix
         for path in outermost
         for one in flatten_findings([removed.report_removed_value(path, effective)])
-        if one.mend
+        if one.fix
     ]
     return dict(source.read_text(fix.apply_fixes(yaml.safe_dump(values), mends), "v").data)
 
@@ -244,7 +244,7 @@ def test_ambiguous_value_is_not_fixed(values: dict[str, Any]) -> None:
 OFF_BY_DEFAULT = {
     entry.needs: entry.path
     for entry in removed.load_removed_values().values()
-    if entry.needs and not entry.drop and not merging.tree.get_value(schema.load_defaults(), entry.needs)
+    if entry.needs and not entry.drop and not tree.get_value(schema.load_defaults(), entry.needs)
 }
 
 
@@ -254,7 +254,7 @@ def test_old_values_are_removed_only_if_their_feature_is_disabled(switch: KeyPat
     alone, off = nest(wanted), nest({format_path(switch): False})
     after, done, left = fix.fix_text(yaml.safe_dump(alone), "v")
     assert (source.read_text(after, "v").data, done) == (alone, [])
-    assert [(one.path[: len(old)], one.mend) for one in left] in ([(old, None)], [(old[:1], None)])
+    assert [(one.path[: len(old)], one.fix) for one in left] in ([(old, None)], [(old[:1], None)])
     assert fix.fix_text(yaml.safe_dump(alone), "v", others=[])[0].strip() in ("", "{}")
     both = yaml.safe_dump(nest({**wanted, format_path(switch): False}))
     assert source.read_text(fix.fix_text(both, "v")[0], "v").data == off

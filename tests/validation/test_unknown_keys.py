@@ -158,7 +158,7 @@ def test_suggestion_considers_location_and_spelling(values: dict[str, Any], hint
 )
 def test_only_certain_suggestions_have_a_fix(values: dict[str, Any], certain: bool) -> None:
     (one,) = list_findings(values)
-    assert (one.mend is not None) == certain
+    assert (one.fix is not None) == certain
 
 
 @pytest.mark.parametrize(
@@ -274,7 +274,7 @@ SILENT = [
 @pytest.mark.parametrize("values", SILENT)
 def test_misleading_hint_is_withheld(values: dict[str, Any]) -> None:
     (one,) = list_findings(values)
-    assert one.mend is None
+    assert one.fix is None
     assert not one.hint.startswith("did you mean")
 
 
@@ -322,12 +322,12 @@ def test_fixed_value_is_valid_at_its_new_path() -> None:
     for _, wrong, default in (*pick.sample(list(list_misplacements()), k=300), *pick.sample(outside, k=100)):
         for value in (default, {"x": 1}, [1], "x", 3, None, "3"):
             one = unknown_keys.explain_unknown_key(wrong, _get_node(wrong[:-1])["properties"], value)
-            if one.mend is None:
+            if one.fix is None:
                 continue
             mended += 1
             moved: dict[str, Any] = {}
             _put(moved, one.meant, value)
             assert [
-                left for left in list_findings(moved) if left.code in ("unknown-key", "wrong-type") and not left.mend
+                left for left in list_findings(moved) if left.code in ("unknown-key", "wrong-type") and not left.fix
             ] == []
     assert mended > 5
