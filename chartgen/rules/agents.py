@@ -159,7 +159,9 @@ def extra_config_not_json(values: Values, facts: Facts) -> Iterator[RuleFinding]
             continue
         except json.JSONDecodeError as error:
             message = f"{path} is not valid JSON: {_describe_json_error(error)}"
-            yield RuleFinding(message, (path,), _suggest_json(expanded.text), offset=expanded.origin(error.pos))
+            yield RuleFinding(
+                message, (path,), _suggest_json(expanded.text), offset=expanded.find_source_offset(error.pos)
+            )
             continue
         if not isinstance(parsed, dict):
             yield RuleFinding(f"{path} is not a JSON object", (path,), expected="{...}")
