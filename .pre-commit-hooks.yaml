@@ -4,16 +4,21 @@
   description: Validate Consul Helm values and the objects that they produce.
   entry: chartgen check --skip-others
   language: python
-  types: [yaml]
-  # other charts use these file names too; --skip-others skips the files that are not Consul's
-  files: &values (^|/)(consul-)?values[^/]*\.ya?ml$
+  # values files and the files of deployment tools; --skip-others skips those that are not about Consul
+  files: |
+    (?x)
+      \.(tf|tofu|tfvars|tftpl|tpl|gotmpl)$
+      | (^|/)(values|helmfile|kustomization|Chart|requirements)[^/]*\.ya?ml$
+      | (consul|release|application|appset)[^/]*\.ya?ml$
+  # each process would search the whole repository
+  require_serial: true
 - id: chartgen-fix
   name: chartgen fix
   description: Fix mistakes in Consul Helm values that have an unambiguous fix.
   entry: chartgen fix --skip-others
   language: python
   types: [yaml]
-  files: *values
+  files: &values (^|/)(consul-)?values[^/]*\.ya?ml$
 - id: chartgen-tidy
   name: chartgen tidy
   description: Remove Consul Helm values that match the defaults.

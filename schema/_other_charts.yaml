@@ -27,6 +27,10 @@ charts:
     extraDeploy, gossipKey, hclConfigFiles, localConfig, podAntiAffinityPreset, raftMultiplier, resourcesPreset,
     tlsEncryptionSecretName, volumePermissions,
   ]
+  the Prometheus chart: [
+    alertmanager, configmapReload, extraScrapeConfigs, kube-state-metrics, kubeStateMetrics, nodeExporter,
+    prometheus-node-exporter, prometheus-pushgateway, pushgateway, serverFiles,
+  ]
   the former stable/consul chart: [
     Acl, Affinity, Component, ConsulConfig, ConsulDnsPort, DatacenterName, DisableHostNodeId, Domain, EncryptGossip, Gossip,
     GossipKey, HttpPort, Image, ImagePullPolicy, ImageTag, joinPeers, joinWan, Name, Replicas, Resources, RpcPort, Secrets,

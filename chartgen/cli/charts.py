@@ -28,7 +28,7 @@ from chartgen.target.text import serialize_target
 def check_and_report(build_file: BuildFile, choice: ChartSelection, output: Output, fail_on: str) -> int:
     """Check the selected charts, print the findings, and return the exit code."""
     findings, results = check_charts(resolve_charts(build_file, choice, output), output)
-    output.write_findings(findings)
+    output.write_check_report(findings)
     rejected = [result.build.name for result in results if get_exit_code(result.findings, fail_on)]
     if output.format == "text":
         output.info(format_chart_counts({"valid": len(results) - len(rejected), "rejected": len(rejected)}, rejected))

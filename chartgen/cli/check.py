@@ -3,14 +3,15 @@
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
-from pathlib import Path
+from typing import Any
 
 import click
 
+from chartgen.cli import check_paths
 from chartgen.cli import options as common
 from chartgen.cli.chart_options import ChartSelection, chart_options, is_project_run
 from chartgen.cli.command import command
-from chartgen.cli.exit_codes import get_exit_code
+from chartgen.cli.exit_codes import USAGE_ERROR, get_exit_code
 from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
@@ -49,9 +50,10 @@ def check(
 ) -> int:
     """Validate values: keys, types and conflicts.
 
-    Each FILE is checked separately, merged over any -f files. Given a directory, checks the charts in each
-    chartgen.yaml and every other Consul values file that git does not ignore. Exits with 1 if there are errors, and
-    with 2 if there is nothing to check.
+    Each FILE is checked separately, merged over any -f files. It is a values file, a file that deploys the chart
+    (Terraform, Flux, Argo CD, helmfile or kustomize), or the output of `terraform show -json`. Given a directory,
+    checks those deployments, the charts in each chartgen.yaml, and every other Consul values file that git does not
+    ignore. Exits with 1 if there are errors, and with 2 if there is nothing to check.
 
     Without values, checks the charts in chartgen.yaml, or only those selected with --chart. A finding in a file that
     several charts share is reported once.
@@ -59,6 +61,7 @@ def check(
     \b
       chartgen check values.yaml
       chartgen check .
+      terraform show -json plan.out | chartgen check -
       chartgen check -f base.yaml staging.yaml production.yaml
       chartgen check --ignore server-replicas-even --fail-on warning values.yaml
       chartgen check --format sarif --fail-on never --output-file chartgen.sarif values.yaml
@@ -77,23 +80,31 @@ def check(
             raise click.UsageError(
                 "Specify a values file, a directory, or - for standard input; or list charts in chartgen.yaml."
             )
-        files, findings = paths, list[Finding]()
-        if skip_others or any(path and Path(path).is_dir() for path in paths):
-            # imported lazily: only a search has to recognize other charts and files that git ignores
-            from chartgen.cli import check_directories
-
+        with cache_pipes():
             read_build_file = partial(common.read_build_file, select, ignore)
-            files, findings = check_directories.check_discovered_projects(
-                paths, inputs, read_build_file, output, skip_others=skip_others
-            )
-        options = Options(**compiling._asdict(), selection=build_file.selection)
-        finder = TargetFinder(build_file)
-        for group in [inputs._replace(files=(*inputs.files, file)) for file in files] if paths else [inputs]:
-            findings += _check_inputs(group, options.with_candidates(*finder.inspect_files(group.files)), output)
-    output.write_findings(findings)
-    if output.format == "text" and (files or findings or not skip_others):
-        _print_conclusion(findings, output)
-    return get_exit_code(findings, fail_level)
+            subjects = check_paths.resolve_paths(paths, inputs, read_build_file, output, skip_others=skip_others)
+            options = Options(**compiling._asdict(), selection=build_file.selection)
+            findings, finder = [*subjects.findings], TargetFinder(build_file)
+            groups = [inputs._replace(files=(*inputs.files, file)) for file in subjects.files] if paths else [inputs]
+            for group in groups:
+                findings += _check_inputs(group, options.with_candidates(*finder.inspect_files(group.files)), output)
+            deployment_findings, entries, unknown_count = _check_deployments(subjects, inputs, options, output)
+    findings += deployment_findings
+    output.write_check_report(findings, entries)
+    if output.format == "text" and (subjects.files or entries or findings or not skip_others):
+        _print_conclusion(findings, unknown_count, output)
+    return USAGE_ERROR if subjects.is_empty else get_exit_code(findings, fail_level)
+
+
+def _check_deployments(
+    subjects: check_paths.CheckSubjects, inputs: ValuesArguments, options: Options, output: Output
+) -> tuple[list[Finding], list[dict[str, Any]], str]:
+    if not subjects.deployments:
+        return [], [], ""
+    # imported lazily: a plain values file is no deployment
+    from chartgen.cli import check_deployments
+
+    return check_deployments.check_and_list(subjects.deployments, inputs, options, output)
 
 
 @contextmanager
@@ -103,16 +114,14 @@ def _write_report_on_failure(output: Output) -> Iterator[None]:
         yield
     except (click.UsageError, OSError) as error:
         if output.file is not None or output.format != "text":
-            output.write_findings([Finding("nothing-checked", str(error))])
+            output.write_check_report([Finding("nothing-checked", str(error))])
         raise
 
 
 def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> list[Finding]:
     """Check values that are merged together."""
-    with cache_pipes():
-        loaded = inputs.read()
-        is_empty = not inputs.flags and not loaded.findings and all(map(is_empty_pipe, inputs.files))
-    if is_empty:
+    loaded = inputs.read()
+    if not inputs.flags and not loaded.findings and all(map(is_empty_pipe, inputs.files)):
         name, hint = (
             get_display_name(inputs.files[0]),
             "check the command that feeds the pipe; to use the defaults, pass `{}`",
@@ -128,9 +137,12 @@ def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> 
     return attach_fallback_locations(findings, inputs.files)
 
 
-def _print_conclusion(findings: Sequence[Finding], output: Output) -> None:
+def _print_conclusion(findings: Sequence[Finding], unknown_count: str, output: Output) -> None:
+    if unknown_count:
+        suffix = "" if output.verbose else " (-v lists them)"
+        output.info(f"not checked because the repository does not determine them: {unknown_count}{suffix}")
     if not findings:
-        output.info("the values are valid")
+        output.info("the known values are valid" if unknown_count else "the values are valid")
     elif any(finding.fix for finding in flatten_findings(findings)):
         # imported lazily: only fixable findings need the YAML editor
         from chartgen.cli import edit

@@ -8,6 +8,7 @@ from pathlib import Path
 from chartgen import project
 from chartgen.cli import values_search
 from chartgen.cli.chart_options import ChartSelection
+from chartgen.cli.deployment_search import DeploymentSearch
 from chartgen.cli.output import Output
 from chartgen.compiler import selection
 from chartgen.findings import Finding, Rejected
@@ -22,16 +23,19 @@ def check_discovered_projects(
     inputs: ValuesArguments,
     read_build_file: Callable[[], BuildFile],
     output: Output,
+    deployments: DeploymentSearch,
     *,
     skip_others: bool,
-) -> tuple[list[str], list[Finding]]:
-    """Return the files that remain to be checked one by one, and the findings about charts and skipped files.
+) -> tuple[list[str], list[Finding], bool]:
+    """Return the files that remain to be checked one by one, the findings, and whether any charts were checked.
 
     A layer of a chart can be valid alone and invalid with the other layers, or the reverse, so it is checked only as
     part of its charts. That does not apply to files that the user passed explicitly, or if `inputs` supplies other
-    layers.
+    layers. The files of `deployments` are checked only as part of those.
     """
-    search_result = values_search.find_values_files(paths, output, skip_others=skip_others, include_probable=True)
+    search_result = values_search.find_values_files(
+        paths, output, skip_others=skip_others, include_probable=True, known=deployments.classifications
+    )
     findings = [
         *filter(selection.create_selector(read_build_file().selection, ()).should_report, search_result.skipped)
     ]
@@ -48,14 +52,9 @@ def check_discovered_projects(
             chart_findings, chart_files = _check_project(read_build_file, wanted, output)
         findings += [_relocate_finding(finding, directory) for finding in chart_findings]
         layers |= chart_files
-    files = [file for file in search_result.files if file in paths or Path(file).resolve() not in layers]
-    # a hook passes the files of all charts, and most commits touch none of Consul's
-    is_hook = skip_others and not any(Path(path).is_dir() for path in paths)
-    if not files and not layers and not is_hook:
-        message = f"no Consul values found in {', '.join(paths)}"
-        hint = f"pass the values file directly, or list it in {project.FILE}; -v shows why each file was skipped"
-        findings.append(Finding("nothing-checked", message, hint=hint))
-    return files, findings
+    covered = layers | deployments.own_files
+    files = [file for file in search_result.files if file in paths or Path(file).resolve() not in covered]
+    return files, findings, bool(layers)
 
 
 def _check_project(

@@ -1,6 +1,9 @@
-"""Warn when a command uses the defaults although the current directory has a values file."""
+"""Warn when a command uses the defaults although the current directory has values or deployments."""
 
+import os
 import re
+import shlex
+from itertools import islice
 from pathlib import Path
 
 import click
@@ -9,6 +12,9 @@ from chartgen import schema
 from chartgen.cli.command import format_command_line
 from chartgen.cli.output import Output
 from chartgen.values.inputs import ValuesArguments
+
+# a larger tree that is not a git repository, such as a home directory, is not searched just for a warning
+_MAX_DIRECTORIES = 500
 
 
 def _has_top_level_key(file: Path) -> bool:
@@ -41,6 +47,29 @@ def warn_about_unused_values(inputs: ValuesArguments, output: Output) -> None:
     if files := find_local_values_files() if not inputs.files else []:
         command = format_command_line(extra_arguments=("-f", files[0]))
         output.info(f"warning: {files[0]} is not used because no values file was given. To use it:\n\n  {command}\n")
+    elif inputs == ValuesArguments():
+        _warn_about_deployments(output)
+
+
+def _warn_about_deployments(output: Output) -> None:
+    """List the deployments under the current directory, whose values the command does not use."""
+    if not Path(".git").exists() and _is_large(Path()):
+        return
+    # imported lazily: only a command without any values gets here
+    from chartgen.cli.deployment_search import find_deployments
+    from chartgen.report.deployments import describe_deployment
+
+    if deployments := find_deployments(["."]).deployments:
+        listing = "".join(f"  {describe_deployment(deployment)}\n" for deployment in deployments)
+        command = shlex.join(["chartgen", "init", "--from", deployments[0].span.source])
+        output.info(
+            f"warning: no values were given, so the values of these deployments are not used:\n\n{listing}\n"
+            f"To turn a deployment into a values file, run:\n\n  {command}\n"
+        )
+
+
+def _is_large(directory: Path) -> bool:
+    return next(islice(os.walk(directory), _MAX_DIRECTORIES, None), None) is not None
 
 
 def reject_defaults_as_next_version(inputs: ValuesArguments, output_directory: str, name: str) -> None:

@@ -69,6 +69,13 @@ class Output(NamedTuple):
         elif findings or self.file is not None:
             self.write(self._format_findings(findings, None if self.file else sys.stdout))
 
+    def write_check_report(self, findings: Sequence[Finding], deployments: Sequence[Mapping[str, Any]] = ()) -> None:
+        """Write the result of `check`, which in JSON also lists the deployments."""
+        if self.format == "json":
+            self.write_json(findings, deployments=deployments)
+        else:
+            self.write_findings(findings)
+
     def warn(self, findings: Sequence[Finding]) -> None:
         """Print findings to standard error, or as the result if the format holds only findings, such as SARIF."""
         if self.format in formats.FORMATS and self.format not in ("text", "json"):

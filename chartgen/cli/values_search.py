@@ -1,6 +1,7 @@
 """Find Consul values files in directories."""
 
-from collections.abc import Collection, Iterable, Sequence
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -27,6 +28,14 @@ class SearchResult(NamedTuple):
     build_files: Sequence[Path] = ()
 
 
+class _SearchOptions(NamedTuple):
+    """The arguments of `find_values_files` that decide how files are classified."""
+
+    for_writing: bool
+    include_probable: bool
+    known: Mapping[Path, FileClassification]
+
+
 def find_values_files(
     paths: Sequence[str],
     output: Output,
@@ -34,28 +43,28 @@ def find_values_files(
     for_writing: bool = False,
     skip_others: bool = False,
     include_probable: bool = False,
+    known: Mapping[Path, FileClassification] | None = None,
 ) -> SearchResult:
     """Return each path that is a file, and the values files in each path that is a directory, sorted by name.
 
-    With `to_write`, discovered symlinks are skipped, because they may point anywhere. With `skip_others`, a path that
-    is a file is filtered like a discovered file. With `plausible`, files that are probably Consul's are included, and
-    the caller reports the skipped files; otherwise they are printed here.
+    With `for_writing`, discovered symlinks are skipped, because they may point anywhere. With `skip_others`, a path
+    that is a file is filtered like a discovered file. With `include_probable`, files that are probably Consul's are
+    included, and the caller reports the skipped files; otherwise they are printed here. `known` classifies files by
+    their resolved paths, unless a chartgen.yaml lists them.
     """
     results: list[SearchResult] = []
+    options = _SearchOptions(for_writing, include_probable, known or {})
     listed = (
         _collect_listed_files({directory for path in paths for directory in Path(path).parents}) if skip_others else ()
     )
     for path in paths:
         # Path("") would be the current directory
         if not path or not Path(path).is_dir():
-            if skip_others:
-                results.append(_filter_file(path, listed, output, to_write=for_writing, plausible=include_probable))
-            else:
-                results.append(SearchResult([path]))
+            results.append(_filter_file(path, listed, output, options) if skip_others else SearchResult([path]))
         elif is_compiled_chart(Path(path)):
             output.info(f"skipped {path}: a compiled chart")
         else:
-            results.append(_search_directory(Path(path), output, to_write=for_writing, plausible=include_probable))
+            results.append(_search_directory(Path(path), output, options))
     return SearchResult(
         [file for result in results for file in result.files],
         [note for result in results for note in result.skipped],
@@ -63,20 +72,24 @@ def find_values_files(
     )
 
 
-def _filter_file(
-    path: str, listed: Collection[Path], output: Output, *, to_write: bool, plausible: bool
-) -> SearchResult:
+def _filter_file(path: str, listed: Collection[Path], output: Output, options: _SearchOptions) -> SearchResult:
     """Keep a file that a hook passed only if it has values for Consul."""
     file = Path(path)
-    verdict, reason, _ = _classify_file(file, Path(), listed, chosen=True, plausible=plausible)
-    if to_write and file.is_symlink():
+    verdict, reason, _ = _look_up(file.resolve(), listed, options) or _classify_file(
+        file, Path(), file.resolve() in listed, chosen=True, include_probable=options.include_probable
+    )
+    if options.for_writing and file.is_symlink():
         verdict, reason = "none", f"symlink to {file.readlink()}"
     if verdict == "ours":
         return SearchResult([path])
-    if plausible and verdict == "uncertain":
+    if options.include_probable and verdict == "uncertain":
         return SearchResult(skipped=[_report_skipped(file, reason)])
     output.info(f"skipped {file.as_posix()}: {reason}")
     return SearchResult()
+
+
+def _look_up(real_path: Path, listed: Collection[Path], options: _SearchOptions) -> FileClassification | None:
+    return None if real_path in listed else options.known.get(real_path)
 
 
 def _report_skipped(file: Path, reason: str) -> Finding:
@@ -85,10 +98,10 @@ def _report_skipped(file: Path, reason: str) -> Finding:
     return Finding("file-skipped", f"{name} was not checked: {reason}", spans=(Span(name, 0, 0),), hint=hint)
 
 
-def _search_directory(directory: Path, output: Output, *, to_write: bool, plausible: bool) -> SearchResult:
-    owners = _classify_files(directory, to_write=to_write, plausible=plausible)
+def _search_directory(directory: Path, output: Output, options: _SearchOptions) -> SearchResult:
+    owners = _classify_files(directory, options)
     verdicts = {ownership.verdict for ownership in owners.values()}
-    if not to_write and "ours" in verdicts and "other" not in verdicts:
+    if not options.for_writing and "ours" in verdicts and "other" not in verdicts:
         # if the only chart with values here is Consul, an ambiguous file such as `server: {replicas: 3}` is Consul's
         owners = {
             file: FileClassification("ours") if ownership == classify.ONLY_SHARED_KEYS else ownership
@@ -96,10 +109,10 @@ def _search_directory(directory: Path, output: Output, *, to_write: bool, plausi
         }
     consul_files = [file.as_posix() for file, ownership in owners.items() if ownership.verdict == "ours"]
     uncertain = [file for file, ownership in owners.items() if ownership.verdict == "uncertain"]
-    skipped = [file for file in owners if file.as_posix() not in consul_files and file not in uncertain]
+    skipped = [file for file, ownership in owners.items() if ownership.verdict in ("other", "none")]
     for file in skipped:
         output.detail(f"skipped {file.as_posix()}: {owners[file].reason}")
-    if uncertain and not plausible:
+    if uncertain and not options.include_probable:
         for file in uncertain:
             output.info(f"skipped {file.as_posix()}: {owners[file].reason}")
         output.info("If one of these files contains Consul values, pass it directly.")
@@ -110,16 +123,18 @@ def _search_directory(directory: Path, output: Output, *, to_write: bool, plausi
     return SearchResult(consul_files, notes, [file for file in owners if file.name == project.FILE])
 
 
-def _classify_files(directory: Path, *, to_write: bool, plausible: bool) -> dict[Path, FileClassification]:
+def _classify_files(directory: Path, options: _SearchOptions) -> dict[Path, FileClassification]:
     """Classify each file under a directory by whose values it holds."""
-    walked = [file for file in walk_files(directory) if file.suffix in _SUFFIXES]
-    regular_files = {file.resolve() for file in walked if not file.is_symlink()}
-    listed = _collect_listed_files([Path(), *(file.parent for file in walked if file.name == project.FILE)])
+    real_paths = {file: file.resolve() for file in walk_files(directory) if file.suffix in _SUFFIXES}
+    links = {file for file in real_paths if file.is_symlink()}
+    regular_files = {real_path for file, real_path in real_paths.items() if file not in links}
+    listed = _collect_listed_files([Path(), *(file.parent for file in real_paths if file.name == project.FILE)])
     return {
         file: FileClassification("none", f"symlink to {file.readlink()}")
-        if file.is_symlink() and (to_write or file.resolve() in regular_files)
-        else _classify_file(file, directory, listed, plausible=plausible)
-        for file in walked
+        if file in links and (options.for_writing or real_path in regular_files)
+        else _look_up(real_path, listed, options)
+        or _classify_file(file, directory, real_path in listed, include_probable=options.include_probable)
+        for file, real_path in real_paths.items()
     }
 
 
@@ -137,7 +152,7 @@ def _collect_listed_files(directories: Iterable[Path]) -> frozenset[Path]:
 
 
 def _classify_file(
-    file: Path, root: Path, listed: Collection[Path], *, chosen: bool = False, plausible: bool = False
+    file: Path, root: Path, is_listed: bool, *, chosen: bool = False, include_probable: bool = False
 ) -> FileClassification:
     """Determine whose values a file holds.
 
@@ -149,15 +164,20 @@ def _classify_file(
         text = files.read_input(str(file)).decode(errors="replace")
     except Rejected:
         return FileClassification("ours")
+    # most YAML files of a repository are manifests, which need not be parsed
+    if (kind := re.search(r"(?m)^kind: *(\w+)", text)) and re.search(r"(?m)^apiVersion:", text):
+        return FileClassification("none", f"a Kubernetes object ({kind[1]})")
     error_code = ""
     try:
         data = source.read_text(text, file.name).data
     except Rejected as rejected:
         error_code, data = rejected.diagnostics[0].code, classify.recover_key_outline(text)
-    ownership = classify.classify_file(file, data, root, text=text, listed=file.resolve() in listed, chosen=chosen)
-    if plausible and ownership.verdict == "uncertain" and classify.is_likely_consul_file(file, data, root):
+    ownership = classify.classify_file(file, data, root, text=text, listed=is_listed, chosen=chosen)
+    if include_probable and ownership.verdict == "uncertain" and classify.is_likely_consul_file(file, data, root):
         return FileClassification("ours")
-    if plausible and ownership.verdict == "other":
+    if include_probable and ownership.verdict != "none" and not error_code and classify.find_outer_key(data):
+        return FileClassification("ours")
+    if include_probable and ownership.verdict == "other":
         # one unknown key beside known ones may be a mistake in values for Consul
         is_near_miss = classify.classify_file(file, data, root, text=text, chosen=True).verdict != "other"
         if is_near_miss and not classify.has_other_chart_nearby(file, root):

@@ -137,7 +137,7 @@ def run_rules(checked: CheckResult) -> CheckResult:
         checked = checked._replace(reads=rule_results.reads, blocking_paths=rule_results.invalid_paths)
         findings = [
             *_deduplicate(findings, rule_results.findings),
-            *_report_skipped_rules(rule_results.invalid_paths),
+            *report_skipped_rules(rule_results.invalid_paths),
             *string_coercion.check(user, sources),
         ]
         findings += disabled_features.check(
@@ -255,7 +255,7 @@ def _deduplicate(findings: Sequence[Finding], rule_findings: Sequence[Finding]) 
     yield from (finding for finding in rule_findings if finding.path not in reported)
 
 
-def _report_skipped_rules(paths: Iterable[KeyPath]) -> Iterable[Finding]:
+def report_skipped_rules(paths: Iterable[KeyPath]) -> Iterable[Finding]:
     """Yield one finding that lists the invalid values that caused rules to be skipped.
 
     It neither counts nor names the rules, so that adding a rule does not change it.

@@ -44,7 +44,7 @@ def check(loaded: LoadedValues, options: Options) -> CheckResult:
     with target.use_consul():
         merged = values.merge_values(loaded.sources, schema.load_defaults())
         checked = _validate_values(merged, loaded, options)
-        if has_errors(checked.findings):
+        if has_errors(checked.findings) or loaded.unreadable_paths:
             # there will be no chart, but one run should report as many errors as possible
             checked = checked.with_findings(recovery.check_remaining_values(checked, options))
         else:

@@ -105,6 +105,18 @@ def is_consul_release(repository: Repository, identity: ChartIdentity, layers: I
     return bool(data) and classify.classify_values(data, "consul").verdict == "ours"
 
 
+def has_other_consul_chart(repository: Repository) -> bool:
+    """Return whether a repository without deployments has or installs another chart named `consul`."""
+    texts = {
+        name: repository.read_text(name) or "" for name in repository.find_files((".tf", ".yaml", ".yml"), "consul")
+    }
+    return any(
+        re.search(r"bitnami(?:charts)?/consul|charts\.bitnami\.com", text)
+        or (name.endswith("Chart.yaml") and re.search(r"(?m)^name: *consul$", text))
+        for name, text in texts.items()
+    )
+
+
 def normalize_version(version: Any) -> str | None:
     """Return a chart version or range as `Deployment.chart_version` holds it, or None if it is blank."""
     text = "" if version is None else str(version).strip()

@@ -122,6 +122,9 @@ def classify_values(data: Mapping[str, Any], chart_name: str = "", *, chosen: bo
     # a parent chart's `global` is for all its dependencies
     if subchart_keys and {path[0] for path in classified.distinctive} <= {"global"}:
         return FileClassification("ours", subchart_keys=subchart_keys)
+    if _is_named_for_other_chart(chart_name) and not any(map(nodes.find_node, classified.distinctive)):
+        # in prometheus-values.yaml, a key that only resembles one of Consul's is no typo
+        classified = KeyEvidence((), classified.shared, (*classified.foreign, *classified.distinctive))
     # shared keys count as evidence if the file or directory name mentions Consul
     evidence = len(classified.distinctive) + (len(classified.shared) if "consul" in chart_name else 0)
     # no other chart has a section such as connectInject
@@ -141,6 +144,20 @@ def classify_values(data: Mapping[str, Any], chart_name: str = "", *, chosen: bo
     if not chart_name and {path[0] for path in classified.shared} <= _MAIN_SECTIONS:
         return FileClassification("ours")
     return ONLY_SHARED_KEYS
+
+
+def _is_named_for_other_chart(name: str) -> bool:
+    return "consul" not in name and not set(re.split(r"[^a-z]+", name)).isdisjoint(_OTHER_CHARTS["names"])
+
+
+def find_outer_key(data: Mapping[str, Any]) -> str | None:
+    """Return the key of a subchart that has Consul as its own subchart, as in `platform.consul`."""
+    sections = [
+        key for key, value in data.items() if isinstance(value, Mapping) and _is_consul_subchart(value.get("consul"))
+    ]
+    if not sections or (data.keys() - {"global"}) & schema.load_defaults().keys():
+        return None
+    return sections[0]
 
 
 def is_likely_consul_file(file: Path, data: Mapping[str, Any], top: Path) -> bool:
@@ -248,7 +265,10 @@ def _classify_keys(data: Mapping[str, Any], path: KeyPath) -> Iterator[tuple[Key
         if not path and key.startswith("x-"):
             continue
         first, dot, rest = key.partition(".")
-        if dot and nodes.find_node((*path, first)) is not None:
+        if not path and any(key in keys for keys in _OTHER_CHARTS["charts"].values()):
+            # `pushgateway` is not a typo for `meshGateway`
+            yield key_path, "foreign"
+        elif dot and nodes.find_node((*path, first)) is not None:
             # a dotted key, as in --set, is classified like the nested keys
             yield from _classify_keys({first: {rest: value}}, path)
         elif nodes.find_node(key_path) is None and removed.find_removal(key_path) is None:

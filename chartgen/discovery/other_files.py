@@ -39,9 +39,11 @@ def summarize_wrong_file(
             finding for finding in findings if not files and finding.path and finding.path[0] not in subchart_keys
         ]
         return [
-            *(_report_parent_chart(key, user[key], user.get("global"), file) for key in subchart_keys),
+            *(_report_parent_chart((key,), user[key], user.get("global"), file) for key in subchart_keys),
             *other_findings,
         ]
+    if outer_key := classify.find_outer_key(user):
+        return [_report_parent_chart((outer_key, "consul"), user[outer_key]["consul"], user.get("global"), file)]
     unknown_keys = [
         str(finding.path[0]) for finding in findings if finding.code == "unknown-key" and len(finding.path) == 1
     ]
@@ -115,8 +117,8 @@ def _report_other_chart(chart: str, keys: Sequence[str], prefix: tuple[str, ...]
     return Finding("values-of-another-chart", message, path=(*prefix, keys[0]), found=found + ", …" * (len(keys) > 6))
 
 
-def _report_parent_chart(key: str, values: Mapping[str, Any], parent_global: Any, file: str) -> Finding:
-    yq_expression = f'.["{key}"]'
+def _report_parent_chart(path: tuple[str, ...], values: Mapping[str, Any], parent_global: Any, file: str) -> Finding:
+    key, yq_expression = ".".join(path), "." + "".join(f'["{part}"]' for part in path)
     if "enabled" in values:
         # `enabled` is the parent chart's condition for the dependency
         yq_expression = f"{yq_expression} | del(.enabled)"
@@ -127,7 +129,7 @@ def _report_parent_chart(key: str, values: Mapping[str, Any], parent_global: Any
         )
     message, found = f"the values are nested under {key}, as in a parent chart", ", ".join([*values][:6])
     hint = running_command.suggest_pipe(f"yq {shlex.quote(yq_expression)} {file}", file, "pass only that section: ")
-    return Finding("values-of-a-parent-chart", message, path=(key,), found=f"{found} under {key}", hint=hint)
+    return Finding("values-of-a-parent-chart", message, path=path, found=f"{found} under {key}", hint=hint)
 
 
 def filter_known_globals(parent_global: Any) -> dict[str, Any]:

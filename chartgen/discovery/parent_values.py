@@ -21,6 +21,8 @@ def split_by_subchart(loaded: LoadedValues) -> list[LoadedValues]:
     precedence.
     """
     subchart_keys = find_subchart_keys(loaded.sources)
+    if not subchart_keys and (outer_key := _find_outer_key(loaded.sources)):
+        return [loaded._replace(sources=_extract_nested_sources(loaded.sources, outer_key))]
     return [
         loaded._replace(sources=_extract_subchart_sources(loaded.sources, key, subchart_keys)) for key in subchart_keys
     ] or [loaded]
@@ -39,6 +41,20 @@ def find_subchart_keys(sources: Sequence[Source]) -> tuple[str, ...]:
             return ()
         subchart_keys |= dict.fromkeys(source_keys)
     return tuple(subchart_keys)
+
+
+def _find_outer_key(sources: Sequence[Source]) -> str | None:
+    keys = {classify.find_outer_key(source.data) for source in sources if source.data and not source.edits}
+    return keys.pop() if len(keys) == 1 else None
+
+
+def _extract_nested_sources(sources: Sequence[Source], outer_key: str) -> tuple[Source, ...]:
+    """Return the values under `outer_key.consul`, followed by the globals of each parent, outermost last."""
+    middle = [_extract_subchart_source(source, outer_key, ()) for source in sources]
+    outer_globals = [
+        _extract_subchart_source(source, "global", None) for source in sources if has_consul_globals(source.data)
+    ]
+    return (*_extract_subchart_sources(middle, "consul", ()), *outer_globals)
 
 
 def _extract_subchart_sources(sources: Sequence[Source], key: str, all_keys: Sequence[str]) -> tuple[Source, ...]:

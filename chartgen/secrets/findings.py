@@ -24,14 +24,18 @@ _PREFIX_LENGTH = 6
 
 
 def redact_findings(
-    findings: Sequence[Finding], texts: Iterable[str] = (), data: Sequence[Any] = ()
+    findings: Sequence[Finding], texts: Iterable[str] = (), data: Sequence[Any] = (), known: Iterable[Secret] = ()
 ) -> tuple[Finding, ...]:
-    """Return the findings without the secrets in their source lines, or in the texts and data that they are about."""
+    """Return the findings without the secrets in their source lines, or in the texts and data that they are about.
+
+    `known` are further secrets that only the caller can recognize.
+    """
     if not findings:
         return ()
     by_line = [row for text in texts for row in _find_by_line(text)]
     secrets = [secret for _, secret in by_line] + [secret for values in data for secret in find_secrets(values)]
     secrets += [secret for finding in findings for values in data for secret in _find_misplaced(finding, values)]
+    secrets += known
     distinctive = {
         part for secret in secrets for part in _list_quoted_forms(secret.text) if len(part) >= _MIN_DISTINCTIVE_LENGTH
     }

@@ -21,6 +21,7 @@ class TargetOrigin(Enum):
 
     FLAG = "flag"
     BUILD_FILE = "chartgen.yaml"
+    DEPLOYMENT = "deployment"
     PINNED_IMAGES = "pinned-images"
     MANIFESTS = "manifests"
     CHART = "chart"

@@ -10,6 +10,7 @@ _NAMED_PARTS: tuple[TargetPart, ...] = ("consul", "release", "namespace")
 _NOUNS = {"consul": "Consul", "release": "release", "namespace": "namespace"}
 _REASONS = {
     TargetOrigin.BUILD_FILE: "from chartgen.yaml",
+    TargetOrigin.DEPLOYMENT: "from the deployment",
     TargetOrigin.PINNED_IMAGES: "from pinned images",
     TargetOrigin.MANIFESTS: "from the manifests",
     TargetOrigin.CHART: "from the chart",

@@ -1,7 +1,5 @@
 """Layers keep the locations of embedded values, and unknown text never becomes an error."""
 
-import re
-
 import pytest
 
 from chartgen.discovery import layers
@@ -9,15 +7,7 @@ from chartgen.discovery.deployment import Layer
 from chartgen.discovery.documents import parse_documents
 from chartgen.discovery.segments import Segment, TextFile
 from chartgen.findings import KeyPath, Span
-
-
-def split_template(text: str) -> list[Segment]:
-    """Return the segments of a template in which each `${x}` is unknown."""
-    file, segments, position = TextFile("template", text), [], 0
-    for match in re.finditer(r"\$\{\w+\}", text):
-        segments += [*file.make_segments(position, match.start()), Segment(None, file.make_span(*match.span()), "x")]
-        position = match.end()
-    return [*segments, *file.make_segments(position)]
+from tests.support.templates import split_template
 
 
 def get_written(span: Span) -> tuple[int, str]:

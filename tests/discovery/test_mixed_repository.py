@@ -229,3 +229,19 @@ def test_starter_file_is_found_after_tidy(tmp_path: Path, monkeypatch: pytest.Mo
     with (tmp_path / "eu/values.yaml").open("a") as file:
         file.write('  storageClass: fast\n  affinity: ""\n  bootstrapExpect: "3"\n')
     assert list_changed_files(tmp_path, "fix", "--skip-others", "eu/values.yaml") == {"eu/values.yaml"}
+
+
+@pytest.mark.parametrize("name", ["prometheus-values.yaml", "values.yaml"])
+def test_values_for_prometheus_are_not_consuls(tmp_path: Path, name: str, capsys: pytest.CaptureFixture[str]) -> None:
+    (tmp_path / name).write_text(
+        "alertmanager: {enabled: false}\npushgateway: {enabled: false}\nserver: {retention: 1d}"
+    )
+    assert commands.run(["check", str(tmp_path)]) == 2
+    assert "unknown-key" not in capsys.readouterr().out
+
+
+def test_values_of_a_subchart_of_a_subchart_are_checked(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (tmp_path / "values.yaml").write_text("platform:\n  dns: true\n  consul:\n    server:\n      replicsa: 3\n")
+    for path in (tmp_path, tmp_path / "values.yaml"):
+        assert commands.run(["check", str(path)]) == 1
+        assert "unknown key server.replicsa" in capsys.readouterr().out

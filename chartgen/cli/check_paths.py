@@ -1,0 +1,93 @@
+"""Decide what `check` checks for its arguments: values files, deployments, or the charts of a `chartgen.yaml`."""
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, NamedTuple
+
+from chartgen.cli.output import Output
+from chartgen.discovery import declarations
+from chartgen.findings import Finding, Rejected, Span
+from chartgen.project import FILE, BuildFile
+from chartgen.values import files
+from chartgen.values.inputs import ValuesArguments
+
+if TYPE_CHECKING:
+    from chartgen.cli.deployment_search import DeploymentSearch
+    from chartgen.discovery.deployment import Deployment
+
+
+class CheckSubjects(NamedTuple):
+    """The values files and deployments that remain to be checked, and the findings so far."""
+
+    files: Sequence[str] = ()
+    deployments: Sequence["Deployment"] = ()
+    findings: Sequence[Finding] = ()
+    # whether a search found nothing to check
+    is_empty: bool = False
+
+
+def resolve_paths(
+    paths: Sequence[str],
+    inputs: ValuesArguments,
+    read_build_file: Callable[[], BuildFile],
+    output: Output,
+    *,
+    skip_others: bool,
+) -> CheckSubjects:
+    """Find what the paths hold, and check the charts of each `chartgen.yaml` in them. Call it within `cache_pipes`."""
+    directories = [path for path in paths if path and Path(path).is_dir()]
+    contents = {path: _peek(path) for path in paths if path not in directories}
+    plans = [path for path, content in contents.items() if declarations.is_terraform_plan(content)]
+    declaring = [
+        path
+        for path, content in contents.items()
+        if content and not files.is_pipe(path) and (skip_others or declarations.can_declare_deployment(path, content))
+    ]
+    if not (directories or plans or declaring or skip_others):
+        return CheckSubjects(paths)
+    # imported lazily: checking a plain values file needs neither a search nor the readers
+    from chartgen.cli import check_directories, deployment_search
+
+    search = deployment_search.find_deployments([*directories, *declaring])
+    handled = {path for path in declaring if _is_handled(path, search, skip_others=skip_others)} | {*plans}
+    remaining, findings, has_charts = [path for path in paths if path not in handled], [*search.findings], False
+    if directories or skip_others:
+        remaining, project_findings, has_charts = check_directories.check_discovered_projects(
+            remaining, inputs, read_build_file, output, search, skip_others=skip_others
+        )
+        findings += project_findings
+    # a hook passes the files of all charts, and most commits touch none of Consul's
+    is_hook = skip_others and not directories
+    is_empty = not (remaining or has_charts or search.deployments or is_hook)
+    if is_empty:
+        findings.append(_report_nothing_checked(paths, search, is_search=bool(directories)))
+    return CheckSubjects(remaining, search.deployments, findings, is_empty)
+
+
+def _peek(path: str) -> bytes:
+    """Return a file's content, or nothing if it is unreadable, which the check of the file reports."""
+    try:
+        return files.read_input(path)
+    except Rejected:
+        return b""
+
+
+def _is_handled(path: str, search: "DeploymentSearch", *, skip_others: bool) -> bool:
+    """Return whether a file that the user passed must not be checked as a values file."""
+    if Path(path).resolve() in search.own_files or path.endswith(declarations.TERRAFORM_SUFFIXES):
+        return True
+    return skip_others and path.endswith(declarations.TEMPLATE_SUFFIXES)
+
+
+def _report_nothing_checked(paths: Sequence[str], search: "DeploymentSearch", *, is_search: bool) -> Finding:
+    names = ", ".join(map(files.get_display_name, paths))
+    if search.has_other_consul_chart:
+        message = f"the chart named consul in {names} is not HashiCorp's, so nothing was checked"
+        # nothing in the repository is wrong; the exit code still says that nothing was checked
+        return Finding("nothing-checked", message, "unwise")
+    if is_search:
+        hint = f"pass the values file directly, or list it in {FILE}; -v shows why each file was skipped"
+        return Finding("nothing-checked", f"no Consul values found in {names}", hint=hint)
+    message = f"no release of HashiCorp's Consul chart found in {names}"
+    spans = (Span(files.get_display_name(paths[0]), 0, 0),)
+    return Finding("nothing-checked", message, spans=spans, hint="to search the whole repository, pass its directory")

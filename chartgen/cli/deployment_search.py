@@ -1,0 +1,74 @@
+"""Find the deployments that the paths on a command line refer to."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from chartgen.discovery import charts
+from chartgen.discovery.classify import FileClassification
+from chartgen.discovery.deployment import Deployment, Discovery
+from chartgen.discovery.readers import discover_deployments
+from chartgen.discovery.repository import Repository
+from chartgen.discovery.walk import find_git_root
+from chartgen.findings import Finding
+
+
+class DeploymentSearch(NamedTuple):
+    """The deployments that have a file among the searched paths, and the findings about reading those paths."""
+
+    deployments: Sequence[Deployment] = ()
+    findings: Sequence[Finding] = ()
+    # the resolved paths of these deployments' files
+    own_files: frozenset[Path] = frozenset()
+    # the files whose owner is known from the releases that refer to them, by resolved path
+    classifications: Mapping[Path, FileClassification] = {}
+    # whether the repository has another chart named `consul`; only determined if there are no deployments
+    has_other_consul_chart: bool = False
+
+
+def find_deployments(paths: Sequence[str]) -> DeploymentSearch:
+    """Find the deployments that are read from one of these files, or from a file in one of these directories.
+
+    Each repository is searched as a whole, because a deployment's module calls and sources may be anywhere in it.
+    """
+    wanted = {Path(path).resolve() for path in paths}
+
+    def is_wanted(name: str) -> bool:
+        path = Path(name).resolve()
+        return not wanted.isdisjoint((path, *path.parents))
+
+    deployments: list[Deployment] = []
+    findings: list[Finding] = []
+    classifications: dict[Path, FileClassification] = {}
+    repositories = _open_repositories(paths)
+    for discovery in map(discover_deployments, repositories):
+        deployments += [deployment for deployment in discovery.deployments if any(map(is_wanted, deployment.files))]
+        findings += [finding for finding in discovery.findings if any(is_wanted(span.source) for span in finding.spans)]
+        classifications |= _classify_files(discovery)
+    own_files = frozenset(Path(name).resolve() for deployment in deployments for name in deployment.files)
+    has_other_chart = not deployments and any(map(charts.has_other_consul_chart, repositories))
+    return DeploymentSearch(deployments, findings, own_files, classifications, has_other_chart)
+
+
+def _open_repositories(paths: Sequence[str]) -> list[Repository]:
+    """Return the repositories that contain the paths, without those that are inside another one."""
+    directories: dict[Path, Path] = {}
+    for path in map(Path, paths):
+        directory = path if path.is_dir() else path.parent
+        directories.setdefault(find_git_root(directory) or directory.resolve(), directory)
+    return [
+        Repository(directory)
+        for root, directory in directories.items()
+        if directories.keys().isdisjoint(root.parents) or (root / ".git").exists()
+    ]
+
+
+def _classify_files(discovery: Discovery) -> Iterator[tuple[Path, FileClassification]]:
+    for name in discovery.foreign_files:
+        yield Path(name).resolve(), FileClassification("other", "the values of another chart's release")
+    for deployment in discovery.deployments:
+        values_files = {layer.source.name for layer in deployment.layers if layer.source.lines}
+        for name in deployment.files:
+            is_values_file = name in values_files and name != deployment.span.source
+            verdict = FileClassification("ours" if is_values_file else "none", f"checked as part of {deployment.name}")
+            yield Path(name).resolve(), verdict

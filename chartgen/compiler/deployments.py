@@ -1,0 +1,109 @@
+"""Check the values of deployments where they are written. `check`, `fix` and the language server all start here."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from chartgen import values
+from chartgen.compiler import pipeline, unknown_values
+from chartgen.compiler.options import Options
+from chartgen.discovery.deployment import Deployment, Layer, Unknown
+from chartgen.discovery.layers import build_unknown_layer
+from chartgen.findings import Finding, Span, format_path
+from chartgen.secrets.findings import redact_findings
+from chartgen.secrets.search import Secret
+from chartgen.target import TargetCandidate, TargetOrigin
+from chartgen.values import set_flag, tree
+from chartgen.values.inputs import LoadedValues
+
+
+class DeploymentResult(NamedTuple):
+    """The findings about a deployment, and the values that could not be checked."""
+
+    deployment: Deployment
+    findings: tuple[Finding, ...]
+    unknown: tuple[Unknown, ...]
+
+
+def check_deployment(deployment: Deployment, options: Options) -> DeploymentResult:
+    """Check a deployment's merged values against its chart version, skipping the checks that read unknown values."""
+    layers = _reject_conflicting_assignments(deployment.layers)
+    unknown = unknown_values.collect_unknown(layers)
+    unknown_paths = frozenset(value.path for value in unknown)
+    sources = [layer.source for layer in layers]
+    sources += unknown_values.build_null_sources(layers, values.merge_sources(sources))
+    read_findings = (*deployment.findings, *(finding for layer in layers for finding in layer.findings))
+    checked = pipeline.check(
+        LoadedValues(tuple(sources), read_findings, unknown_paths), _add_target(options, deployment)
+    )
+    findings = [
+        # a finding about defaults has no line of its own
+        finding if finding.spans else replace(finding, spans=(deployment.span,))
+        for finding in unknown_values.select_certain_findings(checked, unknown_paths)
+    ]
+    return DeploymentResult(deployment, _redact_secrets(findings, layers), unknown)
+
+
+def _add_target(options: Options, deployment: Deployment) -> Options:
+    location = f"{deployment.span.source}:{deployment.span.line}"
+    candidate = TargetCandidate(
+        TargetOrigin.DEPLOYMENT, location, release=deployment.release, namespace=deployment.namespace
+    )
+    return options.with_candidates(candidate)
+
+
+def _reject_conflicting_assignments(layers: Iterable[Layer]) -> list[Layer]:
+    """Replace each layer that assigns a key below an earlier scalar or list, which Helm rejects, with an error."""
+    accepted: list[Layer] = []
+    merged: dict[str, object] = {}
+    for layer in layers:
+        try:
+            merged = values.merge_sources([layer.source._replace(data=merged, edits=()), layer.source])
+            accepted.append(layer)
+        except set_flag.AssignmentConflictError as conflict:
+            path, _ = layer.source.edits[0]
+            span = layer.source.spans.get(path, Span(layer.source.name, 0, 0))
+            parent = path[: conflict.step + 1]
+            message = f"cannot set {format_path(path)} because {format_path(parent)} is not {conflict.expected}"
+            error = Finding("bad-set-syntax", message, path=path, spans=(span,), expected=conflict.expected)
+            is_certain = not any(
+                value.path == parent[: len(value.path)] for below in accepted for value in below.unknown
+            )
+            replacement = build_unknown_layer(
+                span, "the assignment conflicts with an earlier value", [error] * is_certain
+            )
+            accepted.append(replacement._replace(secrets=layer.secrets))
+    return accepted
+
+
+def _redact_secrets(findings: Sequence[Finding], layers: Sequence[Layer]) -> tuple[Finding, ...]:
+    """Remove the values that the deployment marks as sensitive, and the secrets in the files that embed its values."""
+    sensitive = [
+        Secret(path, "a sensitive value", text)
+        for layer in layers
+        for text in layer.secrets
+        for path in tree.collect_leaves(layer.source.data)
+    ]
+    texts = {"\n".join(layer.source.lines) for layer in layers if layer.source.is_embedded} if findings else ()
+    return redact_findings(findings, texts, known=sensitive)
+
+
+def merge_findings(results: Sequence[DeploymentResult]) -> list[Finding]:
+    """Return the findings of several deployments, reporting those that they share once.
+
+    An ignore comment is unused only if no deployment that reads its file needs it.
+    """
+    findings: dict[tuple[object, ...], Finding] = {}
+    for result in results:
+        for finding in result.findings:
+            if finding.code != "ignore-unused" or _is_reported_by_all(finding, results):
+                findings.setdefault((finding.code, finding.message, finding.spans[:1], finding.found), finding)
+    return list(findings.values())
+
+
+def _is_reported_by_all(finding: Finding, results: Sequence[DeploymentResult]) -> bool:
+    readers = (result for result in results if finding.spans[0].source in result.deployment.files)
+    return all(
+        any((other.message, other.spans) == (finding.message, finding.spans) for other in result.findings)
+        for result in readers
+    )

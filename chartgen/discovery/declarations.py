@@ -1,0 +1,18 @@
+"""Tell files that declare deployments from values files, without parsing them or importing a reader."""
+
+import re
+
+TERRAFORM_SUFFIXES = (".tf", ".tofu", ".tfvars", ".tf.json", ".tfvars.json")
+TEMPLATE_SUFFIXES = (".gotmpl", ".tftpl", ".tmpl", ".tpl")
+# the top-level keys of Kubernetes objects, Chart.yaml, requirements.yaml, helmfiles and kustomizations
+_DECLARING_KEY = rb"""(?m)^["']?(?:apiVersion|dependencies|releases|helmCharts|helmChartInflationGenerator)["']?:"""
+
+
+def can_declare_deployment(name: str, content: bytes) -> bool:
+    """Return whether a file is meant for a deployment tool, so that Helm cannot take it as a values file."""
+    return name.endswith((*TERRAFORM_SUFFIXES, *TEMPLATE_SUFFIXES)) or re.search(_DECLARING_KEY, content) is not None
+
+
+def is_terraform_plan(content: bytes) -> bool:
+    """Return whether a file is the output of `terraform show -json`."""
+    return b'"format_version"' in content[:100] and b'"terraform_version"' in content
