@@ -3,8 +3,8 @@ description: Validate Consul Helm values, annotate findings in a pull request, a
 inputs:
   files:
     description: >-
-      Values files or directories to search, one per line. Defaults to the whole repository, including the charts in
-      chartgen.yaml
+      Values files, deployment files or directories to search, one per line. Defaults to the whole repository, including
+      the charts in chartgen.yaml
     default: ""
   arguments:
     description: >-

@@ -19,7 +19,7 @@ from typing import NamedTuple
 ROOT = Path(__file__).parent.parent
 sys.path.insert(0, str(ROOT))
 
-from tests.support import fleets  # noqa: E402
+from tests.support import fleets, large_repository  # noqa: E402
 
 SECURE = ROOT / "examples" / "secure.yaml"
 OFFICIAL = os.environ.get("CONSUL_CHART")
@@ -28,6 +28,7 @@ COMPILED = 1 if OFFICIAL else 0.9
 RUNS, FLEET_RUNS = 31, 7
 CHARTS, RENDERED = 200, 40
 DIFF_CHARTS, DIFF_BUDGET_MB = 400, 200
+REPOSITORY_FILES, REPOSITORY_BUDGET_SECONDS = 10_000, 5
 
 
 class Cost(NamedTuple):
@@ -138,8 +139,17 @@ def measure_fleet_diff(folder: Path) -> None:
         sys.exit(f"diff --changed-since failed, or exceeded its budget of {DIFF_BUDGET_MB} MB")
 
 
+def measure_large_repository(folder: Path) -> None:
+    """Measure `check .` in a large repository. Exit if it is over budget."""
+    large_repository.write_large_repository(folder, REPOSITORY_FILES)
+    seconds = statistics.median(measure(lambda: chartgen(folder, "check", ".")).clock for _ in range(3))
+    print(f"check . on {REPOSITORY_FILES:,} files: {seconds:.1f} s")
+    if seconds > REPOSITORY_BUDGET_SECONDS:
+        sys.exit(f"check . exceeded its budget of {REPOSITORY_BUDGET_SECONDS} s")
+
+
 def main() -> None:
-    for part in (one_chart, fleet, growth, measure_fleet_diff):
+    for part in (one_chart, fleet, growth, measure_fleet_diff, measure_large_repository):
         with tempfile.TemporaryDirectory() as folder:
             part(Path(folder))
 

@@ -1,6 +1,5 @@
 """Find Consul values files in directories."""
 
-import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -125,8 +124,12 @@ def _search_directory(directory: Path, output: Output, options: _SearchOptions) 
 
 def _classify_files(directory: Path, options: _SearchOptions) -> dict[Path, FileClassification]:
     """Classify each file under a directory by whose values it holds."""
-    real_paths = {file: file.resolve() for file in walk_files(directory) if file.suffix in _SUFFIXES}
-    links = {file for file in real_paths if file.is_symlink()}
+    walked, real_directory = [file for file in walk_files(directory) if file.suffix in _SUFFIXES], directory.resolve()
+    links = {file for file in walked if file.is_symlink()}
+    real_paths = {
+        file: file.resolve() if file in links else real_directory.joinpath(*file.parts[len(directory.parts) :])
+        for file in walked
+    }
     regular_files = {real_path for file, real_path in real_paths.items() if file not in links}
     listed = _collect_listed_files([Path(), *(file.parent for file in real_paths if file.name == project.FILE)])
     return {
@@ -164,9 +167,8 @@ def _classify_file(
         text = files.read_input(str(file)).decode(errors="replace")
     except Rejected:
         return FileClassification("ours")
-    # most YAML files of a repository are manifests, which need not be parsed
-    if (kind := re.search(r"(?m)^kind: *(\w+)", text)) and re.search(r"(?m)^apiVersion:", text):
-        return FileClassification("none", f"a Kubernetes object ({kind[1]})")
+    if not is_listed and (classification := classify.classify_without_parsing(file, text)):
+        return classification
     error_code = ""
     try:
         data = source.read_text(text, file.name).data

@@ -25,6 +25,8 @@ _SIMILAR_CHARTS = ("argo", "boundary", "nomad", "prometheus", "vault", "waypoint
 _CONSUL_MARKERS = ("consul-values.schema.json", "chartgen-consul-values.json", "# Values for Consul. `chartgen check")
 # the maximum number of keys listed in a reason
 _MAX_LISTED_KEYS = 3
+# in a longer file, Consul values have at least one section whose name is spelled correctly
+_MAX_SHORT_FILE = 4096
 
 
 class FileClassification(NamedTuple):
@@ -45,6 +47,7 @@ class FileClassification(NamedTuple):
 
 # a file such as `server: {replicas: 3}`: neighboring files may decide it
 ONLY_SHARED_KEYS = FileClassification("uncertain", "other charts use the same keys")
+_OTHER_PROGRAM = FileClassification("none", "another program's file")
 
 
 class KeyEvidence(NamedTuple):
@@ -76,8 +79,8 @@ def classify_file(
     lists the file.
     """
     chosen = chosen or top is None
-    if file.name in _OTHER_CHARTS["files"] or file.name.endswith(".schema.json"):
-        return FileClassification("none", "another program's file")
+    if _is_other_programs_file(file):
+        return _OTHER_PROGRAM
     if reason := explain_not_values(data):
         return FileClassification("none", reason)
     if isinstance(data.get("sops"), Mapping):
@@ -96,6 +99,23 @@ def classify_file(
         owner = classify_values(data, chart.name, chosen=chosen)
         return FileClassification("other", f"values for the {chart.name} chart") if owner.subchart_keys else owner
     return classify_values(data, _infer_chart_name(file, top) if top is not None else "", chosen=chosen)
+
+
+def classify_without_parsing(file: Path, text: str) -> FileClassification | None:
+    """Classify a file if its name or text rules out Consul values, as it does for most files of a repository."""
+    if _is_other_programs_file(file):
+        return _OTHER_PROGRAM
+    if (kind := re.search(r"(?m)^kind: *(\w+)", text)) and re.search(r"(?m)^apiVersion:", text):
+        return FileClassification("none", f"a Kubernetes object ({kind[1]})")
+    if len(text) > _MAX_SHORT_FILE and not any(marker in text for marker in _CONSUL_MARKERS):
+        keys = "|".join(schema.load_sections())
+        if "\0" not in text and not re.search(rf"""\b(?:{keys})(?:\.|["']?\s*:)""", text):
+            return FileClassification("other", "none of its keys are in the Consul chart")
+    return None
+
+
+def _is_other_programs_file(file: Path) -> bool:
+    return file.name in _OTHER_CHARTS["files"] or file.name.endswith(".schema.json")
 
 
 def explain_not_values(data: Mapping[str, Any]) -> str:

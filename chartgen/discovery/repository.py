@@ -23,6 +23,7 @@ class Repository:
         self.root = self.normalize(self._find_root())
         self._buffers = {self.normalize(path): _normalize_text(text) for path, text in (buffers or {}).items()}
         self._texts: dict[str, str | None] = {**self._buffers}
+        self._listed: set[str] = set()
 
     def _find_root(self) -> Path:
         """Return the root, spelled like `directory` if that was reached through a symlink."""
@@ -37,10 +38,10 @@ class Repository:
     @cached_property
     def files(self) -> tuple[str, ...]:
         """The names of all files that git does not ignore, sorted, without charts' templates and compiled charts."""
-        names = {path.as_posix() for path in walk_files(Path(self.root), skip_unreadable=True)}
+        self._listed = {path.as_posix() for path in walk_files(Path(self.root), skip_unreadable=True)}
         if self.root.startswith(".."):
-            names = set(map(self.normalize, names))
-        return tuple(sorted({*names, *filter(self.contains, self._buffers)}))
+            self._listed = set(map(self.normalize, self._listed))
+        return tuple(sorted({*self._listed, *filter(self.contains, self._buffers)}))
 
     def find_files(self, suffixes: str | tuple[str, ...], *substrings: str) -> list[str]:
         """Return the files whose names end with a suffix and, if substrings are given, that contain one of them."""
@@ -61,15 +62,14 @@ class Repository:
 
     def contains(self, name: str) -> bool:
         """Return whether a path is inside the repository after following symlinks."""
-        return "\0" not in name and f"{os.path.realpath(name)}{os.sep}".startswith(self._real_prefix)
-
-    @cached_property
-    def _real_prefix(self) -> str:
-        return str(self._real_root).rstrip(os.sep) + os.sep
+        return "\0" not in name and Path(os.path.realpath(name)).is_relative_to(self._real_root)
 
     def is_file(self, name: str) -> bool:
         """Return whether a file exists in the repository, even if git ignores it."""
-        return name in self._buffers or (self.contains(name) and os.access(name, os.F_OK) and Path(name).is_file())
+        # the walk follows no symlinks to directories, so a listed file needs no resolving
+        if name in self._buffers or (name in self._listed and not Path(name).is_symlink()):
+            return True
+        return self.contains(name) and os.access(name, os.F_OK) and Path(name).is_file()
 
     def is_directory(self, name: str) -> bool:
         """Return whether a directory exists in the repository."""
