@@ -575,6 +575,36 @@ setting-of-other-release:
   weight: harmful
   about: key
   text: The key exists only for a different Consul version than the chart is built for.
+key-not-in-chart:
+  weight: harmful
+  about: key
+  text: >-
+    The pinned version of the official chart silently ignores this key. Only later chart versions, or only charts that
+    chartgen compiles, have it.
+chart-version-assumed:
+  weight: note
+  about: chart
+  text: >-
+    The pinned chart version is a range, is not recorded or is very old. The note says which version the values were
+    checked against, and what was not checked.
+chart-version-unknown:
+  weight: unwise
+  about: chart
+  text: >-
+    No known version of the official chart matches the pin, so Helm will probably not find the chart. A common cause is
+    a Consul version in place of the chart version.
+chart-outdated:
+  weight: unwise
+  about: chart
+  text: >-
+    The pinned chart version runs images with known vulnerabilities (CVEs) that apply to these values, or a newer chart
+    exists. The hint lists the chart versions to install, in order.
+upgrade-step:
+  weight: note
+  about: chart
+  text: >-
+    One step of the upgrade path, with the keys in your values that the new chart version no longer reads, and the
+    defaults that it changes.
 unknown-key:
   weight: harmful
   about: key

@@ -1,18 +1,23 @@
-"""Record the keys and defaults of official charts: `python -m tools.chart_versions DIRECTORY`.
+"""Record the keys and defaults of official charts: `python -m tools.chart_versions SOURCE...`.
 
-DIRECTORY holds charts as `helm pull` leaves them, as archives or unpacked. Their versions are added to
-`schema/chart_versions.json`, or replaced in it. Delete that file first to regenerate it from DIRECTORY alone. It has
-three keys:
+A SOURCE is a Git clone of consul-k8s or consul-helm, whose release tags are read, or a directory with charts as `helm
+pull` leaves them. Their versions are added to `schema/chart_versions.json`, or replaced in it. Delete that file first
+to regenerate it from the sources alone. Its keys are:
 
 - `consul`: the Consul version of each chart version, lowest chart version first.
-- `from_schema`: the versions that stand in for a Consul version whose official chart has not been recorded. `make
-  generate` derives them from chartgen's schema.
+- `from_schema`: the versions that chartgen compiles, if their official chart has not been recorded. `make generate`
+  derives them from chartgen's schema.
 - `defaults`: for each dotted key, rows of `[first version, last version, default]`. A map's default is `{}`.
+- `undocumented`: the same rows, with `true`, for the keys that the templates read but values.yaml lacks.
+- `strings`: the same rows, with `true`, for the keys that the templates accept only as strings.
 """
 
+import io
 import json
+import re
+import subprocess
 import tarfile
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -22,27 +27,33 @@ import yaml
 
 from chartgen import schema
 from chartgen.schema import bundled_paths, consul_versions
+from chartgen.schema.chart_versions import is_chartgen_only
+from chartgen.schema.consul_versions import parse_version_number
 from chartgen.values import tree
-from tools.official.trials import is_chartgen_only
+from tools import chart_templates
 
 TABLE = "schema/chart_versions.json"
+_KEY_TABLES = ("defaults", "undocumented", "strings")
+_CHART_FILES = ("Chart.yaml", "values.yaml", "templates")
 
 
 class ChartFacts(NamedTuple):
-    """What the table records about a chart version. `defaults` has dotted keys."""
+    """What the table records about a chart version. The maps have dotted keys."""
 
     version: str
     consul: str
     defaults: dict[str, Any]
+    undocumented: dict[str, bool]
+    strings: dict[str, bool]
 
 
 @click.command()
-@click.argument("directory", type=click.Path(exists=True, file_okay=False, path_type=Path))
-def main(directory: Path) -> None:
-    """Add the official charts in DIRECTORY to schema/chart_versions.json."""
-    charts = [*read_charts(directory)]
+@click.argument("sources", nargs=-1, required=True, type=click.Path(exists=True, file_okay=False, path_type=Path))
+def main(sources: Sequence[Path]) -> None:
+    """Add the official charts in each Git clone or directory to schema/chart_versions.json."""
+    charts = [chart for source in sources for chart in read_charts(source)]
     if not charts:
-        raise click.UsageError(f"{directory} contains no released version of the consul chart.")
+        raise click.UsageError("The sources contain no released version of the consul chart.")
     table = bundled_paths.ROOT / TABLE
     recorded = parse_table(table.read_text(encoding="utf-8")) if table.exists() else []
     table.write_text(format_table([*recorded, *charts]), encoding="utf-8")
@@ -54,28 +65,59 @@ def generate_files() -> dict[str, str]:
     return {TABLE: format_table(parse_table((bundled_paths.ROOT / TABLE).read_text(encoding="utf-8")))}
 
 
-def read_charts(directory: Path) -> Iterator[ChartFacts]:
-    """Read the archives and chart directories in a directory, skipping other charts and prereleases."""
+def read_charts(source: Path) -> Iterator[ChartFacts]:
+    """Read the charts in a Git clone or a directory, skipping other charts and prereleases."""
+    is_clone = (source / ".git").exists() or (source / "HEAD").is_file()
+    for tag, files in _read_tags(source) if is_clone else _read_directory(source):
+        metadata = yaml.safe_load(files.get("Chart.yaml", "{}"))
+        # at some tags, Chart.yaml has the previous version or a development version
+        if metadata.get("name") == "consul" and "-" not in (version := tag or metadata["version"]):
+            yield _inspect_chart(version, metadata, files)
+
+
+def _read_tags(clone: Path) -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield the version and the chart's files for each release tag that has a chart."""
+    git = ["git", "-C", str(clone)]
+    tags = subprocess.run([*git, "tag"], capture_output=True, text=True, check=True).stdout
+    for version in re.findall(r"^v(\d+\.\d+\.\d+)$", tags, re.MULTILINE):
+        for directory in ("charts/consul", ""):
+            command = [*git, "archive", "--prefix=consul/", f"v{version}:{directory}", *_CHART_FILES]
+            archive = subprocess.run(command, capture_output=True, check=False)
+            if archive.returncode == 0:
+                yield version, _read_archive(archive.stdout)
+                break
+
+
+def _read_directory(directory: Path) -> Iterator[tuple[str, dict[str, str]]]:
+    """Yield no version, and the files, for each archive and chart directory."""
     for entry in sorted(directory.iterdir()):
-        if entry.suffix != ".tgz" and not (entry / "Chart.yaml").is_file():
-            continue
-        metadata = _read_yaml(entry, "Chart.yaml")
-        if metadata.get("name") == "consul" and "-" not in metadata["version"]:
-            defaults = _read_yaml(entry, "values.yaml")
-            # the first charts have no appVersion
-            consul = metadata.get("appVersion") or defaults["global"]["image"].rpartition(":")[2]
-            yield ChartFacts(metadata["version"], consul, _flatten(defaults))
+        if entry.suffix == ".tgz":
+            yield "", _read_archive(entry.read_bytes())
+        elif (entry / "Chart.yaml").is_file():
+            files = {path.relative_to(entry).as_posix(): path for path in entry.rglob("*") if path.is_file()}
+            yield "", {name: path.read_text("utf-8") for name, path in files.items() if name.startswith(_CHART_FILES)}
 
 
-def _read_yaml(chart: Path, name: str) -> Any:
-    """Parse a file at the top of a chart directory or archive."""
-    if chart.is_dir():
-        return yaml.safe_load((chart / name).read_bytes())
-    with tarfile.open(chart) as archive:
-        for member in archive:
-            if member.name.partition("/")[2] == name and (file := archive.extractfile(member)):
-                return yaml.safe_load(file)
-    raise click.ClickException(f"{chart} is not a chart: it has no {name}")
+def _read_archive(content: bytes) -> dict[str, str]:
+    with tarfile.open(fileobj=io.BytesIO(content)) as archive:
+        return {
+            name: file.read().decode()
+            for member in archive
+            if (name := member.name.partition("/")[2]).startswith(_CHART_FILES)
+            and (file := archive.extractfile(member))
+        }
+
+
+def _inspect_chart(version: str, metadata: Mapping[str, Any], files: Mapping[str, str]) -> ChartFacts:
+    defaults = _flatten(yaml.load(files["values.yaml"], yaml.CSafeLoader))
+    # the first charts have no appVersion
+    consul = metadata.get("appVersion") or defaults["global.image"].rpartition(":")[2]
+    templates = chart_templates.normalize_templates(
+        text for name, text in files.items() if name.startswith("templates/") and ".Values" in text
+    )
+    undocumented = dict.fromkeys(chart_templates.find_read_keys(templates) - defaults.keys(), True)
+    strings = dict.fromkeys(chart_templates.find_string_keys(templates), True)
+    return ChartFacts(version, consul, defaults, undocumented, strings)
 
 
 def _flatten(defaults: Mapping[str, Any]) -> dict[str, Any]:
@@ -86,28 +128,36 @@ def _flatten(defaults: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
-def _derive_from_schema(recorded: Iterable[str]) -> Iterator[ChartFacts]:
-    """Yield a stand-in for each supported Consul version that has no official chart among the recorded versions."""
-    minors = {consul_versions.parse_version_number(version)[:2] for version in recorded}
+def _derive_from_schema(recorded: Mapping[str, ChartFacts]) -> Iterator[ChartFacts]:
+    """Yield a stand-in for each chart version that chartgen compiles, unless it is recorded.
+
+    The facts about its templates are those of the previous version. It also keeps the keys of the previous patch.
+    """
     for release in consul_versions.load_supported_versions().values():
-        if consul_versions.parse_version_number(release.control_plane)[:2] not in minors:
-            with consul_versions.use_consul_version(release.name):
-                defaults = _flatten(schema.load_defaults())
-            official = {
-                name: default for name, default in defaults.items() if not is_chartgen_only(tuple(name.split(".")))
-            }
-            yield ChartFacts(release.control_plane, release.version, official)
+        if release.control_plane in recorded:
+            continue
+        with consul_versions.use_consul_version(release.name):
+            defaults = _flatten(schema.load_defaults())
+        official = {name: value for name, value in defaults.items() if not is_chartgen_only(tuple(name.split(".")))}
+        stand_in = ChartFacts(release.control_plane, release.version, official, {}, {})
+        if earlier := [v for v in recorded if parse_version_number(v) < parse_version_number(stand_in.version)]:
+            previous = recorded[max(earlier, key=parse_version_number)]
+            stand_in = stand_in._replace(undocumented=previous.undocumented, strings=previous.strings)
+            if parse_version_number(previous.version)[:2] == parse_version_number(stand_in.version)[:2]:
+                stand_in = stand_in._replace(defaults=previous.defaults | official)
+        yield stand_in
 
 
 def parse_table(text: str) -> list[ChartFacts]:
     """Return the official charts in a table, without the stand-ins."""
     table = json.loads(text)
     versions = [*table["consul"]]
-    charts = [ChartFacts(version, consul, {}) for version, consul in table["consul"].items()]
-    for name, rows in table["defaults"].items():
-        for first, last, default in rows:
-            for chart in charts[versions.index(first) : versions.index(last) + 1]:
-                chart.defaults[name] = default
+    charts = [ChartFacts(version, consul, {}, {}, {}) for version, consul in table["consul"].items()]
+    for field in _KEY_TABLES:
+        for name, rows in table[field].items():
+            for first, last, value in rows:
+                for chart in charts[versions.index(first) : versions.index(last) + 1]:
+                    getattr(chart, field)[name] = value
     return [chart for chart in charts if chart.version not in table["from_schema"]]
 
 
@@ -115,25 +165,26 @@ def format_table(official: Iterable[ChartFacts]) -> str:
     """Return the table as JSON with one line per key. Of two charts with the same version, the later one counts."""
     by_version = {chart.version: chart for chart in official}
     stand_ins = [*_derive_from_schema(by_version)]
-    charts = sorted(
-        [*by_version.values(), *stand_ins], key=lambda chart: consul_versions.parse_version_number(chart.version)
-    )
-    names = sorted({name for chart in charts for name in chart.defaults})
-    lines = ",\n".join(f"  {json.dumps(name)}: {json.dumps([*_find_rows(name, charts)])}" for name in names)
-    return (
-        f'{{\n "consul": {json.dumps({chart.version: chart.consul for chart in charts})},\n'
-        f' "from_schema": {json.dumps([chart.version for chart in stand_ins])},\n'
-        f' "defaults": {{\n{lines}\n }}\n}}\n'
-    )
+    charts = sorted([*by_version.values(), *stand_ins], key=lambda chart: parse_version_number(chart.version))
+    parts = [
+        f' "consul": {json.dumps({chart.version: chart.consul for chart in charts})}',
+        f' "from_schema": {json.dumps([chart.version for chart in stand_ins])}',
+    ]
+    for field in _KEY_TABLES:
+        by_chart = {chart.version: getattr(chart, field) for chart in charts}
+        names = sorted({name for values in by_chart.values() for name in values})
+        lines = ",\n".join(f"  {json.dumps(name)}: {json.dumps([*_find_rows(name, by_chart)])}" for name in names)
+        parts.append(f' "{field}": {{\n{lines}\n }}')
+    return "{\n" + ",\n".join(parts) + "\n}\n"
 
 
-def _find_rows(name: str, charts: Iterable[ChartFacts]) -> Iterator[tuple[str, str, Any]]:
-    """Yield one row for each run of consecutive versions in which a key has the same default."""
+def _find_rows(name: str, by_chart: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, str, Any]]:
+    """Yield one row for each run of consecutive versions in which a key has the same value."""
     # repr() distinguishes true from 1, and an absent key from null
-    for _, group in groupby(charts, lambda chart: name in chart.defaults and repr(chart.defaults[name])):
+    for _, group in groupby(by_chart, lambda version: name in by_chart[version] and repr(by_chart[version][name])):
         run = [*group]
-        if name in run[0].defaults:
-            yield run[0].version, run[-1].version, run[0].defaults[name]
+        if name in by_chart[run[0]]:
+            yield run[0], run[-1], by_chart[run[0]][name]
 
 
 if __name__ == "__main__":

@@ -25,10 +25,32 @@ from chartgen.values.files import cache_pipes, get_display_name, is_empty_pipe
 from chartgen.values.inputs import ValuesArguments
 
 
+def _validate_chart_version(_: click.Context, __: click.Parameter, text: str | None) -> str | None:
+    if text is None:
+        return None
+    # imported lazily: few checks have a chart version
+    from chartgen.schema import version_ranges
+
+    if not version_ranges.is_range(text):
+        raise click.BadParameter(
+            f"{text!r} is not a chart version; expected a version or range, such as 1.6.3 or 1.6.x"
+        )
+    return text
+
+
+_CHART_VERSION = click.option(
+    "--chart-version",
+    metavar="VERSION",
+    callback=_validate_chart_version,
+    help="Check the values against this version of the official chart, such as 1.6.3, or a range, such as 1.6.x.",
+)
+
+
 @command()
 @common.values_options
 @chart_options
 @common.compile_options
+@_CHART_VERSION
 @common.SELECT
 @common.IGNORE
 @common.FAIL_ON
@@ -41,6 +63,7 @@ def check(
     choice: ChartSelection,
     output: Output,
     compiling: common.CompileFlags,
+    chart_version: str | None,
     select: Sequence[str],
     ignore: Sequence[str],
     fail_on: str | None,
@@ -61,6 +84,7 @@ def check(
     \b
       chartgen check values.yaml
       chartgen check .
+      chartgen check --chart-version 1.6.3 values.yaml
       terraform show -json plan.out | chartgen check -
       chartgen check -f base.yaml staging.yaml production.yaml
       chartgen check --ignore server-replicas-even --fail-on warning values.yaml
@@ -72,6 +96,8 @@ def check(
         build_file = common.read_build_file(select, ignore)
         fail_level = "never" if exit_zero else fail_on or build_file.fail_on
         if is_project_run(build_file, inputs, choice, has_paths=bool(paths)):
+            if chart_version is not None:
+                raise click.UsageError("--chart-version requires a values file; chartgen.yaml lists compiled charts.")
             # imported lazily: only chartgen.yaml needs the multi-chart code
             from chartgen.cli import charts
 
@@ -83,7 +109,7 @@ def check(
         with cache_pipes():
             read_build_file = partial(common.read_build_file, select, ignore)
             subjects = check_paths.resolve_paths(paths, inputs, read_build_file, output, skip_others=skip_others)
-            options = Options(**compiling._asdict(), selection=build_file.selection)
+            options = Options(**compiling._asdict(), selection=build_file.selection, chart_version=chart_version)
             findings, finder = [*subjects.findings], TargetFinder(build_file)
             groups = [inputs._replace(files=(*inputs.files, file)) for file in subjects.files] if paths else [inputs]
             for group in groups:

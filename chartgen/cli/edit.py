@@ -132,8 +132,9 @@ def migrate(
 ) -> int:
     """Convert values for an older chart to the current keys.
 
-    With --from, convert the values that this chart version reads, and list the defaults that have changed since. The
-    result may no longer work with that version. Without --from, make only changes that affect no chart version.
+    With --from, convert the values that this chart version reads, and list the keys and defaults that each step of
+    the upgrade path changes. The result may no longer work with that version. Without --from, make only changes that
+    affect no chart version.
 
     Comments and order are preserved. For -, read standard input and write to standard output.
 
@@ -256,7 +257,7 @@ def _edit_files(paths: Sequence[str], edit: FileEditor, output: Output, *, only_
             output.info(f"{prefix}{'would fix' if only_diff else 'fixed'}: {_describe_change(finding)}")
         output.warn(remaining)
         all_fixed += fixed
-        all_remaining += [finding for finding in remaining if finding.code != fixes.UNSAFE_FIX]
+        all_remaining += [finding for finding in remaining if finding.code not in (fixes.UNSAFE_FIX, "upgrade-step")]
     if len(paths) > len(unreadable):
         output.info(
             f"{len(all_fixed)} fixable, {len(all_remaining)} remaining; no files were changed"

@@ -61,6 +61,12 @@ class Options(NamedTuple):
             TargetCandidate(TargetOrigin.FLAG, consul=in_context),
             pinned,
         ]
+        if self.chart_version is not None:
+            # imported lazily: only a pinned chart version needs the table of versions
+            from chartgen.schema.chart_pin import resolve_pin
+
+            pin = resolve_pin(self.chart_version)
+            candidates.append(TargetCandidate(TargetOrigin.CHART_VERSION, pin.name, consul=pin.consul))
         if self.transforms is not None and self.transforms.baseline is not None:
             candidates.append(self.transforms.baseline.helm_release)
         return resolve_target(candidates)

@@ -39,17 +39,31 @@ def compile_sources(loaded: LoadedValues, options: Options) -> Chart:
 
 
 def check(loaded: LoadedValues, options: Options) -> CheckResult:
-    """Compile loaded sources and collect all findings. The result has a chart unless there are errors."""
+    """Compile loaded sources and collect all findings.
+
+    The result has a chart unless there are errors, or the values are for a pinned version of the official chart.
+    """
     target = options.resolve_target(loaded.sources)
     with target.use_consul():
-        merged = values.merge_values(loaded.sources, schema.load_defaults())
-        checked = _validate_values(merged, loaded, options)
-        if has_errors(checked.findings) or loaded.unreadable_paths:
-            # there will be no chart, but one run should report as many errors as possible
-            checked = checked.with_findings(recovery.check_remaining_values(checked, options))
+        if options.chart_version is None:
+            checked = _run_stages(values.merge_values(loaded.sources, schema.load_defaults()), loaded, options)
         else:
-            checked = _build_chart(checked, options)
+            # imported lazily: only a pinned chart version needs the table of versions
+            from chartgen.compiler import official
+
+            checked = official.check_pinned_values(loaded, options, _run_stages)
         return _finalize_result(checked, target, options)
+
+
+def _run_stages(merged: values.MergedValues, loaded: LoadedValues, options: Options) -> CheckResult:
+    """Validate merged values, and build their chart if they have no errors."""
+    checked = _validate_values(merged, loaded, options)
+    if has_errors(checked.findings) or loaded.unreadable_paths:
+        # there will be no chart, but one run should report as many errors as possible
+        checked = checked.with_findings(recovery.check_remaining_values(checked, options))
+    else:
+        checked = _build_chart(checked, options)
+    return checked
 
 
 def _validate_values(merged: values.MergedValues, loaded: LoadedValues, options: Options) -> CheckResult:

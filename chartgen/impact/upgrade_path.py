@@ -35,7 +35,7 @@ def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
     if last < first:
         yield create_advice(_classify_downgrade(first, last), old, old=_format_minor(first), new=_format_minor(last))
     elif first[:2] in _MINOR_VERSIONS and last[:2] in _MINOR_VERSIONS:
-        stops = _find_stops(first, last, enterprise=enterprise)
+        stops = find_stops(first, last, enterprise=enterprise)
         if len(stops) > 1:
             variables = {"old": _format_minor(first), "new": _format_minor(last), "stops": " and ".join(stops[:-1])}
             yield replace(create_advice("skipped-versions", old, **variables), steps=tuple(map(_create_step, stops)))
@@ -50,7 +50,7 @@ def _classify_downgrade(first: Version, last: Version) -> str:
     return "rollback" if documented == _format_minor(last) else "downgrade"
 
 
-def _find_stops(first: Version, last: Version, *, enterprise: bool) -> list[str]:
+def find_stops(first: Version, last: Version, *, enterprise: bool) -> list[str]:
     """Return the versions to upgrade to, in order, ending with the requested one."""
     position, end = _MINOR_VERSIONS.index(first[:2]), _MINOR_VERSIONS.index(last[:2])
     needs_license = enterprise and last[0] >= 2

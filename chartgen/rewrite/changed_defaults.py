@@ -10,16 +10,12 @@ from chartgen.compiler.options import Options
 from chartgen.findings import Finding, Hint, KeyPath, flatten_findings, format_path
 from chartgen.findings.hints import Edit
 from chartgen.schema import chart_versions, consul_versions, removed
+from chartgen.schema.chart_versions import is_in_use, resolve_value
 from chartgen.values import merging, source, tree
 from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
 
-_EMPTY: tuple[Any, ...] = (None, "", [], {})
 _INJECTOR = ("connectInject", "enabled")
-# the boolean that "-" inherits from, where it is not global.enabled
-_INHERITS_FROM: Mapping[KeyPath, KeyPath] = {
-    ("dns", "enableRedirection"): ("connectInject", "transparentProxy", "defaultEnabled")
-}
 _MAX_LISTED = 8
 _MAX_CHANGE_LENGTH = 60
 
@@ -44,10 +40,10 @@ def find_default_changes(sources: Sequence[Source], old_user: Mapping[str, Any],
     _, user, new = values.merge_values(sources, schema.load_defaults())
     old = merging.apply_defaults(user, chart_versions.get_default((), version))
     errors = _list_errors(sources)
-    for key in _list_keys():
-        if not chart_versions.has_key(key, version) or not _is_in_use(key, old):
+    for key in list_keys():
+        if not chart_versions.has_key(key, version) or not is_in_use(key, old):
             continue
-        before, after = _resolve_value(key, old), _resolve_value(key, new)
+        before, after = resolve_value(key, old), resolve_value(key, new)
         if tree.is_identical(before, after) or removed.is_needed_by_removed(key, old_user):
             continue
         message = f"the default of {format_path(key)} has changed since chart {version}"
@@ -66,8 +62,8 @@ def summarize_unset_defaults(user: Mapping[str, Any]) -> Iterator[Finding]:
     """
     effective = merging.apply_defaults(user, schema.load_defaults())
     changed = {}
-    for key in _list_keys():
-        is_relied_on = not tree.has_path(user, key) and _is_in_use(key, effective)
+    for key in list_keys():
+        is_relied_on = not tree.has_path(user, key) and is_in_use(key, effective)
         if is_relied_on and (versions := chart_versions.list_affected_versions(key, schema.index_defaults()[key], key)):
             changed[key] = versions[-1]
     if changed:
@@ -93,30 +89,10 @@ def _format_changes(changed: Mapping[KeyPath, str]) -> str:
     return listed + (f" and {len(changed) - _MAX_LISTED} more" if len(changed) > _MAX_LISTED else "")
 
 
-def _list_keys() -> list[KeyPath]:
+def list_keys() -> list[KeyPath]:
     """Return the current chart's keys except the images, which every upgrade is meant to change."""
     keys = dict.fromkeys(map(find_chart_key, tree.collect_leaves(schema.load_defaults())))
     return [key for key in keys if format_path(key) not in schema.list_paths_referencing("imageReference")]
-
-
-def _is_in_use(key: KeyPath, effective: Mapping[str, Any]) -> bool:
-    """Return whether all components and features that a key belongs to are enabled."""
-    toggles = [(*section, "enabled") for section in tree.iter_ancestors(key[:-1]) if section != ("global",)]
-    if "consulNamespaces" in key:
-        toggles.append(("global", "enableConsulNamespaces"))
-    return all(
-        _resolve_value(toggle, effective) for toggle in toggles if toggle != key and tree.has_path(effective, toggle)
-    )
-
-
-def _resolve_value(key: KeyPath, effective: Mapping[str, Any]) -> Any:
-    """Return a value as templates treat it: `"-"` inherits another boolean, and all empty values are alike."""
-    value = tree.get_value(effective, key)
-    if value == "-":
-        value = tree.get_value(effective, _INHERITS_FROM.get(key, ("global", "enabled")))
-    if isinstance(value, Mapping):
-        value = {path: leaf for path, leaf in tree.collect_leaves(value).items() if leaf not in _EMPTY}
-    return None if value in _EMPTY else value
 
 
 def _suggest_old_default(

@@ -17,7 +17,7 @@ from chartgen.compiler import checks, pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify
 from chartgen.findings import Finding, Fix, KeyPath, Rejected, Span, flatten_findings, format_path, truncate_text
-from chartgen.rewrite import changed_defaults, safety, yaml_edits
+from chartgen.rewrite import changed_defaults, safety, upgrade_steps, yaml_edits
 from chartgen.rewrite.safety import ReleaseContext
 from chartgen.schema import chart_versions, consul_versions, removed
 from chartgen.secrets.redact import redact, redact_lines
@@ -220,7 +220,8 @@ def migrate_text(
             resolved,
             (*remaining, *changed_defaults.summarize_unset_defaults(values.merge_sources(sources))),
         )
-    return new_text, resolved, (*remaining, *changed_defaults.find_default_changes(sources, old_user, since))
+    defaults = changed_defaults.find_default_changes(sources, old_user, since)
+    return new_text, resolved, (*remaining, *defaults, *upgrade_steps.describe_upgrade_steps(old_user, since))
 
 
 def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) -> Iterator[Finding]:

@@ -14,6 +14,22 @@ from chartgen.findings import KeyPath
 from chartgen.schema import consul_versions
 from chartgen.values import tree
 
+# the values that no official chart has
+CHARTGEN_ONLY_PATHS = (
+    ("pods",),
+    ("global", "crds", "existing"),
+    ("global", "metrics", "podMonitors"),
+    ("global", "networkPolicies"),
+    ("ingressGateways", "defaults", "autoscaling"),
+    ("meshGateway", "autoscaling"),
+    ("terminatingGateways", "defaults", "autoscaling"),
+)
+_EMPTY: tuple[Any, ...] = (None, "", [], {})
+# the boolean that "-" inherits from, where it is not global.enabled
+_INHERITS_FROM: Mapping[KeyPath, KeyPath] = {
+    ("dns", "enableRedirection"): ("connectInject", "transparentProxy", "defaultEnabled")
+}
+
 
 @cache
 def list_versions() -> tuple[str, ...]:
@@ -57,12 +73,37 @@ def list_versions_with(path: KeyPath) -> list[str]:
     return [*_load_history(path)]
 
 
+def reads_key(path: KeyPath, version: str) -> bool:
+    """Return whether a chart version reads a key, even if its values.yaml does not list it."""
+    return has_key(path, version) or version in _load_history(path, "undocumented")
+
+
+def list_versions_reading(path: KeyPath) -> list[str]:
+    """Return the chart versions that read a key, lowest first."""
+    return [version for version in list_versions() if reads_key(path, version)]
+
+
+def list_keys(section: KeyPath) -> list[str]:
+    """Return the keys that any version has in a section."""
+    return _index_children().get(section, [])
+
+
+def requires_string(path: KeyPath, version: str) -> bool:
+    """Return whether the templates of a chart version fail if a key holds a map or a list."""
+    return version in _load_history(path, "strings")
+
+
+def is_chartgen_only(path: KeyPath) -> bool:
+    """Return whether a value exists only in chartgen."""
+    return any(path[: len(own)] == own for own in CHARTGEN_ONLY_PATHS)
+
+
 def get_default(path: KeyPath, version: str) -> Any:
     """Return the default of a key or a whole section in a chart version, or None if that version lacks the key."""
     default = _load_history(path).get(version)
     if path and default != {}:
         return default
-    children = ((*path, key) for key in _index_children().get(path, ()))
+    children = ((*path, key) for key in list_keys(path))
     return {child[-1]: get_default(child, version) for child in children if has_key(child, version)}
 
 
@@ -84,13 +125,35 @@ def list_affected_versions(path: KeyPath, value: Any, key: KeyPath, since: str |
     ]
 
 
+def is_in_use(key: KeyPath, effective: Mapping[str, Any]) -> bool:
+    """Return whether all components and features that a key belongs to are enabled."""
+    toggles = [(*section, "enabled") for section in tree.iter_ancestors(key[:-1]) if section != ("global",)]
+    if "consulNamespaces" in key:
+        toggles.append(("global", "enableConsulNamespaces"))
+    return all(
+        resolve_value(toggle, effective) for toggle in toggles if toggle != key and tree.has_path(effective, toggle)
+    )
+
+
+def resolve_value(key: KeyPath, effective: Mapping[str, Any]) -> Any:
+    """Return a value as templates treat it: `"-"` inherits another boolean, and all empty values are alike."""
+    value = tree.get_value(effective, key)
+    if value == "-":
+        value = tree.get_value(effective, _INHERITS_FROM.get(key, ("global", "enabled")))
+    if isinstance(value, Mapping):
+        value = {path: leaf for path, leaf in tree.collect_leaves(value).items() if leaf not in _EMPTY}
+    return None if value in _EMPTY else value
+
+
 @cache
-def _load_history(path: KeyPath) -> Mapping[str, Any]:
-    """Return a key's default by chart version. A map's default is `{}`, because its keys have their own rows."""
+def _load_history(path: KeyPath, table: str = "defaults") -> Mapping[str, Any]:
+    """Return a key's entry by chart version. A map's default is `{}`, because its keys have their own rows."""
     versions = list_versions()
+    # a key with a dot is not the nested key of the same spelling
+    name = "" if any("." in str(key) for key in path) else ".".join(map(str, path))
     return {
         version: default
-        for first, last, default in bundle.load_table("chart_versions")["defaults"].get(".".join(map(str, path)), ())
+        for first, last, default in bundle.load_table("chart_versions")[table].get(name, ())
         for version in versions[versions.index(first) : versions.index(last) + 1]
     }
 

@@ -20,6 +20,7 @@ class TargetOrigin(Enum):
     """Where a part of the target comes from, in order of precedence. The values appear in JSON output."""
 
     FLAG = "flag"
+    CHART_VERSION = "chart-version"
     BUILD_FILE = "chartgen.yaml"
     DEPLOYMENT = "deployment"
     PINNED_IMAGES = "pinned-images"

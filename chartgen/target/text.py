@@ -9,6 +9,7 @@ from chartgen.target import Target, TargetOrigin, TargetPart
 _NAMED_PARTS: tuple[TargetPart, ...] = ("consul", "release", "namespace")
 _NOUNS = {"consul": "Consul", "release": "release", "namespace": "namespace"}
 _REASONS = {
+    TargetOrigin.CHART_VERSION: "from the pinned chart version",
     TargetOrigin.BUILD_FILE: "from chartgen.yaml",
     TargetOrigin.DEPLOYMENT: "from the deployment",
     TargetOrigin.PINNED_IMAGES: "from pinned images",

@@ -8,12 +8,13 @@ import pytest
 
 from chartgen import compile, schema
 from chartgen.schema import consul_versions
+from chartgen.schema.chart_versions import is_chartgen_only
 from chartgen.values import tree
 from tests.support import answering_chart
 from tools.official import defaults as settings
 from tools.official import report
 from tools.official.objects import NAMESPACE, RELEASE, OfficialChart, run_trials
-from tools.official.trials import DEFAULTS, Trial, compile_trial, generate_trials, is_chartgen_only
+from tools.official.trials import DEFAULTS, Trial, compile_trial, generate_trials
 
 IMAGES = {
     "image": "hashicorp/consul:2.2.0",

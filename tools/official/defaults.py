@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 from chartgen import Rejected, compile, schema
 from chartgen.findings import KeyPath, format_path
 from chartgen.schema import nodes, removed
+from chartgen.schema.chart_versions import is_chartgen_only
 from chartgen.values import tree
-from tools.official.trials import is_chartgen_only
 
 IMAGES = (("global", "image"), ("global", "imageK8S"), ("global", "imageConsulDataplane"))
 

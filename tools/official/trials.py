@@ -11,18 +11,10 @@ from chartgen.explain.affected_objects import iter_alternative_values
 from chartgen.findings import Finding, Hint, KeyPath, flatten_findings, format_path
 from chartgen.findings.hints import REMOVED, Edit
 from chartgen.schema import consul_versions
+from chartgen.schema.chart_versions import is_chartgen_only
 from chartgen.values import source, tree
 
 # values that only chartgen has
-CHARTGEN_ONLY_PATHS = (
-    ("pods",),
-    ("global", "crds", "existing"),
-    ("global", "metrics", "podMonitors"),
-    ("global", "networkPolicies"),
-    ("ingressGateways", "defaults", "autoscaling"),
-    ("meshGateway", "autoscaling"),
-    ("terminatingGateways", "defaults", "autoscaling"),
-)
 DEFAULTS = "the defaults"
 # how many alternatives are tried for each value
 _MAX_ALTERNATIVES = 2
@@ -48,11 +40,6 @@ def generate_trials(files: Sequence[str] = ()) -> Iterator[Trial]:
         if not is_chartgen_only(path) and not (isinstance(default, Mapping) and default):
             for value in [*iter_alternative_values(defaults, path)][:_MAX_ALTERNATIVES]:
                 yield Trial(format_path(path), tree.replace_value({}, path, value), path)
-
-
-def is_chartgen_only(path: KeyPath) -> bool:
-    """Return whether a value exists only in chartgen."""
-    return any(path[: len(own)] == own for own in CHARTGEN_ONLY_PATHS)
 
 
 def compile_trial(trial: Trial, images: Mapping[str, Any], release: str) -> tuple[Mapping[str, Any], Chart | None]:

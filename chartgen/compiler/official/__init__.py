@@ -1,0 +1,49 @@
+"""Check values against a pinned version of the official chart, which chartgen need not be able to compile.
+
+`keys` validates the keys with the table of chart versions, and separates the values that chartgen's schema describes.
+The normal stages check those values over the pinned chart's defaults. `relevance` then keeps the findings that apply
+to the pinned chart, and `notes` and `upgrades` report on the version itself.
+"""
+
+from collections.abc import Callable
+from typing import Any
+
+from chartgen import schema, values
+from chartgen.compiler.checks import CheckResult
+from chartgen.compiler.official import keys, notes, relevance, upgrades
+from chartgen.compiler.options import Options
+from chartgen.schema import chart_pin, chart_versions, consul_versions
+from chartgen.schema.chart_pin import ChartPin
+from chartgen.values import MergedValues, merging, tree
+from chartgen.values.inputs import LoadedValues
+
+
+def check_pinned_values(
+    loaded: LoadedValues, options: Options, run_stages: Callable[[MergedValues, LoadedValues, Options], CheckResult]
+) -> CheckResult:
+    """Check values for the chart version in the options. The result has findings, but never a chart."""
+    pin = chart_pin.resolve_pin(options.chart_version or "")
+    user = values.merge_sources(loaded.sources)
+    with consul_versions.use_consul_version(pin.nearest_supported.name, explicit=False):
+        described, key_findings = keys.check_keys(user, loaded.sources, pin)
+        merged = MergedValues(loaded.sources, described, merging.apply_defaults(described, _load_defaults(pin)))
+        checked = run_stages(merged, loaded, options)
+        findings = relevance.select_findings(checked.findings, user, pin, read_errors=loaded.findings)
+    if all(finding.about != "other file" for finding in findings):
+        spans = (options.chart_version_span,) if options.chart_version_span else ()
+        findings = [*key_findings, *findings, *notes.explain_pin(pin, spans)]
+        if checked.is_readable:
+            findings += upgrades.report_outdated_chart(pin, checked, spans)
+    # errors that became warnings can now be ignored, and secrets must be redacted in all values
+    expanded = checked.expanded._replace(user=merging.merge_layers(user, checked.expanded.user))
+    return checked._replace(findings=checked.filter_findings(findings), expanded=expanded, chart=None)
+
+
+def _load_defaults(pin: ChartPin) -> dict[str, Any]:
+    """Return the schema's defaults, replaced by the pinned chart's for the keys that both have."""
+    defaults = schema.load_defaults()
+    for path, default in tree.collect_leaves(chart_versions.get_default((), pin.version)).items():
+        is_section = tree.has_path(schema.load_sections(), path)
+        if path in schema.index_defaults() and not is_section and not schema.find_unsupported_section(path):
+            defaults = tree.replace_value(defaults, path, default)
+    return defaults

@@ -1,0 +1,188 @@
+"""Validate keys against a pinned chart version, and the types that chartgen's schema cannot validate for it."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from chartgen import schema
+from chartgen.findings import Finding, Hint, KeyPath, format_path, limit_findings, truncate_text
+from chartgen.findings.hints import remove
+from chartgen.schema import chart_versions, nodes, removed, suggest
+from chartgen.schema.chart_pin import ChartPin
+from chartgen.schema.consul_versions import parse_version_number
+from chartgen.schema.describe import format_with_type
+from chartgen.validation import validator
+from chartgen.values import merging, tree
+from chartgen.values.source import Source
+
+_GATEWAY_LISTS = (("ingressGateways", "gateways"), ("terminatingGateways", "gateways"))
+# the chart passes these maps to Kubernetes, so their defaults do not limit their keys
+_OPEN_MAPS = ("resources", "securityContext")
+_MAX_LISTED_KEYS = 12
+
+
+def check_keys(
+    user: Mapping[str, Any], sources: Sequence[Source], pin: ChartPin
+) -> tuple[Mapping[str, Any], list[Finding]]:
+    """Return the values that are left for the schema to validate, and the findings about all others."""
+    effective = merging.apply_defaults(user, chart_versions.get_default((), pin.version))
+    described, findings = user, []
+    for path, finding in _check_section(user, (), effective, pin):
+        described = tree.remove_value(described, path)
+        findings += [validator.locate_finding(finding, sources)] if finding else []
+    return described, limit_findings(findings)
+
+
+def get_table_path(path: KeyPath) -> KeyPath:
+    """Return the path under which a key is recorded. A gateway has the keys of its section's `defaults`."""
+    return (path[0], "defaults", *path[3:]) if path[:2] in _GATEWAY_LISTS and len(path) > 2 else path
+
+
+def is_in_chart(path: KeyPath, pin: ChartPin) -> bool:
+    """Return false for a key that only chartgen or other chart versions have, and for the keys below it."""
+    key = get_table_path(path)
+    return not chart_versions.is_chartgen_only(key) and not any(
+        _is_section(ancestor[:-1], pin) and chart_versions.list_versions_reading(ancestor) and not pin.reads(ancestor)
+        for ancestor in tree.iter_ancestors(key)
+    )
+
+
+def suggest_key(path: KeyPath, pin: ChartPin) -> str:
+    """Return the hint for an unknown key, based on the keys of its section in the pinned chart."""
+    siblings = _list_keys(get_table_path(path)[:-1], pin)
+    if closest := suggest.find_closest(str(path[-1]), siblings):
+        return f"did you mean {format_path((*path[:-1], closest))}?"
+    return f"available keys: {', '.join(siblings)}" if 0 < len(siblings) <= _MAX_LISTED_KEYS else ""
+
+
+def _check_section(
+    section: Mapping[str, Any], parent: KeyPath, effective: Mapping[str, Any], pin: ChartPin
+) -> Iterator[tuple[KeyPath, Finding | None]]:
+    """Yield the path of each value that the schema must not validate, with its finding if it has one."""
+    for name, value in section.items():
+        path = (*parent, name)
+        key = get_table_path(path)
+        if chart_versions.is_chartgen_only(key):
+            yield path, _report_chartgen_only(path)
+        elif not pin.reads(key):
+            if versions := chart_versions.list_versions_reading(key):
+                yield path, _report_other_version(path, versions, pin)
+            elif not _is_described(key[:-1]):
+                yield path, _report_unknown_key(path, pin)
+        elif path in _GATEWAY_LISTS and isinstance(value, list):
+            for index, gateway in enumerate(value):
+                if isinstance(gateway, Mapping):
+                    yield from _check_section(gateway, (*path, index), effective, pin)
+        else:
+            yield from _check_value(value, path, effective, pin)
+
+
+def _check_value(
+    value: Any, path: KeyPath, effective: Mapping[str, Any], pin: ChartPin
+) -> Iterator[tuple[KeyPath, Finding | None]]:
+    key = get_table_path(path)
+    if isinstance(value, Mapping) and _is_section(key, pin):
+        yield from _check_section(value, path, effective, pin)
+        if not _is_described(key):
+            yield path, None
+    elif all(chart_versions.requires_string(key, version) for version in pin.candidates):
+        if value and isinstance(value, (Mapping, list)):
+            yield path, _report_non_string(path, value, effective, pin)
+        elif not _is_described(key) or (isinstance(value, str) and not _accepts_strings(key)):
+            yield path, None
+    elif not _is_described(key) or (tree.has_path(schema.load_sections(), key) and not _is_section(key, pin)):
+        yield path, _check_type(path, value, pin)
+
+
+def _list_keys(section: KeyPath, pin: ChartPin) -> list[str]:
+    return [name for name in chart_versions.list_keys(section) if pin.reads((*section, name))]
+
+
+def _is_section(key: KeyPath, pin: ChartPin) -> bool:
+    """Return whether a key holds a map with fixed keys in the pinned chart."""
+    if key and (key[-1] in _OPEN_MAPS or (_is_described(key) and not tree.has_path(schema.load_sections(), key))):
+        return False
+    children = [(*key, name) for name in chart_versions.list_keys(key)]
+    return any(chart_versions.has_key(child, version) for child in children for version in pin.candidates)
+
+
+def _is_described(key: KeyPath) -> bool:
+    """Return whether chartgen's schema has a key and supports all its values."""
+    return not key or (nodes.find_node(key) is not None and schema.find_unsupported_section(key) is None)
+
+
+def _accepts_strings(key: KeyPath) -> bool:
+    types = nodes.get_types(nodes.get_keywords(key))
+    return not types or "string" in types
+
+
+def _check_type(path: KeyPath, value: Any, pin: ChartPin) -> Finding | None:
+    """Compare a value with the type of its default. Values that Helm treats alike pass, such as `1` and `"1"`."""
+    key = get_table_path(path)
+    default = chart_versions.get_default(key, pin.version)
+    if value is None or value == "-":
+        return None
+    if _is_section(key, pin):
+        expected, is_valid = "a map", False
+    elif isinstance(default, bool):
+        expected, is_valid = "a boolean", isinstance(value, bool) or value == "true"
+    elif isinstance(default, int):
+        expected, is_valid = "an integer", str(value).removeprefix("-").isdecimal()
+    elif isinstance(default, list):
+        expected, is_valid = "a list", isinstance(value, list) or not value
+    else:
+        return None
+    message = f"{format_path(path)} has the wrong type"
+    finding = Finding("wrong-type", message, path=path, found=format_with_type(value), expected=expected)
+    return None if is_valid else finding
+
+
+def _report_non_string(path: KeyPath, value: Any, effective: Mapping[str, Any], pin: ChartPin) -> Finding:
+    """Report plain YAML where only chartgen accepts it. The chart does not read the values of disabled components."""
+    finding = Finding(
+        "wrong-type",
+        f"{format_path(path)} must be a string in chart {pin.name}",
+        path=path,
+        found="a list" if isinstance(value, list) else "a map",
+        expected="a string",
+        hint=f"use a block scalar: write `{path[-1]}: |` and indent the content below it",
+    )
+    return finding if chart_versions.is_in_use(path, effective) else replace(finding, weight="unwise")
+
+
+def _report_chartgen_only(path: KeyPath) -> Finding:
+    message = f"the official chart ignores {format_path(path)}; only charts that chartgen compiles have this key"
+    hint = remove(path).with_text("remove it, or deploy a chart from `chartgen build`")
+    return Finding("key-not-in-chart", message, path=path, hint=hint)
+
+
+def _report_unknown_key(path: KeyPath, pin: ChartPin) -> Finding:
+    return Finding(
+        "unknown-key",
+        f"unknown key {format_path(path)}",
+        path=path,
+        found=truncate_text(str(path[-1])),
+        expected=f"a key under {format_path(path[:-1])}",
+        hint=suggest_key(path, pin),
+    )
+
+
+def _report_other_version(path: KeyPath, versions: Sequence[str], pin: ChartPin) -> Finding:
+    """Report a key that only other chart versions read: the next one that does, or else the last."""
+    pinned = f"you pin {pin.text}" + (f", which resolves to {pin.version}" if pin.resolution == "range" else "")
+    later = [version for version in versions if parse_version_number(version) > parse_version_number(pin.version)]
+    if later:
+        message = f"{format_path(path)} needs chart {later[0]}; {pinned}"
+        hint: str = remove(path).with_text(f"upgrade the chart to {later[0]}, or remove the key: it has no effect")
+        return Finding("key-not-in-chart", message, path=path, hint=hint)
+    message = f"{format_path(path)} was removed after chart {versions[-1]}; {pinned}"
+    return Finding("removed-value", message, path=path, hint=describe_replacement(get_table_path(path), pin))
+
+
+def describe_replacement(key: KeyPath, pin: ChartPin) -> Hint:
+    """Say what to do about a removed key in the pinned chart."""
+    removal = removed.find_removal(key)
+    if removal is None or (removal.to and not pin.reads(removal.to)):
+        return Hint("remove it")
+    advice = removal.advice or f"set {format_path((*removal.to, *key[len(removal.path) :]))}"
+    return Hint(f"{removal.why}; {advice}")

@@ -1,0 +1,154 @@
+"""Decide which findings of the normal stages apply to a pinned version of the official chart, and how certainly."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import reduce
+from operator import or_
+from typing import Any
+
+from chartgen import rules
+from chartgen.compiler.official import keys
+from chartgen.findings import Finding, Hint, KeyPath
+from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to, set_to_choice
+from chartgen.schema import chart_versions
+from chartgen.schema.chart_pin import ChartPin
+from chartgen.values import tree
+
+# for older charts, only keys and types are checked
+FIRST_CHART_WITH_RULES = "0.33.0"
+# limits of chartgen's own charts; `upgrades` reports the vulnerabilities
+_NEVER_RELEVANT = ("not-built-yet", "release-too-large", "template-error", "known-hole")
+# these compare images with the chart that chartgen compiles
+_IMAGE_CODES = ("images-of-other-releases", "injector-of-newer-release", "control-plane-without-commands")
+# the findings about objects that follow from a value alone, whichever templates write it
+_PORTABLE_OBJECT_CODES = ("refused-by-kubernetes", "dropped-by-kubernetes", "name-too-long")
+_STRUCTURE_CODES = ("not-a-list", "section-not-a-map")
+# the rules about behavior that older charts do not have, by the first chart version that has it
+_RULES_BY_FIRST_CHART = {
+    # components log in to Consul with an auth method
+    "0.42.0": ("agents-without-login", "secondary-without-auth-method-host", "shared-servers-with-one-name"),
+    # Consul Dataplane replaces client agents, and components connect to the servers directly
+    "1.0.0": (
+        "peering-without-tls",
+        "peering-without-mesh-gateway",
+        "external-hosts-only-first",
+        "external-hosts-empty-elsewhere",
+        "external-tls-without-server-name",
+        "sidecar-listeners-on-one-port",
+        "dns-redirection-without-dns",
+        "injector-budget-blocks",
+    ),
+    # the injector manages API gateways
+    "1.2.0": ("tcp-route-without-definition", "definitions-of-openshift"),
+    "1.9.0": ("consul-gateway-api-without-definitions",),
+}
+_FIRST_CHARTS = {code: version for version, codes in _RULES_BY_FIRST_CHART.items() for code in codes}
+
+
+def select_findings(
+    findings: Iterable[Finding], user: Mapping[str, Any], pin: ChartPin, *, read_errors: Sequence[Finding]
+) -> list[Finding]:
+    """Return the findings that apply to the pinned chart. Those that may not hold for it become warnings."""
+    read_codes = {finding.code for finding in read_errors}
+    selected = []
+    for finding in findings:
+        if finding.code in read_codes or _is_about_input(finding):
+            selected.append(finding)
+        elif _is_about_structure(finding):
+            selected.append(_adapt_structure_finding(finding, pin))
+        elif _is_relevant(finding, user, pin):
+            adapted = _restrict_hint(finding, pin)
+            selected.append(adapted if pin.is_compiled else _downgrade(adapted, pin))
+    return selected
+
+
+def _is_about_input(finding: Finding) -> bool:
+    """Return whether a finding is about the files or flags, so that the chart version does not matter."""
+    if finding.code in _NEVER_RELEVANT or finding.about == "object":
+        return False
+    return not finding.path or finding.about in ("setup", "whole text", "other file")
+
+
+def _is_about_structure(finding: Finding) -> bool:
+    """Return whether a finding is about the chart's keys and types. Agent options depend on the Consul version."""
+    is_structural = finding.about in ("key", "type", "entry") or finding.code in _STRUCTURE_CODES
+    return is_structural and "extraConfig" not in finding.path[:-1]
+
+
+def _adapt_structure_finding(finding: Finding, pin: ChartPin) -> Finding:
+    if finding.code != "unknown-key":
+        return _downgrade(finding, pin) if pin.is_before(FIRST_CHART_WITH_RULES) else finding
+    targets = [finding.meant, *(edit.path for edits in _get_alternatives(finding) for edit in edits)]
+    is_misleading = not all(keys.is_in_chart(target, pin) for target in targets)
+    # without a target, the hint lists the keys of the current chart
+    if is_misleading or not any(targets):
+        hint = keys.suggest_key(finding.path, pin) or ("" if is_misleading else finding.hint)
+        finding = replace(finding, hint=hint, fix=None, meant=())
+    return _downgrade(finding, pin) if pin.resolution == "newer" else finding
+
+
+def _is_relevant(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
+    """Return whether a finding of a rule or manifest check can be true of the pinned chart."""
+    if finding.code in _NEVER_RELEVANT or not keys.is_in_chart(finding.path, pin):
+        return False
+    if finding.code == "incompatible-image":
+        # the flags that containers get change between patch versions
+        return pin.is_compiled and pin.version == pin.nearest_supported.control_plane
+    if finding.code in _IMAGE_CODES:
+        return pin.is_compiled and _is_changed(finding.path, user, pin)
+    kind = rules.list_finding_kinds().get(finding.code, finding.kind)
+    if kind.about == "no effect" and not _is_changed(finding.path, user, pin):
+        return False
+    return pin.is_compiled or _may_hold(finding, user, pin)
+
+
+def _may_hold(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
+    """Return whether a finding may hold for a chart that chartgen does not compile."""
+    is_rule = finding.code in rules.rules_by_code() or finding.code in _FIRST_CHARTS
+    if finding.about == "object":
+        return finding.code in _PORTABLE_OBJECT_CODES and _is_changed(finding.path, user, pin)
+    if not is_rule:
+        return True
+    if pin.resolution == "unknown" or pin.is_before(_FIRST_CHARTS.get(finding.code, FIRST_CHART_WITH_RULES)):
+        return False
+    # a rule that only a newer key can satisfy is about a newer feature
+    return bool(finding.spans) and (not _get_alternatives(finding) or bool(_list_usable_alternatives(finding, pin)))
+
+
+def _is_changed(path: KeyPath, user: Mapping[str, Any], pin: ChartPin) -> bool:
+    """Return whether the user sets a value to something other than its default in the pinned chart."""
+    leaves = tree.collect_leaves(tree.get_value(user, path), path)
+    defaults = chart_versions.get_default((), pin.version)
+    return any(value is not None and value != tree.get_value(defaults, leaf) for leaf, value in leaves.items())
+
+
+def _get_alternatives(finding: Finding) -> Sequence[tuple[Edit, ...]]:
+    return finding.hint.alternatives if isinstance(finding.hint, Hint) else ()
+
+
+def _list_usable_alternatives(finding: Finding, pin: ChartPin) -> list[tuple[Edit, ...]]:
+    return [edits for edits in _get_alternatives(finding) if all(keys.is_in_chart(edit.path, pin) for edit in edits)]
+
+
+def _restrict_hint(finding: Finding, pin: ChartPin) -> Finding:
+    """Remove the alternatives from a hint that need a key that the pinned chart lacks."""
+    usable = _list_usable_alternatives(finding, pin)
+    if len(usable) == len(_get_alternatives(finding)):
+        return finding
+    hints = [combine_hints(*map(_describe_edit, edits)) for edits in usable]
+    return replace(finding, hint=reduce(or_, hints) if hints else "", fix=None)
+
+
+def _describe_edit(edit: Edit) -> Hint:
+    if edit.value == REMOVED:
+        return remove(edit.path)
+    return set_to_choice(edit.path, edit.value) if edit.is_example else set_to(edit.path, edit.value)
+
+
+def _downgrade(finding: Finding, pin: ChartPin) -> Finding:
+    """Turn an error into a warning that says why it is one."""
+    if finding.weight not in ("refused", "harmful"):
+        return finding
+    message = f"{finding.message} (not verified for chart {pin.name})"
+    parts = tuple(_downgrade(part, pin) for part in finding.parts)
+    return replace(finding, message=message, weight="unwise", parts=parts, fix=None)

@@ -1,0 +1,133 @@
+"""Report the known vulnerabilities of a pinned chart version, and its upgrade path."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from chartgen import bundle
+from chartgen.compiler.checks import CheckResult
+from chartgen.findings import Finding, Span
+from chartgen.impact import upgrade_path
+from chartgen.kubernetes import image_name
+from chartgen.rules import image_versions
+from chartgen.rules.image_versions import UNKNOWN_VERSION, parse_minor_version
+from chartgen.schema import chart_versions
+from chartgen.schema.chart_pin import ChartPin
+from chartgen.schema.consul_versions import parse_version_number
+from chartgen.values import tree
+
+_CONTROL_PLANE, _DATAPLANE = "global.imageK8S", "global.imageConsulDataplane"
+
+
+def find_upgrade_path(version: str, *, enterprise: bool = False) -> list[str]:
+    """Return the chart versions to install, in order, to get from a recorded version to the newest."""
+    versions = chart_versions.list_versions()
+    later = [other for other in versions if parse_version_number(other) > parse_version_number(version)]
+    newest_by_consul = {_get_consul_minor(other): other for other in later}
+    stops = upgrade_path.find_stops(_get_consul_minor(version), _get_consul_minor(versions[-1]), enterprise=enterprise)
+    minors = [minor for minor in map(parse_minor_version, stops) if minor in newest_by_consul]
+    return [newest_by_consul[minor] for minor in minors] or later[-1:]
+
+
+def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span, ...]) -> Iterator[Finding]:
+    """Yield one finding if the images in use have known vulnerabilities or a newer chart exists."""
+    if pin.resolution in ("newer", "unknown"):
+        return
+    effective = checked.merged.effective
+    images = {key: str(_get_value(effective, key)) for key in _list_image_keys(effective, pin)}
+    unassessed = [
+        key
+        for key, image in images.items()
+        if tuple(key.split(".")) in checked.invalid_paths or not _has_version(image)
+    ]
+    assessed = {key: image for key, image in images.items() if key not in unassessed}
+    vulnerabilities = _find_vulnerabilities(assessed, effective)
+    path = find_upgrade_path(pin.version, enterprise=any(map(image_versions.is_enterprise, images.values())))
+    if not vulnerabilities and not path:
+        return
+    defaults = chart_versions.get_default((), pin.version)
+    overridden = [key for key, image in images.items() if image != _get_value(defaults, key)]
+    yield Finding(
+        "chart-outdated",
+        ". ".join([_summarize(pin, vulnerabilities), *_list_limits(pin, unassessed)]),
+        "unwise" if vulnerabilities else "note",
+        spans=spans,
+        found=_list_by_image(assessed, vulnerabilities),
+        hint=_suggest_upgrade(pin, path, overridden),
+    )
+
+
+def _get_consul_minor(version: str) -> tuple[int, int]:
+    return parse_minor_version(chart_versions.get_consul_version(version))
+
+
+def _get_value(values: Mapping[str, Any], key: str) -> Any:
+    return tree.get_value(values, key.split("."))
+
+
+def _is_enabled(effective: Mapping[str, Any], key: str) -> bool:
+    return bool(chart_versions.resolve_value(tuple(key.split(".")), effective))
+
+
+def _has_version(image: str) -> bool:
+    is_consul_image = image_versions.find_kind(image) is not None
+    return is_consul_image and parse_minor_version(image_name.get_tag(image)) != UNKNOWN_VERSION
+
+
+def _list_image_keys(effective: Mapping[str, Any], pin: ChartPin) -> list[str]:
+    """Return the keys of the images that the release runs."""
+    agents = [
+        f"{section}.image" if _get_value(effective, f"{section}.image") else "global.image"
+        for section in ("server", "client")
+        if _is_enabled(effective, f"{section}.enabled")
+    ]
+    dataplane = [_DATAPLANE] if _is_enabled(effective, "connectInject.enabled") else []
+    return [key for key in dict.fromkeys([*agents, _CONTROL_PLANE, *dataplane]) if pin.reads(tuple(key.split(".")))]
+
+
+def _find_vulnerabilities(images: Mapping[str, str], effective: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
+    """Return the vulnerabilities that apply to the values by CVE ID, most severe first."""
+    rows = [
+        (cve, vulnerability)
+        for image in images.values()
+        for cve, vulnerability in image_versions.find_vulnerabilities(image).items()
+        if all(_is_enabled(effective, key) for key in vulnerability.get("when", ()))
+    ]
+    return dict(sorted(rows, key=lambda row: -row[1].get("cvss", 0)))
+
+
+def _summarize(pin: ChartPin, vulnerabilities: Mapping[str, Mapping[str, Any]]) -> str:
+    if not vulnerabilities:
+        return f"chart {pin.name} is not the latest; no known vulnerability applies to these values"
+    (cve, worst), count = next(iter(vulnerabilities.items())), len(vulnerabilities)
+    summary = "a known vulnerability:" if count == 1 else f"{count} known vulnerabilities. The most severe is"
+    return f"with these values, chart {pin.name} runs images with {summary} {cve} ({worst['what']})"
+
+
+def _list_by_image(images: Mapping[str, str], vulnerabilities: Mapping[str, Any]) -> str:
+    by_image = {
+        image: [cve for cve in image_versions.find_vulnerabilities(image) if cve in vulnerabilities]
+        for image in images.values()
+    }
+    return "; ".join(f"{image}: {', '.join(cves)}" for image, cves in by_image.items() if cves)
+
+
+def _list_limits(pin: ChartPin, unassessed: list[str]) -> Iterator[str]:
+    """Yield a sentence for each reason why there may be more vulnerabilities."""
+    if unassessed:
+        yield f"Not assessed, because the image or its version is unknown: {', '.join(unassessed)}"
+    if pin.resolution == "unrecorded":
+        yield f"The default images are assumed to be those of chart {pin.version}"
+    if not pin.reads(tuple(_DATAPLANE.split("."))):
+        first_year = min(cve.split("-")[1] for cve in bundle.load_table("vulnerabilities"))
+        yield f"There may be more: chartgen has no data from before {first_year}, and none on this chart's Envoy image"
+
+
+def _suggest_upgrade(pin: ChartPin, path: list[str], overridden: list[str]) -> str:
+    keys = " and ".join(overridden)
+    if not path:
+        return f"remove {keys} to use the chart's images" if overridden else "no newer chart is known"
+    sentences = [f"upgrade path: {' → '.join([pin.name, *path])}"]
+    if overridden:
+        sentences.append(f"Update {keys} at each step, because the chart does not change an image that you set")
+    sentences.append(f"`chartgen migrate --from {pin.version} --diff FILE` lists what each step changes")
+    return ". ".join(sentences)

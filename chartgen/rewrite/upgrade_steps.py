@@ -1,0 +1,58 @@
+"""List what each step of the upgrade path from an official chart version changes for a set of values."""
+
+import json
+from collections.abc import Iterator, Mapping
+from itertools import pairwise
+from typing import Any
+
+from chartgen.compiler.official import keys, upgrades
+from chartgen.findings import Finding, KeyPath, format_path
+from chartgen.rewrite import changed_defaults
+from chartgen.rules import image_versions
+from chartgen.schema import chart_pin, chart_versions
+from chartgen.values import merging, tree
+
+_MAX_VALUE_LENGTH = 30
+
+
+def describe_upgrade_steps(user: Mapping[str, Any], since: str) -> Iterator[Finding]:
+    """Yield one note for each step from chart version `since` to the newest. `user` holds the unconverted values."""
+    image = tree.get_value(user, ("server", "image")) or tree.get_value(user, ("global", "image"))
+    path = upgrades.find_upgrade_path(since, enterprise=image_versions.is_enterprise(str(image)))
+    for number, (old, new) in enumerate(pairwise([since, *path]), 1):
+        changes = [*_list_key_changes(user, old, new), *_list_default_changes(user, old, new)]
+        consul = chart_versions.get_consul_version(new)
+        message = f"upgrade step {number} of {len(path)}: chart {old} → {new} (Consul {consul})"
+        yield Finding("upgrade-step", message, hint="\n".join(changes) or "no keys or defaults change for these values")
+
+
+def _list_key_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[str]:
+    """Describe the user's keys that only one of two chart versions reads, without the keys below them."""
+    reported: set[KeyPath] = set()
+    for path, _ in tree.walk(user):
+        key = keys.get_table_path(path)
+        was_read, is_read = chart_versions.reads_key(key, old), chart_versions.reads_key(key, new)
+        if was_read == is_read or reported.intersection(tree.iter_ancestors(path)):
+            continue
+        if was_read and not keys.is_in_chart(path, chart_pin.resolve_pin(new)):
+            reported.add(path)
+            yield f"{format_path(path)} is no longer read: {keys.describe_replacement(key, chart_pin.resolve_pin(new))}"
+        elif is_read and not keys.is_in_chart(path, chart_pin.resolve_pin(old)):
+            reported.add(path)
+            yield f"{format_path(path)} was ignored and now takes effect"
+
+
+def _list_default_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[str]:
+    """Describe the defaults in use that differ between two chart versions."""
+    before, after = (merging.apply_defaults(user, chart_versions.get_default((), version)) for version in (old, new))
+    for key in changed_defaults.list_keys():
+        is_shared = chart_versions.has_key(key, old) and chart_versions.has_key(key, new)
+        if not is_shared or not chart_versions.is_in_use(key, before):
+            continue
+        if not tree.is_identical(chart_versions.resolve_value(key, before), chart_versions.resolve_value(key, after)):
+            yield f"the default of {format_path(key)} changes{_describe_change(key, old, new)}"
+
+
+def _describe_change(key: KeyPath, old: str, new: str) -> str:
+    before, after = (json.dumps(chart_versions.get_default(key, version)) for version in (old, new))
+    return f" from {before} to {after}" if max(len(before), len(after)) <= _MAX_VALUE_LENGTH else ""
