@@ -16,30 +16,33 @@ _MAX_VALUE_LENGTH = 30
 
 
 def describe_upgrade_steps(user: Mapping[str, Any], since: str) -> Iterator[Finding]:
-    """Yield one note for each step from chart version `since` to the newest. `user` holds the unconverted values."""
+    """Yield a note for each change on the way from chart version `since` to the newest, or for a step without any.
+
+    `user` holds the values before their conversion.
+    """
     image = tree.get_value(user, ("server", "image")) or tree.get_value(user, ("global", "image"))
     path = upgrades.find_upgrade_path(since, enterprise=image_versions.is_enterprise(str(image)))
     for number, (old, new) in enumerate(pairwise([since, *path]), 1):
-        changes = [*_list_key_changes(user, old, new), *_list_default_changes(user, old, new)]
-        consul = chart_versions.get_consul_version(new)
-        message = f"upgrade step {number} of {len(path)}: chart {old} → {new} (Consul {consul})"
-        yield Finding("upgrade-step", message, hint="\n".join(changes) or "no keys or defaults change for these values")
+        step = f"step {number} of {len(path)} (chart {old} → {new})"
+        changes = [*_list_key_changes(user, old, new), *((text, "") for text in _list_default_changes(user, old, new))]
+        for change, hint in changes or [("no keys or defaults change for these values", "")]:
+            yield Finding("upgrade-step", f"{step}: {change}", hint=hint)
 
 
-def _list_key_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[str]:
-    """Describe the user's keys that only one of two chart versions reads, without the keys below them."""
+def _list_key_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[tuple[str, str]]:
+    """Yield a message and a hint for each of the user's keys that only one of two chart versions reads."""
+    old_pin, new_pin = chart_pin.resolve_pin(old), chart_pin.resolve_pin(new)
     reported: set[KeyPath] = set()
     for path, _ in tree.walk(user):
         key = keys.get_table_path(path)
-        was_read, is_read = chart_versions.reads_key(key, old), chart_versions.reads_key(key, new)
-        if was_read == is_read or reported.intersection(tree.iter_ancestors(path)):
+        if reported.intersection(tree.iter_ancestors(path)):
             continue
-        if was_read and not keys.is_in_chart(path, chart_pin.resolve_pin(new)):
+        if old_pin.reads(key) and not keys.is_in_chart(path, new_pin):
             reported.add(path)
-            yield f"{format_path(path)} is no longer read: {keys.describe_replacement(key, chart_pin.resolve_pin(new))}"
-        elif is_read and not keys.is_in_chart(path, chart_pin.resolve_pin(old)):
+            yield f"{format_path(path)} is no longer read", keys.describe_replacement(key, new_pin)
+        elif new_pin.reads(key) and not keys.is_in_chart(path, old_pin):
             reported.add(path)
-            yield f"{format_path(path)} was ignored and now takes effect"
+            yield f"{format_path(path)} takes effect", f"chart {old} ignores it; review the value before this step"
 
 
 def _list_default_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[str]:

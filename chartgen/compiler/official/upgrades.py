@@ -33,12 +33,8 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
     if pin.resolution in ("newer", "unknown"):
         return
     effective = checked.merged.effective
-    images = {key: str(_get_value(effective, key)) for key in _list_image_keys(effective, pin)}
-    unassessed = [
-        key
-        for key, image in images.items()
-        if tuple(key.split(".")) in checked.invalid_paths or not _has_version(image)
-    ]
+    images = {key: str(_get_value(effective, key)) for key in _list_image_keys(checked, pin)}
+    unassessed = [key for key, image in images.items() if not _has_version(image) or _is_unknown(key, checked)]
     assessed = {key: image for key, image in images.items() if key not in unassessed}
     vulnerabilities = _find_vulnerabilities(assessed, effective)
     path = find_upgrade_path(pin.version, enterprise=any(map(image_versions.is_enterprise, images.values())))
@@ -48,7 +44,7 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
     overridden = [key for key, image in images.items() if image != _get_value(defaults, key)]
     yield Finding(
         "chart-outdated",
-        ". ".join([_summarize(pin, vulnerabilities), *_list_limits(pin, unassessed)]),
+        ". ".join([_summarize(pin, vulnerabilities), *_list_limits(pin, unassessed, checked)]),
         "unwise" if vulnerabilities else "note",
         spans=spans,
         found=_list_by_image(assessed, vulnerabilities),
@@ -73,13 +69,15 @@ def _has_version(image: str) -> bool:
     return is_consul_image and parse_minor_version(image_name.get_tag(image)) != UNKNOWN_VERSION
 
 
-def _list_image_keys(effective: Mapping[str, Any], pin: ChartPin) -> list[str]:
+def _is_unknown(key: str, checked: CheckResult) -> bool:
+    return not checked.invalid_paths.isdisjoint(tree.iter_ancestors(tuple(key.split("."))))
+
+
+def _list_image_keys(checked: CheckResult, pin: ChartPin) -> list[str]:
     """Return the keys of the images that the release runs."""
-    agents = [
-        f"{section}.image" if _get_value(effective, f"{section}.image") else "global.image"
-        for section in ("server", "client")
-        if _is_enabled(effective, f"{section}.enabled")
-    ]
+    effective = checked.merged.effective
+    overrides = [f"{section}.image" for section in ("server", "client") if _is_enabled(effective, f"{section}.enabled")]
+    agents = [key if _get_value(effective, key) or _is_unknown(key, checked) else "global.image" for key in overrides]
     dataplane = [_DATAPLANE] if _is_enabled(effective, "connectInject.enabled") else []
     return [key for key in dict.fromkeys([*agents, _CONTROL_PLANE, *dataplane]) if pin.reads(tuple(key.split(".")))]
 
@@ -111,10 +109,12 @@ def _list_by_image(images: Mapping[str, str], vulnerabilities: Mapping[str, Any]
     return "; ".join(f"{image}: {', '.join(cves)}" for image, cves in by_image.items() if cves)
 
 
-def _list_limits(pin: ChartPin, unassessed: list[str]) -> Iterator[str]:
-    """Yield a sentence for each reason why there may be more vulnerabilities."""
+def _list_limits(pin: ChartPin, unassessed: list[str], checked: CheckResult) -> Iterator[str]:
+    """Yield a sentence for each reason why the list of vulnerabilities may be wrong or incomplete."""
     if unassessed:
         yield f"Not assessed, because the image or its version is unknown: {', '.join(unassessed)}"
+    if () in checked.invalid_paths:
+        yield "A values source that could not be read may override the images"
     if pin.resolution == "unrecorded":
         yield f"The default images are assumed to be those of chart {pin.version}"
     if not pin.reads(tuple(_DATAPLANE.split("."))):
