@@ -154,5 +154,5 @@ def test_size_limits_for_values_do_not_apply(tmp_path: Path) -> None:
 @pytest.mark.parametrize("text", ["entries:\n  a: []\n  a: []\n", "entries: {a: [], a: []} # *a\n"])
 def test_duplicate_entry_is_reported(text: str, tmp_path: Path) -> None:
     (tmp_path / "index.yaml").write_text(text)
-    with pytest.raises(chartgen.Rejected, match="twice"):
+    with pytest.raises(chartgen.Rejected, match="duplicate key"):
         index.read_index(tmp_path)

@@ -75,13 +75,13 @@ def test_objects_are_unchanged_without_overrides(tmp_path):
 @pytest.mark.parametrize(
     ("late", "message"),
     [
-        ("connectInject.enabled", "it decides which objects the chart has"),
-        ("server.extraVolumes", "templates/_macros/pod.j2:45 takes its value apart"),
-        ("ui.dashboardURLTemplates.service", "decides whether a key is in the JSON text|has no value at the build"),
+        ("connectInject.enabled", "it determines which objects the chart contains"),
+        ("server.extraVolumes", "templates/_macros/pod.j2:45 needs its value at build time"),
+        ("ui.dashboardURLTemplates.service", "determines whether a key appears in the JSON|is unset at build time"),
     ],
 )
 def test_value_used_in_a_condition_is_rejected(late, message):
-    with pytest.raises(Rejected, match=f"{late} cannot be set at the installation: .*({message})"):
+    with pytest.raises(Rejected, match=f"{late} cannot be an install-time value because .*({message})"):
         chartgen.compile(SECURE, late=[late])
 
 
@@ -133,8 +133,8 @@ def test_build_lists_the_rules_that_helm_cannot_check():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("late", "patch", "message"), [
-    ("syncCatalog.k8sPrefix", "{spec: {revisionHistoryLimit: 7}}", "changes nothing at the installation: no object contains it"),
-    ("server.replicas", "{spec: {replicas: 7}}", "changes less at the installation: a patch replaces it in an object"),
+    ("syncCatalog.k8sPrefix", "{spec: {revisionHistoryLimit: 7}}", "will have no effect because no object uses it"),
+    ("server.replicas", "{spec: {replicas: 7}}", "will not affect every object because a patch overrides it"),
     ("server.replicas", "{spec: {revisionHistoryLimit: 7}}", None),
 ])  # fmt: skip
 def test_install_time_value_without_effect_is_reported(tmp_path, late, patch, message):

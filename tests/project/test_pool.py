@@ -44,7 +44,7 @@ STARTED = """
 import time
 from chartgen.project import pool
 from tests.support.pool_worker import double
-results = pool.run(double, range(100), 2)
+results = pool.map_in_processes(double, range(100), 2)
 print(next(results)[1], next(results)[1], flush=True)
 time.sleep(60)
 """

@@ -24,7 +24,7 @@ CODES = ("secret-in-values", "token-in-extra-config")
 )
 def test_hint_moves_the_secret_to_a_secret_object(values: dict[str, Any]) -> None:
     (warning,) = (finding for finding in check_sources([source.read_mapping(values)]).findings if finding.code in CODES)
-    (edits,) = warning.hint.ways
+    (edits,) = warning.hint.alternatives
     for path, value, _ in edits:
         values = tree.remove_value(values, path) if value == REMOVED else tree.replace_value(values, path, value)
 

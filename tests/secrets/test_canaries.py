@@ -268,8 +268,8 @@ def test_echoed_command_line_has_no_secret(run: Run) -> None:
 
 @pytest.mark.parametrize("command", ["fix", "tidy"])
 def test_edit_keeps_secrets_in_the_file_only(run: Run, command: str) -> None:
-    text = "server:\n  enableAgentDebug: false\n  extraEnvironmentVars:\n    A_TOKEN: Zq7context\n  storageClas: fast\n"
-    Path("values.yaml").write_text(text if command == "fix" else text.replace("Clas:", "Class:"))
+    text = "server:\n  enableAgentDebug: false\n  extraEnvironmentVars:\n    A_TOKEN: Zq7context\n  logLeve: debug\n"
+    Path("values.yaml").write_text(text if command == "fix" else text.replace("Leve:", "Level:"))
     printed = run(f"{command} values.yaml")
     assert_no_canary(printed)
     assert "\n     A_TOKEN: (10 characters)\n" in printed

@@ -5,7 +5,7 @@ import shlex
 import shutil
 from pathlib import Path
 
-from tests.support.commands import run_chartgen
+from tests.support.commands import run_chartgen, run_process
 
 # in text and JSON; new rules change these lists, so test_explain.py checks them instead
 _RULES = re.compile(r'^(  rules +).*(?:\n {13}.*)*|^( +"rules": )\[\n(?s:.*?)\n +\]', re.MULTILINE)
@@ -19,7 +19,9 @@ def run_case(folder: Path, there: Path) -> str:
     before = {path: path.read_bytes() for path in there.rglob("*") if path.is_file()}
     line = (folder / "command").read_text(encoding="utf-8").strip()
     stdin = folder / "stdin"
-    done = run_chartgen(*shlex.split(line), cwd=there, stdin=stdin.read_bytes() if stdin.exists() else "")
+    # the language server reads file descriptors, which only a process has
+    run = run_process if line == "lsp" else run_chartgen
+    done = run(*shlex.split(line), cwd=there, stdin=stdin.read_bytes() if stdin.exists() else "")
     written = [
         path.relative_to(there).as_posix()
         for path in sorted(there.rglob("*"))

@@ -54,7 +54,7 @@ def write_manifests(directory: Path, values: Any, **options: Any) -> None:
 def test_build_stays_on_the_previous_consul_version(project: Path) -> None:
     build(project, "--consul", "1.21")
     result = run_chartgen("build", "-f", "values.yaml", "--set", "ui.service.type=NodePort", cwd=project)
-    assert result.stdout.startswith("consul 0.1.1, a patch version")
+    assert result.stdout.startswith("consul 0.1.1, a patch bump")
     assert "Consul 1.21 (from the previous version: consul 0.1.0)" in result.stderr
     assert "to upgrade, pass --consul 2.0" in result.stderr
     assert "helm get manifest RELEASE --namespace NAMESPACE |" in result.stdout
