@@ -6,7 +6,7 @@ from typing import Literal, NamedTuple
 from chartgen.findings import Finding, KeyPath, Span
 from chartgen.values.source import Source
 
-Tool = Literal["terraform", "flux", "argocd", "helmfile", "kustomize", "umbrella", "vendored"]
+Tool = Literal["terraform", "flux", "argocd", "helmfile", "kustomize", "k3s", "umbrella", "vendored"]
 
 
 class Unknown(NamedTuple):

@@ -6,7 +6,7 @@ from importlib import import_module
 from typing import NamedTuple
 
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
-from chartgen.discovery.repository import Repository
+from chartgen.discovery.repository import Repository, get_directory
 
 YAML_SUFFIXES = (".yaml", ".yml")
 
@@ -22,13 +22,22 @@ class Reader(NamedTuple):
     markers: tuple[str, ...] = ()
 
 
-READERS: tuple[Reader, ...] = ()
+READERS: tuple[Reader, ...] = (
+    Reader("flux", YAML_SUFFIXES, ("HelmRelease",)),
+    # an app of apps has its Applications in a chart's templates, which the repository does not list
+    Reader("argocd", YAML_SUFFIXES, ("argoproj.io/", "apiVersion: v2")),
+    Reader("helmfile", (*YAML_SUFFIXES, ".gotmpl"), ("releases:",)),
+    Reader("kustomize", (*YAML_SUFFIXES, "Kustomization"), ("helmChart", "HelmChartInflationGenerator")),
+    Reader("k3s", YAML_SUFFIXES, ("helm.cattle.io/",)),
+    Reader("umbrella", ("Chart.yaml",)),
+)
 
 
 def discover_deployments(repository: Repository) -> Discovery:
     """Run each reader that has candidate files, and combine the results in the order of their locations."""
     results = list(_run_readers(repository))
     deployments = [_attach_lines(repository, deployment) for result in results for deployment in result.deployments]
+    deployments = [deployment for deployment in deployments if not _is_deployed_by_other(deployment, deployments)]
     own_files = {name for deployment in deployments for name in deployment.files}
     return Discovery(
         tuple(sorted(deployments, key=lambda deployment: deployment.span[:2])),
@@ -43,6 +52,16 @@ def _run_readers(repository: Repository) -> Iterator[Discovery]:
             yield import_module(f"chartgen.discovery.{reader.module}").read_deployments(repository)
 
 
+def _is_deployed_by_other(deployment: Deployment, deployments: list[Deployment]) -> bool:
+    """Return whether a deployment is only a chart in the repository that another deployment installs."""
+    if deployment.tool not in ("umbrella", "vendored"):
+        return False
+    chart_files = {deployment.span.source, f"{get_directory(deployment.span.source)}/Chart.yaml"}
+    return any(
+        other.span.source != deployment.span.source and not other.files.isdisjoint(chart_files) for other in deployments
+    )
+
+
 def _attach_lines(repository: Repository, deployment: Deployment) -> Deployment:
     """Give embedded layers the lines of their files, for ignore comments, and complete the deployment's files."""
 
@@ -51,4 +70,6 @@ def _attach_lines(repository: Repository, deployment: Deployment) -> Deployment:
         return layer if text is None else layer._replace(source=layer.source._replace(lines=text.split("\n")))
 
     files = {*deployment.files, deployment.span.source, *(layer.source.name for layer in deployment.layers)}
+    if deployment.chart_version_span:
+        files.add(deployment.chart_version_span.source)
     return replace(deployment, layers=tuple(map(attach, deployment.layers)), files=frozenset(files))

@@ -16,9 +16,9 @@ _KEYWORDS = frozenset(["block", "break", "continue", "define", "else", "end", "i
 _CONSTANTS = {"true": True, "false": False, "nil": None}
 
 
-def parse_template(text: str) -> go.ParsedTemplate:
+def parse_template(text: str, *, allow_unknown_functions: bool = False) -> go.ParsedTemplate:
     """Parse a template into a syntax tree. Raise `GoTemplateSyntaxError` if Go would reject it."""
-    parser = _TemplateParser(list(tokenize(text)))
+    parser = _TemplateParser(list(tokenize(text)), allow_unknown_functions)
     nodes, keyword, at = parser.parse_nodes()
     if keyword:
         raise GoTemplateSyntaxError(f"unexpected {keyword} without a matching if, range, with, block or define", at)
@@ -30,6 +30,8 @@ class _TemplateParser:
     """A recursive descent parser over a template's tokens. `variables` holds the names in scope."""
 
     tokens: Sequence[Token]
+    # other tools have functions that Helm lacks
+    allow_unknown_functions: bool
     position: int = 0
     variables: list[str] = field(default_factory=lambda: ["$"])
     range_depth: int = 0
@@ -233,7 +235,9 @@ class _TemplateParser:
                 return pipeline
             case "word" if token.text in _CONSTANTS:
                 return go.LiteralNode(token.at, _CONSTANTS[token.text])
-            case "word" if token.text in FUNCTION_NAMES:
+            case "word" if token.text in FUNCTION_NAMES or (
+                self.allow_unknown_functions and token.text not in _KEYWORDS
+            ):
                 return go.CallNode(token.at, token.text)
             case "word" if token.text not in _KEYWORDS:
                 raise GoTemplateSyntaxError(f"unknown function {token.text}", token.at, token.text)

@@ -1,0 +1,124 @@
+"""Read Argo CD's Application and ApplicationSet objects."""
+
+import re
+from collections.abc import Iterator
+
+from chartgen.discovery.application_sets import expand_application_set
+from chartgen.discovery.deployment import Deployment, Discovery, Layer
+from chartgen.discovery.kubernetes_objects import KubernetesObject, ManifestReader
+from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, read_file_layer
+from chartgen.discovery.overlays import OverlayBuilder
+from chartgen.discovery.releases import (
+    Chart,
+    Release,
+    collect_deployments,
+    find_from_root,
+    identify_git_chart,
+    identify_versioned_chart,
+    match_files,
+)
+from chartgen.discovery.repository import Repository
+from chartgen.discovery.segments import Segment
+from chartgen.discovery.substitution import Variables
+from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set
+
+
+def read_deployments(repository: Repository) -> Discovery:
+    """Return the deployments among the Helm sources of Applications."""
+    manifests = ManifestReader(repository, dict.fromkeys(("Application", "ApplicationSet"), "argoproj.io"))
+    objects = [item for build in OverlayBuilder(manifests).build_remaining() for item in build]
+    releases = [release for item in objects for release in _read_releases(repository, item)]
+    return collect_deployments(repository, releases, manifests.findings)
+
+
+def _read_releases(repository: Repository, item: KubernetesObject) -> Iterator[Release]:
+    is_set = item.kind == "ApplicationSet"
+    for node in expand_application_set(repository, item.node.get("spec")) if is_set else [item.node]:
+        name = node.get("metadata", "name").text if is_set else item.name
+        # scripts often run envsubst on an Application before they apply it
+        spec = Variables().substitute_node(node.get("spec"))
+        for source in spec.get("sources").items or [spec.get("source")]:
+            if source.get("plugin").is_set or source.get("directory").is_set:
+                continue
+            release = source.get("helm", "releaseName")
+            deployment = Deployment(
+                "argocd",
+                f"Application/{name}" if name else f"{item.kind}/{item.name}",
+                item.node.get("kind").span,
+                release=release.text if release.value or release.unknown else name,
+                namespace=get_first_set(source.get("helm", "namespace"), spec.get("destination", "namespace")).text,
+                files=frozenset(node.document.name for node in source.walk()),
+            )
+            yield _read_source(repository, source, deployment)
+
+
+def _read_source(repository: Repository, source: Node, deployment: Deployment) -> Release:
+    helm, chart = source.get("helm"), _identify_chart(repository, source)
+    files = [
+        (name, path)
+        for path in helm.get("valueFiles").items
+        # a remote chart's own values.yaml holds its defaults
+        if isinstance(chart, str) or path.text not in ("values.yaml", "./values.yaml")
+        for name in _resolve_files(repository, path, chart)
+    ]
+
+    def read_layers() -> Iterator[Layer]:
+        is_optional = helm.get("ignoreMissingValueFiles").value is True
+        for name, path in files:
+            if path.unknown:
+                yield build_unknown_layer(path.value_span, path.unknown.reason)
+            elif not (is_optional and name and not repository.is_file(name)):
+                yield read_file_layer(repository, name, path.value_span)
+        # Argo CD ignores `values` if there is a `valuesObject`
+        yield from build_node_layers(get_first_set(helm.get("valuesObject"), helm.get("values")))
+        yield from _read_parameters(helm)
+
+    return Release(deployment, chart, read_layers, [name for name, _ in files])
+
+
+def _identify_chart(repository: Repository, source: Node) -> Chart:
+    url, revision = source.get("repoURL").text, source.get("targetRevision")
+    if source.get("chart").is_set:
+        return identify_versioned_chart(source.get("chart").text, url, revision)
+    if url and url.startswith("oci://"):
+        return identify_versioned_chart(url, None, revision)
+    return identify_git_chart(repository, url, source.get("path"), revision)
+
+
+def _resolve_files(repository: Repository, path: Node, chart: Chart) -> list[str | None]:
+    """Return the files that an entry of `valueFiles` names. None is a file in another repository."""
+    text = path.text or ""
+    if not text or "://" in text or "$ARGOCD_" in text:
+        return [None]
+    is_glob = "*" in text or "?" in text
+    if text.startswith("$") or (text.startswith("/") and isinstance(chart, str)):
+        relative = text.partition("/")[2]
+        name = (
+            repository.resolve(repository.root, relative)
+            if is_glob
+            else find_from_root(repository, relative, path.document.name)
+        )
+    else:
+        name = repository.resolve(chart, text) if isinstance(chart, str) else None
+    return [*match_files(repository, name)] or [None] if name and is_glob else [name]
+
+
+def _read_parameters(helm: Node) -> Iterator[Layer]:
+    """Yield the parameters in Helm's order: `--set`, `--set-string`, `--set-file`. The last of equal names wins."""
+    parameters = {
+        (parameter.get("forceString").value is True, parameter.get("name").text): parameter
+        for parameter in helm.get("parameters").items
+    }
+    for (is_string, _), parameter in sorted(parameters.items(), key=lambda entry: entry[0][0]):
+        key, value = parameter.get("name").segment, _escape_value(parameter.get("value").segment)
+        yield parse_assignment_layer(key, value, "set-string" if is_string else "set")
+    for parameter in helm.get("fileParameters").items:
+        content = Segment(None, parameter.get("path").value_span, "it is the content of a file")
+        yield parse_assignment_layer(parameter.get("name").segment, content)
+
+
+def _escape_value(value: Segment) -> Segment:
+    if value.text is None or re.search(r"\$\{?(?:ARGOCD|KUBE)_", value.text):
+        return Segment(None, value.span, value.reason or "Argo CD substitutes its build environment")
+    is_list = value.text.startswith("{") and value.text.endswith("}")
+    return value if is_list else value._replace(text=re.sub(r"(?<!\\),", r"\\,", value.text))

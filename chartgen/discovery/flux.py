@@ -1,0 +1,163 @@
+"""Read Flux's HelmRelease objects, of every API version."""
+
+import hashlib
+import re
+from collections.abc import Iterator
+
+from chartgen.discovery.deployment import Deployment, Discovery, Layer
+from chartgen.discovery.flux_objects import Build, FluxObjects, get_generator_file
+from chartgen.discovery.kubernetes_objects import KubernetesObject
+from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, parse_text_layer, read_file_layer
+from chartgen.discovery.releases import (
+    Chart,
+    Release,
+    collect_deployments,
+    find_from_root,
+    identify_git_chart,
+    identify_versioned_chart,
+)
+from chartgen.discovery.repository import Repository
+from chartgen.discovery.segments import Segment
+from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set
+
+_MAX_RELEASE_NAME_LENGTH = 53
+
+
+def read_deployments(repository: Repository) -> Discovery:
+    """Return the deployments among HelmReleases, once for each overlay that changes them."""
+    objects = FluxObjects(repository)
+    releases = [
+        _HelmRelease(objects, build, item).read()
+        for build in objects.builds
+        for item in build.objects
+        if item.kind == "HelmRelease"
+    ]
+    return collect_deployments(repository, releases, objects.manifests.findings)
+
+
+class _HelmRelease:
+    """A HelmRelease in one build."""
+
+    def __init__(self, objects: FluxObjects, build: Build, item: KubernetesObject) -> None:
+        self._objects, self._build, self._item, self._repository = objects, build, item, objects.repository
+        self._variables = objects.read_variables(build)
+        self._spec = self._variables.substitute_node(item.node.get("spec"))
+        self._namespace = self._substitute(item.namespace)
+        self._chart_spec, self._source = self._find_chart()
+
+    def read(self) -> Release:
+        target, kind = self._spec.get("targetNamespace"), self._item.node.get("kind")
+        deployment = Deployment(
+            "flux",
+            f"HelmRelease/{self._item.name}",
+            kind.span,
+            release=self._compute_release_name(),
+            namespace=target.text if target.value or target.unknown else self._namespace,
+            files=frozenset(node.document.name for node in self._spec.walk()),
+        )
+        sources = [(self._find(reference), reference) for reference in self._spec.get("valuesFrom").items]
+        files = [get_generator_file(source, _get_values_key(reference)) for source, reference in sources if source]
+        files += map(self._find_chart_file, self._list_chart_files())
+        return Release(deployment, self._identify_chart(), self._read_layers, files)
+
+    def _substitute(self, text: str | None) -> str | None:
+        node = self._item.node
+        return text and self._variables.substitute_node(node.with_scalar([Segment(text, node.span)])).text
+
+    def _find(self, reference: Node, namespace: str | None = None) -> KubernetesObject | None:
+        return self._objects.find_object(reference, namespace or self._item.namespace, self._build)
+
+    def _compute_release_name(self) -> str | None:
+        explicit, target = self._spec.get("releaseName"), self._spec.get("targetNamespace")
+        name = self._substitute(self._item.name)
+        if explicit.value or explicit.unknown:
+            return explicit.text
+        if name is None or target.unknown:
+            return None
+        prefixes = [target.text]
+        if "toolkit" not in (self._item.node.get("apiVersion").text or ""):
+            # Flux 1 also put the object's own namespace first
+            prefixes.insert(0, self._namespace or "default")
+        name = "-".join(filter(None, [*prefixes, name]))
+        if len(name) <= _MAX_RELEASE_NAME_LENGTH:
+            return name
+        return f"{name[:40]}-{hashlib.sha256(name.encode()).hexdigest()[:12]}"
+
+    def _find_chart(self) -> tuple[Node, KubernetesObject | None]:
+        """Return the spec of the HelmChart, whether it is inline or an object, and the source of the chart."""
+        spec, namespace = self._spec.get("chart", "spec"), None
+        if referenced := self._find(self._spec.get("chartRef")):
+            if referenced.kind != "HelmChart":
+                return spec, referenced
+            spec, namespace = self._variables.substitute_node(referenced.node.get("spec")), referenced.namespace
+        return spec, self._find(spec.get("sourceRef"), namespace)
+
+    def _identify_chart(self) -> Chart:
+        chart, reference = self._chart_spec.get("chart"), self._chart_spec.get("sourceRef")
+        source = self._variables.substitute_node(self._source.node.get("spec")) if self._source else reference
+        url, revision = source.get("url").text, get_first_set(source.get("ref", "semver"), source.get("ref", "tag"))
+        if self._source and self._source.kind == "OCIRepository":
+            return identify_versioned_chart(url, None, revision)
+        if reference.get("kind").text in ("GitRepository", "Bucket"):
+            return identify_git_chart(self._repository, url, chart, revision)
+        if chart.is_set:
+            # without the source, its name is the best hint at the publisher
+            return identify_versioned_chart(
+                chart.text, url or reference.get("name").text, self._chart_spec.get("version")
+            )
+        return self._identify_flux_1_chart(self._spec.get("chart"))
+
+    def _identify_flux_1_chart(self, chart: Node) -> Chart:
+        if chart.get("git").is_set:
+            return identify_git_chart(self._repository, chart.get("git").text, chart.get("path"), chart.get("ref"))
+        return identify_versioned_chart(chart.get("name").text, chart.get("repository").text, chart.get("version"))
+
+    def _list_chart_files(self) -> list[Node]:
+        files = (self._chart_spec.get("valuesFile"), *self._chart_spec.get("valuesFiles").items)
+        return [file for file in files if file.is_set]
+
+    def _find_chart_file(self, file: Node) -> str | None:
+        is_packaged = self._chart_spec.get("sourceRef", "kind").text == "HelmRepository"
+        return (
+            find_from_root(self._repository, file.text, file.document.name) if file.text and not is_packaged else None
+        )
+
+    def _read_layers(self) -> Iterator[Layer]:
+        for file in self._list_chart_files():
+            if (name := self._find_chart_file(file)) or file.text != "values.yaml":
+                yield read_file_layer(self._repository, name, file.value_span)
+        for reference in self._spec.get("valuesFrom").items:
+            yield self._read_reference(reference)
+        yield from build_node_layers(self._spec.get("values"))
+
+    def _read_reference(self, reference: Node) -> Layer:
+        source, key, target = self._find(reference), _get_values_key(reference), reference.get("targetPath")
+        segments = self._objects.read_entry(source, key) if source else None
+        if source is None or segments is None:
+            label = f"{reference.get('kind').text or 'the source'} {reference.get('name').text or 'of the values'}"
+            segments = [Segment(None, reference.span, f"{label} cannot be read from the repository")]
+        segments = self._variables.substitute_text(segments)
+        if target.is_set:
+            return _build_target_layer(reference, segments)
+        name = get_generator_file(source, key) if source else None
+        text = self._repository.read_text(name) if name else None
+        if text is not None and ("${" not in text or re.search(r"(?m)^sops:", text)):
+            return read_file_layer(self._repository, name, reference.span)
+        if len(segments) == 1 and segments[0].text is None:
+            return build_unknown_layer(segments[0].span, segments[0].reason)
+        return parse_text_layer(name or (source.node if source else reference).document.name, segments)
+
+
+def _get_values_key(reference: Node) -> str:
+    return reference.get("valuesKey").text or "values.yaml"
+
+
+def _build_target_layer(reference: Node, segments: list[Segment]) -> Layer:
+    """Return the layer that assigns an entry to `targetPath`. Quotes around the entry make it a string."""
+    key, value = reference.get("targetPath").segment, reference.with_scalar(segments).segment
+    is_sensitive = reference.get("kind").text == "Secret"
+    if reference.get("literal").value is True:
+        return parse_assignment_layer(key, value, "set-literal", is_sensitive=is_sensitive)
+    if quoted := re.fullmatch(r"""(?s)(["'])(.*)\1""", value.text or ""):
+        return parse_assignment_layer(key, value._replace(text=quoted[2]), "set-string", is_sensitive=is_sensitive)
+    return parse_assignment_layer(key, value, is_sensitive=is_sensitive)

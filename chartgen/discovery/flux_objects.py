@@ -1,0 +1,114 @@
+"""Collect Flux's objects as its Kustomizations apply them, and resolve the references between them."""
+
+import base64
+import binascii
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from chartgen.discovery.kubernetes_objects import KubernetesObject, ManifestReader
+from chartgen.discovery.overlays import Objects, OverlayBuilder
+from chartgen.discovery.releases import find_from_root
+from chartgen.discovery.repository import Repository
+from chartgen.discovery.segments import Segment
+from chartgen.discovery.substitution import Variables
+from chartgen.discovery.yaml_nodes import Node, get_first_set, read_segments
+
+_GROUPS = {
+    "HelmRelease": "flux",
+    "Kustomization": "kustomize.toolkit.fluxcd.io",
+    **dict.fromkeys(("HelmRepository", "GitRepository", "OCIRepository", "HelmChart"), "source.toolkit.fluxcd.io"),
+    **dict.fromkeys(("ConfigMap", "Secret"), "v1"),
+}
+
+
+class Build(NamedTuple):
+    """Objects that are applied together, and the Flux Kustomization that applies them, if the repository has it."""
+
+    objects: Objects
+    kustomization: KubernetesObject | None = None
+
+
+class FluxObjects:
+    """All the builds of a repository."""
+
+    def __init__(self, repository: Repository) -> None:
+        self.repository, self.manifests = repository, ManifestReader(repository, _GROUPS)
+        builder = OverlayBuilder(self.manifests)
+        self.builds: list[Build] = []
+        for item in (item for objects in builder.build_remaining() for item in objects):
+            spec = item.node.get("spec")
+            path = spec.get("path").text if item.kind == "Kustomization" else None
+            # the root is skipped because it usually is the root of another repository
+            directory = path and path.strip("./") and find_from_root(repository, path, spec.document.name)
+            if directory:
+                self.builds.append(Build(builder.build_flux_path(directory, spec), item))
+        self.builds += map(Build, builder.build_remaining())
+
+    def find_object(self, reference: Node, namespace: str | None, build: Build) -> KubernetesObject | None:
+        """Return the object that a reference names, preferably from the same build; None if there are none or several."""
+        kind, name = reference.get("kind").text, reference.get("name").text
+        namespace = reference.get("namespace").text or namespace
+        siblings = [other for other in self.builds if other.kustomization and _is_same_cluster(other, build)]
+        for builds in ([build], siblings, self.builds):
+            named = [item for other in builds for item in other.objects if item.kind == kind and item.has_name(name)]
+            exact = [item for item in named if item.namespace == namespace]
+            if matches := exact or [item for item in named if None in (item.namespace, namespace)]:
+                return matches[0] if all(_is_equivalent(item, matches[0]) for item in matches) else None
+        return None
+
+    def read_variables(self, build: Build) -> Variables:
+        """Return the `postBuild` variables of a build."""
+        if build.kustomization is None:
+            return Variables()
+        post_build = build.kustomization.node.get("spec", "postBuild")
+        variables = Variables({}, is_complete=post_build.is_set)
+        for reference in post_build.get("substituteFrom").items:
+            source = self.find_object(reference, build.kustomization.namespace, build)
+            values = dict(self._read_variable_source(source)) if source else {}
+            is_readable = source is not None and not source.node.get("sops").is_set
+            variables = Variables({**variables.values, **values}, variables.is_complete and is_readable)
+        # the Kustomization's own variables come from its parent
+        inline = Variables().substitute_node(post_build.get("substitute")).entries
+        return variables._replace(values={**variables.values, **{key: node.segment for key, node in inline.items()}})
+
+    def _read_variable_source(self, source: KubernetesObject) -> Iterator[tuple[str, Segment]]:
+        for key in (*source.node.get("data").entries, *source.node.get("stringData").entries):
+            segments = Variables().substitute_text(self.read_entry(source, key) or [])
+            # a Secret's text must not reach the report
+            is_known = len(segments) == 1 and source.kind == "ConfigMap"
+            yield (
+                key,
+                segments[0] if is_known else Segment(None, source.node.span, f"it is in {source.kind} {source.name}"),
+            )
+
+    def read_entry(self, source: KubernetesObject, key: str) -> list[Segment] | None:
+        """Return an entry of a ConfigMap or Secret, or None if it is missing or encrypted."""
+        if name := get_generator_file(source, key):
+            return read_segments(self.repository, name)
+        plain, entry = source.node.get("stringData", key), source.node.get("data", key)
+        if source.node.get("sops").is_set or not get_first_set(plain, entry).is_set:
+            return None
+        if plain.is_set or source.kind == "ConfigMap":
+            return get_first_set(plain, entry).segments
+        try:
+            text = base64.b64decode("".join((entry.text or "").split()), validate=True).decode()
+        except (binascii.Error, ValueError):
+            return None
+        return [Segment(text, entry.span._replace(text=""))]
+
+
+def get_generator_file(source: KubernetesObject, key: str) -> str | None:
+    """Return the file from which kustomize generates an entry of a ConfigMap or Secret."""
+    return source.node.get("stringData", key, "file").text
+
+
+def _is_same_cluster(left: Build, right: Build) -> bool:
+    """Return whether the Kustomizations of two builds are declared in the same directory."""
+    names = [build.kustomization and build.kustomization.node.document.name for build in (left, right)]
+    return None not in names and len({str(name).rpartition("/")[0] for name in names}) == 1
+
+
+def _is_equivalent(left: KubernetesObject, right: KubernetesObject) -> bool:
+    if left.kind == "HelmRepository":
+        return left.node.get("spec", "url").text == right.node.get("spec", "url").text
+    return left.node == right.node

@@ -1,0 +1,111 @@
+"""Load a helmfile for one environment: its parts, bases, environment values and nested helmfiles."""
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from itertools import pairwise
+from typing import Any
+
+from chartgen.discovery.documents import Document
+from chartgen.discovery.patches import merge_nodes
+from chartgen.discovery.releases import match_files
+from chartgen.discovery.repository import Repository, get_directory
+from chartgen.discovery.segments import Segment, TextFile
+from chartgen.discovery.substitution import replace_matches
+from chartgen.discovery.templates import expand_template
+from chartgen.discovery.yaml_nodes import Node, read_segments
+
+# expanded later, for each release
+_RELEASE_FIELDS = {name: f"{{{{ .Release.{name} }}}}" for name in ("Name", "Namespace", "Chart")}
+
+
+@dataclass
+class State:
+    """A helmfile in one environment. Its paths are relative to `directory`, even in bases."""
+
+    repository: Repository
+    directory: str
+    environment: str
+    # the `values` that a parent helmfile passes
+    overrides: list[Node] = field(default_factory=list)
+    # the documents of the helmfile and its bases, in order
+    parts: list[Node] = field(default_factory=list)
+    # the input of templates, as `.Values`
+    values: Node = field(default_factory=lambda: Node(Document("", [])).with_children({}))
+
+    def collect(self, key: str) -> list[Node]:
+        """Return the items of a top-level list in all parts."""
+        return [item for part in self.parts for item in part.get(key).items]
+
+    def build_context(self, release: Any = None) -> dict[str, Any]:
+        """Return the `.` of templates."""
+        return {
+            "Values": self.values,
+            "StateValues": self.values,
+            "Environment": {"Name": self.environment, "Values": self.values},
+            "Release": release or _RELEASE_FIELDS,
+        }
+
+    def resolve_files(self, path: Node) -> list[str | None]:
+        """Return the files that a path or glob names. None is a remote or unknown file."""
+        name = self.repository.resolve(self.directory, path.text) if path.text and "::" not in path.text else None
+        return [*match_files(self.repository, name)] or [name] if name and "*" in name else [name]
+
+    def expand_file(self, name: str, release: Any = None) -> list[Segment]:
+        """Return the text of a values file, which is a template only if its name ends in `.gotmpl`."""
+        segments = read_segments(self.repository, name)
+        if name.endswith(".gotmpl"):
+            segments = expand_template(segments, self.build_context(release))
+        return hide_secret_references(segments)
+
+    def read_values(self, entries: Iterable[Node]) -> Iterator[Node]:
+        """Yield the maps of a list of state values, each of which is inline or in a file."""
+        for entry in entries:
+            names = filter(None, self.resolve_files(entry))
+            yield from [entry] if entry.entries else (Node(Document(name, self.expand_file(name))) for name in names)
+
+    def load(self, name: str, parents: tuple[str, ...] = ()) -> None:
+        """Add a file's parts. Each part is a template that sees the values of the parts before it."""
+        file = TextFile(name, self.repository.read_text(name) or "")
+        starts = [match.start() for match in re.finditer(r"(?m)^---[ \t]*$", file.text)]
+        for start, end in pairwise([0, *starts, len(file.text)]):
+            segments = file.make_segments(start, end)
+            part = self._render(name, segments)
+            for base in (base for path in part.get("bases").items for base in self.resolve_files(path)):
+                if base and base not in (*parents, name):
+                    self.load(base, (*parents, name))
+            self.parts.append(part)
+            if any(part.get(key).is_set for key in ("bases", "environments", "values")):
+                self._merge_values()
+                # before 1.0, a second pass let a part use its own values
+                self.parts[-1] = self._render(name, segments)
+        self._merge_values()
+
+    def _render(self, name: str, segments: list[Segment]) -> Node:
+        return Node(Document(name, hide_secret_references(expand_template(segments, self.build_context()))))
+
+    def _merge_values(self) -> None:
+        environments = [part.get("environments", self.environment) for part in self.parts]
+        entries = [*self.collect("values"), *(entry for node in environments for entry in node.get("values").items)]
+        for values in self.read_values([*entries, *self.overrides]):
+            self.values = merge_nodes(self.values, values) if values.entries else self.values
+
+
+def load_states(
+    repository: Repository, name: str, environment: str, overrides: Iterable[Node] = (), parents: tuple[str, ...] = ()
+) -> Iterator[State]:
+    """Yield the state of a helmfile, and then the states of the helmfiles that it lists."""
+    state = State(repository, get_directory(name), environment, list(overrides))
+    state.load(name)
+    yield state
+    for entry in state.collect("helmfiles"):
+        values = list(state.read_values(entry.get("values").items))
+        for nested in state.resolve_files(entry.get("path") if entry.entries else entry):
+            if nested and nested not in (*parents, name):
+                yield from load_states(repository, nested, environment, values, (*parents, name))
+
+
+def hide_secret_references(segments: Iterable[Segment]) -> list[Segment]:
+    """Make references such as `ref+vault://path` unknown. helmfile resolves them in all values."""
+    pattern = r"""(?:secret)?ref\+\w+://[^\s"']*"""
+    return replace_matches(segments, pattern, lambda _, span: Segment(None, span, "helmfile fetches it from a store"))

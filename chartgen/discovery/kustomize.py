@@ -1,0 +1,85 @@
+"""Read kustomize's `helmCharts`, and the generators that it replaced."""
+
+from collections.abc import Iterator
+from pathlib import PurePosixPath
+
+from chartgen.discovery.deployment import Deployment, Discovery, Layer
+from chartgen.discovery.kubernetes_objects import ManifestReader
+from chartgen.discovery.layers import build_unknown_layer, read_file_layer
+from chartgen.discovery.overlays import find_kustomizations
+from chartgen.discovery.releases import Chart, Release, collect_deployments, identify_versioned_chart
+from chartgen.discovery.repository import Repository, get_directory
+from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set, read_node
+from chartgen.findings import Finding
+
+_DEPRECATED_FIELDS = {
+    "name": "chartName",
+    "version": "chartVersion",
+    "repo": "chartRepoUrl",
+    "namespace": "releaseNamespace",
+    "valuesFile": "values",
+    "valuesInline": "valuesLocal",
+}
+
+
+def read_deployments(repository: Repository) -> Discovery:
+    """Return the deployments among the charts that kustomizations inflate."""
+    kustomizations = {get_directory(name): name for name in find_kustomizations(repository)}
+    releases: list[Release] = []
+    findings: list[Finding] = []
+    for name in kustomizations.values():
+        if "helmChart" in (text := repository.read_text(name) or ""):
+            node = read_node(repository, name)
+            entries = (*node.get("helmCharts").items, *node.get("helmChartInflationGenerator").items)
+            releases += (_read_release(repository, entry, node) for entry in entries)
+            if not node.document.is_valid and "consul" in text and "{{" not in text:
+                findings += node.document.findings
+    generators = ManifestReader(repository, {"HelmChartInflationGenerator": "builtin"})
+    for name in generators.find_manifests():
+        parents = (kustomizations.get(str(parent)) for parent in PurePosixPath(name).parents)
+        node = read_node(repository, next(filter(None, parents), name))
+        releases += (_read_release(repository, item.node, node) for item in generators.read_objects(name))
+    return collect_deployments(repository, releases, [*findings, *generators.findings])
+
+
+def _get_field(entry: Node, name: str) -> Node:
+    return get_first_set(entry.get(name), entry.get(_DEPRECATED_FIELDS[name]))
+
+
+def _read_release(repository: Repository, entry: Node, kustomization: Node) -> Release:
+    directory = get_directory(kustomization.document.name)
+    release = entry.get("releaseName").text or (None if entry.get("nameTemplate").is_set else "release-name")
+    namespace = get_first_set(_get_field(entry, "namespace"), kustomization.get("namespace")).text
+    name = f"helmCharts/{_get_field(entry, 'name').text}"
+    files = (_get_field(entry, "valuesFile"), *entry.get("additionalValuesFiles").items)
+    return Release(
+        Deployment("kustomize", name, entry.span, release=release, namespace=namespace),
+        _identify_chart(repository, entry, kustomization),
+        lambda: _read_layers(repository, entry, directory),
+        [repository.resolve(directory, file.text) for file in files if file.text],
+    )
+
+
+def _identify_chart(repository: Repository, entry: Node, kustomization: Node) -> Chart:
+    """Identify the chart. kustomize downloads it only if `chartHome` has no copy."""
+    name, url, version = (_get_field(entry, field) for field in ("name", "repo", "version"))
+    home = get_first_set(entry.get("chartHome"), kustomization.get("helmGlobals", "chartHome")).text or "charts"
+    if url.text and version.text:
+        home += f"/{name.text}-{version.text}"
+    directory = repository.resolve(get_directory(kustomization.document.name), f"{home}/{name.text}")
+    if directory and repository.is_file(f"{directory}/Chart.yaml"):
+        return directory
+    return identify_versioned_chart(name.text, url.text, version)
+
+
+def _read_layers(repository: Repository, entry: Node, directory: str) -> Iterator[Layer]:
+    def read_file(path: Node) -> Layer:
+        return read_file_layer(repository, repository.resolve(directory, path.text or ""), path.value_span)
+
+    path, inline = _get_field(entry, "valuesFile"), _get_field(entry, "valuesInline")
+    strategy = entry.get("valuesMerge").text
+    layers = [read_file(path)] if path.text and not (strategy == "replace" and inline.value) else []
+    yield from [*build_node_layers(inline), *layers] if strategy == "merge" else [*layers, *build_node_layers(inline)]
+    yield from map(read_file, entry.get("additionalValuesFiles").items)
+    if any((argument.text or "").startswith(("--set", "--values", "-f")) for argument in entry.get("extraArgs").items):
+        yield build_unknown_layer(entry.get("extraArgs").span, "extraArgs passes values to Helm")

@@ -1,0 +1,215 @@
+"""Compute the objects that kustomize builds: resources, components, generators, names, namespaces and patches."""
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from itertools import takewhile
+from pathlib import PurePosixPath
+
+from chartgen.discovery.documents import parse_documents
+from chartgen.discovery.kubernetes_objects import KubernetesObject, ManifestReader
+from chartgen.discovery.patches import apply_json_patch, merge_nodes, set_field
+from chartgen.discovery.repository import Repository, get_directory
+from chartgen.discovery.segments import Segment
+from chartgen.discovery.yaml_nodes import Node, get_first_set, read_node, read_segments
+
+KUSTOMIZATION_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+_GENERATORS = {"configMapGenerator": "ConfigMap", "secretGenerator": "Secret"}
+
+Objects = list[KubernetesObject]
+
+
+def find_kustomizations(repository: Repository) -> list[str]:
+    """Return the kustomization files of a repository."""
+    names = repository.find_files(KUSTOMIZATION_NAMES)
+    return [name for name in names if PurePosixPath(name).name in KUSTOMIZATION_NAMES]
+
+
+class OverlayBuilder:
+    """Builds a repository's kustomizations, with only the objects that `manifests` reads."""
+
+    def __init__(self, manifests: ManifestReader) -> None:
+        self._manifests, self._repository = manifests, manifests.repository
+        self._manifest_files = manifests.find_manifests()
+        names = find_kustomizations(self._repository) if self._manifest_files else []
+        nodes = {get_directory(name): read_node(self._repository, name) for name in names}
+        # Flux's Kustomization objects are often in files of the same name
+        self._kustomizations = {directory: node for directory, node in nodes.items() if not node.get("spec").is_set}
+        self._built: dict[str, Objects] = {}
+        # the files and directories that are part of another build
+        self._included: set[str] = set()
+
+    def build_remaining(self) -> list[Objects]:
+        """Return the objects of each kustomization and manifest that no other build includes."""
+        builds = {directory: self._build(directory) for directory in self._kustomizations}
+        for name in (*self._manifest_files, *self._manifests.find_chart_templates()):
+            builds[name] = self._manifests.read_objects(name)
+        return [objects for name, objects in builds.items() if objects and name not in self._included]
+
+    def build_flux_path(self, directory: str, spec: Node) -> Objects:
+        """Build a directory for a Flux Kustomization. Without a kustomization, it includes everything below it."""
+        objects = [item for name in self._list_resources(directory) for item in self._include(name)]
+        objects = self._patch(self._add_components(objects, spec, directory), spec, directory)
+        return [_rename(item, spec, spec.get("targetNamespace")) for item in objects]
+
+    def _list_resources(self, directory: str) -> Iterable[str]:
+        if directory in self._kustomizations:
+            return [directory]
+        prefix = "" if directory == "." else f"{directory}/"
+        resources = {}
+        for name in self._repository.files:
+            if name.startswith(prefix) and name.endswith((".yaml", ".yml")):
+                parents = map(str, reversed(PurePosixPath(name).parents))
+                nested = (parent for parent in parents if parent.startswith(prefix) and parent in self._kustomizations)
+                resources[next(nested, name)] = True
+        return resources
+
+    def _include(self, name: str) -> Objects:
+        self._included.add(name)
+        return self._build(name) if name in self._kustomizations else self._manifests.read_objects(name)
+
+    def _build(self, directory: str) -> Objects:
+        if directory not in self._built:
+            # a kustomization that includes itself gets nothing from the cycle
+            self._built[directory] = []
+            self._built[directory] = self._apply(directory, [])
+        return self._built[directory]
+
+    def _apply(self, directory: str, objects: Objects, parents: tuple[str, ...] = ()) -> Objects:
+        """Apply a kustomization or component to the objects that were accumulated before it."""
+        node = self._kustomizations[directory]
+        resources = self._resolve(directory, [*node.get("bases").items, *node.get("resources").items])
+        # kustomize rejects an object that is included twice
+        included = {id(item): item for name in resources for item in self._include(name)}
+        objects = [*objects, *included.values()]
+        for field, kind in _GENERATORS.items():
+            for generator in node.get(field).items if kind in self._manifests.groups else ():
+                objects = self._generate(objects, kind, generator, directory)
+        objects = self._patch(self._add_components(objects, node, directory, parents), node, directory)
+        return [_rename(_hide_replaced_fields(item, node), node, node.get("namespace")) for item in objects]
+
+    def _add_components(self, objects: Objects, node: Node, directory: str, parents: tuple[str, ...] = ()) -> Objects:
+        for name in self._resolve(directory, node.get("components").items):
+            if name in self._kustomizations and name not in parents:
+                self._included.add(name)
+                objects = self._apply(name, objects, (*parents, name))
+        return objects
+
+    def _resolve(self, directory: str, paths: Iterable[Node]) -> list[str]:
+        return [name for path in paths if path.text and (name := self._repository.resolve(directory, path.text))]
+
+    def _generate(self, objects: Objects, kind: str, generator: Node, directory: str) -> Objects:
+        """Add a generated ConfigMap or Secret, or change the existing object as its `behavior` says."""
+        name, data = generator.get("name").text, dict(self._read_generator_data(generator, directory))
+        existing = next((item for item in objects if item.kind == kind and item.has_name(name)), None)
+        if existing and generator.get("behavior").text == "merge":
+            data = {**existing.node.get("data").entries, **existing.node.get("stringData").entries, **data}
+        node = generator.with_children({"stringData": generator.with_children(data)})
+        if existing and generator.get("behavior").text in ("merge", "replace"):
+            return [replace(item, node=node) if item is existing else item for item in objects]
+        return [*objects, KubernetesObject(node, kind, name, generator.get("namespace").text, name)]
+
+    def _read_generator_data(self, generator: Node, directory: str) -> Iterator[tuple[str, Node]]:
+        for literal in generator.get("literals").items:
+            key, _, text = (literal.text or "").partition("=")
+            yield (
+                key,
+                literal.with_scalar([Segment(re.sub(r"""(?s)^(["'])(.*)\1$""", r"\2", text), literal.value_span)]),
+            )
+        for file in generator.get("files").items:
+            key, _, path = (file.text or "").rpartition("=")
+            name = self._repository.resolve(directory, path)
+            if name and self._repository.is_file(name):
+                # the text is read only if a release uses it
+                reference = file.with_scalar([Segment(name, file.value_span)])
+                yield key or PurePosixPath(path).name, file.with_children({"file": reference})
+
+    def _patch(self, objects: Objects, node: Node, directory: str) -> Objects:
+        fields = ("patchesStrategicMerge", "patches", "patchesJson6902")
+        for entry in (entry for field in fields for entry in node.get(field).items):
+            for patch in self._read_patches(entry, directory, is_needed=bool(objects)):
+                patched = (_apply_patch(item, patch, entry.get("target")) for item in objects)
+                objects = [item for item in patched if item]
+        return objects
+
+    def _read_patches(self, entry: Node, directory: str, *, is_needed: bool) -> list[Node]:
+        content = get_first_set(entry.get("patch"), entry.get("path"), entry)
+        if not isinstance(content.value, str):
+            # Flux's deprecated fields hold patches as data
+            return [content]
+        name, segments = content.document.name, content.segments
+        if "\n" not in content.value and not entry.get("patch").is_set:
+            name = self._repository.resolve(directory, content.value) or ""
+            self._included.add(name)
+            segments = read_segments(self._repository, name)
+        return [Node(document) for document in parse_documents(name, segments)] if is_needed else []
+
+
+def _apply_patch(item: KubernetesObject, patch: Node, target: Node) -> KubernetesObject | None:
+    """Return the object after a patch, or None if the patch deletes it."""
+    if not (_is_selected(item, target) if target.is_set else _is_named_by(item, patch)):
+        return item
+    if patch.get("$patch").text == "delete":
+        return None
+    if not isinstance(patch.value, list):
+        # a merge patch only identifies the object with its name
+        return replace(item, node=merge_nodes(item.node, patch)) if patch.entries else item
+    node = apply_json_patch(item.node, patch)
+    before, after = KubernetesObject.from_node(item.node), KubernetesObject.from_node(node)
+    name = item.name if after.name == before.name else after.name
+    namespace = item.namespace if after.namespace == before.namespace else after.namespace
+    return replace(item, node=node, name=name, namespace=namespace)
+
+
+def _is_named_by(item: KubernetesObject, patch: Node) -> bool:
+    named = KubernetesObject.from_node(patch)
+    namespaces = (None, item.namespace, item.node.get("metadata", "namespace").text)
+    return item.kind == named.kind and item.has_name(named.name) and named.namespace in namespaces
+
+
+def _is_selected(item: KubernetesObject, target: Node) -> bool:
+    metadata = item.node.get("metadata")
+    candidates: dict[str, list[str | None]] = {
+        "kind": [item.kind],
+        "name": [item.name, item.original_name],
+        "namespace": [item.namespace, metadata.get("namespace").text],
+    }
+    return (
+        all(_matches_any(target.get(field).text, texts) for field, texts in candidates.items())
+        and _matches_selector(target.get("labelSelector").text, metadata.get("labels"))
+        and _matches_selector(target.get("annotationSelector").text, metadata.get("annotations"))
+    )
+
+
+def _matches_any(pattern: str | None, texts: Iterable[str | None]) -> bool:
+    try:
+        return not pattern or any(re.fullmatch(pattern, text or "") for text in texts)
+    except re.error:
+        return False
+
+
+def _matches_selector(selector: str | None, labels: Node) -> bool:
+    requirements = re.findall(r"(!?)([\w./-]+)\s*(?:(!=|==?|notin\b|in\b)\s*(\([^)]*\)|[^,]*))?", selector or "")
+    for negation, key, operator, operand in requirements:
+        label = labels.get(key)
+        is_match = label.text in re.findall(r"[\w.-]+", operand) if operator else label.is_set
+        if is_match == bool(negation or operator in ("!=", "notin")):
+            return False
+    return True
+
+
+def _hide_replaced_fields(item: KubernetesObject, kustomization: Node) -> KubernetesObject:
+    """Make the fields that `replacements` overwrite unknown, because they hold placeholders."""
+    targets = (target for entry in kustomization.get("replacements").items for target in entry.get("targets").items)
+    for target in targets:
+        for path in target.get("fieldPaths").items if _is_selected(item, target.get("select")) else ():
+            keys = list(takewhile(lambda key: re.fullmatch(r"[\w-]+", key), (path.text or "").split(".")))
+            unknown = path.with_scalar([Segment(None, path.value_span, "a kustomize replacement sets it")])
+            if keys:
+                item = replace(item, node=set_field(item.node, keys, unknown, path.value_span))
+    return item
+
+
+def _rename(item: KubernetesObject, node: Node, namespace: Node) -> KubernetesObject:
+    name = item.name and f"{node.get('namePrefix').text or ''}{item.name}{node.get('nameSuffix').text or ''}"
+    return replace(item, name=name, namespace=namespace.text or item.namespace)

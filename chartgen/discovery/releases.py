@@ -1,0 +1,116 @@
+"""Turn the Helm releases that a tool declares into deployments of HashiCorp's chart."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from pathlib import PurePosixPath
+from typing import NamedTuple
+
+from chartgen.discovery import charts
+from chartgen.discovery.charts import ChartIdentity
+from chartgen.discovery.deployment import Deployment, Discovery, Layer
+from chartgen.discovery.local_charts import find_chart_uses, may_contain_consul
+from chartgen.discovery.repository import Repository
+from chartgen.discovery.yaml_nodes import Node
+from chartgen.findings import Finding
+
+# a remote chart, the directory of a local chart, or None if the repository does not say which chart it is
+Chart = ChartIdentity | str | None
+
+
+class Release(NamedTuple):
+    """A release of any chart. `deployment` has no layers or version yet; only Consul's values are ever read."""
+
+    deployment: Deployment
+    chart: Chart
+    read_layers: Callable[[], Iterable[Layer]]
+    values_files: Iterable[str | None] = ()
+
+
+def collect_deployments(
+    repository: Repository, releases: Iterable[Release], findings: Iterable[Finding] = ()
+) -> Discovery:
+    """Return the distinct deployments among releases, and the values files of the other releases."""
+    deployments: dict[str, Deployment] = {}
+    foreign_files: set[str] = set()
+    for release in releases:
+        own = list(_build_deployments(repository, release))
+        for deployment in own:
+            deployments.setdefault(_summarize(deployment), deployment)
+        if not own and _is_other_chart(repository, release.chart):
+            foreign_files.update(filter(None, release.values_files))
+    return Discovery(tuple(deployments.values()), frozenset(foreign_files), tuple(findings))
+
+
+def _build_deployments(repository: Repository, release: Release) -> Iterator[Deployment]:
+    deployment, chart, read_layers, values_files = release
+    files = deployment.files.union(filter(None, values_files))
+    if isinstance(chart, str) and may_contain_consul(repository, chart):
+        for use in find_chart_uses(repository, chart, tuple(read_layers())):
+            yield use.complete(replace(deployment, files=files))
+    elif isinstance(chart, ChartIdentity) and chart.kind in ("official", "uncertain"):
+        layers = tuple(read_layers())
+        if charts.is_consul_release(repository, chart, layers):
+            yield replace(
+                deployment,
+                layers=layers,
+                chart_version=chart.version,
+                chart_version_span=chart.version_span,
+                files=files,
+            )
+
+
+def _summarize(deployment: Deployment) -> str:
+    """Return a key that is the same for overlays and environments that do not change a release."""
+    layers = [(layer.source.name, layer.source.data, layer.unknown) for layer in deployment.layers]
+    return repr((deployment.span, deployment.chart_version, deployment.release, deployment.namespace, layers))
+
+
+def _is_other_chart(repository: Repository, chart: Chart) -> bool:
+    if isinstance(chart, str):
+        return not may_contain_consul(repository, chart)
+    return chart is not None and chart.kind == "other"
+
+
+def identify_versioned_chart(name: str | None, url: str | None, version: Node) -> ChartIdentity | None:
+    """Identify a chart in a Helm or OCI repository, at the version or range that a field states."""
+    if not name:
+        return None
+    identity = charts.identify_remote_chart(name, url)
+    if not version.is_set:
+        return identity
+    return identity._replace(version=charts.normalize_version(version.text), version_span=version.value_span)
+
+
+def identify_git_chart(repository: Repository, url: str | None, path: Node, revision: Node) -> Chart:
+    """Identify the chart in a directory of a Git repository, which is taken to be this one if it has that chart."""
+    if path.text is None:
+        return None
+    if url and charts.is_official_git_chart(url, path.text):
+        is_tag = re.fullmatch(r"v?\d+\.\d+\.\d+\S*", revision.text or "")
+        version = charts.normalize_version(revision.text) if is_tag else None
+        return ChartIdentity("official", version, revision.value_span if is_tag else None)
+    if metadata := find_from_root(repository, f"{path.text or '.'}/Chart.yaml", path.document.name):
+        return str(PurePosixPath(metadata).parent)
+    identity = charts.identify_remote_chart(path.text, url)
+    # a chart in another repository may wrap Consul's under any name
+    return None if identity.kind == "other" else identity._replace(kind="uncertain")
+
+
+def find_from_root(repository: Repository, path: str, referrer: str) -> str | None:
+    """Find a path that the file `referrer` gives from the root of its Git repository, which may be a subdirectory."""
+    roots = (repository.root, *map(str, reversed(PurePosixPath(referrer).parents)))
+    names = filter(None, (repository.resolve(root, path.lstrip("/")) for root in roots))
+    return next((name for name in names if repository.is_file(name) or repository.is_directory(name)), None)
+
+
+def match_files(repository: Repository, pattern: str) -> list[str]:
+    """Return the files that match a glob, which is spelled like the repository's file names."""
+    expression = compile_glob(pattern)
+    return [name for name in repository.files if expression.fullmatch(name)]
+
+
+def compile_glob(pattern: str) -> re.Pattern[str]:
+    """Compile a glob in which only `**` crosses directories."""
+    wildcards = {"**/": "(?:.*/)?", "**": ".*", "*": "[^/]*", "?": "[^/]"}
+    return re.compile("".join(wildcards.get(part) or re.escape(part) for part in re.split(r"(\*\*/?|[*?])", pattern)))

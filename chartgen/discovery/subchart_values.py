@@ -1,0 +1,98 @@
+"""Select the values that a parent chart passes to a subchart, with their locations."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+
+from chartgen.discovery.deployment import Layer
+from chartgen.findings import KeyPath, Span
+from chartgen.schema import chart_versions, nodes
+from chartgen.values import tree
+
+# maps a path to its new path, or to None to drop it
+_MovePath = Callable[[KeyPath], KeyPath | None]
+
+
+def extract_subchart_layers(layers: Sequence[Layer], key: str, version: str | None) -> list[Layer]:
+    """Return the values under `key`, followed by the parent's `global`, which takes precedence."""
+    own = [_extract_section(layer, key) for layer in layers]
+    shared = [_extract_globals(layer, version) for layer in layers]
+    return [*own, *(layer for layer in shared if layer.source.data.get("global") or layer.unknown)]
+
+
+def _extract_section(layer: Layer, key: str) -> Layer:
+    section = layer.source.data.get(key)
+    moved = _move_paths(layer, lambda path: path[1:] if path[:1] in ((), (key,)) else None)
+    return moved._replace(source=moved.source._replace(data=section if isinstance(section, Mapping) else {}))
+
+
+def _extract_globals(layer: Layer, version: str | None) -> Layer:
+    """Return the parent's `global` without the keys that are meant for other charts."""
+    section = layer.source.data.get("global")
+    moved = _move_paths(layer, lambda path: path if path[:1] == ("global",) else None)
+    data = {"global": section} if isinstance(section, Mapping) else {}
+    # the subchart's section already carries the file's comments and findings
+    moved = moved._replace(source=moved.source._replace(data=data, lines=()), findings=())
+    paths = [*tree.collect_leaves(data), *(unknown.path for unknown in moved.unknown)]
+    return remove_custom_keys([moved], paths, version)[0]
+
+
+def remove_custom_keys(layers: Iterable[Layer], paths: Iterable[KeyPath], version: str | None) -> tuple[Layer, ...]:
+    """Remove those of the paths that a version of the chart does not have, because something else reads them."""
+    custom = {key for path in paths if (key := _find_custom_key(path, version))}
+
+    def remove(layer: Layer) -> Layer:
+        data = layer.source.data
+        for path in custom:
+            data = tree.remove_value(data, path)
+        kept = _move_paths(layer, lambda path: path if custom.isdisjoint(tree.iter_ancestors(path)) else None)
+        return kept._replace(source=kept.source._replace(data=data))
+
+    return tuple(map(remove, layers))
+
+
+def _find_custom_key(path: KeyPath, version: str | None) -> KeyPath | None:
+    """Return the start of a path, up to its first key that the chart does not have."""
+    recorded = chart_versions.find_version(version or "")
+    for start in reversed([*tree.iter_ancestors(path)]):
+        if recorded and chart_versions.list_versions_with(start):
+            is_known = chart_versions.has_key(start, recorded)
+        else:
+            properties = (nodes.find_node(start[:-1]) or {}).get("properties")
+            is_known = properties is None or start[-1] in properties
+        if not is_known:
+            return start
+    return None
+
+
+def select_edited_values(layer: Layer, version: str | None) -> Layer:
+    """Return the values.yaml of a vendored chart without the defaults of its version."""
+    recorded = chart_versions.find_version((version or "").partition("-")[0])
+    if recorded is None:
+        return layer
+    edited: dict[str, object] = {}
+    for path, value in tree.collect_leaves(layer.source.data).items():
+        default = chart_versions.get_default(path, recorded)
+        if path and not (chart_versions.has_key(path, recorded) and tree.is_identical(value, default)):
+            edited = tree.replace_value(edited, path, value)
+    return layer._replace(source=layer.source._replace(data=edited))
+
+
+def _move_paths(layer: Layer, move: _MovePath) -> Layer:
+    """Move the paths of everything in a layer except its data."""
+
+    def move_spans(spans: Mapping[KeyPath, Span]) -> dict[KeyPath, Span]:
+        return {moved: span for path, span in spans.items() if (moved := move(path))}
+
+    source = layer.source
+    spans, value_spans = move_spans(source.spans), move_spans(source.value_spans)
+    lines = {span.line for span in (*spans.values(), *value_spans.values())}
+    dropped_lines = {span.line for path, span in source.spans.items() if move(path) is None} - lines
+    return layer._replace(
+        source=source._replace(
+            spans=spans,
+            value_spans=value_spans,
+            edits=tuple((moved, value) for path, value in source.edits if (moved := move(path))),
+            warnings=tuple(warning for warning in source.warnings if any(span.line in lines for span in warning.spans)),
+            lines=["" if number in dropped_lines else line for number, line in enumerate(source.lines, 1)],
+        ),
+        unknown=tuple(item._replace(path=moved) for item in layer.unknown if (moved := move(item.path)) is not None),
+    )

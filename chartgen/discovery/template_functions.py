@@ -1,0 +1,83 @@
+"""The functions of helmfile's and Argo CD's templates, on data of which parts are unknown."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
+
+import yaml
+
+from chartgen.discovery.yaml_nodes import Node
+from chartgen.gotemplate.chart_functions import call_chart_function
+from chartgen.gotemplate.errors import HelmExecutionError, NotEvaluableError
+from chartgen.gotemplate.values import format_go_scalar
+from chartgen.values import tree
+
+UNKNOWN = object()
+# the result of `env`: unknown, but a `default` for it is what the repository deploys
+_OPTIONAL_VARIABLE = object()
+
+
+def is_unknown(value: Any) -> bool:
+    """Return whether a value is unknown as a whole."""
+    return value is UNKNOWN or value is _OPTIONAL_VARIABLE or (isinstance(value, Node) and value.unknown is not None)
+
+
+def unwrap(value: Any) -> Any:
+    """Return the plain data of a node. Any other value is returned as it is."""
+    if not isinstance(value, Node):
+        return value
+    if isinstance(value.value, Mapping):
+        return {key: unwrap(entry) for key, entry in value.entries.items()}
+    if isinstance(value.value, list):
+        return [unwrap(item) for item in value.items]
+    return UNKNOWN if value.unknown else value.value
+
+
+def get_field(value: Any, keys: Iterable[str]) -> Any:
+    """Return a nested entry. A missing entry is unknown, because a flag or a secret may supply it."""
+    for key in keys:
+        entries = value.entries if isinstance(value, Node) else value
+        value = entries.get(key, UNKNOWN) if isinstance(entries, Mapping) else UNKNOWN
+    return value
+
+
+def call_function(name: str, arguments: Sequence[Any]) -> Any:
+    """Call a function. The result is unknown if the function is not implemented or needs an unknown argument."""
+    match name, arguments:
+        case "env", _:
+            return _OPTIONAL_VARIABLE
+        case "default", [default, value] if value is _OPTIONAL_VARIABLE or not is_unknown(value):
+            return default if value is _OPTIONAL_VARIABLE or not unwrap(value) else value
+        case "required", [_, value]:
+            return value
+        case "index", [value, *keys] if all(isinstance(unwrap(key), str) for key in keys):
+            return get_field(value, map(unwrap, keys))
+        case "get" | "getOrNil", [str(path), *defaults, Node() as node]:
+            value = get_field(node, path.split("."))
+            has_default = name == "getOrNil" or defaults
+            return next(iter(defaults), None) if value is UNKNOWN and has_default else value
+    plain_arguments = [unwrap(argument) for argument in arguments]
+    if any(isinstance(value, Node) or is_unknown(value) for _, value in tree.walk(plain_arguments)):
+        return UNKNOWN
+    try:
+        return _call_with_known_arguments(name, plain_arguments)
+    except (HelmExecutionError, NotEvaluableError):
+        return UNKNOWN
+
+
+def _call_with_known_arguments(name: str, arguments: Sequence[Any]) -> Any:
+    match name, arguments:
+        case "and" | "or", [*others, last]:
+            return next((value for value in others if bool(value) == (name == "or")), last)
+        case "eq", [left, *others]:
+            return left in others
+        case "ne", [left, right]:
+            return left != right
+        case "hasKey", [dict(entries), str(key)]:
+            return key in entries
+        case "toString", [value]:
+            return format_go_scalar(value)
+        case "toYaml", [value]:
+            return yaml.safe_dump(value).removesuffix("...\n")
+        case "set" | "unset", _:
+            raise NotEvaluableError("a function that modifies its argument")
+    return call_chart_function(name, arguments, 0)
