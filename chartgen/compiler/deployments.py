@@ -1,6 +1,6 @@
 """Check the values of deployments where they are written. `check`, `fix` and the language server all start here."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -10,6 +10,7 @@ from chartgen.compiler.options import Options
 from chartgen.discovery.deployment import Deployment, Layer, Unknown
 from chartgen.discovery.layers import build_unknown_layer
 from chartgen.findings import Finding, Span, format_path
+from chartgen.schema.chart_pin import resolve_pin
 from chartgen.secrets.findings import redact_findings
 from chartgen.secrets.search import Secret
 from chartgen.target import TargetCandidate, TargetOrigin
@@ -41,6 +42,8 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
         finding if finding.spans else replace(finding, spans=(deployment.span,))
         for finding in unknown_values.select_certain_findings(checked, unknown_paths)
     ]
+    if options.chart_version is None and deployment.chart_version is None:
+        findings = [*_qualify_unpinned(findings, is_unknown=deployment.chart_version_span is not None)]
     return DeploymentResult(deployment, _redact_secrets(findings, layers), unknown)
 
 
@@ -49,7 +52,32 @@ def _add_target(options: Options, deployment: Deployment) -> Options:
     candidate = TargetCandidate(
         TargetOrigin.DEPLOYMENT, location, release=deployment.release, namespace=deployment.namespace
     )
+    if options.chart_version is None:
+        # without a version, Helm installs the latest chart
+        version, span = deployment.chart_version or "*", deployment.chart_version_span or deployment.span
+        options = options._replace(chart_version=version, chart_version_span=span)
     return options.with_candidates(candidate)
+
+
+def _qualify_unpinned(findings: Iterable[Finding], *, is_unknown: bool) -> Iterator[Finding]:
+    """Adapt the findings for the latest chart to a deployment whose version is not pinned, or pinned but unknown."""
+    for finding in findings:
+        if finding.code == "chart-version-assumed":
+            reason = (
+                "the repository does not determine the chart version" if is_unknown else "no chart version is pinned"
+            )
+            yield replace(finding, message=f"{reason}; checked against chart {resolve_pin('*').version}")
+        elif not is_unknown or not _depends_on_version(finding):
+            yield finding
+        elif finding.code != "chart-outdated":
+            message = f"{finding.message.partition('; you pin ')[0]} (not verified: the chart version is unknown)"
+            yield replace(finding, message=message, weight="unwise", fix=None, parts=())
+
+
+def _depends_on_version(finding: Finding) -> bool:
+    if finding.code in ("chart-outdated", "key-not-in-chart", "removed-value"):
+        return True
+    return finding.severity == "error" and bool(finding.path) and finding.about in ("chart", "object", "value")
 
 
 def _reject_conflicting_assignments(layers: Iterable[Layer]) -> list[Layer]:

@@ -8,7 +8,7 @@ from chartgen.compiler import checks
 from chartgen.compiler.checks import CheckResult
 from chartgen.discovery.deployment import Layer, Unknown
 from chartgen.findings import Finding, KeyPath
-from chartgen.schema import nodes
+from chartgen.schema import removed
 from chartgen.values import tree
 from chartgen.values.access_tracking import paths_overlap
 from chartgen.values.source import Source
@@ -66,7 +66,7 @@ def select_certain_findings(checked: CheckResult, unknown_paths: Collection[KeyP
 def _is_certain(finding: Finding, checked: CheckResult, unknown_paths: Collection[KeyPath]) -> bool:
     if finding.code in ("rules-wait", "ignore-unused"):
         return False
-    if finding.about in ("key", "setup", "text", "whole text") or _is_about_removed_key(finding):
+    if finding.about in ("key", "setup", "text", "whole text") or removed.find_removal(finding.path):
         return True
     if finding.path and finding.path in unknown_paths:
         return False
@@ -77,10 +77,6 @@ def _is_certain(finding: Finding, checked: CheckResult, unknown_paths: Collectio
     if finding.about == "entry":
         return not any(path and paths_overlap(finding.path, path) for path in unknown_paths)
     return finding.about != "no effect" or not any(map(_can_enable_feature, unknown_paths))
-
-
-def _is_about_removed_key(finding: Finding) -> bool:
-    return bool(finding.path) and nodes.find_node(finding.path[:2]) is None
 
 
 def _can_enable_feature(path: KeyPath) -> bool:

@@ -44,6 +44,7 @@ class Deployment:
     layers: tuple[Layer, ...] = ()
     # an exact version or a range, without a leading `v`
     chart_version: str | None = None
+    # without `chart_version`, a span means that a version is pinned but unknown
     chart_version_span: Span | None = None
     release: str | None = None
     namespace: str | None = None

@@ -30,6 +30,11 @@ def check(*sources: Layer) -> DeploymentResult:
     return check_deployment(Deployment("terraform", "consul", DECLARATION, sources), Options())
 
 
+def list_problems(result: DeploymentResult) -> list[str]:
+    """Return the codes of the findings, except those about the chart version itself."""
+    return [finding.code for finding in result.findings if not finding.code.startswith("chart-")]
+
+
 def list_errors(result: DeploymentResult) -> list[tuple[str, int]]:
     return [(finding.code, finding.spans[0].line) for finding in result.findings if finding.severity == "error"]
 
@@ -49,7 +54,7 @@ def list_errors(result: DeploymentResult) -> list[tuple[str, int]]:
 def test_unknown_values_cause_no_findings(text: str) -> None:
     result = check(parse(text))
     assert result.unknown
-    assert result.findings == ()
+    assert list_problems(result) == []
 
 
 def test_key_of_an_unknown_value_is_still_checked() -> None:
@@ -86,10 +91,22 @@ def test_secrets_are_not_shown(name: str, is_sensitive: bool) -> None:
 
 
 def test_ignore_comment_applies_in_embedded_values() -> None:
-    assert check(parse("server:\n  replicas: 2 # chartgen: ignore[server-replicas-even]\n")).findings == ()
+    assert list_problems(check(parse("server:\n  replicas: 2 # chartgen: ignore[server-replicas-even]\n"))) == []
 
 
 def test_finding_of_several_deployments_is_reported_once() -> None:
     shared = parse("ui:\n  enabeld: true\n")
     findings = merge_findings([check(shared), check(shared, assign("server.replicas", "3"))])
     assert [finding.code for finding in findings].count("unknown-key") == 1
+
+
+@pytest.mark.parametrize(
+    ("version", "span", "is_error"),
+    [("0.49.8", DECLARATION, False), ("1.6.3", DECLARATION, True), (None, None, True), (None, DECLARATION, False)],
+)
+def test_removed_key_is_an_error_only_if_the_chart_certainly_lacks_it(
+    version: str | None, span: Span | None, is_error: bool
+) -> None:
+    sources = (parse("controller:\n  enabled: true\n"),)
+    result = check_deployment(Deployment("terraform", "consul", DECLARATION, sources, version, span), Options())
+    assert bool(list_errors(result)) == is_error
