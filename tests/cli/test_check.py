@@ -99,3 +99,14 @@ def test_file_outside_the_charts_is_still_checked() -> None:
     write_files({**FLEET, "consul-lab.yaml": TYPO})
     result = run_chartgen("check", ".")
     assert (result.returncode, "consul-lab.yaml:3:3" in result.stdout) == (1, True)
+
+
+def test_chart_version_flag_selects_the_keys(tmp_path: Path) -> None:
+    file = tmp_path / "values.yaml"
+    file.write_text("server:\n  logLevel: info\n")
+    versions = ("1.1.4", "1.1.2", "latest")
+    assert [run_chartgen("check", "--chart-version", version, str(file)).returncode for version in versions] == [
+        0,
+        1,
+        2,
+    ]

@@ -48,6 +48,7 @@ FLEET = f"cp -r '{ROOT}/examples/fleet/.' .\n{COMMITTED}"
 SETUP = {
     "README.md": "chartgen init new.yaml\necho '  storage: 20Gi' >> new.yaml",
     "docs/getting-started/adopt-a-release.md": f"{OFFICIAL_RELEASE}rm values.yaml",
+    "docs/guides/chart-versions.md": "echo 'server: {replicas: 3}' > values.yaml",
     "docs/getting-started/installation.md": VALUES,
     "docs/guides/adoption.md": f"{OFFICIAL_RELEASE}helm get manifest consul --namespace consul > running.yaml\n"
     "chartgen build -q -f values.yaml",

@@ -1,5 +1,6 @@
 """Decide which findings of the normal stages apply to a pinned version of the official chart, and how certainly."""
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import reduce
@@ -22,6 +23,8 @@ _NEVER_RELEVANT = ("not-built-yet", "release-too-large", "template-error", "know
 _IMAGE_CODES = ("images-of-other-releases", "injector-of-newer-release", "control-plane-without-commands")
 # the findings about objects that follow from a value alone, whichever templates write it
 _PORTABLE_OBJECT_CODES = ("refused-by-kubernetes", "dropped-by-kubernetes", "name-too-long")
+# a call of a named template that only the official chart defines
+_OFFICIAL_TEMPLATE = re.compile(r'(include|template)\s+"consul\.(?!(name|fullname|chart)")')
 _STRUCTURE_CODES = ("not-a-list", "section-not-a-map")
 # the rules about behavior that older charts do not have, by the first chart version that has it
 _RULES_BY_FIRST_CHART = {
@@ -37,9 +40,14 @@ _RULES_BY_FIRST_CHART = {
         "sidecar-listeners-on-one-port",
         "dns-redirection-without-dns",
         "injector-budget-blocks",
+        "no-servers-anywhere",
+        "gossip-host-ports-clash",
+        "extra-config-port-taken",
     ),
     # the injector manages API gateways
     "1.2.0": ("tcp-route-without-definition", "definitions-of-openshift"),
+    # these describe the agents of Consul 1.21 and later
+    "1.7.0": ("renamed-agent-option", "server-storage-too-small"),
     "1.9.0": ("consul-gateway-api-without-definitions",),
 }
 _FIRST_CHARTS = {code: version for version, codes in _RULES_BY_FIRST_CHART.items() for code in codes}
@@ -80,16 +88,19 @@ def _adapt_structure_finding(finding: Finding, pin: ChartPin) -> Finding:
         return _downgrade(finding, pin) if pin.is_before(FIRST_CHART_WITH_RULES) else finding
     targets = [finding.meant, *(edit.path for edits in _get_alternatives(finding) for edit in edits)]
     is_misleading = not all(keys.is_in_chart(target, pin) for target in targets)
-    # without a target, the hint lists the keys of the current chart
-    if is_misleading or not any(targets):
-        hint = keys.suggest_key(finding.path, pin) or ("" if is_misleading else finding.hint)
-        finding = replace(finding, hint=hint, fix=None, meant=())
+    # without a target, the hint for a key in a section offers the current chart's keys, or a patch
+    if is_misleading or (not any(targets) and len(finding.path) > 1 and pin.reads(finding.path[:-1])):
+        finding = replace(finding, hint=keys.suggest_key(finding.path, pin), fix=None, meant=())
     return _downgrade(finding, pin) if pin.resolution == "newer" else finding
 
 
 def _is_relevant(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
     """Return whether a finding of a rule or manifest check can be true of the pinned chart."""
     if finding.code in _NEVER_RELEVANT or not keys.is_in_chart(finding.path, pin):
+        return False
+    if finding.code == "value-template-malformed" and _OFFICIAL_TEMPLATE.search(
+        str(tree.get_value(user, finding.path))
+    ):
         return False
     if finding.code == "incompatible-image":
         # the flags that containers get change between patch versions

@@ -1,0 +1,17 @@
+"""What each step of an upgrade path changes."""
+
+from chartgen.rewrite.upgrade_steps import describe_upgrade_steps
+
+
+def test_each_change_is_listed_at_its_step() -> None:
+    user = {"controller": {"enabled": True}, "apiGateway": {"enabled": False}, "server": {"logLevel": "info"}}
+    steps = {
+        change: step.partition("(")[2]
+        for finding in describe_upgrade_steps(user, "0.49.8")
+        for step, _, change in [finding.message.partition("): ")]
+    }
+    assert steps["controller is no longer read"] == "chart 0.49.8 → 1.1.18"
+    assert steps["server.logLevel takes effect"] == "chart 0.49.8 → 1.1.18"
+    assert steps["the default of server.replicas changes from 3 to 1"] == "chart 0.49.8 → 1.1.18"
+    assert steps["apiGateway is no longer read"] == "chart 1.3.9 → 1.5.9"
+    assert "controller.enabled is no longer read" not in steps
