@@ -39,16 +39,16 @@ def main(arguments: Sequence[str] | None = None) -> NoReturn:
     """Run a command line and exit."""
     # a run is short and nearly all objects live until the end, so garbage collection would free little
     gc.set_threshold(200_000)
-    _open_streams()
+    _configure_streams()
     signals.install_handlers()
-    code = _run(sys.argv[1:] if arguments is None else list(arguments))
+    code = _run_command_line(sys.argv[1:] if arguments is None else list(arguments))
     # the final garbage collection at exit skips frozen objects
     gc.freeze()
     sys.exit(code)
 
 
-def _open_streams() -> None:
-    """Make standard output UTF-8 in every locale, and make both streams tolerate a closed reader."""
+def _configure_streams() -> None:
+    """Make standard output UTF-8 in every locale, and make stdout and stderr tolerate a closed pipe."""
     for name in ("stdout", "stderr"):
         stream = getattr(sys, name)
         if stream is None:
@@ -60,7 +60,7 @@ def _open_streams() -> None:
     sys.stdout.reconfigure(encoding="utf-8", errors="surrogateescape")  # type: ignore[union-attr]
 
 
-def _run(arguments: Sequence[str]) -> int:
+def _run_command_line(arguments: Sequence[str]) -> int:
     """Run a command line, print any error, and return the exit code."""
     try:
         with signals.unwrap_interrupts():

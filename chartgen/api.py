@@ -30,10 +30,10 @@ def compile(
 ) -> Chart:
     """Compile values into a chart. Raise `Rejected` with every finding if there are errors.
 
-    `values` is a mapping, a file path, or a list of them in which later entries win. `given` is its name in chartgen
-    0.1. `consul` is the Consul version, such as `"2.0"`; it defaults to that of pinned images, or the latest. With
-    `strict=False`, unknown keys and doubtful values are warnings (`Chart.diagnostics`). A baseline next to the last
-    file is applied.
+    `values` is a mapping, a file path, or a list of them in which later entries win. `given` was its name in chartgen
+    0.1. `consul` is the Consul version, such as `"2.0"`; it defaults to the version of pinned images, or the latest.
+    With `strict=False`, unknown keys and doubtful values are warnings (`Chart.diagnostics`). A baseline next to the
+    last file is applied.
     """
     if values is None:
         values = given
@@ -43,7 +43,7 @@ def compile(
     files = tuple(os.fspath(layer) for layer in layers if not isinstance(layer, Mapping))
     ends_with_file = bool(layers) and not isinstance(layers[-1], Mapping)
     with exporting_rejections():
-        findings = [*_check_name(name), *_check_version(version), *_check_target(consul, kube_version)]
+        findings = [*_check_name(name), *_check_version(version), *_check_version_types(consul, kube_version)]
         if has_errors(findings):
             raise Rejected(findings)
         options = Options(
@@ -61,7 +61,7 @@ def compile(
 
 
 def _check_name(name: object) -> Iterator[Finding]:
-    """Reject a name that is a path. Only warn about other invalid names, which earlier versions accepted."""
+    """Report an invalid chart name: an error if it cannot be a file name, and otherwise a warning."""
     is_usable = isinstance(name, str) and index.is_file_name(name)
     if not is_usable or dns_label(str(name)):
         yield Finding(
@@ -73,7 +73,7 @@ def _check_name(name: object) -> Iterator[Finding]:
 
 
 def _check_version(version: object) -> Iterator[Finding]:
-    """Reject a version that Helm cannot load. Only warn about one that Helm completes, such as 1.2."""
+    """Report an invalid chart version: an error if Helm cannot load it, and a warning for one such as 1.2."""
     is_usable = isinstance(version, str) and re.fullmatch(_HELM_VERSION, version) is not None
     if not is_usable or index.try_parse_version(str(version)) is None:
         yield Finding(
@@ -84,8 +84,8 @@ def _check_version(version: object) -> Iterator[Finding]:
         )
 
 
-def _check_target(consul: object, kube_version: object) -> Iterator[Finding]:
-    """Reject versions that are numbers, because 1.30 and 1.3 are the same number."""
+def _check_version_types(consul: object, kube_version: object) -> Iterator[Finding]:
+    """Report a Consul or Kubernetes version that is not a string. As numbers, 1.30 and 1.3 are equal."""
     for code, argument, value, example in (
         ("bad-consul-version", "consul", consul, "2.0"),
         ("bad-kube-version", "kube_version", kube_version, "1.30"),

@@ -29,7 +29,10 @@ else:
 
 @dataclasses.dataclass
 class _Aliases:
-    """Dataclass fields that `Finding` lacks. `replace` passes an InitVar on, and `asdict` omits it."""
+    """Extra dataclass fields that make `mend` an alias of `fix`.
+
+    `current_fix` is an InitVar so that `dataclasses.replace` forwards it and `dataclasses.asdict` omits it.
+    """
 
     mend: Fix | None = None
     current_fix: dataclasses.InitVar[Fix | None] = None
@@ -54,7 +57,7 @@ class Diagnostic(_FindingTuple, Finding):
         return tuple.__new__(cls, (getattr(finding, name) for name in _FIELD_NAMES.replace("mend", "fix").split()))
 
     def __init__(self, *_fields: Any, **_keywords: Any) -> None:
-        """Leave the fields as `__new__` stored them in the tuple."""
+        """Do nothing, because `__new__` has already stored the fields."""
 
     @property
     def current_fix(self) -> Fix | None:
@@ -96,7 +99,10 @@ def _export_finding(finding: Finding) -> Diagnostic:
 
 
 def _allocate_finding(cls: type[Finding], *fields: Any, **_keywords: Any) -> Finding:
-    """Allocate a `Finding`, or load one that commit 44062cab pickled as `Finding.__new__(Finding, *all_fields)`."""
+    """Allocate a `Finding`, or a `Diagnostic` when loading an old pickle.
+
+    Commit 44062cab pickled findings as `Finding.__new__(Finding, *all_fields)`.
+    """
     return Diagnostic(*fields) if len(fields) == len(_FIELD_NAMES.split()) else object.__new__(cls)
 
 

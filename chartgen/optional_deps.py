@@ -15,6 +15,9 @@ _MODULE_BY_EXTRA = {
 
 
 def suggest_install(extra: str) -> Hint:
-    """Return a hint for installing an extra. It includes the installed extras, because uv replaces the installation."""
+    """Return a hint for installing an extra.
+
+    The command also lists the installed extras, because uv would otherwise remove them.
+    """
     names = sorted({extra, *(name for name, module in _MODULE_BY_EXTRA.items() if find_spec(module))})
     return suggest_command(f"uv tool install '.[{','.join(names)}]'", "install it from a chartgen checkout: ")

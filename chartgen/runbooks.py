@@ -33,7 +33,7 @@ _PLACEHOLDER_NOTES = {
 _DIRECTORY = "_runbooks"
 _SUFFIX = ".md.j2"
 _SECRET_IN_OPTIONS = (
-    "the commands would print a secret from a --set flag or from chartgen.yaml (move it to a values file)"
+    "the commands would print a secret from a --set flag or from chartgen.yaml; move the secret to a values file"
 )
 
 
@@ -51,7 +51,7 @@ class RebuildPlan(NamedTuple):
 
 
 class Runbook(NamedTuple):
-    """A rendered runbook. `unfit` lists the reasons why it does not apply to the values."""
+    """A rendered runbook. `blockers` lists the reasons why it does not apply to the values."""
 
     name: str
     title: str
@@ -65,7 +65,7 @@ def list_runbook_names() -> list[str]:
 
 
 def render_runbook(name: str, checked: CheckResult, target: Target, rebuild: RebuildPlan) -> Runbook:
-    """Render a runbook for a Helm release with these values."""
+    """Render the named runbook for a Helm release with the checked values."""
     templates = environment.get_shared_environment().overlay(
         finalize=lambda value: Markup(helm_scalar.format_go_value(value))
     )
@@ -85,12 +85,12 @@ def render_runbook(name: str, checked: CheckResult, target: Target, rebuild: Reb
     }
     with target.use_consul():
         module: Any = templates.get_template(f"{_DIRECTORY}/{name}{_SUFFIX}").make_module(variables)
-    unfit = tuple(reason for reason, applies in module.blockers.items() if applies)
+    blockers = tuple(reason for reason, applies in module.blockers.items() if applies)
     has_build = "chartgen build" in str(module)
     if has_build and any(map(_has_secret, rebuild.arguments)):
-        unfit += (_SECRET_IN_OPTIONS,)
+        blockers += (_SECRET_IN_OPTIONS,)
     if has_build and rebuild.difference:
-        unfit += (rebuild.difference,)
+        blockers += (rebuild.difference,)
     # number the headings here, because some steps apply only to certain values
     numbers = count(1)
     text = re.sub(r"^## ", lambda _: f"## {next(numbers)}. ", str(module), flags=re.MULTILINE)
@@ -100,7 +100,7 @@ def render_runbook(name: str, checked: CheckResult, target: Target, rebuild: Reb
         *(_describe_rebuild(rebuild) if has_build else ()),
         text.strip(),
     )
-    return Runbook(name, module.title, unfit, "\n\n".join(filter(None, paragraphs)) + "\n")
+    return Runbook(name, module.title, blockers, "\n\n".join(filter(None, paragraphs)) + "\n")
 
 
 def _describe_rebuild(rebuild: RebuildPlan) -> Iterator[str]:

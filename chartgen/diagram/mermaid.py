@@ -1,4 +1,4 @@
-"""Render an installation as a Mermaid diagram, which GitHub and Artifact Hub display and which is readable as text."""
+"""Render a topology as a Mermaid diagram, which GitHub and Artifact Hub display and which is readable as text."""
 
 from collections.abc import Iterator
 
@@ -9,15 +9,15 @@ from chartgen.values.user_text import replace_nonprintable
 _ESCAPES = {'"': "#quot;", "<": "#lt;", ">": "#gt;", "`": "#96;", "#": "#35;"}
 
 
-def render_mermaid(installation: Topology) -> str:
-    """Return the Mermaid source for an installation."""
-    return "flowchart TB\n" + "".join(f"  {line}\n" for line in _iter_statements(installation))
+def render_mermaid(topology: Topology) -> str:
+    """Return the Mermaid source for a topology."""
+    return "flowchart TB\n" + "".join(f"  {line}\n" for line in _iter_statements(topology))
 
 
-def _iter_statements(installation: Topology) -> Iterator[str]:
-    for key, box in installation.boxes.items():
+def _iter_statements(topology: Topology) -> Iterator[str]:
+    for key, box in topology.boxes.items():
         yield f'{key}["{"<br>".join(map(_escape_label, (box.title, *box.details)))}"]'
-    for line in installation.connections:
+    for line in topology.connections:
         words = [", ".join(map(str, line.ports))] if line.ports else []
         words += ["TLS"] if line.encrypted else []
         label = f' -- "{" ".join(words)}"' if words else ""

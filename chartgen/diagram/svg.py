@@ -43,7 +43,7 @@ _STYLE = """
 
 
 class BoxChange(NamedTuple):
-    """A box and its status: "added", "removed", "changed" or "". `before` holds its old facts if they differ."""
+    """A box and its status: "added", "removed", "changed" or "". `before` holds the old details of a changed box."""
 
     box: Box
     what: str = ""
@@ -51,7 +51,7 @@ class BoxChange(NamedTuple):
 
 
 def compare_boxes(new: Topology, old: Topology | None) -> list[BoxChange]:
-    """Return the boxes of both installations, each with its change status."""
+    """Return the boxes of both topologies, each with its change status."""
     changes = []
     for key in bundle.load_table("diagram")["boxes"]:
         box, old_box = new.boxes.get(key), old.boxes.get(key) if old is not None else new.boxes.get(key)
@@ -64,12 +64,12 @@ def compare_boxes(new: Topology, old: Topology | None) -> list[BoxChange]:
 
 
 def render_svg(new: Topology, old: Topology | None = None, title: str = "Topology") -> str:
-    """Render an installation as SVG, highlighting the changes from `old` if it is given."""
+    """Render a topology as SVG, highlighting the changes from `old` if it is given."""
     changes = compare_boxes(new, old)
     # lines are identified by their endpoints; a new line replaces the old one
     current = {line[:2] for line in new.connections}
     lines = [*new.connections, *(line for line in (old.connections if old else ()) if line[:2] not in current)]
-    columns, used_rows = 3, [_get_cell(change.box.key)[1] for change in changes]
+    columns, used_rows = 3, [_get_grid_cell(change.box.key)[1] for change in changes]
     top, rows = min(used_rows, default=0), 1 + max(used_rows, default=0)
     width = 2 * _MARGIN + columns * _WIDTH + (columns - 1) * _COLUMN_GAP
     min_y = _locate_corner(0, top)[1] - _MARGIN
@@ -81,15 +81,17 @@ def render_svg(new: Topology, old: Topology | None = None, title: str = "Topolog
     ]
     return (
         f'<svg class="picture" xmlns="http://www.w3.org/2000/svg" viewBox="0 {min_y} {width} {height}" role="img" '
-        f'aria-labelledby="picture-title picture-text">\n<title id="picture-title">{_escape_and_truncate(title)}</title>\n'
-        f'<desc id="picture-text">{_escape_and_truncate(" ".join(describe_diagram(changes, lines)))}</desc>\n<style>{_STYLE}</style>\n'
+        f'aria-labelledby="picture-title picture-text">\n'
+        f'<title id="picture-title">{_escape_and_truncate(title)}</title>\n'
+        f'<desc id="picture-text">{_escape_and_truncate(" ".join(describe_diagram(changes, lines)))}</desc>\n'
+        f"<style>{_STYLE}</style>\n"
         + "\n".join(body)
         + f"\n{_draw_legend(min_y + height - _LEGEND_HEIGHT + 10, changes)}\n</svg>\n"
     )
 
 
 def describe_diagram(changes: Sequence[BoxChange], lines: Sequence[Connection]) -> Iterator[str]:
-    """Yield sentences that describe the diagram, as its text alternative."""
+    """Yield the sentences of the diagram's alt text."""
     titles = {change.box.key: change.box.title for change in changes}
     for change in changes:
         facts = f": {', '.join(change.box.details)}" if change.box.details else ""
@@ -100,7 +102,7 @@ def describe_diagram(changes: Sequence[BoxChange], lines: Sequence[Connection]) 
         yield f"{titles[line.start]} to {titles[line.end]}{ports}{', with TLS' if line.encrypted else ''}."
 
 
-def _get_cell(key: str) -> tuple[int, int]:
+def _get_grid_cell(key: str) -> tuple[int, int]:
     column, row = bundle.load_table("diagram")["boxes"][key]["at"]
     return column, row
 
@@ -116,13 +118,15 @@ def _escape_and_truncate(text: str, limit: int = 0) -> str:
 
 
 def _draw_box(change: BoxChange) -> str:
-    x, y = _locate_corner(*_get_cell(change.box.key))
+    x, y = _locate_corner(*_get_grid_cell(change.box.key))
     sign = f"{_SIGNS[change.what]} " if change.what else ""
     texts = [
-        f'<text class="title" x="{x + 10}" y="{y + 22}">{sign}{_escape_and_truncate(change.box.title, _MAX_TITLE_LENGTH)}</text>'
+        f'<text class="title" x="{x + 10}" y="{y + 22}">'
+        f"{sign}{_escape_and_truncate(change.box.title, _MAX_TITLE_LENGTH)}</text>"
     ]
     texts += [
-        f'<text class="fact" x="{x + 10}" y="{y + 40 + 16 * number}">{_escape_and_truncate(fact, _MAX_FACT_LENGTH)}</text>'
+        f'<text class="fact" x="{x + 10}" y="{y + 40 + 16 * number}">'
+        f"{_escape_and_truncate(fact, _MAX_FACT_LENGTH)}</text>"
         for number, fact in enumerate(change.box.details[:2])
     ]
     return (
@@ -133,7 +137,7 @@ def _draw_box(change: BoxChange) -> str:
 
 def _locate_endpoints(line: Connection) -> tuple[tuple[float, float], tuple[float, float]]:
     """Return the points where a line leaves one box and meets the other."""
-    (column, row), (to_column, to_row) = _get_cell(line.start), _get_cell(line.end)
+    (column, row), (to_column, to_row) = _get_grid_cell(line.start), _get_grid_cell(line.end)
     (x, y), (to_x, to_y) = _locate_corner(column, row), _locate_corner(to_column, to_row)
     if row == to_row:
         middle = y + _HEIGHT / 2
@@ -157,7 +161,7 @@ def _draw_arrow(line: Connection) -> Iterator[str]:
 
 
 def _draw_port_label(line: Connection) -> str:
-    """Draw a line's ports: beside it if it is vertical, above it if it is horizontal, and otherwise on it."""
+    """Return the SVG label with a connection's ports, placed at the middle of its line."""
     (x, y), (to_x, to_y) = _locate_endpoints(line)
     ports = [str(port) for port in line.ports]
     text = ", ".join(ports[:2]) + ("…" if len(ports) > 2 else "")

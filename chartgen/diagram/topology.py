@@ -17,7 +17,7 @@ Objects = Sequence[Mapping[str, Any]]
 _WORKLOADS = ("DaemonSet", "Deployment", "StatefulSet")
 # the kinds of objects that the diagram is derived from
 KINDS = (*_WORKLOADS, "ConfigMap", "PodMonitor", "Service")
-# the `get_component_label` label of each box whose key differs from it
+# the `component` label of each box whose key differs from it
 _COMPONENTS = {"dns": "dns-proxy", "telemetry-collector": "consul-telemetry-collector"}
 # the port at which sidecars accept connections
 _PROXY_PORT = ("proxy", 20000)
@@ -26,7 +26,7 @@ _AGENT_PORTS = (("server", 8300), ("serflan-tcp", 8301))
 
 
 class Box(NamedTuple):
-    """A component inside or outside the cluster. `facts` are short lines that describe it."""
+    """A component inside or outside the cluster. `details` are short lines that describe it."""
 
     key: str
     details: tuple[str, ...] = ()
@@ -59,13 +59,13 @@ def derive_topology(objects: Objects) -> Topology:
     for key in bundle.load_table("diagram")["boxes"]:
         box_workloads = find_box_workloads(objects, key)
         if key == "server":
-            facts = _describe_servers(box_workloads, objects)
+            details = _describe_servers(box_workloads, objects)
         elif not box_workloads and key in _DESCRIBERS:
-            facts = _DESCRIBERS[key](objects)
+            details = _DESCRIBERS[key](objects)
         else:
-            facts = (_describe_size(box_workloads),) if box_workloads else None
-        if facts is not None:
-            boxes[key], ports[key] = Box(key, facts), [*_iter_ports(box_workloads)]
+            details = (_describe_pod_count(box_workloads),) if box_workloads else None
+        if details is not None:
+            boxes[key], ports[key] = Box(key, details), [*_iter_ports(box_workloads)]
     env = _find_server_environment(objects)
     if "server" in boxes and not ports["server"]:
         # external servers: the ports are in the components' environment; client agents use fixed ports
@@ -88,14 +88,14 @@ def find_box_workloads(objects: Objects, key: str) -> list[Mapping[str, Any]]:
 
 
 def get_component_label(data: Mapping[str, Any]) -> str:
-    """Return the `get_component_label` label of a workload's pods."""
+    """Return the `component` label of a workload's pods."""
     return str(get_map(get_map(get_map(get_map(data, "spec"), "template"), "metadata"), "labels").get("component"))
 
 
-# ---------------------------------------------------------------- facts
+# ---------------------------------------------------------------- details
 
 
-def _describe_size(box_workloads: Objects) -> str:
+def _describe_pod_count(box_workloads: Objects) -> str:
     """Describe the number of workloads and pods."""
     if any(workload["kind"] == "DaemonSet" for workload in box_workloads):
         return "one per node"
@@ -115,7 +115,7 @@ def _describe_servers(server_workloads: Objects, objects: Objects) -> tuple[str,
             if pvc_templates
             else None
         )
-        size = _describe_size(server_workloads) + (f", {storage} each" if storage else "")
+        size = _describe_pod_count(server_workloads) + (f", {storage} each" if storage else "")
         has_acls = bool(get_map(running.configuration, "acl").get("enabled"))
         has_tls, has_gossip_key = "https" in dict(_iter_ports(server_workloads)), bool(running.agents[0].gossip_key)
     elif "CONSUL_ADDRESSES" in env:
@@ -177,15 +177,15 @@ def _describe_datacenters(objects: Objects) -> tuple[str, ...] | None:
     return ("federated",) if connect.get("enable_mesh_gateway_wan_federation") else ("peers",)
 
 
-def _make_presence_check(key: str) -> Callable[[Objects], tuple[str, ...] | None]:
+def _make_presence_describer(key: str) -> Callable[[Objects], tuple[str, ...] | None]:
     return lambda objects: () if find_box_workloads(objects, key) else None
 
 
-# for boxes that need no workload of their own: a function that returns the facts, or None if the box is absent
+# for boxes that need no workload of their own: a function that returns the details, or None if the box is absent
 _DESCRIBERS: Mapping[str, Callable[[Objects], tuple[str, ...] | None]] = {
     "datacenters": _describe_datacenters,
-    "callers": _make_presence_check("ingress-gateway"),
-    "outside": _make_presence_check("terminating-gateway"),
+    "callers": _make_presence_describer("ingress-gateway"),
+    "outside": _make_presence_describer("terminating-gateway"),
     "mesh": _describe_mesh,
     "monitoring": _describe_monitoring,
     "dns": _make_service_describer("-dns"),
@@ -220,7 +220,10 @@ def _iter_connections(ports: Mapping[str, Sequence[tuple[str, int]]]) -> Iterato
 
 
 def _match_ports(ports: Sequence[tuple[str, int]], patterns: str) -> list[int]:
-    """Return the port numbers whose names match the first glob in `a|b` that matches any."""
+    """Return the numbers of the ports whose names match a glob.
+
+    `patterns` holds globs separated by `|`. The first glob with a match is used.
+    """
     for pattern in patterns.split("|"):
         if numbers := [number for name, number in ports if fnmatchcase(name, pattern)]:
             return numbers

@@ -61,7 +61,11 @@ def load_states(
 
 
 def summarize_old_errors(old: ReleaseState, *, is_strict: bool) -> ReleaseState:
-    """Return the old state as if compiled in the new state's mode, with its findings reduced to one summary."""
+    """Replace the findings of the old values with one summary of their errors.
+
+    The old values are always compiled leniently. The state is returned unchanged unless it comes from values and
+    `is_strict` is true. Raise `Rejected` if a file is not a values file.
+    """
     if not is_strict or old.kind != "values":
         return old
     errors = [finding for finding in old.findings if finding.weight == "harmful"]
@@ -101,7 +105,7 @@ def compile_values_state(name: str, loaded: LoadedValues, options: Options, targ
 
 
 def compare_states(old: ReleaseState, new: ReleaseState, target: Target) -> tuple[Change, ...]:
-    """Compare two states, attaching to each changed field the values that cause the change, if they are known."""
+    """Compare two states, and attach the known causes to each changed field."""
     with new.target.use_consul():
         return causes.attribute_changes(compare_objects(old, new, target), old, new, target)
 
@@ -118,7 +122,7 @@ def compare_objects(old: ReleaseState, new: ReleaseState, target: Target) -> tup
 
 
 def diff_build_flags(old: ReleaseState, new: ReleaseState) -> tuple[FlagChange, ...]:
-    """Return the `chartgen build` flags that differ between two states; none unless chartgen built both."""
+    """Return the `chartgen build` flags that differ, or an empty tuple unless chartgen built both states."""
     if old.flags is None or new.flags is None:
         return ()
     old_arguments, new_arguments = old.flag_arguments, new.flag_arguments
@@ -130,14 +134,17 @@ def diff_build_flags(old: ReleaseState, new: ReleaseState) -> tuple[FlagChange, 
 
 
 def _select_comparable_objects(state: ReleaseState, other: ReleaseState, target: Target) -> list[Mapping[str, Any]]:
-    """Return a state's objects, except hooks that the other state's manifests lack: `helm get manifest` omits hooks."""
+    """Return the objects of `state` to compare with `other`.
+
+    `helm get manifest` omits hooks, so a hook is skipped if `other` consists of manifests and lacks that hook.
+    """
     if other.kind != "manifests":
         return [*state.objects]
     others = {get_identity(data, target.namespace) for data in other.objects}
     return [data for data in state.objects if not is_hook(data) or get_identity(data, target.namespace) in others]
 
 
-def _split_state(text: str) -> list[str]:
+def _split_state_argument(text: str) -> list[str]:
     """Split a state argument into files and assignments. File names and assigned values may contain commas."""
     if os.path.exists(text):
         return [text]
@@ -153,7 +160,7 @@ def _split_state(text: str) -> list[str]:
 
 def has_only_assignments(text: str) -> bool:
     """Return whether a state argument consists only of assignments."""
-    return all(map(_is_assignment, _split_state(text)))
+    return all(map(_is_assignment, _split_state_argument(text)))
 
 
 def _is_assignment(text: str) -> bool:
@@ -161,8 +168,8 @@ def _is_assignment(text: str) -> bool:
 
 
 def list_files(text: str) -> list[str]:
-    """Return the chart and the files in a state argument."""
-    return [part for part in _split_state(text) if not _is_assignment(part)]
+    """Return the chart and file paths in a state argument, without its assignments."""
+    return [part for part in _split_state_argument(text) if not _is_assignment(part)]
 
 
 def inspect_state(text: str) -> list[TargetCandidate]:
@@ -178,9 +185,9 @@ def inspect_state(text: str) -> list[TargetCandidate]:
             objects := _parse_manifests(files.get_display_name(paths[0]), files.read_input(paths[0]))
         ):
             return [inspect_manifests(objects)]
-        alterations = baseline_file.add_stored_baseline(paths, None)
-        if alterations is not None and alterations.baseline is not None:
-            return [alterations.baseline.helm_release]
+        transforms = baseline_file.add_stored_baseline(paths, None)
+        if transforms is not None and transforms.baseline is not None:
+            return [transforms.baseline.helm_release]
     return []
 
 
@@ -194,7 +201,7 @@ def load_state(
     text: str, common: ValuesArguments, options: Options, target: Target, *, with_causes: bool = False
 ) -> ReleaseState:
     """Load one state specified on the command line. Raise `Rejected` on errors."""
-    parts, name = _split_state(text), redact_text(text)
+    parts, name = _split_state_argument(text), redact_text(text)
     paths = list_files(text)
     flags = tuple(("set", part) for part in parts if _is_assignment(part))
     inputs = ValuesArguments((*common.files, *paths), (*common.flags, *flags))  # type: ignore[arg-type]
@@ -210,8 +217,8 @@ def load_state(
     ):
         running = resolve_target([inspect_manifests(objects)])
         return ReleaseState(name, "manifests", objects, target=target.with_consul_of(running))
-    alterations = baseline_file.add_stored_baseline(inputs.files, options.transforms)
-    state = compile_values_state(name, inputs.read(), options._replace(transforms=alterations), target)
+    transforms = baseline_file.add_stored_baseline(inputs.files, options.transforms)
+    state = compile_values_state(name, inputs.read(), options._replace(transforms=transforms), target)
     if all(map(os.path.isfile, inputs.files)):
         pairs = (*(("-f", file) for file in inputs.files), *((f"--{kind}", text) for kind, text in inputs.flags))
         state = replace(state, input_options=tuple(redact_text(word) for pair in pairs for word in pair))

@@ -29,7 +29,7 @@ def complete_advice(
     completed: list[Advice] = []
     for item in sort_by_severity(advice):
         # A runbook upgrades from the values that it is given, so it would undo an earlier procedure.
-        earlier = next((other.about for other in completed if _has_own_upgrades(other)), "")
+        earlier = next((other.about for other in completed if _requires_separate_upgrade(other)), "")
         steps = [_complete_step(step, old, new, earlier) for step in item.steps]
         if consul_change is not None and any(step.edits for step in steps):
             steps.insert(0, _create_version_reminder(consul_change.old))
@@ -46,23 +46,23 @@ def _create_version_reminder(version: str) -> Step:
     )
 
 
-def _has_own_upgrades(advice: Advice) -> bool:
+def _requires_separate_upgrade(advice: Advice) -> bool:
     return advice.consequence in HARMFUL_CONSEQUENCES or any(step.edits or step.runbook for step in advice.steps)
 
 
 def _complete_step(step: Step, old: ReleaseState, new: ReleaseState, earlier: str) -> Step:
-    resolved = {edit.key: edit for original in step.edits for edit in _resolve_copy(original, old, new)}
+    resolved = {edit.key: edit for original in step.edits for edit in _expand_copy_edit(original, old, new)}
     if not step.runbook:
         return replace(step, edits=tuple(resolved.values()))
     if earlier:
         text = f"Complete the change above ({earlier}), then run `diff` again to get the {step.runbook} runbook."
         return Step(text, runbook=step.runbook)
     edits = [edit for edit in resolved.values() if edit.action == "set" and edit.key not in _ENABLED_BY_RUNBOOK]
-    return _link_runbook(step, edits, old, new)
+    return _add_runbook_command(step, edits, old, new)
 
 
-def _resolve_copy(edit: ValueEdit, old: ReleaseState, new: ReleaseState) -> Iterator[ValueEdit]:
-    """Expand an edit that copies from the new values into concrete edits, if those values are known.
+def _expand_copy_edit(edit: ValueEdit, old: ReleaseState, new: ReleaseState) -> Iterator[ValueEdit]:
+    """Expand a `copy` edit into `set` and `remove` edits if the new values are known; yield other edits as is.
 
     Within a section, only booleans and Secret references matter for a step; the last upgrade applies the rest. Options
     in extraConfig are never expanded, because they may be secret.
@@ -85,7 +85,7 @@ def _resolve_copy(edit: ValueEdit, old: ReleaseState, new: ReleaseState) -> Iter
             yield ValueEdit("remove" if item is None else "set", format_path(key), item)
 
 
-def _link_runbook(step: Step, edits: Sequence[ValueEdit], old: ReleaseState, new: ReleaseState) -> Step:
+def _add_runbook_command(step: Step, edits: Sequence[ValueEdit], old: ReleaseState, new: ReleaseState) -> Step:
     release, namespace = old.target.printed_release, old.target.printed_namespace
     commands, text, options = [], step.text, old.input_options
     if options is None:

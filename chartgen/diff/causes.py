@@ -36,8 +36,8 @@ _WHOLE_OBJECT: KeyPath = ()
 class _TrialResults(NamedTuple):
     """The results of the trial renders; empty if a state cannot be rendered.
 
-    `effects` maps each value to the paths that reverting it changes in each object. `different` lists the values that
-    differ, and `documents` holds the documents of both states.
+    `effects` maps each value to the paths that reverting it changes in each object. `changed_values` lists the values
+    that differ, and `documents` holds the documents of both states.
     """
 
     effects: Mapping[Cause, Mapping[ObjectIdentity, Sequence[KeyPath]]] = {}
@@ -71,7 +71,7 @@ def _attach_causes(change: Change, results: _TrialResults, old: ReleaseState, ne
         if not value_causes and not any(paths_overlap(mark.path, indexed_path) for mark in chain(*marks)):
             # no single value causes the difference, so several may do so together
             value_causes = candidates
-        return (*value_causes, *_find_mark_causes(indexed_path, *marks, known_causes=value_causes))
+        return (*value_causes, *_find_transform_causes(indexed_path, *marks, known_causes=value_causes))
 
     if change.what != "changed":
         return replace(change, causes=find_causes(_WHOLE_OBJECT, _WHOLE_OBJECT))
@@ -86,13 +86,13 @@ def _is_affected(path: KeyPath, changed: Iterable[KeyPath]) -> bool:
     return any(paths_overlap(path, other) if path and other else path == other for other in changed)
 
 
-def _find_mark_causes(
+def _find_transform_causes(
     path: KeyPath, new: Iterable[ChangedField], old: Iterable[ChangedField], *, known_causes: Sequence[Cause]
 ) -> Iterable[Cause]:
-    """Return the patches and flags that changed a field in the new state, or else in the old one.
+    """Return the patches and flags that changed a field, preferring the new state's to the old state's.
 
-    Causes that are already in `known_causes` are omitted. A patch or flag that changed the field in both states counts only if
-    no value causes the difference.
+    Causes that are already in `known_causes` are omitted. A patch or flag that changed the field in both states counts
+    only if no value causes the difference.
     """
     # only a mark without a path is about the whole object
     new, old = (
@@ -138,10 +138,10 @@ def _run_trials(old: ReleaseState, new: ReleaseState, target: Target) -> _TrialR
         documents = {**old_trial.documents, **new_trial.documents}
         old_values = old.values
         paths = _find_changed_values(new.values, old_values)
-    different = [_locate_cause(path, old, new) for path in paths]
+    changed_values = [_locate_cause(path, old, new) for path in paths]
     variants = [
         (cause, tree.replace_value(new.values, cause.path, tree.get_value(old_values, cause.path)), version)
-        for cause in (different if len(different) <= _MAX_TRIALS else ())
+        for cause in (changed_values if len(changed_values) <= _MAX_TRIALS else ())
     ]
     if kube_version.parse_kube_version(old_version) != kube_version.parse_kube_version(version):
         cause = Cause((), f"{_KUBE_VERSION} {old_version or 'none'} → {version or 'none'}")
@@ -151,24 +151,24 @@ def _run_trials(old: ReleaseState, new: ReleaseState, target: Target) -> _TrialR
         for cause, variant, variant_version in variants
         if (trial := probe_render.render_probe(variant, target, variant_version)) is not None
     }
-    return _TrialResults(effects, different, documents)
+    return _TrialResults(effects, changed_values, documents)
 
 
 def _find_changed_values(new: Mapping[str, Any], old: Mapping[str, Any]) -> list[KeyPath]:
-    """Return the paths of the values that differ, splitting up `pods` because each entry affects different objects."""
-    paths = sorted(_make_view(new).find_changed_paths(_make_view(old)), key=str)
+    """Return the paths of the values that differ. Each changed entry under `pods` gets a separate path."""
+    paths = sorted(_create_values_view(new).find_changed_paths(_create_values_view(old)), key=str)
     if (pods.KEY,) in paths:
         paths.remove((pods.KEY,))
         paths += pods.iter_changed_paths(new, old)
     return paths
 
 
-def _make_view(effective: Mapping[str, Any]) -> Section:
+def _create_values_view(effective: Mapping[str, Any]) -> Section:
     return schema.create_values_view(schema.fill_removed_defaults(effective))
 
 
 def _diff_trials(before: ProbeRender, after: ProbeRender) -> dict[ObjectIdentity, Sequence[KeyPath]]:
-    """Return the paths that differ in each object."""
+    """Map each object that differs between two trial renders to its changed paths."""
     changed: dict[ObjectIdentity, Sequence[KeyPath]] = {}
     for key, documents in before.find_changed_documents(after).items():
         installed = [
@@ -180,7 +180,7 @@ def _diff_trials(before: ProbeRender, after: ProbeRender) -> dict[ObjectIdentity
 
 
 def _locate_cause(path: KeyPath, old: ReleaseState, new: ReleaseState) -> Cause:
-    """Create the cause for a value, located where the new state, or else the old one, sets it or a part of it."""
+    """Create the cause for a value, with the location that sets the value. The new state is searched first."""
     for sources in (_list_sources(new, old), _list_sources(old, new)):
         origin = values.find_origin(path, sources)
         if origin is not None:
@@ -192,14 +192,14 @@ def _locate_cause(path: KeyPath, old: ReleaseState, new: ReleaseState) -> Cause:
 
 
 def _list_sources(state: ReleaseState, other: ReleaseState) -> tuple[Source, ...]:
-    """Return the sources of a state's values, including its image flags only if the other state's differ."""
+    """Return the sources of a state's values. Image flags are included only if they differ between the states."""
     if all(state.flag_arguments.get(flag) == other.flag_arguments.get(flag) for flag in IMAGE_FLAGS):
         return state.sources
     return (*state.sources, *state.image_flag_sources)
 
 
 def collect_marks(chart: Chart, target: Target) -> dict[ObjectIdentity, tuple[ChangedField, ...]]:
-    """Return the fields that patches and flags changed, by object. The mark of a removed object has no path."""
+    """Map each object to the fields that patches and flags changed. An empty path marks a removed object."""
     if chart.done is None:
         return {}
     answer = install_time.make_name_evaluator(chart.values, target.release, target.namespace)

@@ -92,7 +92,7 @@ def is_chart_path(path: str) -> bool:
 def render_baseline(path: str, release: str | None, namespace: str | None) -> Baseline:
     """Render the chart in a directory or archive as the baseline of a Helm release.
 
-    Raise `Rejected` as `state` does, or if the release name or namespace is missing.
+    Raise `Rejected` as `load_chart_state` does, or if the release name or namespace is missing.
     """
     if release is None or namespace is None:
         reader.read_chart_files(Path(path))
@@ -106,7 +106,7 @@ def render_baseline(path: str, release: str | None, namespace: str | None) -> Ba
 
 
 def select_install_values(target: Target, keys: Iterable[str]) -> tuple[Source, ...]:
-    """Return the release's values for these install-time keys."""
+    """Return the release's values for the install-time `keys` as one source, or no source if none is set."""
     selected: dict[str, Any] = {}
     for key_path in (tuple(key.split(".")) for key in keys):
         if tree.has_path(target.install_values, key_path):
@@ -117,7 +117,7 @@ def select_install_values(target: Target, keys: Iterable[str]) -> tuple[Source, 
 def check_release_values(
     target: Target, built: Mapping[str, Any], install_keys: Iterable[str], renamed_images: Mapping[str, str]
 ) -> tuple[KeyPath, ...]:
-    """Return the keys of the release's values that a chart with the `built` values rejects."""
+    """Return the keys of the release's values that conflict with the values baked into a chart (`built`)."""
     if not target.install_values:
         return ()
     install_paths = [tuple(key.split(".")) for key in install_keys]
@@ -165,7 +165,7 @@ def _render_compiled_chart(
 def _add_build_details(
     state: ReleaseState, path: str, files: Mapping[str, bytes], meta: Mapping[str, Any], target: Target
 ) -> ReleaseState:
-    """Add the flags that the chart was built with, and the changes made by those flags and by its patches.
+    """Return the state with the chart's build flags and the fields that flags and patches changed.
 
     Return the state unchanged if the chart cannot be recompiled.
     """

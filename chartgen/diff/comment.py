@@ -32,7 +32,7 @@ def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings:
     Rows and details that exceed GitHub's comment size limit are omitted, with a notice.
     """
     result, *notes = summarize_diff(difference, spelling=spelling)
-    title = f"### {_escape(difference.old)} → {_escape(difference.new)}"
+    title = f"### {_escape_text(difference.old)} → {_escape_text(difference.new)}"
     head = [title, "", *list_problems(findings), f"**{result}**", *map(format_sentence, notes), ""]
     for advice in sort_by_severity(difference.advice):
         label = advice.label or CONSEQUENCE_LABELS[advice.consequence]
@@ -45,12 +45,12 @@ def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings:
     omitted = []
     if impacts:
         table = [_format_row(impact) for impact in impacts]
-        rows = _select_fitting(table, remaining)
+        rows = _select_fitting_blocks(table, remaining)
         if len(rows) < len(table):
             omitted.append(format_object_count(len(table) - len(rows)))
         remaining -= len("\n".join(rows))
         head += ["| | object | impact | cause |", "|---|---|---|---|", *rows, ""]
-    fitting = _select_fitting(details, remaining)
+    fitting = _select_fitting_blocks(details, remaining)
     if len(fitting) < len(details):
         omitted.append(f"the details of {format_object_count(len(details) - len(fitting))}")
     if omitted:
@@ -62,12 +62,12 @@ def format_comment(difference: UpgradeDiff, *, spelling: bool = False, findings:
 
 
 def format_failure(findings: Sequence[Finding]) -> str:
-    """Format the comment for a comparison that could not be made."""
+    """Format a pull request comment for a failed comparison."""
     return "\n".join(["### The impact of this change is unknown", "", *list_problems(findings)])
 
 
 def list_problems(findings: Sequence[Finding]) -> list[str]:
-    """Return the lines of a list of errors and caveats, followed by an empty line; no lines if there are none."""
+    """Format errors and caveats as the lines of a Markdown list; return an empty list if there are none."""
     problems = [finding for finding in findings if finding.severity == "error" or finding.code in _CAVEAT_CODES]
     lines = []
     for finding in problems[:_MAX_PROBLEMS]:
@@ -83,11 +83,11 @@ def list_problems(findings: Sequence[Finding]) -> list[str]:
 
 
 def format_sentence(text: str) -> str:
-    """Escape a sentence that may quote users' values, keeping `code spans` and disabling other markup and mentions."""
+    """Escape a sentence for Markdown. Code spans are kept; other markup and @mentions are disabled."""
     pieces = _CODE_SPAN.split(truncate(text, _MAX_SENTENCE_LENGTH).replace("\n", " "))
     # a code span that touches the previous one would merge with it, and expose its content
     return "".join(
-        format_code_span(piece) if index % 2 else _escape(piece) or " " for index, piece in enumerate(pieces)
+        format_code_span(piece) if index % 2 else _escape_text(piece) or " " for index, piece in enumerate(pieces)
     ).strip()
 
 
@@ -101,7 +101,7 @@ def truncate(text: str, length: int) -> str:
     return text if len(text) <= length else f"{text[: length - 1]}…"
 
 
-def _escape(text: str) -> str:
+def _escape_text(text: str) -> str:
     escaped = escape_markdown(text.replace("\\", "\\\\").replace("&", "&amp;"))
     # a zero-width space keeps GitHub and GitLab from notifying a user
     return re.sub(r"(?<![A-Za-z0-9])@(?=\w)", "@&#8203;", escaped)
@@ -120,14 +120,14 @@ def _format_step(number: int, step: Step) -> Iterator[str]:
 def _format_row(impact: Impact) -> str:
     change = impact.change
     field_causes = dict.fromkeys(cause for field in change.fields if field.changes_behavior for cause in field.causes)
-    causes = _escape(format_causes(change.causes or field_causes))
+    causes = _escape_text(format_causes(change.causes or field_causes))
     reason = format_cell(impact.effects[0].reason)
     outcome = f"**{CONSEQUENCE_LABELS[impact.consequence]}**" + (f": {reason}" if reason else "")
-    return f"| {change.what} | {_escape(change.title)} | {outcome} | {causes} |"
+    return f"| {change.what} | {_escape_text(change.title)} | {outcome} | {causes} |"
 
 
-def _select_fitting(blocks: Iterable[str], remaining: int) -> list[str]:
-    """Return the blocks that fit into `remaining` characters, skipping those that are too long."""
+def _select_fitting_blocks(blocks: Iterable[str], remaining: int) -> list[str]:
+    """Return as many blocks as fit in `remaining` characters, skipping any block that is too long."""
     fitting = []
     for text in blocks:
         if len(text) < remaining:
@@ -138,7 +138,8 @@ def _select_fitting(blocks: Iterable[str], remaining: int) -> list[str]:
 
 def _format_details(impact: Impact, spelling: bool) -> str:
     change = impact.change
-    title = f"<details><summary>{escape(replace_nonprintable(change.title))}: {CONSEQUENCE_LABELS[impact.consequence]}</summary>"
+    label = CONSEQUENCE_LABELS[impact.consequence]
+    title = f"<details><summary>{escape(replace_nonprintable(change.title))}: {label}</summary>"
     workarounds: list[str] = []
     for effect in impact.effects:
         if effect.workaround:

@@ -29,7 +29,7 @@ class ConsulChange(NamedTuple):
 
 
 def find_consul_change(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> ConsulChange | None:
-    """Return the change of the chart's, the servers' or the control plane's Consul version, if there is one."""
+    """Return the first Consul version change found in the chart, the servers or the control plane, or None."""
     return (
         _find_chart_change(changes, old, new)
         or _find_version_change(_find_server_version(old), _find_server_version(new))
@@ -38,7 +38,10 @@ def find_consul_change(changes: Sequence[Change], old: ReleaseState, new: Releas
 
 
 def check_chart_version(changes: Sequence[Change], old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
-    """Report a chart that moves to another Consul version while pinned images stay behind."""
+    """Report a change of the chart's Consul version that is unsafe.
+
+    The change is unsafe if it skips a required version, or if the control plane image stays pinned to the old version.
+    """
     change = _find_chart_change(changes, old, new)
     if change is None:
         return

@@ -77,7 +77,7 @@ class UpgradeDiff:
 
     @property
     def is_simple(self) -> bool:
-        """Whether `helm upgrade` is all that an upgrade needs."""
+        """Whether the upgrade has no advice and needs no major version bump."""
         return not self.advice and self.bump != "major"
 
     def select_visible_impacts(self, *, spelling: bool) -> tuple[Impact, ...]:
@@ -90,15 +90,15 @@ class UpgradeDiff:
 
 
 def summarize_diff(difference: UpgradeDiff, *, spelling: bool = False) -> list[str]:
-    """Summarize the result in a few lines."""
+    """Return the summary lines of a diff: the overall result, followed by any notes."""
     shown = difference.select_visible_impacts(spelling=spelling)
     has_result = shown or difference.advice
-    lines = [_format_result(difference, shown) if has_result else "No differences that affect the cluster."]
+    lines = [_format_headline(difference, shown) if has_result else "No differences that affect the cluster."]
     if hidden := len(difference.impacts) - len(shown):
         verb, pronoun = ("differs", "it") if hidden == 1 else ("differ", "them")
         lines.append(f"{format_object_count(hidden)} {verb} only in formatting; use --spelling to show {pronoun}.")
     if difference.flags:
-        lines.append(f"Built with different flags: {', '.join(map(_format_flag, difference.flags))}.")
+        lines.append(f"Built with different flags: {', '.join(map(_format_flag_change, difference.flags))}.")
     if explanation := _explain_placeholders(difference):
         lines.append(explanation)
     return lines
@@ -129,7 +129,7 @@ def format_object_count(count: int) -> str:
     return "1 object" if count == 1 else f"{count} objects"
 
 
-def _format_result(difference: UpgradeDiff, shown: Sequence[Impact]) -> str:
+def _format_headline(difference: UpgradeDiff, shown: Sequence[Impact]) -> str:
     """Format the number of changed objects, the consequence and the version bump, one sentence each."""
     counts = Counter(impact.change.what for impact in shown)
     parts = [f"{counts[what]} {what}" for what in ("changed", "added", "removed") if counts[what]]
@@ -148,7 +148,7 @@ def _format_result(difference: UpgradeDiff, shown: Sequence[Impact]) -> str:
     return " ".join(f"{sentence}." for sentence in sentences if sentence)
 
 
-def _format_flag(flag: FlagChange) -> str:
+def _format_flag_change(flag: FlagChange) -> str:
     if not flag.old and not flag.new:
         return f"{flag.name} {'no → yes' if flag.old is None else 'yes → no'}"
     old, new = (" ".join(map(abbreviate_digest, value.split())) if value is not None else "none" for value in flag[1:])
@@ -172,7 +172,7 @@ def _split_lines(value: Any) -> list[str]:
 
 
 def diff_lines(old: Any, new: Any) -> list[str]:
-    """Return the lines of a unified diff, with a few lines of context and a limited length."""
+    """Return a unified diff of two values as lines, truncated to `_MAX_LINES`."""
     diff = difflib.unified_diff(_split_lines(old), _split_lines(new), lineterm="", n=_CONTEXT_LINES)
     # the first three lines are headings
     lines = ["⋯" if line.startswith("@@") else line for line in [*diff][3:]]

@@ -19,20 +19,20 @@ _NO_CONTENT = re.compile(r"(#.*|---|\.\.\.|null|~)?")
 
 
 def has_changes(difference: UpgradeDiff) -> bool:
-    """Return whether the cluster would store anything differently."""
+    """Return whether the upgrade changes any object as stored by the API server."""
     return any(impact.change.weight != "stored" for impact in difference.impacts)
 
 
 def is_level_reached(level: str, consequence: Consequence, *, is_changed: bool) -> bool:
-    """Return whether an upgrade with this consequence fails a level of `--fail-on`."""
+    """Return whether an upgrade with this consequence reaches the `--fail-on` level."""
     if level == "any":
         return is_changed or is_level_reached("restarts", consequence, is_changed=False)
     return level != "never" and consequence in CONSEQUENCES[: LEVELS.index(level) + 1]
 
 
 def find_gaps(state: ReleaseState, paths: Sequence[str]) -> Iterator[Finding]:
-    """Yield an error for each reason why a state, read from these paths, may not match the real release."""
-    blank = [path for path in paths if _is_blank(path)]
+    """Report a state that is empty or has errors, and so may not match the running release."""
+    blank = [path for path in paths if _is_blank_file(path)]
     # an empty layer is common; an empty pipe, or nothing but empty files, means that a command failed
     empty = blank if blank == list(paths) else [path for path in blank if files.is_pipe(path)]
     if empty or not state.objects:
@@ -52,12 +52,15 @@ def select_errors(findings: Sequence[Finding]) -> tuple[Finding, ...]:
 
 
 def report_old_error(error: Finding, since: str) -> Finding:
-    """Report an error at a git revision. Its location goes into the message, because the lines may have moved."""
+    """Convert an error at an old git revision to a `cannot-compare` finding.
+
+    The location goes into the message, because the lines may have moved since that revision.
+    """
     location = f"{error.spans[0]}: " if error.spans else ""
     return Finding("cannot-compare", f"cannot compare with {since}: {location}{error.message}")
 
 
-def _is_blank(path: str) -> bool:
+def _is_blank_file(path: str) -> bool:
     if charts.is_chart_path(path):
         return False
     data = files.read_input(path)

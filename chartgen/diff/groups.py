@@ -31,8 +31,8 @@ _MAX_VALUE_LENGTH = 160
 class ChartChange(NamedTuple):
     """The change to one chart of chartgen.yaml.
 
-    `changed_values` are the values that differ, such as `server.replicas: 3 → 5`. `details` is the difference in the output
-    format. `old_name` is set if the chart replaces a removed one with the same values files.
+    `changed_values` are the values that differ, such as `server.replicas: 3 → 5`. `details` is the difference in the
+    output format. `old_name` is set if the chart replaces a removed one with the same values files.
     """
 
     name: str
@@ -54,7 +54,7 @@ class ChartChange(NamedTuple):
 
 
 def summarize_chart(name: str, difference: UpgradeDiff, changed_values: tuple[str, ...]) -> ChartChange:
-    """Reduce the difference of a chart to what its row needs."""
+    """Summarize a chart's diff for the table of changed charts."""
     label, harm = CONSEQUENCE_LABELS[difference.consequence], difference.harm_reason
     verdict, version = f"{label}: {harm}" if harm else label, difference.bump or "unchanged"
     is_changed = gate.has_changes(difference)
@@ -62,7 +62,7 @@ def summarize_chart(name: str, difference: UpgradeDiff, changed_values: tuple[st
 
 
 def abbreviate_revision(since: str) -> str:
-    """Return the argument of --changed-since as a short name for the old state."""
+    """Shorten the argument of --changed-since for display: drop `..HEAD` and abbreviate a commit hash."""
     name = since.removesuffix("..HEAD").rstrip(".")
     return name[:12] if re.fullmatch("[0-9a-f]{40,}", name) else name
 
@@ -102,12 +102,16 @@ def iter_table_rows(charts: Sequence[ChartChange]) -> Iterator[tuple[str, str, s
 
 
 def format_groups_comment(charts: Sequence[ChartChange], findings: Sequence[Finding], since: str) -> str:
-    """Format the table as a pull request comment, with the details of one chart per group as far as they fit."""
+    """Format the table of changed charts as a pull request comment.
+
+    The details of one chart per group follow the table, up to the comment size limit.
+    """
     if not charts and has_errors(findings):
         return comment.format_failure(findings)
     problems = "".join(f"{line}\n" for line in comment.list_problems(findings))
     if not charts:
-        return f"### No chart changes\n\n{problems}No chart has changed since {format_code_span(abbreviate_revision(since))}.\n"
+        revision = format_code_span(abbreviate_revision(since))
+        return f"### No chart changes\n\n{problems}No chart has changed since {revision}.\n"
     count = "1 chart changed" if len(charts) == 1 else f"{len(charts)} charts changed"
     text = f"### {count}\n\n{problems}| charts | impact | changed values | version bump |\n|---|---|---|---|\n"
     command = f"chartgen diff --changed-since {shlex.quote(since)}"

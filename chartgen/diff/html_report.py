@@ -32,8 +32,8 @@ _WORKLOADS = ("DaemonSet", "Deployment", "Job", "StatefulSet")
 
 
 def render_report(new: ReleaseState, difference: UpgradeDiff | None = None, old: ReleaseState | None = None) -> str:
-    """Render the report for a state, including the upgrade to it if there is an old state."""
-    new_installation, old_installation = (
+    """Render the HTML report for the `new` state. With `difference`, add a section about the upgrade."""
+    new_topology, old_topology = (
         derive_topology(new.objects),
         derive_topology(old.objects) if old is not None else None,
     )
@@ -45,13 +45,13 @@ def render_report(new: ReleaseState, difference: UpgradeDiff | None = None, old:
     report = _load_template().render(
         title=replace_nonprintable(title),
         subtitle=subtitle,
-        diagram=Markup(render_svg(new_installation, old_installation)),
-        change=_describe_upgrade(difference) if difference is not None else None,
-        findings=[_format_finding(finding) for finding in flatten_findings(new.findings)],
-        values=[*_list_non_default_values(new)],
-        components=[*_list_workloads(new)],
-        connections=[*_list_connections(new_installation)],
-        secrets=[*_list_secrets(new.objects)],
+        diagram=Markup(render_svg(new_topology, old_topology)),
+        change=_build_upgrade_context(difference) if difference is not None else None,
+        findings=[_build_finding_row(finding) for finding in flatten_findings(new.findings)],
+        values=[*_iter_value_rows(new)],
+        components=[*_iter_workload_rows(new)],
+        connections=[*_iter_connection_rows(new_topology)],
+        secrets=[*_iter_secret_rows(new.objects)],
     )
     return report + "\n"
 
@@ -63,7 +63,7 @@ def _load_template() -> Template:
     return environment.get_template("page.html.j2")
 
 
-def _describe_upgrade(difference: UpgradeDiff) -> dict[str, Any]:
+def _build_upgrade_context(difference: UpgradeDiff) -> dict[str, Any]:
     """Return the template context for the upgrade section."""
     impacts = sort_by_severity(difference.select_visible_impacts(spelling=False))
     harmful_effects = [
@@ -96,7 +96,7 @@ def _describe_upgrade(difference: UpgradeDiff) -> dict[str, Any]:
     }
 
 
-def _format_finding(finding: Finding) -> Row:
+def _build_finding_row(finding: Finding) -> Row:
     span = finding.spans[0] if finding.spans else None
     location = f"{span.source}:{span.line}" if span is not None and span.line else format_path(finding.path)
     return (
@@ -106,7 +106,7 @@ def _format_finding(finding: Finding) -> Row:
     )
 
 
-def _list_non_default_values(state: ReleaseState) -> Iterator[Row]:
+def _iter_value_rows(state: ReleaseState) -> Iterator[Row]:
     """Yield a row for each value that differs from its default: its key, value and source."""
     for path, value in tree.collect_leaves(redact(metadata.extract_overrides(state.values or {}))).items():
         origin = merging.find_origin(path, state.sources)
@@ -117,7 +117,7 @@ def _list_non_default_values(state: ReleaseState) -> Iterator[Row]:
         )
 
 
-def _list_workloads(state: ReleaseState) -> Iterator[Row]:
+def _iter_workload_rows(state: ReleaseState) -> Iterator[Row]:
     """Yield a row for each workload: its name, replicas, images and requirements."""
     vulnerable_paths = [finding.path for finding in flatten_findings(state.findings) if finding.code == "known-hole"]
     vulnerable_images = {str(tree.get_value(state.values, path)) for path in vulnerable_paths}
@@ -134,11 +134,11 @@ def _list_workloads(state: ReleaseState) -> Iterator[Row]:
                 label,
                 str(size if size is not None else "autoscaled"),
                 "\n".join(image_labels),
-                "\n".join(_list_requirements(data)),
+                "\n".join(_iter_requirements(data)),
             )
 
 
-def _list_requirements(workload: Mapping[str, Any]) -> Iterator[str]:
+def _iter_requirements(workload: Mapping[str, Any]) -> Iterator[str]:
     """Yield the resources, volumes, host access and privileges that a workload's pods require."""
     pod = get_pod_spec(workload)
     containers = list_child_maps(pod, "containers")
@@ -164,7 +164,7 @@ def _list_requirements(workload: Mapping[str, Any]) -> Iterator[str]:
         yield "privileged containers"
 
 
-def _list_connections(topology: Topology) -> Iterator[Row]:
+def _iter_connection_rows(topology: Topology) -> Iterator[Row]:
     """Yield a row for each connection: its endpoints, its ports and whether it is encrypted."""
     for line in topology.connections:
         ports = ", ".join(map(str, line.ports))
@@ -172,7 +172,7 @@ def _list_connections(topology: Topology) -> Iterator[Row]:
         yield start, end, ports, "yes" if line.encrypted else "no"
 
 
-def _list_secrets(objects: Objects) -> Iterator[Row]:
+def _iter_secret_rows(objects: Objects) -> Iterator[Row]:
     """Yield a row for each Secret that pods read: its name, its readers and who creates it."""
     readers: dict[str, list[str]] = {}
     commands_and_configs = []

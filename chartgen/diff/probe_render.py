@@ -20,13 +20,13 @@ from chartgen.values.access_tracking import InvalidValueError
 
 
 class ProbeRender(NamedTuple):
-    """The documents rendered from a set of values, by object identity, and the resolver for their placeholders."""
+    """The documents of a trial render, by object identity, and the evaluator for their placeholders."""
 
     documents: Mapping[ObjectIdentity, Document]
     answer: ExpressionEvaluator
 
     def find_changed_documents(self, other: "ProbeRender") -> dict[ObjectIdentity, list[Document]]:
-        """Map each differing object to its documents: this trial's and the other's, or one if only one trial has it."""
+        """Map each object that differs between two renders to its one or two documents."""
         keys = self.documents.keys() | other.documents.keys()
         documents_by_key = {
             key: [trial.documents[key] for trial in (self, other) if key in trial.documents] for key in keys
@@ -37,7 +37,10 @@ class ProbeRender(NamedTuple):
 def render_probe(
     effective: Mapping[str, Any], target: Target, version: str | None = None, only: str = ""
 ) -> ProbeRender | None:
-    """Render the effective values, optionally `only` some files. Return None if rendering rejects the values."""
+    """Render the effective values, or return None if rendering fails.
+
+    `version` is the Kubernetes version. `only` limits rendering to files whose names contain that string.
+    """
     view = schema.create_values_view(schema.fill_removed_defaults(effective))
     try:
         documents = render.render(view, Facts(view), only, kube_version.parse_kube_version(version)).documents
@@ -50,6 +53,6 @@ def render_probe(
 
 
 def resolve_identity(document: Document, answer: ExpressionEvaluator) -> ObjectIdentity:
-    """Return the identity that a document's object has in the Helm release."""
+    """Return a document's object identity, with the placeholders in its name and namespace resolved."""
     group, kind, namespace, name = get_identity(document.head)
     return group, kind, resolve_placeholders(namespace, answer), resolve_placeholders(name, answer)

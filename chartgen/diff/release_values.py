@@ -18,7 +18,7 @@ from chartgen.values import tree
 
 
 def advise_on_rejected_values(new: ReleaseState, *, is_harmful: bool) -> Advice:
-    """Explain how to upgrade without the rejected values. Omit the command if the upgrade `is_harmful` anyway."""
+    """Return advice on upgrading without the rejected values. With `is_harmful`, omit the upgrade command."""
     keys = ", ".join(map(format_path, new.rejected_keys))
     if is_harmful or not charts.is_chart_path(new.name):
         return create_advice("rejected-values", keys=keys)

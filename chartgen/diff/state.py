@@ -59,5 +59,5 @@ class ReleaseState:
 
     @property
     def flag_arguments(self) -> dict[str, str]:
-        """The arguments of each of the `flags`."""
+        """A map from each build flag to its space-separated arguments."""
         return recompile.parse_flag_arguments(self.flags or ())

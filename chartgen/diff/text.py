@@ -28,7 +28,7 @@ from chartgen.values.user_text import replace_nonprintable
 _COLORS = {"refused": "31;1", "loses-data": "31;1", "restarts": "33;1", "reloads": "36", "nothing": "2"}
 _SIGNS = {"added": "+", "removed": "-", "changed": "~"}
 _SIGN_COLORS = {"added": "32", "removed": "31", "changed": "33"}
-_WEIGHT_NOTES = {"spelling": " (formatting only)", "stored": " (identical on the API server)", "meaning": ""}
+_SIGNIFICANCE_NOTES = {"spelling": " (formatting only)", "stored": " (identical on the API server)", "meaning": ""}
 _MAX_INLINE = 60
 _MAX_TITLE = 72
 # the maximum number of harmful changes, effects that need an operator, and workloads in the summary
@@ -145,7 +145,7 @@ def _format_rows(impacts: Sequence[Impact], paint: Paint) -> Iterator[str]:
         fields = [field for field in change.fields if field.changes_behavior]
         label = paint(f"{CONSEQUENCE_LABELS[impact.consequence]:<{label_width}}", _COLORS[impact.consequence])
         inline_field = ""
-        if len(fields) == 1 and _is_short(fields[0]) and len(fields[0].display_path) < _MAX_INLINE:
+        if len(fields) == 1 and _can_show_inline(fields[0]) and len(fields[0].display_path) < _MAX_INLINE:
             inline_field = f"  {_format_field(fields[0], paint)}"
         causes = change.causes or dict.fromkeys(cause for field in fields for cause in field.causes)
         padded_title = paint(f"{title:<{width}}", _SIGN_COLORS[change.what])
@@ -176,8 +176,8 @@ def _format_object(impact: Impact, spelling: bool, paint: Paint, width: int) -> 
         subject = "the configuration checksum" if is_checksum else "the formatting"
         yield f"    only {subject} differs; use --spelling to show it"
     for changed in shown:
-        suffix = _WEIGHT_NOTES[changed.weight] + _format_causes(changed.causes, paint)
-        if _is_short(changed):
+        suffix = _SIGNIFICANCE_NOTES[changed.weight] + _format_causes(changed.causes, paint)
+        if _can_show_inline(changed):
             yield f"    {_format_field(changed, paint)}{suffix}"
             continue
         yield f"    {changed.display_path}:{suffix}"
@@ -189,19 +189,19 @@ def _format_object(impact: Impact, spelling: bool, paint: Paint, width: int) -> 
 def _format_field(field: FieldChange, paint: Paint) -> str:
     """Format a field with short values, such as `spec.replicas: 3 → 5`."""
     old, new = (
-        paint("none", "2") if value is None else paint(replace_nonprintable(_format_inline(value)), color)
+        paint("none", "2") if value is None else paint(replace_nonprintable(_format_inline_value(value)), color)
         for value, color in ((field.old, "31"), (field.new, "32"))
     )
     return f"{field.display_path}: {old} → {new}"
 
 
-def _is_short(field: FieldChange) -> bool:
-    """Return whether both values fit on one line: short scalars, and empty maps and lists."""
+def _can_show_inline(field: FieldChange) -> bool:
+    """Return whether a field's old and new values fit on one line."""
     if any(isinstance(value, str) and "\n" in value for value in (field.old, field.new)):
         return False
-    strings = [_format_inline(value) for value in (field.old, field.new)]
+    strings = [_format_inline_value(value) for value in (field.old, field.new)]
     return all(len(text) <= _MAX_INLINE and (text[:1] not in ("{", "[") or len(text) < 3) for text in strings)
 
 
-def _format_inline(value: Any) -> str:
+def _format_inline_value(value: Any) -> str:
     return value if isinstance(value, str) and value.isprintable() and value else json.dumps(value, ensure_ascii=False)

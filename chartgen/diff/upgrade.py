@@ -59,7 +59,7 @@ def assess_baseline_upgrade(baseline: Baseline, chart: Chart) -> UpgradeDiff:
 
 
 def _advise_on_versions(old: ReleaseState, new: ReleaseState) -> Iterator[Advice]:
-    """Yield what to do for each Consul version that an upgrade reaches, or that a rollback leaves."""
+    """Yield advice for each Consul version that the upgrade enters or the rollback leaves."""
     versions = [find_consul_version(state.objects) for state in (old, new)]
     if versions[0] is None or versions[1] is None:
         return
@@ -69,12 +69,14 @@ def _advise_on_versions(old: ReleaseState, new: ReleaseState) -> Iterator[Advice
     values = older.values if newer.values is None else newer.values
     for version, table in bundle.load_table("upgrades").items():
         if values is not None and min(first, last) < consul_versions.parse_version_number(version) <= max(first, last):
-            for row in _select_rows(version, table["rows"], values):
+            for row in _select_applicable_rows(version, table["rows"], values):
                 if first < last or "rollback" in row:
-                    yield _create_advice(version, row, is_upgrade=first < last)
+                    yield _create_version_advice(version, row, is_upgrade=first < last)
 
 
-def _select_rows(version: str, rows: Iterable[Mapping[str, Any]], values: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+def _select_applicable_rows(
+    version: str, rows: Iterable[Mapping[str, Any]], values: Mapping[str, Any]
+) -> list[Mapping[str, Any]]:
     with consul_versions.use_consul_version(version):
         view = schema.create_values_view(schema.fill_removed_defaults(values))
         image = tree.get_value(values, ("server", "image")) or tree.get_value(values, ("global", "image"))
@@ -86,7 +88,7 @@ def _select_rows(version: str, rows: Iterable[Mapping[str, Any]], values: Mappin
         ]
 
 
-def _create_advice(version: str, row: Mapping[str, Any], *, is_upgrade: bool) -> Advice:
+def _create_version_advice(version: str, row: Mapping[str, Any], *, is_upgrade: bool) -> Advice:
     def parse_phase(name: str) -> tuple[Step, ...]:
         return tuple(parse_step(step, {}) for step in row.get(name, ()))
 

@@ -79,7 +79,7 @@ class Finding:
     fix: Fix | None = None
     # the key path that the user most likely intended
     meant: KeyPath = ()
-    # whether `severity` is that of lenient mode
+    # whether `severity` is computed for lenient mode
     lenient: bool = False
     # findings that are reported together as this one; their fixes are its fixes
     parts: tuple["Finding", ...] = ()
@@ -127,7 +127,7 @@ def has_errors(findings: Iterable[Finding]) -> bool:
 
 
 def limit_findings(findings: Iterable[Finding], limit: int = MAX_FINDINGS) -> list[Finding]:
-    """Return the first `limit` findings, followed by `too-many-findings` if there are more. Consume the input lazily."""
+    """Lazily take the first `limit` findings, and append `too-many-findings` if there are more."""
     kept = list(islice(findings, limit + 1))
     if len(kept) > limit:
         kept[-1] = Finding(
@@ -139,7 +139,7 @@ def limit_findings(findings: Iterable[Finding], limit: int = MAX_FINDINGS) -> li
 
 
 class Rejected(Exception):
-    """The input cannot be compiled. `diagnostics` holds all findings of the stage that rejected it."""
+    """Raised when the input cannot be compiled. `diagnostics` holds all findings of the failed stage."""
 
     def __init__(self, diagnostics: tuple[Finding, ...] | list[Finding]) -> None:
         self.diagnostics = tuple(diagnostics)

@@ -35,7 +35,7 @@ _PODS_KEY = re.compile(r"(?<![\w.])pods\.[a-z<]")
 
 
 def add_caveats(finding: Finding) -> Finding:
-    """Return a finding whose hint also states the risks of following it."""
+    """Return the finding with a caveat added to its hint if the hint is disruptive or only works with chartgen."""
     hint = finding.hint if isinstance(finding.hint, Hint) else Hint(finding.hint)
     # a finding about `pods` is for a user who already relies on it
     if _PODS_KEY.search(hint) and finding.path[:1] != ("pods",):
@@ -46,7 +46,10 @@ def add_caveats(finding: Finding) -> Finding:
 
 
 def warn_of_disruption(hint: Hint, key: str) -> Hint:
-    """Append the caveat about running clusters. Call this directly for a risk that the hint's edits do not show."""
+    """Return the hint with a warning that changing `key` can disrupt a running cluster.
+
+    `add_caveats` detects most such hints. Call this function directly if the hint's edits do not show the risk.
+    """
     return _append_sentence(hint, f"Changing {key} can disrupt a running cluster; run `chartgen diff` first")
 
 

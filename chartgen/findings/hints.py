@@ -44,7 +44,7 @@ class Edit(NamedTuple):
 class Hint(str):
     """The text of a hint, with the data that it was generated from.
 
-    `ways` holds the alternatives, each a tuple of edits to apply together. `command` is a suggested command line. A
+    Each of the `alternatives` is a tuple of edits to apply together. `command` is a suggested command line. A
     plain-text hint has neither. The text is `verb` followed by `rest`; a hint with custom wording has no `verb`.
     """
 
@@ -115,7 +115,7 @@ def combine_hints(first: Hint, *others: Hint) -> Hint:
 
 
 def suggest_command(command: str, prefix: str = "") -> Hint:
-    """Return a hint to run a command. `prefix` is a prefix, such as `to correct it, run `."""
+    """Return a hint to run a command. The hint starts with `prefix`, such as `to correct it, run `."""
     return Hint(f"{prefix}`{command}`", command=command)
 
 

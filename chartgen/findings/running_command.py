@@ -29,7 +29,7 @@ def get_command_name() -> str:
 def suggest_pipe(producer: str, file: str = "the file", prefix: str = "") -> Hint:
     """Return a hint to rerun the current command on the output of `producer`, as in `yq … | chartgen build -f -`.
 
-    `file` describes the file that the output replaces, and `prefix` is a prefix for the hint.
+    `file` describes the file that the output replaces. The hint starts with `prefix`.
     """
     if get_command_name() == "diff":
         # diff takes two states, and the file may be either one

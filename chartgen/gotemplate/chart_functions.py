@@ -1,6 +1,7 @@
 """The Helm functions that compiled charts call for install-time values, in addition to those in `functions`.
 
-Each function handles the arguments that it implements exactly as Helm does. For any others it raises `NotEvaluableError`.
+Each function handles the arguments that it implements exactly as Helm does. For any others it raises
+`NotEvaluableError`.
 """
 
 import hashlib
@@ -35,13 +36,13 @@ def call_chart_function(name: str, arguments: Sequence[Any], at: int) -> Any:
     """Call a Helm function; `at` is the offset of the call in its template."""
     match name, arguments:
         case "int", [value]:
-            return _to_int(value)
+            return _convert_to_int(value)
         case "add", [left, right]:
-            return _to_int(left) + _to_int(right)
+            return _convert_to_int(left) + _convert_to_int(right)
         case "sub", [left, right]:
-            return _to_int(left) - _to_int(right)
-        case "div", [left, right] if _to_int(right):
-            return int(_to_int(left) / _to_int(right))
+            return _convert_to_int(left) - _convert_to_int(right)
+        case "div", [left, right] if _convert_to_int(right):
+            return int(_convert_to_int(left) / _convert_to_int(right))
         case "until", [int(count)] if 0 <= count <= _MAX_COUNT:
             return [*range(count)]
         case "kindIs", [str(kind), value] if kind in _TYPES_BY_KIND:
@@ -85,7 +86,7 @@ def call_chart_function(name: str, arguments: Sequence[Any], at: int) -> Any:
     return functions.call_function(name, arguments, at)
 
 
-def _to_int(value: Any) -> int:
+def _convert_to_int(value: Any) -> int:
     if value is None or isinstance(value, (int, float)):
         return int(value or 0)
     if isinstance(value, str) and re.fullmatch(r"0|-?[1-9][0-9]{0,17}", value):

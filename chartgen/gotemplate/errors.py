@@ -2,7 +2,7 @@
 
 
 class GoTemplateSyntaxError(ValueError):
-    """A syntax error at offset `at` of a template.
+    """Raised when a template has a syntax error at offset `at`.
 
     `unknown_function` is the name of the undefined function, if that caused the error.
     """
@@ -13,7 +13,7 @@ class GoTemplateSyntaxError(ValueError):
 
 
 class HelmExecutionError(ValueError):
-    """An error that Helm would raise when it executes the template at offset `at`."""
+    """Raised when Helm would fail to execute a template at offset `at`."""
 
     def __init__(self, message: str, at: int) -> None:
         super().__init__(message)
@@ -21,4 +21,4 @@ class HelmExecutionError(ValueError):
 
 
 class NotEvaluableError(ValueError):
-    """A result that is only known at install time, or that needs a Go feature that chartgen does not implement."""
+    """Raised when an expression depends on install-time data or on an unimplemented Go template feature."""

@@ -72,7 +72,10 @@ class Expansion(NamedTuple):
 
 
 def expand_template(template: go.ParsedTemplate, data: HelmContext) -> Expansion:
-    """Evaluate a template. Raise `HelmExecutionError` where Helm would fail, or `NotEvaluableError` if only Helm can tell."""
+    """Evaluate a template and return its output.
+
+    Raise `HelmExecutionError` if Helm would fail, and `NotEvaluableError` if only Helm can evaluate the template.
+    """
     if template.defined:
         raise NotEvaluableError("a template that defines templates")
     root = make_root(data)
@@ -153,7 +156,7 @@ class Evaluator:
             return self._evaluate_call(first, rest, dot, piped)
         if rest or piped:
             if isinstance(first, go.FieldNode):
-                # a method of one of Helm's objects, such as .Files.Get, takes arguments: this raises CannotEvaluate
+                # a method of one of Helm's objects, such as .Files.Get, takes arguments: this raises NotEvaluableError
                 self._evaluate_operand(first, dot)
             raise HelmExecutionError("cannot pass arguments to a non-function", (rest[0] if rest else first).at)
         if isinstance(first, go.LiteralNode) and first.value is None:

@@ -16,11 +16,15 @@ _MAX_STRING_LENGTH = 10_000_000
 
 
 class _AbortError(Exception):
-    """An error with which `fail` or `required` aborts the installation."""
+    """Raised when `fail` or `required` aborts the installation."""
 
 
 def call_function(name: str, arguments: Sequence[Any], at: int) -> Any:
-    """Call a template function. Raise `HelmExecutionError` for `fail` and `required`, or `NotEvaluableError` to defer to Helm."""
+    """Call a template function and return its result.
+
+    Raise `HelmExecutionError` if `fail` or `required` aborts, and `NotEvaluableError` if only Helm can evaluate the
+    call.
+    """
     if name in _STRING_FUNCTIONS and not all(
         isinstance(argument, str) and argument.isascii() for argument in arguments
     ):
@@ -104,13 +108,16 @@ def _is_equal(left: Any, right: Any) -> bool:
 
 
 def get_map_entry(mapping: Any, key: Any, default: Any = None) -> Any:
-    """Look up a key in a map, falling back to `default`. Raise `NotEvaluableError` unless the keys are fully known."""
+    """Look up a key in a map, falling back to `default`.
+
+    Raise `NotEvaluableError` if the map or the key is not fully known at compile time.
+    """
     if not isinstance(mapping, dict) or not isinstance(key, str) or has_incomplete_keys(mapping) or is_incomplete(key):
         raise NotEvaluableError("the key is only known at install time")
     return mapping.get(key, default)
 
 
-def _get_nested(value: Any, *keys: Any) -> Any:
+def _get_nested_value(value: Any, *keys: Any) -> Any:
     """Implement `index`: `index .Values.list 0 "name"` is the name of the first item."""
     for key in keys:
         if not isinstance(value, list):
@@ -170,7 +177,7 @@ _GENERAL_FUNCTIONS: Mapping[str, Callable[..., Any]] = {
     "fail": lambda message: _require_value(message, None),
     "get": lambda mapping, key: get_map_entry(mapping, key, ""),
     "indent": lambda spaces, text: _indent_on_new_line(spaces, text)[1:],
-    "index": _get_nested,
+    "index": _get_nested_value,
     "list": lambda *values: list(values),
     "ne": lambda left, right: not _is_equal(left, right),
     "nindent": _indent_on_new_line,

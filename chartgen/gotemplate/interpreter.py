@@ -26,7 +26,7 @@ _MAX_LENGTH = 10_000_000
 
 
 def render_chart_template(text: str, data: HelmContext, helpers: tuple[str, ...]) -> str | None:
-    """Render a template; return None if only Helm can evaluate it, or if Helm fails.
+    """Render a chart template. Return None if only Helm can evaluate it, or if Helm would fail.
 
     `helpers` are the contents of the chart's `.tpl` files.
     """
@@ -44,7 +44,7 @@ def _parse_helpers(helpers: tuple[str, ...]) -> Mapping[str, Sequence[go.Node]]:
 
 @dataclass(slots=True)
 class _ChartInterpreter(Evaluator):
-    """The state of rendering one template."""
+    """An evaluator that also supports variables, loops, named templates and `tpl`."""
 
     defined: Mapping[str, Sequence[go.Node]] = field(default_factory=dict)
     variables: ChainMap[str, Any] = field(default_factory=ChainMap)
@@ -59,7 +59,7 @@ class _ChartInterpreter(Evaluator):
         return self._render_nodes(template.nodes, dot)
 
     def _render_nodes(self, nodes: Sequence[go.Node], dot: Any) -> str:
-        """Render a template with its own output and variables."""
+        """Render nodes in a new variable scope and return their output."""
         if self.depth >= _MAX_DEPTH:
             raise NotEvaluableError("deeply nested templates")
         outer = self.pieces, self.variables
@@ -71,7 +71,7 @@ class _ChartInterpreter(Evaluator):
         self.pieces, self.variables = outer
         return text
 
-    def _include(self, name: str, dot: Any) -> str:
+    def _render_named_template(self, name: str, dot: Any) -> str:
         if name in self.defined and name not in self.named_templates:
             return self._render_nodes(self.defined[name], dot)
         return self._get_named_output(name)
@@ -81,9 +81,11 @@ class _ChartInterpreter(Evaluator):
         for node in nodes:
             if isinstance(node, go.IncludeNode):
                 argument = self._evaluate_pipeline(node.pipeline, dot) if node.pipeline else None
-                self.pieces.append(OutputFragment(self._include(node.name, argument), node.at, is_literal=False))
+                self.pieces.append(
+                    OutputFragment(self._render_named_template(node.name, argument), node.at, is_literal=False)
+                )
             elif isinstance(node, go.ActionNode) and node.pipeline.variables:
-                self._assign(node.pipeline, self._evaluate_pipeline(node.pipeline, dot))
+                self._assign_variables(node.pipeline, self._evaluate_pipeline(node.pipeline, dot))
             else:
                 Evaluator.evaluate_nodes(self, (node,), dot)
             self._count_work(length=len(self.pieces[-1].text) if self.pieces else 0)
@@ -99,11 +101,11 @@ class _ChartInterpreter(Evaluator):
         if node.keyword == "range" and (items := _list_range_items(value)):
             for key, item in items:
                 with self._enter_scope():
-                    self._assign(node.pipeline, key, item)
+                    self._assign_variables(node.pipeline, key, item)
                     self.evaluate_nodes(node.body, item)
             return
         with self._enter_scope():
-            self._assign(node.pipeline, value, value)
+            self._assign_variables(node.pipeline, value, value)
             self.evaluate_nodes(
                 node.body if value else node.else_body, value if value and node.keyword == "with" else dot
             )
@@ -114,7 +116,7 @@ class _ChartInterpreter(Evaluator):
         yield
         self.variables = self.variables.parents
 
-    def _assign(self, pipeline: go.PipelineNode, *values: Any) -> None:
+    def _assign_variables(self, pipeline: go.PipelineNode, *values: Any) -> None:
         """Assign the trailing values to the pipeline's variables, so that `range $item` ignores the key."""
         for name, value in zip(reversed(pipeline.variables), reversed(values), strict=False):
             scopes = (scope for scope in self.variables.maps if not pipeline.is_assignment or name in scope)
@@ -137,7 +139,7 @@ class _ChartInterpreter(Evaluator):
     def _call_function(self, call: go.CallNode, arguments: Sequence[Any]) -> Any:
         match call.name, arguments:
             case "include", [str(name), dot]:
-                return self._include(name, dot)
+                return self._render_named_template(name, dot)
             case "tpl", [str(text), dot]:
                 return self.render_text(text, dot)
         result = chart_functions.call_chart_function(call.name, arguments, call.at)

@@ -83,7 +83,7 @@ def _lex_text(text: str, start: int, end: int, trim_start: bool, trim_end: bool)
 
 
 def _lex_action(text: str, start: int, position: int) -> Generator[Token, None, tuple[int, bool]]:
-    """Yield the tokens of an action, and return its end as `_find_action_end` does."""
+    """Yield the tokens of an action. Return the offset after the action and whether it ends with `-}}`."""
     depth, after_space = 0, False
     while (end := _find_action_end(text, position)) is None:
         token = _lex_token(text, start, position)
@@ -100,7 +100,7 @@ def _lex_action(text: str, start: int, position: int) -> Generator[Token, None, 
 
 
 def _find_action_end(text: str, at: int) -> tuple[int, bool] | None:
-    """Return the offset after the closing delimiter at `at` and whether it trims, or None if there is none."""
+    """Return (end offset, trims whitespace) for a `}}` or ` -}}` at offset `at`, or None if there is neither."""
     if text.startswith("}}", at):
         return at + 2, False
     if text[at : at + 1] in tuple(_SPACE) and text.startswith("-}}", at + 1):

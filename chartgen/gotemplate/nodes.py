@@ -48,7 +48,10 @@ class FieldNode(NamedTuple):
 
 
 class PipelineNode(NamedTuple):
-    """Commands separated by `|`, and the variables that get the result: with `=` if `is_assignment`, else with `:=`."""
+    """Commands separated by `|`, and the variables that receive the result.
+
+    `is_assignment` is true for `=` and false for `:=`.
+    """
 
     at: int
     commands: tuple[tuple["Operand", ...], ...]

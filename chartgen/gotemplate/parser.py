@@ -65,7 +65,7 @@ class _TemplateParser:
         return tuple(nodes), "", token.at
 
     def parse_body(self, at: int) -> tuple[tuple[go.Node, ...], str, int]:
-        """Parse the body of the block that starts at `at`, as `parse_nodes` does, but require its end."""
+        """Parse a block body like `parse_nodes`, but raise an error if the block opened at `at` is unclosed."""
         with self.enter_block(at):
             nodes, keyword, end = self.parse_nodes()
         if not keyword:
@@ -73,7 +73,7 @@ class _TemplateParser:
         return nodes, keyword, end
 
     def parse_last_body(self, at: int) -> tuple[go.Node, ...]:
-        """Parse nodes up to an `end`; reject an `else`."""
+        """Parse a block body that must close with `end`. Raise `GoTemplateSyntaxError` for an `else`."""
         nodes, keyword, end = self.parse_body(at)
         if keyword == "else":
             raise GoTemplateSyntaxError("unexpected else", end)
@@ -98,7 +98,7 @@ class _TemplateParser:
             raise GoTemplateSyntaxError(f"{token.text} cannot follow {keyword}", token.at)
 
     def parse_action(self, keyword: str, at: int) -> go.Node:
-        """Parse the rest of the action at `at`, after its keyword, and any block that it opens."""
+        """Parse the action at `at` from after its keyword, including the body if the action opens a block."""
         match keyword:
             case "":
                 return go.ActionNode(at, self.parse_pipeline())
@@ -134,17 +134,17 @@ class _TemplateParser:
         self.range_depth += keyword == "range"
         body, end, end_at = self.parse_body(at)
         self.range_depth -= keyword == "range"
-        otherwise: tuple[go.Node, ...] = ()
+        else_body: tuple[go.Node, ...] = ()
         if following := self.parse_keyword() if end == "else" else "":
             if following != keyword:
                 raise GoTemplateSyntaxError(f"else {following} cannot follow {keyword}", end_at)
             # one `end` closes both blocks
             with self.enter_block(end_at):
-                otherwise = (self.parse_branch(following, end_at),)
+                else_body = (self.parse_branch(following, end_at),)
         elif end == "else":
-            otherwise = self.parse_last_body(at)
+            else_body = self.parse_last_body(at)
         del self.variables[outer_variable_count:]
-        return go.BranchNode(at, keyword, pipeline, body, otherwise)
+        return go.BranchNode(at, keyword, pipeline, body, else_body)
 
     # Pipelines
 

@@ -12,7 +12,7 @@ NO_VALUE = "<no value>"
 
 
 class PartialMap(dict[str, Any]):
-    """A built-in Helm map, such as `.Release`, of which chartgen knows only some entries."""
+    """A built-in Helm map, such as `.Release`, with only the entries known at compile time."""
 
 
 def convert_to_go(value: Any, *, in_list: bool = False) -> Any:

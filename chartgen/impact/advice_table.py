@@ -15,7 +15,10 @@ _SAVE_SNAPSHOT = "sh -c 'consul snapshot save /tmp/backup.snap >&2 && cat /tmp/b
 
 
 def create_advice(name: str, running: Servers | None = None, /, **variables: object) -> Advice:
-    """Create advice from the named row, with commands for the running servers and `variables` for each `$name`."""
+    """Create advice from the named row of `schema/_consul_changes.yaml`.
+
+    Its commands address the `running` servers, and `variables` replace the `$name` placeholders.
+    """
     row = bundle.load_table("consul_changes")["advice"][name]
     reason = Template(row["reason"]).substitute(variables)
     steps = create_steps(row["steps"], running, **variables)
@@ -24,10 +27,10 @@ def create_advice(name: str, running: Servers | None = None, /, **variables: obj
 
 
 def create_steps(rows: Iterable[Any], running: Servers | None, /, **variables: object) -> tuple[Step, ...]:
-    """Create the steps that apply to the running installation."""
+    """Create steps from table rows, skipping rows that do not apply to the running servers."""
     features = running.features if running is not None else frozenset()
-    all_variables = {**(_describe_servers(running) if running is not None else {}), **variables}
-    return tuple(_mention_token(parse_step(row, all_variables)) for row in _select_rows(rows, features))
+    all_variables = {**(_build_server_variables(running) if running is not None else {}), **variables}
+    return tuple(_add_token_reminder(parse_step(row, all_variables)) for row in _select_applicable_rows(rows, features))
 
 
 def can_use_runbook(name: str, features: frozenset[str]) -> bool:
@@ -35,7 +38,7 @@ def can_use_runbook(name: str, features: frozenset[str]) -> bool:
     return features.isdisjoint(bundle.load_table("consul_changes")["runbook_exclusions"][name])
 
 
-def _select_rows(rows: Iterable[Any], features: frozenset[str]) -> Iterator[Any]:
+def _select_applicable_rows(rows: Iterable[Any], features: frozenset[str]) -> Iterator[Any]:
     for row in rows:
         options: Mapping[str, Any] = {} if isinstance(row, str) else row
         if "runbook" in options and not can_use_runbook(options["runbook"], features):
@@ -44,7 +47,7 @@ def _select_rows(rows: Iterable[Any], features: frozenset[str]) -> Iterator[Any]
             yield row
 
 
-def _describe_servers(running: Servers) -> dict[str, object]:
+def _build_server_variables(running: Servers) -> dict[str, object]:
     """Return the template variables for the commands in the table."""
     placeholders = running.placeholders
     name = shlex.quote(placeholders.format_name(running.name))
@@ -63,7 +66,7 @@ def _describe_servers(running: Servers) -> dict[str, object]:
     }
 
 
-def _mention_token(step: Step) -> Step:
+def _add_token_reminder(step: Step) -> Step:
     if not any(_TOKEN in command for command in step.commands):
         return step
     return replace(step, text=f"{step.text.removesuffix(':')} (with a management token in CONSUL_HTTP_TOKEN):")

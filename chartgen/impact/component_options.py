@@ -38,7 +38,7 @@ _VARIABLE = re.compile(r"\$\{(\w+)\}")
 
 
 def read_component_options(objects: Objects) -> dict[str, FlatOptions]:
-    """Return the options of each component among the objects."""
+    """Return the options of each Consul component in the objects, keyed by role, such as "server"."""
     components = {}
     for role, kind in _AGENTS.items():
         if (workload := find_workload(objects, kind, role)) is not None:
@@ -66,7 +66,7 @@ def _iter_agent_options(workload: Mapping[str, Any], objects: Objects) -> Iterat
     pod = get_pod_spec(workload)
     container = find_main_container(pod)
     for _, configuration in list_config_files(pod, objects):
-        yield from _flatten(configuration)
+        yield from _flatten_options(configuration)
     environment = _read_environment(container)
     for flag, argument in _parse_flags(container, "consul agent"):
         for name, value in _parse_hcl(argument) if flag == "hcl" else [(flag.replace("-", "_"), argument)]:
@@ -87,7 +87,7 @@ def _iter_agent_options(workload: Mapping[str, Any], objects: Objects) -> Iterat
 
 
 def _read_control_plane_options(workload: Mapping[str, Any], subcommand: str) -> FlatOptions:
-    """Return the environment variables, and the sorted arguments of each flag."""
+    """Return a control plane component's environment variables, flags and CA source as one flat map."""
     container: Mapping[str, Any] = next(iter(list_child_maps(get_pod_spec(workload), "containers")), {})
     options: FlatOptions = {**_read_environment(container)}
     for flag, argument in sorted(_parse_flags(container, subcommand)):
@@ -135,12 +135,12 @@ def _parse_hcl(text: str) -> Iterator[_Option]:
             del blocks[-1:]
 
 
-def _flatten(node: Any, path: tuple[str, ...] = ()) -> Iterator[_Option]:
+def _flatten_options(node: Any, path: tuple[str, ...] = ()) -> Iterator[_Option]:
     # Consul reads a list with one map as a block
     if isinstance(node, list) and len(node) == 1 and isinstance(node[0], Mapping):
         node = node[0]
     if isinstance(node, Mapping):
         for key, item in node.items():
-            yield from _flatten(item, (*path, str(key)))
+            yield from _flatten_options(item, (*path, str(key)))
     else:
         yield ".".join(path), node

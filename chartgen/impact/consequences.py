@@ -16,7 +16,7 @@ CONSEQUENCES: tuple[Consequence, ...] = ("refused", "loses-data", "restarts", "r
 
 @dataclass(frozen=True, slots=True)
 class Effect:
-    """One effect of a change: its reason, a workaround if there is one, and the documentation (`source`).
+    """One effect of a change, with its reason, an optional workaround and a documentation reference (`source`).
 
     `commands` belong to the workaround. An effect that `needs_operator` is harmless only if the upgrade is supervised.
     """

@@ -95,19 +95,19 @@ def _check_replicas(old: Servers, new: Servers) -> Iterator[Advice]:
     if new.replicas < min(old.replicas, 2):
         yield create_advice("last-server" if new.replicas else "servers-stopped", old, **counts)
     elif new.replicas < old.replicas:
-        quorum = _count_quorum(old.replicas)
+        quorum = _compute_quorum(old.replicas)
         remaining = range(old.replicas - 1, new.replicas - 1, -1)
         removals = [create_advice("remove-one-server", old, old=count + 1, new=count) for count in remaining]
         name = "no-quorum" if new.replicas < quorum else "fewer-servers"
         steps = tuple(step for removal in removals for step in removal.steps)
         yield removals[0] if len(removals) == 1 else replace(create_advice(name, quorum=quorum, **counts), steps=steps)
-    elif 0 < old.replicas < _count_quorum(new.replicas):
-        yield create_advice("more-servers", old, quorum=_count_quorum(new.replicas), **counts)
+    elif 0 < old.replicas < _compute_quorum(new.replicas):
+        yield create_advice("more-servers", old, quorum=_compute_quorum(new.replicas), **counts)
     elif 0 < old.replicas < new.replicas:
         yield create_advice("more-servers-within-quorum", old, **counts)
 
 
-def _count_quorum(replicas: int) -> int:
+def _compute_quorum(replicas: int) -> int:
     return replicas // 2 + 1
 
 
@@ -150,7 +150,7 @@ def _check_namespaces(old: Mapping[str, str] | None, new: Mapping[str, str] | No
 
 
 def _check_migration_jobs(new: Objects) -> Iterator[Advice]:
-    """Report the hooks that rewrite users' objects. They run in every upgrade, whether or not they have changed."""
+    """Report the hook Jobs that rewrite users' objects. These Jobs run in every upgrade, even if unchanged."""
     jobs = [str(get_map(data, "metadata").get("name")) for data in new if data.get("kind") == "Job"]
     for suffix in bundle.load_table("consul_changes")["migration_jobs"]:
         yield from (create_advice(suffix, job=job) for job in jobs if job.endswith(f"-{suffix}"))

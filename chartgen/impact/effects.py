@@ -58,7 +58,7 @@ class Impact:
 def predict_impacts(changes: Sequence[Change]) -> tuple[Impact, ...]:
     """Pair each change with its effects."""
     index = WorkloadIndex(changes)
-    sorted_effects = ((change, sort_by_severity(_find_effects(change, changes, index))) for change in changes)
+    sorted_effects = ((change, sort_by_severity(_predict_effects(change, changes, index))) for change in changes)
     return tuple(Impact(change, tuple(effects) or (Effect("nothing", ""),)) for change, effects in sorted_effects)
 
 
@@ -68,14 +68,14 @@ def predict_consequence(changes: Sequence[Change]) -> Consequence:
 
 
 def choose_bump(changes: Sequence[Change]) -> Bump | None:
-    """Return which part of a chart's version has to increase.
+    """Return the chart version bump that the changes require.
 
     - major: the upgrade is rejected or harmful, needs an operator, or cannot be rolled back
     - minor: objects are added or removed, and no data is lost in either direction
     - patch: the API server stores something different
     - None: the API server stores the same
     """
-    if _explain_major(changes):
+    if _explain_major_bump(changes):
         return "major"
     if any(change.what != "changed" for change in changes):
         return "minor"
@@ -83,14 +83,14 @@ def choose_bump(changes: Sequence[Change]) -> Bump | None:
 
 
 def explain_bump(changes: Sequence[Change]) -> str:
-    """Return why `choose_bump` chooses major or minor, in a few words; empty for a patch."""
+    """Return a short reason for a major or minor version bump, or "" for any other result of `choose_bump`."""
     counts = Counter(change.what for change in changes)
     objects = " and ".join(f"{what} ({counts[what]})" for what in ("added", "removed") if counts[what])
-    return _explain_major(changes) or (objects and f"objects {objects}")
+    return _explain_major_bump(changes) or (objects and f"objects {objects}")
 
 
-def _explain_major(changes: Sequence[Change]) -> str:
-    """Return the most severe reason why an upgrade is unsafe to apply and roll back unattended, or "" if it is safe."""
+def _explain_major_bump(changes: Sequence[Change]) -> str:
+    """Return the most severe reason why the changes need a major version bump, or "" if they do not."""
     reasons = [
         (effect.consequence, f"{impact.change.title}: {effect.reason}")
         for impact in predict_impacts(changes)
@@ -105,27 +105,27 @@ def _explain_major(changes: Sequence[Change]) -> str:
     return next((text for severity in CONSEQUENCES for consequence, text in reasons if consequence == severity), "")
 
 
-def _find_effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
-    """Yield the effects of one of the changes, unsorted."""
+def _predict_effects(change: Change, changes: Sequence[Change], index: WorkloadIndex) -> Iterator[Effect]:
+    """Yield the effects of `change`, unsorted. `changes` holds all changes of the upgrade."""
     if change.what == "added":
         yield Effect("nothing", "will be created; running objects are not affected")
-        yield from _find_lossy_rollback(change, changes)
+        yield from _check_rollback_data_loss(change, changes)
     elif change.what == "removed":
         yield _predict_removal_effect(change, changes)
     elif change.weight == "stored":
         yield Effect("nothing", "the API server will store an identical object")
     elif is_hook(change.old) or is_hook(change.new):
         yield _predict_hook_effect(change)
-    elif change.kind == "Job" and _has_hook(change, "cleanup"):
-        yield create_effect("job-runs-again" if _has_hook(change, "removal") else "job-may-run-again", change)
+    elif change.kind == "Job" and _has_hook_job(change, "cleanup"):
+        yield create_effect("job-runs-again" if _has_hook_job(change, "removal") else "job-may-run-again", change)
     elif rejections := immutable.find_rejected_updates(change):
         yield from rejections
     else:
-        yield from _find_accepted_effects(change, index)
+        yield from _predict_accepted_effects(change, index)
         yield from immutable.find_rejected_rollbacks(change)
 
 
-def _find_lossy_rollback(added: Change, changes: Sequence[Change]) -> Iterator[Effect]:
+def _check_rollback_data_loss(added: Change, changes: Sequence[Change]) -> Iterator[Effect]:
     """Yield an effect if a rollback would lose data by deleting an added object. A first install has no rollback."""
     removal = _predict_removal_effect(replace(added, what="removed", old=added.new, new=None), ())
     if removal.consequence == "loses-data" and not _is_first_installation(changes):
@@ -140,24 +140,26 @@ def _is_first_installation(changes: Sequence[Change]) -> bool:
     return added == sum(not is_hook(data) for data in changes[0].new_objects)
 
 
-def _find_accepted_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
+def _predict_accepted_effects(change: Change, index: WorkloadIndex) -> Iterator[Effect]:
     """Yield the effects of a change that the API server accepts."""
     if change.kind in WORKLOADS:
         yield from predict_workload_effects(change, index)
     elif change.kind in CONFIG_REFERENCE_FIELDS:
         yield predict_config_effect(change, index)
     else:
-        yield from _find_update_effects(change)
+        yield from _predict_update_effects(change)
 
 
-def _find_update_effects(change: Change) -> Iterator[Effect]:
+def _predict_update_effects(change: Change) -> Iterator[Effect]:
     """Yield the effects of updating an object that is neither a workload nor a ConfigMap or Secret."""
     if change.kind == "CustomResourceDefinition":
         versions = [list_child_maps(get_map(data, "spec"), "versions") for data in (change.old, change.new)]
         old, new = ({str(entry.get("name")) for entry in entries if entry.get("served")} for entries in versions)
         for version in sorted(old - new):
             yield create_effect("version-not-served", change, ("spec", "versions"), version=version)
-    if _is_cluster_endpoint(change) and not _list_endpoints(change.old) <= _list_endpoints(change.new):
+    if _is_cluster_endpoint(change) and not _collect_endpoint_fields(change.old) <= _collect_endpoint_fields(
+        change.new
+    ):
         yield create_effect("endpoint-changed", change, ("spec",))
     takes_effect = False
     for field in change.fields:
@@ -178,8 +180,8 @@ def _is_cluster_endpoint(change: Change) -> bool:
     return change.kind == "Service" and component in ("server", "mesh-gateway")
 
 
-def _list_endpoints(service: Mapping[str, Any] | None) -> set[tuple[str, str]]:
-    """Return the type, the ports and the explicit node ports of a Service."""
+def _collect_endpoint_fields(service: Mapping[str, Any] | None) -> set[tuple[str, str]]:
+    """Return a Service's type, ports and explicit node ports as (field, value) pairs."""
     spec = get_map(service, "spec")
     ports = {
         (key, str(port[key]))
@@ -215,7 +217,7 @@ def _predict_removal_effect(change: Change, changes: Sequence[Change]) -> Effect
 
 
 def _find_successor(removed: Change, changes: Sequence[Change]) -> str:
-    """Return the title of the added workload that replaces a removed workload under a new name, if any."""
+    """Return the title of the added workload that replaces a removed workload, or "" if there is none."""
 
     def get_component(data: Mapping[str, Any] | None) -> Any:
         return get_map(get_map(data, "metadata"), "labels").get("component")
@@ -262,10 +264,10 @@ def _predict_hook_effect(change: Change) -> Effect:
     return create_effect("was-hook", change, annotate=change.format_kubectl("annotate", owner), label=label)
 
 
-def _has_hook(change: Change, suffix: str) -> bool:
-    """Return whether the new chart has a hook named NAME-`suffix` for a Job.
+def _has_hook_job(change: Change, suffix: str) -> bool:
+    """Return whether the new chart has a hook Job named `<change.name>-<suffix>`.
 
-    A `cleanup` hook deletes the Job after the upgrade, and a `removal` hook deletes it before.
+    A `cleanup` hook deletes the changed Job after the upgrade, and a `removal` hook deletes it before.
     """
     hooks = (data for data in change.new_objects if data.get("kind") == "Job" and is_hook(data))
     return any(get_map(hook, "metadata").get("name") == f"{change.name}-{suffix}" for hook in hooks)

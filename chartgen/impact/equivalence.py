@@ -56,7 +56,7 @@ LIST_ITEM_KEYS: Mapping[str, KeyFunction] = {
     "volumes": _make_key_function("name"),
     "webhooks": _make_key_function("name"),
 }
-# lists of KEYED whose order matters
+# lists in LIST_ITEM_KEYS whose order matters
 _ORDERED_LISTS = frozenset(("additionalPrinterColumns", "containers", "initContainers", "webhooks"))
 
 
@@ -68,12 +68,12 @@ def is_unordered_list(kind: str, field: str) -> bool:
 def is_reordering_harmless(field: str, old: list[Any], new: list[Any]) -> bool:
     """Return whether two lists of the same named items are equivalent despite their different order."""
     if field == "env":
-        return _find_references(old) == _find_references(new)
+        return _map_env_references(old) == _map_env_references(new)
     return field not in _ORDERED_LISTS
 
 
-def _find_references(variables: list[Any]) -> dict[str, list[str]]:
-    """Map each environment variable to the `$(NAME)` references that Kubernetes expands: those defined before it."""
+def _map_env_references(variables: list[Any]) -> dict[str, list[str]]:
+    """Map each environment variable to the earlier variables that it references as `$(NAME)`."""
     defined: set[str] = set()
     references = {}
     for variable in variables:
@@ -124,7 +124,7 @@ def has_same_arguments(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
 
 
 def _get_program(container: Mapping[str, Any]) -> str:
-    """Return a container's command, or else the last segment of its image name."""
+    """Return a container's command, or the last segment of its image name if it has no command."""
     command = container.get("command")
     if isinstance(command, list):
         return str(command[0]) if len(command) == 1 else " ".join(map(str, command))

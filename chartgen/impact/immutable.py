@@ -19,7 +19,7 @@ from chartgen.values.access_tracking import paths_overlap
 
 
 def find_rejected_updates(change: Change) -> list[Effect]:
-    """Return an effect for each part of a change that the API server rejects."""
+    """Return an effect for each field update that the API server will reject."""
     rejections: dict[tuple[str, KeyPath], Effect] = {}
     for rejection in _find_rejections(change):
         # report a list once, and not for each of its items
@@ -28,7 +28,7 @@ def find_rejected_updates(change: Change) -> list[Effect]:
 
 
 def find_rejected_rollbacks(change: Change) -> list[Effect]:
-    """Return the parts of a change that the API server accepts now, but rejects in the opposite direction."""
+    """Return an effect for each field update that the API server will reject during a rollback."""
     fields = tuple(
         replace(field, old=field.new, new=field.old) for field in change.fields if not is_old_value_kept(change, field)
     )
@@ -65,13 +65,13 @@ def _check_stateful_set(change: Change) -> Iterator[Effect]:
     for changed in _select_changed_fields(change, "spec"):
         field = str(changed.path[1]) if len(changed.path) > 1 else ""
         if field == "volumeClaimTemplates":
-            yield create_effect(_classify_template_change(change, changed), change, changed.path)
+            yield create_effect(_classify_pvc_template_change(change, changed), change, changed.path)
         elif field not in FIELD_GROUPS["changeable_in_stateful_set"]:
             yield create_effect("stateful-set", change, changed.path, field=field)
 
 
-def _classify_template_change(change: Change, changed: FieldChange) -> str:
-    """Return the name of the effect of a changed field in a volume claim template."""
+def _classify_pvc_template_change(change: Change, changed: FieldChange) -> str:
+    """Return the effect name in `schema/_effects.yaml` for a change to a volume claim template."""
     is_server = get_map(get_map(change.old, "metadata"), "labels").get("component") == "server"
     if is_server and changed.path[-1] in ("storage", "storageClassName"):
         return "server-storage"
@@ -85,7 +85,7 @@ def _classify_template_change(change: Change, changed: FieldChange) -> str:
 
 
 def _check_strategy(change: Change, field: str, defaulted: tuple[str, ...]) -> Iterator[Effect]:
-    """Reject leaving RollingUpdate if defaults that the API server filled in would conflict with the new strategy."""
+    """Report a switch away from RollingUpdate that conflicts with defaults stored by the API server."""
     old, new = (get_map(spec, field) for spec in _normalize_specs(change))
     if old.get("type") != "RollingUpdate" or new.get("type") == "RollingUpdate":
         return
@@ -119,16 +119,16 @@ def _check_service(change: Change) -> Iterator[Effect]:
     for field, subject, is_rejected in (
         # without clusterIP, the API server keeps the current address
         ("clusterIP", "the cluster IP of a Service", has_address and changes_address),
-        ("ipFamilies", "the primary IP family of a Service", has_address and _is_replaced(*first_families)),
+        ("ipFamilies", "the primary IP family of a Service", has_address and _is_value_replaced(*first_families)),
         ("loadBalancerClass", "the load balancer class of a Service", changes_class),
-        ("healthCheckNodePort", "the health check port of a Service", _is_replaced(*ports)),
+        ("healthCheckNodePort", "the health check port of a Service", _is_value_replaced(*ports)),
     ):
         if is_rejected:
             yield create_effect("service", change, ("spec", field), subject=subject)
 
 
-def _is_replaced(old: Any, new: Any) -> bool:
-    """Return whether a field is set on both sides and differs."""
+def _is_value_replaced(old: Any, new: Any) -> bool:
+    """Return whether both values are set and differ."""
     return bool(old and new and old != new)
 
 
@@ -158,7 +158,7 @@ def _check_pvc(change: Change) -> Iterator[Effect]:
 
 
 def _check_immutable_data(change: Change) -> Iterator[Effect]:
-    """Reject changes to a ConfigMap or Secret that is marked as immutable."""
+    """Report changes to a ConfigMap or Secret that is marked as immutable."""
     if as_map(change.old).get("immutable") is not True:
         return
     is_partition = get_map(get_map(change.old, "metadata"), "labels").get("component") == "partition-init"
@@ -168,7 +168,7 @@ def _check_immutable_data(change: Change) -> Iterator[Effect]:
 
 
 def _check_crd(change: Change) -> Iterator[Effect]:
-    """Reject the removal of a CRD's storage version."""
+    """Report the removal of a CRD's storage version."""
     old, new = (list_child_maps(spec, "versions") for spec in _normalize_specs(change))
     storage_versions = {str(version.get("name")) for version in old if version.get("storage")}
     for version in sorted(storage_versions - {str(version.get("name")) for version in new}):

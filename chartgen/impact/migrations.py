@@ -18,7 +18,7 @@ from chartgen.values import tree
 
 @dataclass(frozen=True, slots=True)
 class Encryption:
-    """Whether agents can decrypt messages, whether they send encrypted messages, and whether they reject plain ones."""
+    """An agent's encryption mode: whether it decrypts, encrypts, and rejects unencrypted messages."""
 
     decrypts: bool
     encrypts: bool
@@ -34,7 +34,7 @@ class Encryption:
 
 def check_gossip(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a change of the gossip encryption level or key."""
-    yield from _check_encryption("gossip-encryption", old, new, _read_gossip)
+    yield from _check_encryption("gossip-encryption", old, new, _read_gossip_encryption)
     old_key, new_key = (side.agents[0].gossip_key for side in (old, new))
     if old_key and new_key and old_key != new_key:
         yield create_advice("gossip-key", old)
@@ -42,13 +42,13 @@ def check_gossip(old: Servers, new: Servers) -> Iterator[Advice]:
 
 def check_tls(old: Servers, new: Servers) -> Iterator[Advice]:
     """Report a change of the TLS level or of the CA."""
-    yield from _check_encryption("tls", old, new, _read_tls)
+    yield from _check_encryption("tls", old, new, _read_tls_encryption)
     if old.ca_source and new.ca_source and old.ca_source != new.ca_source:
         yield create_advice("certificate-authority", old)
 
 
 def check_acls(old: Servers, new: Servers) -> Iterator[Advice]:
-    """Report a change of the ACL level or of the default for calls without an intention."""
+    """Report a change of the ACL level, and a default intention policy that changes to deny."""
     first, last = _read_acl_level(old), _read_acl_level(new)
     if first != last:
         yield _Migration("acls", old, new).advise(first, last, is_safe=abs(first - last) == 1)
@@ -57,7 +57,7 @@ def check_acls(old: Servers, new: Servers) -> Iterator[Advice]:
         yield create_advice("intentions-deny", old)
 
 
-def _read_gossip(agents: Agents, _: Servers) -> Encryption:
+def _read_gossip_encryption(agents: Agents, _: Servers) -> Encryption:
     has_key = bool(agents.gossip_key)
     encrypts, rejects_plain = (
         has_key and agents.configuration.get(f"encrypt_verify_{direction}") is not False
@@ -66,7 +66,7 @@ def _read_gossip(agents: Agents, _: Servers) -> Encryption:
     return Encryption(has_key, encrypts, rejects_plain)
 
 
-def _read_tls(agents: Agents, servers: Servers) -> Encryption:
+def _read_tls_encryption(agents: Agents, servers: Servers) -> Encryption:
     has_ca = bool(agents.rpc_tls.get("ca_file") or get_map(agents.configuration, "auto_encrypt"))
     encrypts = has_ca and bool(agents.rpc_tls.get("verify_outgoing"))
     # only servers accept RPC connections, so a client agent that uses TLS is as strict as they are
@@ -108,7 +108,7 @@ def _can_communicate(group: list[Encryption], other_group: list[Encryption]) -> 
 
 
 class _Migration:
-    """The steps from the running level of a feature to the requested one."""
+    """A planner for moving gossip encryption, TLS or ACLs from the running level to the requested level."""
 
     def __init__(self, name: str, old: Servers, new: Servers) -> None:
         self.row: Mapping[str, Any] = bundle.load_table("consul_changes")["migrations"][name]
@@ -117,26 +117,28 @@ class _Migration:
         self.configs = {agents.role: agents.extra_config for agents in old.agents if agents.role in self.row["agents"]}
 
     def advise(self, first: int, last: int, *, is_safe: bool) -> Advice:
-        """Return the steps between two levels: one upgrade if that is safe, otherwise one for each level."""
+        """Return advice for moving between two levels: in one upgrade if `is_safe`, and otherwise in stages."""
         row, direction = self.row, 1 if last > first else -1
         levels = range(first, last + direction, direction)
         if is_safe:
-            moves = self._find_moves(first, last)
-            reason = moves[0]["effect"] if len(moves) == 1 else row["single_server"]
-            steps = self._create_upgrade(first, last, is_last=True)
-            label = moves[-1].get("label", "needs an operator")
+            transitions = self._list_transitions(first, last)
+            reason = transitions[0]["effect"] if len(transitions) == 1 else row["single_server"]
+            steps = self._create_upgrade_steps(first, last, is_last=True)
+            label = transitions[-1].get("label", "needs an operator")
             return Advice("restarts", row["about"], reason, steps, row["source"], label)
-        steps = self._delegate_to_runbook(first, last) or tuple(
-            step for start, end in pairwise(levels) for step in self._create_upgrade(start, end, is_last=end == last)
+        steps = self._create_runbook_steps(first, last) or tuple(
+            step
+            for start, end in pairwise(levels)
+            for step in self._create_upgrade_steps(start, end, is_last=end == last)
         )
         reason = row["reason"]["up" if last > first else "down"]
         return Advice("loses-data", row["about"], reason, steps, row["source"], row["label"])
 
-    def _find_moves(self, start: int, end: int) -> list[Mapping[str, Any]]:
+    def _list_transitions(self, start: int, end: int) -> list[Mapping[str, Any]]:
         return list(self.row["up"][start:end] if start < end else reversed(self.row["down"][end:start]))
 
-    def _delegate_to_runbook(self, first: int, last: int) -> tuple[Step, ...]:
-        """Return the step that refers to the runbook; no steps if no runbook covers this migration."""
+    def _create_runbook_steps(self, first: int, last: int) -> tuple[Step, ...]:
+        """Return a step that refers to a runbook, or an empty tuple if no runbook covers this migration."""
         runbook = self.row.get("runbook")
         if runbook is None or (first, last) != (0, len(self.row["up"])):
             return ()
@@ -149,26 +151,29 @@ class _Migration:
             return ()
         return create_steps([{**runbook, "copy": self.row["enabling_values"]}], self.old)
 
-    def _create_upgrade(self, start: int, end: int, *, is_last: bool) -> tuple[Step, ...]:
-        """Return the step for one upgrade, between the steps that prepare it and follow it."""
-        moves = self._find_moves(start, end)
+    def _create_upgrade_steps(self, start: int, end: int, *, is_last: bool) -> tuple[Step, ...]:
+        """Return the steps for one upgrade: its preparation, the upgrade itself and its follow-up."""
+        transitions = self._list_transitions(start, end)
         before, after = (
-            create_steps([row for move in moves for row in move.get(when, ())], self.old)
+            create_steps([row for transition in transitions for row in transition.get(when, ())], self.old)
             for when in ("before", "after")
         )
-        text = moves[0]["text"] if len(moves) == 1 else "Upgrade with these changes:"
-        edits = (*(self._copy_enabling_values() if 0 in (start, end) else ()), *self._reach_level(end, is_last=is_last))
+        text = transitions[0]["text"] if len(transitions) == 1 else "Upgrade with these changes:"
+        edits = (
+            *(self._iter_enabling_edits() if 0 in (start, end) else ()),
+            *self._iter_level_edits(end, is_last=is_last),
+        )
         return (*before, Step(text, edits=edits), *after)
 
-    def _copy_enabling_values(self) -> Iterator[ValueEdit]:
-        """Yield the edits that enable or disable the feature in the way that the new values do."""
+    def _iter_enabling_edits(self) -> Iterator[ValueEdit]:
+        """Yield edits that copy the keys for enabling or disabling the feature from the new values."""
         yield from (ValueEdit("copy", key) for key in self.row["enabling_values"])
         for (role, config), option in product(self.configs.items(), self.row["enabling_options"]):
             if _get_option(config, option) != _get_option(self._get_new_config(role), option):
                 yield ValueEdit("copy", f"{role}.extraConfig.{option}")
 
-    def _reach_level(self, level: int, *, is_last: bool) -> Iterator[ValueEdit]:
-        """Yield the edits that select a level. For the last level, they follow the new values."""
+    def _iter_level_edits(self, level: int, *, is_last: bool) -> Iterator[ValueEdit]:
+        """Yield the edits that configure a level. The edits for the last level use the new values."""
         intermediate = self.row["intermediate"]
         if not is_last:
             yield from (ValueEdit("set", key, value) for key, value in intermediate[level - 1]["values"].items())
@@ -184,7 +189,7 @@ class _Migration:
                 yield ValueEdit("remove" if value is None else "set", f"{role}.extraConfig.{option}", value)
 
     def _get_new_config(self, role: str) -> Mapping[str, Any]:
-        """Return the new extraConfig for a role. Client agents that the new values remove follow the servers."""
+        """Return the new extraConfig of a role, or the servers' extraConfig if the upgrade removes the role."""
         return next((agents for agents in self.new.agents if agents.role == role), self.new.agents[0]).extra_config
 
 

@@ -21,10 +21,10 @@ def normalize_object(data: Mapping[str, Any]) -> dict[str, Any]:
     """
     kind = str(data.get("kind"))
     version = str(data.get("apiVersion"))
-    # OpenShift's own kinds treat empty lists as those of Kubernetes do
+    # OpenShift's own kinds treat empty lists as Kubernetes kinds do
     is_built_in = merge_keys.is_built_in(version) or version.startswith(("extensions/", "security.openshift.io/"))
     # empty nodes are significant in the schema of a CRD
-    copy = _prune_empty(data, drop_empty=is_built_in and kind != "CustomResourceDefinition")
+    copy = _prune_empty_fields(data, drop_empty=is_built_in and kind != "CustomResourceDefinition")
     if kind in FIELD_GROUPS["cluster_wide"] and isinstance(copy.get("metadata"), dict):
         copy["metadata"].pop("namespace", None)
     _apply_defaults(copy, bundle.load_table("api_server_defaults").get(kind, {}))
@@ -33,18 +33,19 @@ def normalize_object(data: Mapping[str, Any]) -> dict[str, Any]:
     return copy
 
 
-def _prune_empty(node: Mapping[str, Any], *, drop_empty: bool, free_keys: bool = False) -> dict[str, Any]:
-    """Return a copy without nulls and, with `drop_empty`, without empty fields that are equivalent to missing ones."""
+def _prune_empty_fields(node: Mapping[str, Any], *, drop_empty: bool, free_keys: bool = False) -> dict[str, Any]:
+    """Return a copy of a map without nulls. With `drop_empty`, also drop fields whose empty value has no effect."""
     copy: dict[str, Any] = {}
     for key, item in node.items():
         if isinstance(item, Mapping):
             if drop_empty and key in ("annotations", "labels"):
                 # the API server stores a null annotation or label as an empty string
                 item = {name: "" if text is None else text for name, text in item.items()}
-            item = _prune_empty(item, drop_empty=drop_empty, free_keys=key in FIELD_GROUPS["free_maps"])
+            item = _prune_empty_fields(item, drop_empty=drop_empty, free_keys=key in FIELD_GROUPS["free_maps"])
         elif isinstance(item, list):
             item = [
-                _prune_empty(entry, drop_empty=drop_empty) if isinstance(entry, Mapping) else entry for entry in item
+                _prune_empty_fields(entry, drop_empty=drop_empty) if isinstance(entry, Mapping) else entry
+                for entry in item
             ]
         if item is not None and not (drop_empty and _is_same_as_missing(key, item, free_keys=free_keys)):
             copy[key] = item

@@ -131,10 +131,10 @@ def diff_objects(
     *,
     others: Iterable[Mapping[str, Any]] = (),
 ) -> tuple[Change, ...]:
-    """Return a change for each object that differs, even if only in formatting, sorted by kind, namespace and name.
+    """Return a change for each object that differs, sorted by kind, namespace and name.
 
-    If an object occurs twice, the last one wins, as on the API server. `others` are additional objects of the new side
-    that are not compared.
+    Formatting-only differences count. If an object occurs twice, the last one wins, as on the API server. `others` are
+    additional objects of the new side that are not compared.
     """
     before = {get_identity(object_, namespace): object_ for object_ in old}
     after = {get_identity(object_, namespace): object_ for object_ in new}
@@ -169,7 +169,7 @@ def diff_fields(old: Mapping[str, Any], new: Mapping[str, Any]) -> tuple[FieldCh
 
 
 def _redact_field(field_change: FieldChange, *objects: Mapping[str, Any]) -> FieldChange:
-    """Remove the secrets from a field. A value that is secret in either object is redacted in both."""
+    """Redact the secrets in a changed field. A value that is secret in either object is redacted in both."""
     for data in objects:
         old, new = redact_change(field_change.old, field_change.new, _list_field_keys(data, field_change.path))
         if (old, new) != (field_change.old, field_change.new):
@@ -178,7 +178,7 @@ def _redact_field(field_change: FieldChange, *objects: Mapping[str, Any]) -> Fie
 
 
 def _list_field_keys(node: Any, path: KeyPath) -> tuple[str, ...]:
-    """Return the keys that identify a field, such as the name of the environment variable for its `value`."""
+    """Return the names along a path, for detecting secrets. An EnvVar's `value` is named after the variable."""
     keys: list[str] = []
     for step in path:
         keys += get_entry_names(node, step)
@@ -224,7 +224,7 @@ def _diff_lists(kind: str, old: list[Any], new: list[Any], path: KeyPath) -> Ite
         is_equivalent = _expand_permissions(old) == _expand_permissions(new)
     elif equivalence.is_unordered_list(kind, field_name):
         old_sorted, new_sorted = (
-            sorted(_canonicalize(kind, item, field_name) for item in items) for items in (old, new)
+            sorted(_serialize_canonically(kind, item, field_name) for item in items) for items in (old, new)
         )
         is_equivalent = old_sorted == new_sorted
     elif len(old) != len(new):
@@ -256,7 +256,7 @@ def _diff_named_items(kind: str, old: dict[str, Any], new: dict[str, Any], path:
         yield FieldChange(path, order[0], order[1], "spelling" if is_equivalent else "meaning")
 
 
-def _canonicalize(kind: str, item: Any, name: str) -> str:
+def _serialize_canonically(kind: str, item: Any, name: str) -> str:
     """Serialize an item as JSON with sorted keys, also sorting the lists whose order is irrelevant."""
 
     def sort_node(node: Any, name: str) -> Any:

@@ -18,7 +18,7 @@ _Components = Mapping[str, FlatOptions]
 
 
 def check_options(old: Objects, new: Objects, running: Servers | None, reported: Collection[str]) -> Iterator[Advice]:
-    """Report the option changes that the `reported` advice, given by its subjects, does not cover."""
+    """Report changed options of Consul's components, skipping changes covered by the `reported` subjects."""
     before, after = read_component_options(old), read_component_options(new)
     if "server" in after and "server" not in before and before:
         yield create_advice("servers-added")
@@ -26,11 +26,13 @@ def check_options(old: Objects, new: Objects, running: Servers | None, reported:
     if "client" in before and "client" not in after:
         yield create_advice("clients-removed")
     if running is not None and "server" in after:
-        yield from _check_mesh(before, after, running)
+        yield from _check_mesh_disabled(before, after, running)
         yield from _check_gossip_port(before["server"], after["server"], running)
-    rules = {f"{role} {option}": _find_rule(role, option) for role, option in _find_changed_options(before, after)}
+    rules = {
+        f"{role} {option}": _find_option_rule(role, option) for role, option in _find_changed_options(before, after)
+    }
     subjects = set(reported)
-    for name in dict.fromkeys(rule["advice"] for rule in _list_rules() if "advice" in rule):
+    for name in dict.fromkeys(rule["advice"] for rule in _list_option_rules() if "advice" in rule):
         options = [
             option
             for option, rule in rules.items()
@@ -46,7 +48,7 @@ def _find_changed_options(before: _Components, after: _Components) -> Iterator[t
     for role in (role for role in before if role in after):
         for option in sorted(before[role].keys() | after[role].keys()):
             if option == "retry_join":
-                old, new = _list_join_addresses(role, before), _list_join_addresses(role, after)
+                old, new = _collect_join_addresses(role, before), _collect_join_addresses(role, after)
                 # one address is enough to find the cluster
                 is_changed = bool(old) and old.isdisjoint(new)
             else:
@@ -55,8 +57,8 @@ def _find_changed_options(before: _Components, after: _Components) -> Iterator[t
                 yield role, option
 
 
-def _list_join_addresses(role: str, components: _Components) -> set[str]:
-    """Return the addresses that agents join, without the gossip port of the release's own servers."""
+def _collect_join_addresses(role: str, components: _Components) -> set[str]:
+    """Return the `retry_join` addresses of a role, with the servers' gossip port stripped."""
     port = components.get("server", {}).get(_GOSSIP_PORT)
     return {address.removesuffix(f":{port}") for address in _get_retry_join(components[role])}
 
@@ -66,19 +68,19 @@ def _get_retry_join(options: FlatOptions) -> list[str]:
     return [*map(str, addresses if isinstance(addresses, list) else [addresses])]
 
 
-def _list_rules() -> list[Mapping[str, Any]]:
+def _list_option_rules() -> list[Mapping[str, Any]]:
     return list(bundle.load_table("component_options")["rules"])
 
 
-def _find_rule(role: str, option: str) -> Mapping[str, Any]:
+def _find_option_rule(role: str, option: str) -> Mapping[str, Any]:
     """Return the first rule that matches an option, or an empty rule."""
-    for rule in _list_rules():
+    for rule in _list_option_rules():
         if role in rule["components"] and any(fnmatchcase(option, pattern) for pattern in rule["options"]):
             return rule
     return {}
 
 
-def _check_mesh(before: _Components, after: _Components, running: Servers) -> Iterator[Advice]:
+def _check_mesh_disabled(before: _Components, after: _Components, running: Servers) -> Iterator[Advice]:
     if before["server"]["connect.enabled"] and not after["server"]["connect.enabled"]:
         yield create_advice("mesh-disabled" if "injector" in after else "mesh-disabled-without-injector", running)
 

@@ -28,7 +28,7 @@ NAMESPACE_FLAGS = (
 
 
 class Agents(NamedTuple):
-    """The configuration of the servers or the client agents. `extra_config` is the part from `ROLE.extraConfig`."""
+    """The configuration of the servers or the client agents. `extra_config` holds only `<role>.extraConfig`."""
 
     role: str
     configuration: Mapping[str, Any]
@@ -43,10 +43,11 @@ class Agents(NamedTuple):
 
 
 class Servers(NamedTuple):
-    """The Consul servers of a Helm release. `agents` holds the servers, followed by the client agents if there are any.
+    """The Consul servers of a Helm release.
 
-    `pvc_prefix` is the name of their PVCs without the ordinal. `features` are the facts about the installation that
-    determine which steps and runbooks apply.
+    `agents` holds the server configuration, followed by the client configuration if there are client agents.
+    `pvc_prefix` is the name of the servers' PVCs without the ordinal. `features`, such as "acls", determine which steps
+    and runbooks apply.
     """
 
     name: str
@@ -84,8 +85,8 @@ def read_servers(objects: Objects) -> Servers | None:
     pvc_template: Mapping[str, Any] = next(iter(list_child_maps(spec, "volumeClaimTemplates")), {})
     name = str(get_map(data, "metadata").get("name"))
     volumes = [volume for volume in list_child_maps(pod, "volumes") if volume.get("name") == "consul-ca-cert"]
-    authority = (volumes[0].get("secret") or volumes[0].get("emptyDir")) if volumes else ""
-    authority = authority or find_vault_secret(data, "serverca.crt")
+    ca_source = (volumes[0].get("secret") or volumes[0].get("emptyDir")) if volumes else ""
+    ca_source = ca_source or find_vault_secret(data, "serverca.crt")
     replicas = spec.get("replicas")
     agents = tuple(
         _read_agents(role, workload, objects) for role, workload in workloads.items() if workload is not None
@@ -95,16 +96,16 @@ def read_servers(objects: Objects) -> Servers | None:
         namespace=str(get_map(data, "metadata").get("namespace") or ""),
         replicas=replicas if isinstance(replicas, int) else 1,
         image=str(find_main_container(pod).get("image", "")),
-        ca_source=json.dumps(authority, sort_keys=True) if authority else "",
+        ca_source=json.dumps(ca_source, sort_keys=True) if ca_source else "",
         storage=str(tree.get_value(pvc_template, ("spec", "resources", "requests", "storage")) or ""),
         storage_class=str(get_map(pvc_template, "spec").get("storageClassName") or ""),
         pvc_prefix=f"{get_map(pvc_template, 'metadata').get('name')}-{name}",
         agents=agents,
-        features=_find_features(data, agents, objects),
+        features=_detect_features(data, agents, objects),
     )
 
 
-def _find_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], objects: Objects) -> frozenset[str]:
+def _detect_features(statefulset: Mapping[str, Any], agents: Sequence[Agents], objects: Objects) -> frozenset[str]:
     pod, configuration = get_pod_spec(statefulset), agents[0].configuration
     annotations = as_map(tree.get_value(statefulset, ("spec", "template", "metadata", "annotations")))
     secrets = {
@@ -173,7 +174,7 @@ def _read_agents(role: str, workload: Mapping[str, Any], objects: Objects) -> Ag
 
 
 def list_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tuple[str, Mapping[str, Any]]]:
-    """Yield the name and content of each JSON file in a pod's ConfigMaps, in the order in which Consul reads them."""
+    """Yield the name and content of each JSON file in a pod's ConfigMaps, in Consul's load order."""
     config_maps = [data for data in objects if data.get("kind") == "ConfigMap"]
     files_by_config_map = {str(get_map(data, "metadata").get("name")): get_map(data, "data") for data in config_maps}
     names = [
@@ -189,7 +190,7 @@ def list_config_files(pod: Mapping[str, Any], objects: Objects) -> Iterator[tupl
 
 
 def find_vault_secret(workload: Mapping[str, Any], file: str) -> str:
-    """Return the path and key of the Vault secret that a workload's pods get as `file`, or "" if there is none."""
+    """Return the path and key of the Vault secret injected into a workload's pods as `file`, or ""."""
     annotations = as_map(tree.get_value(workload, ("spec", "template", "metadata", "annotations")))
     path, template = (
         str(annotations.get(f"vault.hashicorp.com/agent-inject-{kind}-{file}", "")) for kind in ("secret", "template")

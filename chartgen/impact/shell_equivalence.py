@@ -60,7 +60,7 @@ def sort_flags(words: Sequence[str]) -> Command:
 
 
 def _normalize_numeric_variables(tokens: Sequence[str]) -> list[str]:
-    """Replace each use of an always-numeric variable with `(name)`, because quoting it makes no difference."""
+    """Rewrite `${n}` and `"${n}"` as `(n)` if the variable is always a number, which needs no quotes."""
     assigned = [match.groups() for match in map(_ASSIGNMENT.fullmatch, tokens) if match]
     non_numeric = {name for name, value in assigned if not _NUMBER.fullmatch(value)}
     # `read` and `for` set variables by their name alone
@@ -127,16 +127,16 @@ def _tokenize(text: str) -> Iterator[str]:
 
 
 def _normalize_word(text: str) -> str:
-    """Unquote a word and escape the special characters that were quoted: `"a b"'*'` becomes `a\\ b\\*`."""
-    word = _PART.sub(_unquote_part, text)
+    """Replace the quotes in a word with backslash escapes: `"a b"'*'` becomes `a\\ b\\*`."""
+    word = _PART.sub(_unquote_word_segment, text)
     # a quoted "a=b" is not an assignment
     return f"\\{word}" if _ASSIGNMENT.match(word) and not _ASSIGNMENT.match(text) else word
 
 
-def _unquote_part(part: re.Match[str]) -> str:
+def _unquote_word_segment(part: re.Match[str]) -> str:
     text = part[0]
     if text[0] == '"':
-        return _PART_IN_QUOTES.sub(_normalize_quoted_part, text[1:-1])
+        return _PART_IN_QUOTES.sub(_normalize_quoted_segment, text[1:-1])
     if text[0] == "'":
         return _escape_literal(text[1:-1])
     if text[0] == "\\":
@@ -144,8 +144,8 @@ def _unquote_part(part: re.Match[str]) -> str:
     return _normalize_expansion(text) if text[0] in "$`" else text
 
 
-def _normalize_quoted_part(part: re.Match[str]) -> str:
-    """Normalize a part of a double-quoted string. Expansions keep their quotes, which affect the result."""
+def _normalize_quoted_segment(part: re.Match[str]) -> str:
+    """Normalize one character or expansion in a double-quoted string. An expansion stays quoted."""
     is_expansion = part[0][0] in "$`" and part[0] != "$"
     return f'"{_normalize_expansion(part[0])}"' if is_expansion else _escape_literal(part[0][-1])
 

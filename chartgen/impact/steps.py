@@ -35,9 +35,10 @@ class ValueEdit:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One instruction. Its `commands` run first; a step with `edits` or a `consul` version then ends with an upgrade.
+    """One step of an upgrade procedure.
 
-    A step with a `runbook` delegates to it. Its `edits` are then values to pass to the runbook.
+    Its `commands` run first. A step with `edits` or a `consul` version then ends with an upgrade. A step with a
+    `runbook` delegates to that runbook, and its `edits` are the values to pass.
     """
 
     text: str
@@ -54,10 +55,11 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Advice:
-    """What an upgrade does to Consul: the subject, the reason, the steps, and the documentation (`source`).
+    """A description of how an upgrade affects Consul, with the steps to apply the upgrade safely.
 
-    `label` overrides the default label of the consequence. Advice about a Consul version has that version in `consul_version`,
-    and its steps grouped by phase: `before` the upgrade, `after` it, and before a `rollback`.
+    `about` is the subject, `source` is a documentation reference, and `label` overrides the default label of the
+    consequence. Advice about a Consul version sets `consul_version` and groups its steps by phase: `before` the
+    upgrade, `after` the upgrade, and before a `rollback`.
     """
 
     consequence: Consequence

@@ -25,20 +25,28 @@ _LTS_VERSIONS = ((1, 15), (1, 18))
 
 
 def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
-    """Report a downgrade, a change of edition, or an upgrade that skips a required version."""
-    first, last = _parse_version(old.image), _parse_version(new.image)
+    """Report a downgrade, a switch to the community edition, a skipped version, or a required license change."""
+    first, last = _parse_image_version(old.image), _parse_image_version(new.image)
     enterprise = is_enterprise(new.image)
     if is_enterprise(old.image) and not enterprise and image_name.get_short_name(new.image) == "consul":
         yield create_advice("community-edition", old)
     if not first or not last:
         return
     if last < first:
-        yield create_advice(_classify_downgrade(first, last), old, old=_format_minor(first), new=_format_minor(last))
+        yield create_advice(
+            _classify_downgrade(first, last), old, old=_format_minor_version(first), new=_format_minor_version(last)
+        )
     elif first[:2] in _MINOR_VERSIONS and last[:2] in _MINOR_VERSIONS:
         stops = find_stops(first, last, enterprise=enterprise)
         if len(stops) > 1:
-            variables = {"old": _format_minor(first), "new": _format_minor(last), "stops": " and ".join(stops[:-1])}
-            yield replace(create_advice("skipped-versions", old, **variables), steps=tuple(map(_create_step, stops)))
+            variables = {
+                "old": _format_minor_version(first),
+                "new": _format_minor_version(last),
+                "stops": " and ".join(stops[:-1]),
+            }
+            yield replace(
+                create_advice("skipped-versions", old, **variables), steps=tuple(map(_create_upgrade_step, stops))
+            )
         if enterprise and first[0] < 2 <= last[0]:
             yield create_advice("license", old)
 
@@ -46,12 +54,12 @@ def check_version(old: Servers, new: Servers) -> Iterator[Advice]:
 def _classify_downgrade(first: Version, last: Version) -> str:
     if first[:2] == last[:2]:
         return "patch-downgrade"
-    documented = bundle.load_table("upgrades").get(_format_minor(first), {}).get("rolls_back_to")
-    return "rollback" if documented == _format_minor(last) else "downgrade"
+    documented = bundle.load_table("upgrades").get(_format_minor_version(first), {}).get("rolls_back_to")
+    return "rollback" if documented == _format_minor_version(last) else "downgrade"
 
 
 def find_stops(first: Version, last: Version, *, enterprise: bool) -> list[str]:
-    """Return the versions to upgrade to, in order, ending with the requested one."""
+    """Return the Consul versions on the upgrade path, in order, ending with the target version."""
     position, end = _MINOR_VERSIONS.index(first[:2]), _MINOR_VERSIONS.index(last[:2])
     needs_license = enterprise and last[0] >= 2
     required = [_MINOR_VERSIONS.index(stop) for stop in _REQUIRED_STOPS] if last[0] >= 2 else []
@@ -60,10 +68,10 @@ def find_stops(first: Version, last: Version, *, enterprise: bool) -> list[str]:
         reach = 3 if enterprise and _MINOR_VERSIONS[position] in _LTS_VERSIONS else 2
         position = min(position + reach, end, *(stop for stop in required if stop > position))
         stops.append(_MINOR_VERSIONS[position])
-    return ["1.21.7" if needs_license and stop == (1, 21) else _format_minor(stop) for stop in stops]
+    return ["1.21.7" if needs_license and stop == (1, 21) else _format_minor_version(stop) for stop in stops]
 
 
-def _create_step(stop: str) -> Step:
+def _create_upgrade_step(stop: str) -> Step:
     later = " or a later patch" if stop.count(".") == 2 else ""
     if version := consul_versions.find_minor_version(stop):
         chart = f"a chart built with --consul {version}"
@@ -72,7 +80,7 @@ def _create_step(stop: str) -> Step:
     return Step(f"Upgrade to Consul {stop}{later}, using {chart}.", consul=stop)
 
 
-def _parse_version(image: str) -> Version:
+def _parse_image_version(image: str) -> Version:
     match = _VERSION.match(image_name.get_tag(image))
     if match is None:
         return ()
@@ -80,5 +88,5 @@ def _parse_version(image: str) -> Version:
     return int(match[1]), int(match[2]), int(match[3] or 999)
 
 
-def _format_minor(version: Version) -> str:
+def _format_minor_version(version: Version) -> str:
     return f"{version[0]}.{version[1]}"

@@ -47,7 +47,7 @@ class ConfigConsumer(NamedTuple):
 
 
 class WorkloadIndex:
-    """The relations between the workloads of an upgrade and its other objects, each computed once for all changes."""
+    """Cached lookups between the workloads of an upgrade and their ConfigMaps, Secrets and autoscalers."""
 
     def __init__(self, changes: Sequence[Change]) -> None:
         self._changes = changes
@@ -60,16 +60,16 @@ class WorkloadIndex:
 
     @cached_property
     def consumers(self) -> Mapping[str, Sequence[ConfigConsumer]]:
-        """The workloads that read each ConfigMap or Secret, by its title."""
+        """A map from the title of each ConfigMap or Secret to the workloads that read it."""
         readers = defaultdict(list)
         for workload in (data for data in self._new_objects if data.get("kind") in WORKLOADS):
-            for title, sees_updates in _find_configuration(workload).items():
+            for title, sees_updates in _map_config_references(workload).items():
                 readers[title].append(ConfigConsumer(_format_title(workload), sees_updates))
         return readers
 
     @cached_property
     def changed_configuration(self) -> Mapping[str, Sequence[str]]:
-        """The titles of the changed ConfigMaps and Secrets that each workload reads, by its title."""
+        """A map from each workload's title to the titles of its changed ConfigMaps and Secrets."""
         titles = defaultdict(list)
         for change in self._changes:
             if change.kind in CONFIG_REFERENCE_FIELDS and change.weight == "meaning":
@@ -94,32 +94,32 @@ def predict_workload_effects(change: Change, index: WorkloadIndex) -> Iterator[E
     scaling = _predict_scaling(change, index, autoscaler)
     if is_pod_template_changed(change):
         yield _predict_pod_replacement(change, index, has_autoscaler=autoscaler != "")
-    elif released := _describe_released_rollout(change):
-        yield Effect("restarts", released, source=WORKLOADS[change.kind], path=("spec",))
+    elif resumed := _describe_resumed_rollout(change):
+        yield Effect("restarts", resumed, source=WORKLOADS[change.kind], path=("spec",))
     elif scaling is None:
         yield Effect("reloads", "will take effect immediately")
     if scaling is not None:
         yield scaling
-    yield from _find_retention_effects(change)
+    yield from _check_pvc_retention(change)
 
 
-def _find_retention_effects(change: Change) -> Iterator[Effect]:
-    """Yield an effect for each event on which a StatefulSet will now delete its PVCs."""
+def _check_pvc_retention(change: Change) -> Iterator[Effect]:
+    """Report a retention policy that now deletes a StatefulSet's PVCs on uninstall or scale-down."""
     old, new = (get_map(get_map(data, "spec"), _RETENTION) for data in (change.old, change.new))
     for event, name in (("whenDeleted", "pvcs-deleted-on-uninstall"), ("whenScaled", "pvcs-deleted-on-scale-down")):
         if new.get(event) == "Delete" and old.get(event) != "Delete":
             yield create_effect(name, change, ("spec", _RETENTION, event))
 
 
-def _describe_released_rollout(change: Change) -> str:
-    """Describe the pods that the old workload held at their revision and the new one updates; "" if there are none.
+def _describe_resumed_rollout(change: Change) -> str:
+    """Describe which pods restart because a paused or partitioned rollout resumes; return "" if none do.
 
     An earlier upgrade may have changed the pod template, so these pods restart even if this upgrade does not.
     """
     old, new = (get_map(normalize_object(as_map(data)), "spec") for data in (change.old, change.new))
     if change.kind != "StatefulSet":
-        is_released = _is_rollout_held(old) and not _is_rollout_held(new)
-        return "the rollout will resume and replace pods that still run an older revision" if is_released else ""
+        is_resumed = _is_rollout_held(old) and not _is_rollout_held(new)
+        return "the rollout will resume and replace pods that still run an older revision" if is_resumed else ""
     held, still_held, kept = _list_held_ordinals(old), _list_held_ordinals(new), _list_ordinals(new)
     ordinals = range(max(held.start, kept.start, still_held.stop), min(held.stop, kept.stop))
     if not ordinals:
@@ -257,7 +257,7 @@ def _format_title(data: Mapping[str, Any]) -> str:
 
 
 def predict_config_effect(change: Change, index: WorkloadIndex) -> Effect:
-    """Describe when the workloads read the new data of a changed ConfigMap or Secret."""
+    """Return the effect of a changed ConfigMap or Secret: when each workload will read the new data."""
     source = "Kubernetes: ConfigMaps, “Mounted ConfigMaps are updated automatically”"
     if change.weight == "spelling":
         return Effect("reloads", "the data is the same; only the formatting differs", source=source)
@@ -275,8 +275,8 @@ def predict_config_effect(change: Change, index: WorkloadIndex) -> Effect:
     return Effect("reloads", reason or "will take effect the next time it is read", source=source)
 
 
-def _find_configuration(workload: Mapping[str, Any]) -> dict[str, bool]:
-    """Map the title of each ConfigMap and Secret that a workload reads to whether running pods see its updates."""
+def _map_config_references(workload: Mapping[str, Any]) -> dict[str, bool]:
+    """Map the title of each ConfigMap and Secret used by a workload to whether running pods see updates."""
     spec = get_pod_spec(workload)
     containers = [*list_child_maps(spec, "containers"), *list_child_maps(spec, "initContainers")]
     mounts = [mount for container in containers for mount in list_child_maps(container, "volumeMounts")]
@@ -293,7 +293,7 @@ def _find_configuration(workload: Mapping[str, Any]) -> dict[str, bool]:
 
 
 def find_referenced_names(node: Any, kind: str) -> set[str]:
-    """Return the names of the ConfigMaps or Secrets (`kind`) that a part of a pod spec refers to."""
+    """Return the names of all ConfigMaps or all Secrets, depending on `kind`, referenced under `node`."""
     return {
         str(reference.get("name") or reference.get("secretName"))
         for path, reference in tree.walk(node)

@@ -29,8 +29,8 @@ _CACHE = TemplateCache()
 class RenderResult(NamedTuple):
     """The result of rendering.
 
-    `secrets` are the names of the Secrets that the release's own jobs and controllers create. `texts` are the files in the
-    chart's `templates/` that are not objects, such as NOTES.txt (path → text).
+    `secrets` are the names of the Secrets that the release's own jobs and controllers create. `text_files` are the
+    files in the chart's `templates/` that are not objects, such as NOTES.txt (path → text).
     """
 
     documents: tuple[Document, ...]
@@ -62,8 +62,8 @@ def render(
 ) -> RenderResult:
     """Render the enabled components, ordered by directory and file name.
 
-    `templates` is the environment for install-time values, if there are any. With `skip_failures`, templates that fail are
-    skipped. With `only`, just the templates whose output file name contains that string are rendered.
+    `templates` is the environment for install-time values, if there are any. With `skip_failures`, templates that fail
+    are skipped. With `only`, just the templates whose output file name contains that string are rendered.
 
     Raise `Rejected` if a template cannot write a value; the finding points to the template line.
     """
@@ -74,7 +74,7 @@ def render(
         raise Rejected(findings)
 
     def list_crds() -> list[str]:
-        """Return the names of the chart's CRDs. The calling template depends on every value that selects them."""
+        """Return the names of the chart's CRDs, and record the values that select them as read."""
         for crd in crds.load_crds(consul_versions.get_current_version().name):
             values.reads.paths |= conditions.reads[components.format_condition_key("crds", crd.when)]
         return sorted(crd.name for crd in _select_crds(conditions, facts))
@@ -83,8 +83,10 @@ def render(
         lambda: context.build_context(values, facts, kube_version, templates, list_crds)
     )
 
-    def get_cached(template: Hashable, compute: Callable[[], T], read_paths: frozenset[KeyPath] = common_reads) -> T:
-        """Return the result of `compute`, cached by the values that it reads and the values at `read_paths`."""
+    def compute_cached(
+        template: Hashable, compute: Callable[[], T], read_paths: frozenset[KeyPath] = common_reads
+    ) -> T:
+        """Return the result of `compute`, reusing an earlier result if the values it depends on are unchanged."""
 
         def compute_with_reads() -> T:
             values.reads.paths |= read_paths
@@ -96,7 +98,7 @@ def render(
             (template, consul_versions.get_current_version(), kube_version, read_paths), values, compute_with_reads
         )
 
-    conditions = get_cached(
+    conditions = compute_cached(
         components.EXPRESSIONS_TEMPLATE,
         partial(_evaluate_conditions, templates or environment.get_shared_environment(), variables, values.reads),
     )
@@ -108,7 +110,7 @@ def render(
             earlier_reads = common_reads | conditions.reads[component.name]
             try:
                 render_template = partial(_render_documents, template, variables, values.reads, earlier_reads)
-                documents += get_cached(template, render_template, earlier_reads)
+                documents += compute_cached(template, render_template, earlier_reads)
             except Exception as error:
                 # report it at the template line instead of as a traceback
                 findings.append(failures.convert_template_error(template, error, values))
@@ -119,7 +121,7 @@ def render(
             earlier_reads | conditions.reads[components.format_condition_key("crds", crd.when)] for crd in selected_crds
         ]
         files = tuple(crd.file for crd in selected_crds)
-        documents += get_cached(
+        documents += compute_cached(
             files, partial(_render_crds, selected_crds, variables, reads), earlier_reads.union(*reads)
         )
     texts, object_files = {}, {document.template for document in documents}
@@ -150,7 +152,7 @@ def _evaluate_conditions(
 
 
 def _select_crds(conditions: ComponentConditions, facts: Facts) -> list[crds.CrdFile]:
-    """Return the CRDs that are enabled and that the cluster does not already have from another owner."""
+    """Return the enabled CRDs, except CRDs that another owner has already installed."""
     return [
         crd
         for crd in crds.load_crds(consul_versions.get_current_version().name)
@@ -161,13 +163,13 @@ def _select_crds(conditions: ComponentConditions, facts: Facts) -> list[crds.Crd
 def _render_documents(
     template: TemplateFile, variables: Mapping[str, Any], reads: ReadTracker, earlier_reads: frozenset[KeyPath]
 ) -> tuple[Document, ...]:
-    """Render a template into documents. `earlier_reads` are the paths that were read for it beforehand."""
+    """Render a template into documents. `earlier_reads` are additional value paths that they depend on."""
     text, read_paths = reads.track(partial(variables["script"], template.source))
     documents = []
     for manifest in _SEPARATOR.split(text):
         data = parse_manifest(manifest) if manifest.strip() else None
         if isinstance(data, dict) and data:
-            _check_metadata_types(data)
+            _validate_metadata_types(data)
             condition = _ONLY_IF.search(manifest)
             documents.append(
                 Document(data, template.output, condition[1] if condition else "", reads=read_paths | earlier_reads)
@@ -188,7 +190,7 @@ def _render_crds(
 def _render_text_file(
     templates: ValuesEnvironment | None, template: TemplateFile, variables: Mapping[str, Any], files: set[str]
 ) -> str:
-    """Render a file in the chart's `templates/` that has no objects. `files` names the files that have objects."""
+    """Render a chart file without Kubernetes objects, such as NOTES.txt. `files` lists the files with objects."""
     app_version = components.get_app_version(variables["values"])
     chart = {**components.load_chart_metadata(), **components.CHART_CONSTANTS, "appVersion": app_version}
     chart |= {"suspect_pattern": policy.SUSPECT, "reference_pattern": policy.REFERENCE_KEYS}
@@ -199,8 +201,8 @@ def _render_text_file(
     )
 
 
-def _check_metadata_types(data: Mapping[str, Any]) -> None:
-    """Raise `EmbeddedTypeError` if annotations or labels are not maps, because all later code relies on that."""
+def _validate_metadata_types(data: Mapping[str, Any]) -> None:
+    """Raise `EmbeddedTypeError` if an object's annotations or labels are not maps."""
     spec = data.get("spec")
     for owner in (data, spec.get("template") if isinstance(spec, Mapping) else None):
         metadata = owner.get("metadata") if isinstance(owner, Mapping) else None

@@ -42,7 +42,7 @@ def _shift_debug_info(debug_info: str, offset: int) -> str:
 
 
 class PrecompiledLoader(jinja2.BaseLoader):
-    """A Jinja loader for the precompiled module. In a checkout, `generate` recreates its source when it is stale."""
+    """A Jinja loader for the precompiled templates. `generate` returns new module source if the module is stale."""
 
     def __init__(self, generate: Callable[[], str]) -> None:
         self.generate = generate
@@ -50,7 +50,7 @@ class PrecompiledLoader(jinja2.BaseLoader):
     def load(
         self, environment: jinja2.Environment, name: str, globals: MutableMapping[str, Any] | None = None
     ) -> jinja2.Template:
-        function = _load_functions(self.generate).get(name)
+        function = _load_template_functions(self.generate).get(name)
         if function is None:
             raise jinja2.TemplateNotFound(name)
         # Jinja finds the template for a line of code in the code's globals, so each template needs its own
@@ -60,8 +60,8 @@ class PrecompiledLoader(jinja2.BaseLoader):
 
 
 @cache
-def _load_functions(generate: Callable[[], str]) -> Mapping[str, FunctionType]:
-    """Load the module, regenerating it if it is out of date; return its functions by template name."""
+def _load_template_functions(generate: Callable[[], str]) -> Mapping[str, FunctionType]:
+    """Return the compiled template functions by template name, regenerating the module if it is stale."""
     spec: Any = importlib.util.spec_from_file_location("compiled_templates", FILE)
     loaded_module: Any = importlib.util.module_from_spec(spec)
     mtime = None if bundle.INSTALLED else _find_latest_mtime()

@@ -73,7 +73,7 @@ def _read_component(directory: str, files: Iterable[str]) -> Component:
 
 @cache
 def list_text_templates() -> tuple[TemplateFile, ...]:
-    """Return the templates of the files without Kubernetes objects, which belong to no component."""
+    """Return the top-level templates, such as NOTES.txt, which produce no Kubernetes objects."""
     files = sorted(file for file in os.listdir(bundled_paths.TEMPLATES) if file.endswith(".j2"))
     return tuple(TemplateFile(file, file.removesuffix(".j2")) for file in files)
 

@@ -18,7 +18,7 @@ from chartgen.values.placeholders import convert_to_template, format_go_lookup, 
 
 
 class EmbeddedTypeError(Exception):
-    """A string contains the wrong type of YAML, such as a list instead of a map."""
+    """Raised when a string contains the wrong type of YAML, such as a list instead of a map."""
 
 
 def build_context(
@@ -47,7 +47,7 @@ def build_context(
     outputs: dict[str, tuple[str, frozenset[KeyPath]]] = {}
 
     def render_once(source: str) -> str:
-        """Render a template once, and count the values that it read as read by every caller."""
+        """Render a template, caching its output. Every call records the values that the template read."""
         if source not in outputs:
             template = jinja.get_template(source)
             outputs[source] = values.reads.track(lambda: template.render(context))
@@ -59,7 +59,7 @@ def build_context(
         return parse_manifest(render_once(source))
 
     def compute_checksum(*sources: str) -> str:
-        """Return the digest of these templates' objects, for pods that must restart when the objects change."""
+        """Return the SHA-256 digest of the objects that the given templates render."""
         text = scalar.format_inline_json([render_objects(source) for source in sources])
         return hashlib.sha256(convert_to_template(text).encode()).hexdigest()
 

@@ -1,8 +1,8 @@
 """Read the pregenerated CRDs.
 
-`templates/crds/<kind>.yaml` is written by hand in the notation of `docs/contributing/crds.md`. `make generate` expands it to
-`templates/crds/_expanded/<Consul version>/<output file>`, with an index for each Consul version. An unchanged CRD is
-stored only in the directory of the first version that has it.
+`templates/crds/<kind>.yaml` is written by hand in the notation of `docs/contributing/crds.md`. `make generate` expands
+it to `templates/crds/_expanded/<Consul version>/<output file>`, with an index for each Consul version. An unchanged CRD
+is stored only in the directory of the first version that has it.
 
 Most CRDs have the chart's labels (`app`, `chart`, `heritage`, `release`, `component: crd`) and their own
 `CrdFile.labels`, which together replace `@LABELS@` in the text. Some CRDs of the group gateway.networking.k8s.io have

@@ -32,7 +32,7 @@ class ChangedField(NamedTuple):
 
 
 class BaselineObject(NamedTuple):
-    """A live object from a baseline, which the chart reproduces in that Helm release."""
+    """A live object from a baseline. The chart renders it verbatim for the given release and namespace."""
 
     release: str
     namespace: str
@@ -41,12 +41,12 @@ class BaselineObject(NamedTuple):
 
 @dataclass(frozen=True, eq=False, slots=True)
 class Document:
-    """An object, its template file, and the Helm condition for installing it (or "").
+    """A Kubernetes object in a chart, with its template file and its Helm condition (`only_if`, or "").
 
     `head` is the whole object, except for CRDs: they have a pregenerated `text`, and their `head` has only the kind and
-    metadata. `reads` are the paths of the values that the template read, and `changed_fields` the fields that patches and flags
-    changed. `template_data` is the object as the chart contains it, if it has install-time values. `field_spans` has the
-    source location of each field of an extra manifest from a patches file.
+    metadata. `reads` are the paths of the values that the template read, and `changed_fields` the fields that patches
+    and flags changed. `template_data` is the object as the chart contains it, if it has install-time values.
+    `field_spans` has the source location of each field of an extra manifest from a patches file.
 
     Documents are never modified, so functions can cache results for them.
     """
@@ -184,7 +184,10 @@ def format_as_manifest(document: Document, evaluate: ExpressionEvaluator) -> str
 
 
 def resolve_placeholders(data: Any, evaluate: ExpressionEvaluator) -> Any:
-    """Evaluate the placeholders in `data`: to a string within a longer string, and to data otherwise."""
+    """Return `data` with its placeholders evaluated.
+
+    A placeholder within a longer string becomes text. A placeholder that is a whole value can become any type.
+    """
     if isinstance(data, str):
         if PLACEHOLDER_START not in data:
             return data

@@ -62,7 +62,7 @@ class _OperatorCodeGenerator(CodeGenerator):
 
 
 class _IndentExtension(Extension):
-    """An extension that indents every output line of an expression that is alone on its line.
+    """A Jinja extension that indents the multiline output of an expression standing alone on its line.
 
     This lets a multiline macro be used at any depth.
     """
@@ -115,7 +115,7 @@ def compile_templates() -> str:
 
 @cache
 def get_shared_environment() -> ValuesEnvironment:
-    """Return the regular template environment, created once per process."""
+    """Return the default Jinja environment, created once per process."""
     return create_environment(ValuesEnvironment)
 
 

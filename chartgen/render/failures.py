@@ -57,7 +57,7 @@ def _locate_error(error: Exception, template: TemplateFile) -> Span:
 
 
 def _find_value_path(unwritable: str, view: Mapping[str, Any]) -> KeyPath:
-    """Return the path of the value that is, or contains the invalid characters of, an unwritable string.
+    """Return the path of the value that an unwritable string came from, or () if there is none.
 
     A value may be only part of the string, such as a flag's argument. The longest match wins.
     """

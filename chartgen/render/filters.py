@@ -17,7 +17,7 @@ def concatenate_strings(parts: Sequence[Any]) -> str:
 
 
 def indent_value(value: Any, width: int) -> Markup:
-    """Format a value as templates do, indenting all lines but the first by `width` columns."""
+    """Format a value for template output, and indent all lines but the first by `width` columns."""
     return Markup(str(scalar.finalize(value)).replace("\n", "\n" + " " * width))
 
 
@@ -30,12 +30,12 @@ def format_shell_lines(values: Iterable[Any], before: str, after: str = "", glob
 def _make_string_filter(transform: Callable[..., str]) -> Callable[..., str]:
     """Create a filter from a string function. Markup stays Markup."""
 
-    def apply(value: Any, *args: Any) -> str:
+    def apply_transform(value: Any, *args: Any) -> str:
         text = helm_scalar.format_go_value(value)
         result = transform(str(text), *args)
         return Markup(result) if scalar.is_markup(text) else result
 
-    return apply
+    return apply_transform
 
 
 FILTERS: dict[str, Callable[..., Any]] = {

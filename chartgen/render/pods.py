@@ -58,7 +58,7 @@ _LIST_MERGE_KEYS = {"tolerations": "", "env": "name", "volumes": "name", "volume
 
 
 class _PodOption(NamedTuple):
-    """A value from `pods` for one workload. If `takes_precedence` is true, it takes precedence over the pod's own value."""
+    """A value from `pods` for one workload. With `takes_precedence`, it overrides the value in the pod template."""
 
     path: KeyPath
     value: Any
@@ -92,7 +92,7 @@ def apply_pod_options(documents: Sequence[Document], pods: Mapping[str, Any] | N
 
 
 def merge_api_gateway_value(name: str, class_value: Any, pods: Mapping[str, Any] | None) -> Any:
-    """Return a value for API gateway pods, merging `pods` into the gateway class's value (data or a YAML string)."""
+    """Merge the `pods` options for key `name` into the gateway class's value, which may be a YAML string."""
     for option in _iter_pod_options(pods or {}, API_GATEWAY):
         if option.name == name:
             class_value = _merge_option(
@@ -103,7 +103,7 @@ def merge_api_gateway_value(name: str, class_value: Any, pods: Mapping[str, Any]
 
 
 def iter_changed_paths(new: Mapping[str, Any], old: Mapping[str, Any]) -> Iterator[KeyPath]:
-    """Return the paths under `pods` that differ between two sets of values."""
+    """Yield the paths under `pods` that differ between two sets of values."""
     paths = {
         path[:3]: None
         for values in (new, old)
@@ -140,9 +140,9 @@ def _apply_to_document(document: Document, pods: Mapping[str, Any]) -> Document:
     data = document.head
     options = [*_iter_pod_options(pods, get_workload_name(document))]
     for option in options:
-        _check_type(option)
+        _validate_option_type(option)
         if option.name == "labels":
-            _check_labels(option, document)
+            _validate_labels(option, document)
         for path in _iter_target_fields(option.name, tree.get_value(data, pod_path)):
             current = tree.get_value(data, (*pod_path, *path))
             data = tree.replace_value(data, (*pod_path, *path), _merge_option(option, current))
@@ -150,7 +150,7 @@ def _apply_to_document(document: Document, pods: Mapping[str, Any]) -> Document:
 
 
 def _iter_target_fields(name: str, template: Mapping[str, Any]) -> Iterator[KeyPath]:
-    """Yield the pod template fields that a key sets. Unknown keys, which validation reports, set none."""
+    """Yield the paths of the pod template fields that a `pods` key sets. An unknown key yields nothing."""
     if name in _POD_FIELDS:
         yield _POD_FIELDS[name]
     if name not in _CONTAINER_FIELDS:
@@ -178,7 +178,7 @@ def _merge_option(option: _PodOption, current: Any) -> Any:
 
 
 def _merge_items(option: _PodOption, current: list[Any]) -> list[Any]:
-    """Merge the items of a `pods` value into a list, keeping one item per identity."""
+    """Merge the items of a `pods` value into a list, matching items by their merge key."""
     key = _LIST_MERGE_KEYS[option.name]
 
     def get_identity(item: Any) -> str:
@@ -195,16 +195,16 @@ def _merge_items(option: _PodOption, current: list[Any]) -> list[Any]:
     return [*existing_items, *(item for item in option.value if get_identity(item) not in existing_ids)]
 
 
-def _check_type(option: _PodOption) -> None:
-    """Raise Rejected if a value that is merged item by item has the wrong type, which lenient mode lets through."""
+def _validate_option_type(option: _PodOption) -> None:
+    """Raise `Rejected` if a `pods` value must be a map or list but is not. Lenient validation allows such values."""
     if option.name == "labels" and not isinstance(option.value, Mapping):
         raise option.build_error(f"{format_path(option.path)} is not a map", "write one `name: value` entry per label")
     if option.name in _LIST_MERGE_KEYS and not isinstance(option.value, list):
         raise option.build_error(f"{format_path(option.path)} is not a list", "start each entry with `- `")
 
 
-def _check_labels(option: _PodOption, document: Document) -> None:
-    """Raise `Rejected` if the value sets a label that a selector uses to find the pods."""
+def _validate_labels(option: _PodOption, document: Document) -> None:
+    """Raise `Rejected` if a `pods` value overrides a selector label."""
     selector = tree.get_value(document.head, ("spec", "selector", "matchLabels")) or {}
     for name in option.value:
         if name in _SELECTOR_LABELS or name in selector:

@@ -26,7 +26,7 @@ def is_markup(value: Any) -> bool:
 
 
 class UnwritableValueError(ValueError):
-    """A value cannot be written where a template puts it. `text` is the offending value."""
+    """Raised when a template cannot safely write a value. `text` is that value."""
 
     def __init__(self, message: str, text: str = "") -> None:
         super().__init__(message)
@@ -43,15 +43,15 @@ def format_inline_json(value: Any) -> str:
         return str(value)
     if isinstance(value, bool):
         return "true" if value else "false"
-    return _escape_controls(_JSON.encode(value))
+    return _escape_control_characters(_JSON.encode(value))
 
 
 def format_indented_json(value: Any, indent: int = 2) -> str:
     """Format `value` as indented JSON."""
-    return _escape_controls(json.dumps(value, ensure_ascii=False, allow_nan=False, indent=indent))
+    return _escape_control_characters(json.dumps(value, ensure_ascii=False, allow_nan=False, indent=indent))
 
 
-def _escape_controls(text: str) -> str:
+def _escape_control_characters(text: str) -> str:
     return _ESCAPED.sub(lambda match: f"\\u{ord(match[0]):04x}", text)
 
 
@@ -62,14 +62,17 @@ def format_truncated_json(value: Any, max_length: int = 60) -> str:
 
 
 def finalize(value: Any) -> Any:
-    """Return what a template outputs for an `{{ expression }}`: a safe plain scalar, JSON, or Markup unchanged."""
+    """Format the result of a Jinja `{{ expression }}` as a plain YAML scalar or JSON. Markup is unchanged."""
     if is_markup(value):
         return value
     return Markup(value if isinstance(value, str) and helm_scalar.can_omit_quotes(value) else format_inline_json(value))
 
 
 def quote_shell(value: Any) -> Markup:
-    """Quote `value` as one POSIX shell argument, such as `'two words'`. Raise `UnwritableValueError` for control characters."""
+    """Quote `value` as one POSIX shell argument, such as `'two words'`.
+
+    Raise `UnwritableValueError` if the value has control characters.
+    """
     text = _convert_for_shell(value)
     return Markup(text if _SAFE_WORD.fullmatch(text) else "'" + text.replace("'", "'\\''") + "'")
 

@@ -31,11 +31,11 @@ _UNKNOWN: Any = object()
 
 
 class _UnknownTypeError(Exception):
-    """The type of a YAML scalar depends on an install-time value."""
+    """Raised when the type of a YAML scalar depends on an install-time value."""
 
 
 def parse_collection(value: Any, values: Mapping[str, Any], *, is_list: bool = False) -> Any:
-    """Return the map or list in a value that may also be a YAML string; None if the value is empty.
+    """Return a value as a map or list, parsing it if it is a YAML string. Return None for an empty value.
 
     If only Helm can evaluate the string, the result's only entry is a Helm expression.
     """
@@ -71,7 +71,7 @@ def format_config_file(value: Any, values: Mapping[str, Any]) -> str:
 
 
 def _parse_with_placeholders(text: str | None) -> Any:
-    """Parse YAML that contains placeholders; return `_UNKNOWN` if only Helm can."""
+    """Parse YAML that contains placeholders. Return `_UNKNOWN` if only Helm can parse it."""
 
     def read_scalar(text: str, style: str | None) -> str:
         if style:

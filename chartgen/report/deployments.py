@@ -23,7 +23,7 @@ def describe_unknown(unknown: Unknown) -> str:
 
 
 def count_unknown(unknown: Sequence[Unknown]) -> str:
-    """Count unknown values and sources, such as "2 values and 1 source"."""
+    """Format the number of unknown values and sources, such as "2 values and 1 source"."""
     sources = sum(not value.path for value in unknown)
     counts = ((len(unknown) - sources, "value"), (sources, "source"))
     return " and ".join(f"{number} {noun}{'s' * (number != 1)}" for number, noun in counts if number)

@@ -33,7 +33,10 @@ def list_details(finding: Finding) -> list[tuple[str, str]]:
 
 
 def list_part_hints(finding: Finding) -> list[tuple[str, str]]:
-    """Return (path and line, hint) pairs for a finding's first parts, omitting those that can simply be removed."""
+    """Return a (path and line, hint) pair for each part of a grouped finding.
+
+    Parts that are always warnings are omitted, and at most `_MAX_PARTS` parts are listed.
+    """
     serious_parts = [part for part in finding.parts if part.weight != "unwise"]
     rows = [
         (format_path(part.path) + (f" (line {part.spans[0].line})" if part.spans else ""), part.hint)
@@ -80,7 +83,7 @@ def get_report_location(finding: Finding) -> Span:
 
 
 def format_one_line_with_flag(finding: Finding) -> str:
-    """Format a finding as one line that includes its flag, if any, for formats whose locations must be files."""
+    """Format a finding as one line, appending its source if that is a flag or another non-file input."""
     text = format_one_line(finding)
     if not finding.spans or is_file(finding.spans[0]):
         return text

@@ -24,17 +24,18 @@ def format_findings(findings: Sequence[Finding]) -> str:
         tag, attributes = "system-out", ""
         if finding.severity == "error":
             tag = "failure"
-            attributes = f" message={quoteattr(_sanitize(finding.message))} type={quoteattr(finding.code)}"
+            attributes = f" message={quoteattr(_sanitize_xml(finding.message))} type={quoteattr(finding.code)}"
         lines.append(
-            f"    <testcase classname={quoteattr(_sanitize(location))} name={quoteattr(_sanitize(finding.code))}>"
+            f"    <testcase classname={quoteattr(_sanitize_xml(location))} "
+            f"name={quoteattr(_sanitize_xml(finding.code))}>"
         )
-        lines.append(f"      <{tag}{attributes}>{escape(_sanitize(format_one_line(finding)))}</{tag}>")
+        lines.append(f"      <{tag}{attributes}>{escape(_sanitize_xml(format_one_line(finding)))}</{tag}>")
         lines.append("    </testcase>")
     if not findings:
         lines.append('    <testcase classname="values" name="valid"/>')
     return "\n".join([*lines, "  </testsuite>", "</testsuites>"]) + "\n"
 
 
-def _sanitize(text: str) -> str:
+def _sanitize_xml(text: str) -> str:
     """Replace characters that XML does not allow with U+FFFD."""
     return re.sub("[^\t\n\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]", "\ufffd", text)

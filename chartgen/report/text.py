@@ -47,12 +47,12 @@ def _format_excerpt(span: Span, gutter: int, width: int, color: str, paint: Pain
     start = span.column - 1
     length = max(1, span.end_column - span.column)
     # the span reserves at most two thirds of the width; the text before it gets the rest
-    marked = _truncate(replace_nonprintable(span.text[start : start + min(length, available)]), available)
+    marked = _truncate_to_width(replace_nonprintable(span.text[start : start + min(length, available)]), available)
     lead_width = available - min(_measure_width(marked), 2 * available // 3)
     lead = replace_nonprintable(span.text[max(0, start - lead_width) : start])
     while _measure_width(lead) > lead_width:
         lead = lead[1:]
-    excerpt = _truncate(lead + replace_nonprintable(span.text[start : start + available]), available)
+    excerpt = _truncate_to_width(lead + replace_nonprintable(span.text[start : start + available]), available)
     caret_count = max(1, min(_measure_width(marked), available - _measure_width(lead)))
     bar = paint("|", "34")
     return [
@@ -62,7 +62,7 @@ def _format_excerpt(span: Span, gutter: int, width: int, color: str, paint: Pain
     ]
 
 
-def _truncate(text: str, width: int) -> str:
+def _truncate_to_width(text: str, width: int) -> str:
     """Return the longest prefix of a string that fits in `width` columns."""
     end = min(len(text), width)
     while _measure_width(text[:end]) > width:

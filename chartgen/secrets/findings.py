@@ -26,18 +26,24 @@ _PREFIX_LENGTH = 6
 def redact_findings(
     findings: Sequence[Finding], texts: Iterable[str] = (), data: Sequence[Any] = (), known: Iterable[Secret] = ()
 ) -> tuple[Finding, ...]:
-    """Return the findings without the secrets in their source lines, or in the texts and data that they are about.
+    """Return the findings with all secrets redacted.
 
-    `known` are further secrets that only the caller can recognize.
+    Secrets are collected from the findings' source lines, `texts` and `data`. `known` holds additional secrets that
+    only the caller can recognize.
     """
     if not findings:
         return ()
-    by_line = [row for text in texts for row in _find_by_line(text)]
+    by_line = [row for text in texts for row in _find_secrets_by_line(text)]
     secrets = [secret for _, secret in by_line] + [secret for values in data for secret in find_secrets(values)]
-    secrets += [secret for finding in findings for values in data for secret in _find_misplaced(finding, values)]
+    secrets += [
+        secret for finding in findings for values in data for secret in _find_misplaced_secrets(finding, values)
+    ]
     secrets += known
     distinctive = {
-        part for secret in secrets for part in _list_quoted_forms(secret.text) if len(part) >= _MIN_DISTINCTIVE_LENGTH
+        part
+        for secret in secrets
+        for part in _collect_quoted_forms(secret.text)
+        if len(part) >= _MIN_DISTINCTIVE_LENGTH
     }
 
     def redact_finding(finding: Finding) -> Finding:
@@ -45,8 +51,8 @@ def redact_findings(
         related = [secret for line in lines for secret in find_secrets(line)]
         related += [secret for line, secret in by_line if line in lines]
         related += [secret for secret in secrets if _is_about_secret(finding, secret)]
-        related += _find_in_hint(finding.hint)
-        parts = distinctive | {part for secret in related for part in _list_quoted_forms(secret.text)}
+        related += _find_secrets_in_hint(finding.hint)
+        parts = distinctive | {part for secret in related for part in _collect_quoted_forms(secret.text)}
         redacted = _redact_fields(finding, sorted(parts, key=lambda part: (-len(part), part)))
         redacted = replace(redacted, parts=tuple(map(redact_finding, finding.parts)))
         return finding if redacted == finding else redacted
@@ -55,7 +61,7 @@ def redact_findings(
 
 
 def collapse_masks(span: Span) -> Span:
-    """Return a span for display, in whose line each masked secret is replaced with its length."""
+    """Return a copy of a span for display, with each masked secret in its line replaced by the secret's length."""
     text, column, end_column = span.text, span.column, span.end_column
     for mask in reversed([*re.finditer(f"{MASK}+", text)]):
         length = describe_length(len(mask[0]))
@@ -66,16 +72,16 @@ def collapse_masks(span: Span) -> Span:
     return span._replace(text=text, column=column, end_column=end_column)
 
 
-def _find_by_line(text: str) -> Iterator[tuple[str, Secret]]:
-    """Yield each secret of a text once for each line that it is on."""
+def _find_secrets_by_line(text: str) -> Iterator[tuple[str, Secret]]:
+    """Yield a (line, secret) pair for each line of each secret in a text."""
     for secret in find_secrets(text):
         end = text.find("\n", secret.end)
         for line in text[text.rfind("\n", 0, secret.start) + 1 : end if end >= 0 else None].splitlines():
             yield line, secret
 
 
-def _find_misplaced(finding: Finding, data: Any) -> Iterator[Secret]:
-    """Yield the values below a misspelled key that would be secret below the right key."""
+def _find_misplaced_secrets(finding: Finding, data: Any) -> Iterator[Secret]:
+    """Yield the values under a misspelled key that would be secrets under the intended key."""
     if not finding.meant or not finding.path:
         return
     *parents, key = finding.path
@@ -89,8 +95,8 @@ def _find_misplaced(finding: Finding, data: Any) -> Iterator[Secret]:
             yield secret._replace(path=(*finding.path, *secret.path))
 
 
-def _find_in_hint(hint: str) -> Iterator[Secret]:
-    """Yield the values that are secret at the key to which a hint would move them."""
+def _find_secrets_in_hint(hint: str) -> Iterator[Secret]:
+    """Yield the secrets among the values that a hint suggests setting."""
     for edits in hint.alternatives if isinstance(hint, Hint) else ():
         for edit in edits:
             if edit.verb == "set" and not edit.is_example:
@@ -102,7 +108,7 @@ def _is_about_secret(finding: Finding, secret: Secret) -> bool:
     return shared > 0 and secret.path[:shared] == finding.path[:shared]
 
 
-def _list_quoted_forms(secret: str) -> set[str]:
+def _collect_quoted_forms(secret: str) -> set[str]:
     """Return the forms in which a finding may quote a secret: whole or by line, plain or escaped.
 
     YAML and --set give a meaning to commas and some leading characters, so errors may quote the rest alone.
@@ -114,10 +120,10 @@ def _list_quoted_forms(secret: str) -> set[str]:
 
 def _redact_fields(finding: Finding, secrets: Sequence[str]) -> Finding:
     def redact_known(text: str) -> str:
-        return _replace_all(text, secrets, describe_length)
+        return _redact_secrets(text, secrets, describe_length)
 
-    def mask(line: str) -> str:
-        return _replace_all(line, secrets, lambda length: MASK * length)
+    def mask_line(line: str) -> str:
+        return _redact_secrets(line, secrets, lambda length: MASK * length)
 
     hint = finding.hint
     if (text := redact_known(hint)) != hint:
@@ -126,15 +132,17 @@ def _redact_fields(finding: Finding, secrets: Sequence[str]) -> Finding:
         finding,
         message=redact_known(finding.message),
         path=tuple(redact_text(key) if isinstance(key, str) else key for key in finding.path),
-        spans=tuple(span._replace(source=redact_known(span.source), text=mask(span.text)) for span in finding.spans),
+        spans=tuple(
+            span._replace(source=redact_known(span.source), text=mask_line(span.text)) for span in finding.spans
+        ),
         found=redact_text(redact_known(finding.found)),
         expected=redact_known(finding.expected),
         hint=hint,
     )
 
 
-def _replace_all(text: str, secrets: Iterable[str], describe: Callable[[int], str]) -> str:
-    """Replace each secret in the text, and each beginning of one at which the text was truncated."""
+def _redact_secrets(text: str, secrets: Iterable[str], describe: Callable[[int], str]) -> str:
+    """Replace each secret in the text, including truncated secrets, with `describe(length)`."""
     for secret in secrets:
         start = text.find(secret[:_PREFIX_LENGTH])
         while start >= 0:

@@ -68,12 +68,12 @@ _CONTENT_PATTERNS = {
 
 
 def might_be_secret(text: str) -> bool:
-    """Return whether text that includes names and values needs a closer look. This is a fast filter."""
+    """Return whether text may contain a secret. This is a fast prefilter with false positives."""
     return re.search(SUSPECT, re.sub(REFERENCE_KEYS, "", text)) is not None
 
 
 def is_secret(keys: Sequence[str], value: str) -> bool:
-    """Return whether the whole value is a secret, given the keys that lead to it.
+    """Return whether the whole value is a secret, given its key path.
 
     A key may be a map key, an environment variable, a flag, a dotted path or a JSON pointer.
     """
@@ -102,7 +102,7 @@ def is_secret(keys: Sequence[str], value: str) -> bool:
 
 
 def find_secret_content(text: str) -> Iterator[tuple[int, int, str]]:
-    """Yield the start, end and description of each part of the text that is secret under any name."""
+    """Yield the start, end and description of each secret recognizable by content alone, such as a private key."""
     for description, pattern in _CONTENT_PATTERNS.items():
         for match in re.finditer(pattern, text):
             if not _is_placeholder(match[1]):

@@ -11,27 +11,27 @@ from chartgen.secrets.search import Secret, find_secrets
 
 
 def describe_length(length: int, *, changed: bool = False) -> str:
-    """Return the text that stands for a secret of this length."""
+    """Return the replacement text for a secret of this length, such as `(36 characters)`."""
     return f"({length} character{'s' * (length != 1)}{', changed' * changed})"
 
 
 def is_redacted(value: Any) -> bool:
-    """Return whether a secret was removed from this value."""
+    """Return whether a value contains a redacted secret."""
     return isinstance(value, str) and re.search(REDACTED, value) is not None
 
 
 def redact(data: Any, keys: KeyPath = ()) -> Any:
-    """Return data or text without its secrets. `keys` lead to the data, and may make all of it secret."""
+    """Return data or text with its secrets redacted. `keys` is the key path of `data`, which can make it secret."""
     return _replace_secrets(data, find_secrets(data, keys), _describe_secret)
 
 
 def redact_text(text: str) -> str:
-    """Return text, such as a command-line argument or a message of another program, without its secrets."""
+    """Redact the secrets in text, such as a command-line argument or another program's error message."""
     return str(redact(text))
 
 
 def redact_words(message: str, words: Iterable[str]) -> str:
-    """Return a message in which each of the words that it quotes, such as command-line arguments, is redacted."""
+    """Redact the secrets in each of `words`, such as command-line arguments, wherever the message quotes them."""
     for word in words:
         message = message.replace(word, redact_text(word)).replace(repr(word), repr(redact_text(word)))
     return message
@@ -43,7 +43,7 @@ def redact_lines(text: str) -> str:
 
 
 def redact_change(old: Any, new: Any, keys: KeyPath = ()) -> tuple[Any, Any]:
-    """Redact both sides of a change. A secret that was rotated to one of the same length is marked as changed."""
+    """Redact an old and a new value. A new secret with the same length as the old secret is marked as changed."""
     before = [*find_secrets(old, keys)]
     kept = {(secret.path, secret.name, secret.text) for secret in before}
     lengths = {(secret.path, secret.name, len(secret.text)) for secret in before}
@@ -68,11 +68,11 @@ def _replace_secrets(data: Any, secrets: Iterable[Secret], describe: Callable[[S
     for secret in secrets:
         by_path[secret.path].append(secret)
 
-    def copy(node: Any, path: KeyPath) -> Any:
+    def copy_redacted(node: Any, path: KeyPath) -> Any:
         if isinstance(node, Mapping):
-            return {key: copy(item, (*path, key)) for key, item in node.items()}
+            return {key: copy_redacted(item, (*path, key)) for key, item in node.items()}
         if isinstance(node, list):
-            return [copy(item, (*path, index)) for index, item in enumerate(node)]
+            return [copy_redacted(item, (*path, index)) for index, item in enumerate(node)]
         if path not in by_path:
             return node
         text, parts, position = str(node), [], 0
@@ -81,4 +81,4 @@ def _replace_secrets(data: Any, secrets: Iterable[Secret], describe: Callable[[S
             position = secret.end
         return "".join(parts) + text[position:]
 
-    return copy(data, ()) if by_path else data
+    return copy_redacted(data, ()) if by_path else data

@@ -44,12 +44,18 @@ class Secret(NamedTuple):
 
 
 def find_secrets(data: Any, keys: KeyPath = ()) -> Iterator[Secret]:
-    """Yield the secrets in data or text. `keys` lead to the data; the paths of the results are relative to it."""
+    """Yield the secrets in data or text.
+
+    `keys` is the key path of `data` itself. The path of each secret is relative to `data`.
+    """
     return _walk_secrets(data, (), tuple(key for key in keys if isinstance(key, str)))
 
 
 def get_entry_names(parent: Any, key: str | int) -> tuple[str, ...]:
-    """Return the keys that name an entry of a map or list, which a neighboring entry may provide."""
+    """Return the names used to decide whether `parent[key]` is secret.
+
+    The name may come from a neighbor: the `name` of an environment variable, or the flag before a list item.
+    """
     if isinstance(parent, list) and isinstance(key, int):
         previous = parent[key - 1] if 0 < key <= len(parent) else None
         return (previous,) if isinstance(previous, str) and re.fullmatch(r"--?[\w-]+", previous) else ()
@@ -92,7 +98,7 @@ def _scan_assignments(text: str, keys: tuple[str, ...]) -> Iterator[tuple[int, i
             continue
         if len(parents) >= _MAX_PARENTS and text.startswith(("{", "["), match.end()):
             continue
-        start, end, is_nested = _find_value(match)
+        start, end, is_nested = _locate_assigned_value(match)
         if is_nested:
             parents.append((name, end))
         elif is_secret((*outer, *(parent for parent, _ in parents), name), text[start:end]):
@@ -101,7 +107,7 @@ def _scan_assignments(text: str, keys: tuple[str, ...]) -> Iterator[tuple[int, i
 
 
 def _is_assignment(match: re.Match[str]) -> bool:
-    """Return whether a name is followed by its value, as opposed to being a word in a sentence or command."""
+    """Return whether a match is a name followed by its value, rather than a word in a sentence or command."""
     if match["typo"] is None:
         return True
     text, name, following = match.string, match["name"], match.string[match.end() : match.end() + 1]
@@ -130,8 +136,8 @@ def _get_assignment_name(match: re.Match[str]) -> str:
     return next(reversed(re.findall(sibling, before)), name)
 
 
-def _find_value(match: re.Match[str]) -> tuple[int, int, bool]:
-    """Return the start and end of an assignment's value, and whether the value has entries of its own."""
+def _locate_assigned_value(match: re.Match[str]) -> tuple[int, int, bool]:
+    """Return the start and end offsets of an assignment's value, and whether the value has nested entries."""
     text, start = match.string, match.end()
     if header := re.compile(_BLOCK_HEADER).match(text, start):
         indent = len(_read_line_before(text, match.start()).rstrip("\"'"))
@@ -153,7 +159,7 @@ def _find_value(match: re.Match[str]) -> tuple[int, int, bool]:
 
 
 def _find_closing_bracket(text: str, start: int) -> int:
-    """Return the offset of the bracket that closes the one at `start`, or the end of the text."""
+    """Return the offset of the bracket matching the bracket at `start`, or the text length if it is unclosed."""
     depth = 0
     for bracket in re.compile(r"[][{}]").finditer(text, start):
         depth += 1 if bracket[0] in "[{" else -1

@@ -1,7 +1,7 @@
 """The target of a command: the Consul version, Helm release name, namespace and install-time values.
 
-Each input that says something about the target contributes a `TargetCandidate`, and `resolve_target` picks the best one for
-each part. `inputs` derives candidates from values and manifests, and `text` describes the result.
+Each input that says something about the target contributes a `TargetCandidate`, and `resolve_target` picks the best one
+for each field. `inputs` derives candidates from values and manifests, and `text` describes the result.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -17,7 +17,7 @@ PARTS: tuple[TargetPart, ...] = ("consul", "release", "namespace", "install_valu
 
 
 class TargetOrigin(Enum):
-    """Where a part of the target comes from, in order of precedence. The values appear in JSON output."""
+    """The source of a target field, in order of precedence. The values appear in JSON output."""
 
     FLAG = "flag"
     CHART_VERSION = "chart-version"
@@ -32,7 +32,7 @@ class TargetOrigin(Enum):
 
 
 class TargetCandidate(NamedTuple):
-    """What one input specifies about the target. Unspecified parts are None.
+    """The target fields that one input specifies. Unspecified fields are None.
 
     `location` identifies the input for users, such as a file, an image or a chart version.
     """
@@ -49,8 +49,8 @@ class TargetCandidate(NamedTuple):
 class Target:
     """The Helm release that a chart is compiled, rendered or compared for.
 
-    `sources` has the candidate that supplied each part. A part without a source was passed to the constructor, and
-    counts as stated. `install_values` is None if the release's install-time values are unknown.
+    `sources` has the candidate that supplied each field. A field without a source was passed to the constructor, and
+    counts as specified by the user. `install_values` is None if the release's install-time values are unknown.
     """
 
     release: str = "consul"
@@ -61,19 +61,19 @@ class Target:
     sources: Mapping[TargetPart, TargetCandidate] = field(default_factory=dict, compare=False)
 
     def get_origin(self, part: TargetPart) -> TargetOrigin:
-        """Return where a part comes from."""
+        """Return the origin of a target field."""
         return self.sources[part].origin if part in self.sources else TargetOrigin.FLAG
 
     def is_stated(self, part: TargetPart) -> bool:
-        """Return whether the user specified a part, with a flag or in `chartgen.yaml`."""
+        """Return whether the user specified a target field, with a flag or in `chartgen.yaml`."""
         return self.get_origin(part) in (TargetOrigin.FLAG, TargetOrigin.BUILD_FILE)
 
     def is_known(self, part: TargetPart) -> bool:
-        """Return whether a part is stated or follows from an input, rather than being the default."""
+        """Return whether a target field was specified or inferred, rather than defaulted."""
         return self.get_origin(part) is not TargetOrigin.DEFAULT
 
     def with_consul_of(self, other: "Target") -> "Target":
-        """Return a copy with another target's Consul version, in which the two sides of an upgrade can differ."""
+        """Return a copy of this target with the Consul version of `other`."""
         source = other.sources.get("consul", TargetCandidate(TargetOrigin.FLAG))
         return replace(self, consul=other.consul, sources={**self.sources, "consul": source})
 
@@ -93,7 +93,7 @@ class Target:
 
 
 def resolve_target(candidates: Iterable[TargetCandidate] = ()) -> Target:
-    """Take each part of the target from the candidate with the highest precedence that knows it.
+    """Build a target, taking each field from the highest-precedence candidate that specifies it.
 
     Of several candidates with the same origin, the first one wins.
     """
@@ -109,9 +109,9 @@ def resolve_target(candidates: Iterable[TargetCandidate] = ()) -> Target:
 
 
 def find_agreement(candidates: Sequence[TargetCandidate]) -> TargetCandidate:
-    """Merge candidates of one origin that apply equally, such as those of all charts that share a values file.
+    """Merge equally ranked candidates, keeping only the fields on which they all agree.
 
-    The result knows only the parts on which they all agree.
+    For example, several charts may share one values file, and each chart contributes a candidate.
     """
     if not candidates:
         return TargetCandidate(TargetOrigin.DEFAULT)

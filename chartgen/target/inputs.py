@@ -19,10 +19,10 @@ _LAST_OFFSET_MINOR, _CONTROL_PLANE_OFFSET = 9, 13
 
 
 def inspect_values(values: Mapping[str, Any]) -> TargetCandidate:
-    """Return the Consul version that the pinned server and control plane images select.
+    """Return a target candidate with the Consul version of the pinned server and control plane images.
 
-    They select none if they disagree, or if the values need a newer version. Client and dataplane images are ignored,
-    because they lag behind during an upgrade.
+    The candidate has no version if the images disagree, or if the values need a newer version. Client and dataplane
+    images are ignored, because they lag behind during an upgrade.
     """
     server = tree.get_value(values, ("server", "image")) or tree.get_value(values, ("global", "image"))
     pinned = [image for image in (server, tree.get_value(values, ("global", "imageK8S"))) if isinstance(image, str)]
@@ -35,7 +35,7 @@ def inspect_values(values: Mapping[str, Any]) -> TargetCandidate:
 
 
 def _has_newer_keys(values: Mapping[str, Any], version: str) -> bool:
-    """Return whether values have a key that only a chart for a newer Consul version accepts."""
+    """Return whether the values have a key that was added after the given Consul version."""
     if version == consul_versions.get_newest_version().name:
         return False
     with consul_versions.use_consul_version(consul_versions.get_newest_version().name):
@@ -45,7 +45,7 @@ def _has_newer_keys(values: Mapping[str, Any], version: str) -> bool:
 
 
 def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> TargetCandidate:
-    """Return the release name and namespace that most objects have, and the Consul version of their images."""
+    """Return a target candidate with the objects' Consul version and most common release name and namespace."""
     # the control plane is released with the chart, while servers are often pinned
     version = find_control_plane_version(objects) or find_consul_version(objects)
     return TargetCandidate(
@@ -57,13 +57,13 @@ def inspect_manifests(objects: Sequence[Mapping[str, Any]]) -> TargetCandidate:
 
 
 def find_consul_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
-    """Return the newest Consul version among the images of some objects, even if chartgen builds no charts for it."""
+    """Return the newest Consul version among the objects' images, supported or not, or None if there is none."""
     versions = (parse_consul_version(use.image) for data in objects for use in images.find_images(data))
     return max(filter(None, versions), key=consul_versions.parse_version_number, default=None)
 
 
 def find_control_plane_version(objects: Iterable[Mapping[str, Any]]) -> str | None:
-    """Return the newest Consul version that a control plane image in some objects belongs to."""
+    """Return the Consul version of the newest control plane image in the objects, or None if there is none."""
     control_plane = bundle.load_table("versions")["images"]["control_plane"]["names"]
     used = {use.image for data in objects for use in images.find_images(data)}
     versions = (parse_consul_version(image) for image in used if image_name.get_short_name(image) in control_plane)

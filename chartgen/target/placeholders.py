@@ -8,22 +8,25 @@ from chartgen.target import Target
 
 
 class Placeholders(NamedTuple):
-    """A formatter that substitutes placeholders for the unknown parts of a target. Without one, names are kept.
+    """A formatter that prints RELEASE and NAMESPACE in commands if the real names are unknown.
 
-    `values` decide whether object names start with the release name.
+    Without a `target`, names are unchanged. `values` determine whether object names start with the release name.
     """
 
     target: Target | None = None
     values: Mapping[str, Any] = {}
 
     def format_namespace(self, namespace: str) -> str:
-        """Return an object's namespace for a command."""
+        """Return the namespace to print in a command. The release namespace becomes NAMESPACE if it is unknown."""
         if self.target is None or namespace != self.target.namespace:
             return namespace
         return self.target.printed_namespace
 
     def format_name(self, name: str) -> str:
-        """Return an object's name for a command. The servers' PVCs also have the namespace in their names."""
+        """Return the object name to print in a command, with placeholders for an unknown release name or namespace.
+
+        The namespace occurs only in the names of the servers' PVCs.
+        """
         if (target := self.target) is None:
             return name
         name = name.replace(f"data-{target.namespace}-", f"data-{target.printed_namespace}-", 1)

@@ -22,7 +22,7 @@ _REASONS = {
 
 
 def describe_target(target: Target, parts: Iterable[TargetPart] = _NAMED_PARTS, *, with_locations: bool = True) -> str:
-    """Describe the parts that no flag specifies, such as `release mesh, namespace eu (from the manifests)`."""
+    """Describe the target fields not set by flags, such as `release mesh, namespace eu (from the manifests)`."""
     by_reason: dict[str, list[str]] = {}
     for part in parts:
         if (origin := target.get_origin(part)) is not TargetOrigin.FLAG:
@@ -33,7 +33,7 @@ def describe_target(target: Target, parts: Iterable[TargetPart] = _NAMED_PARTS, 
 
 
 def describe_newer_consul(target: Target) -> str:
-    """Say how to upgrade if the chart stays on an older Consul version that the user did not specify."""
+    """Return a note on upgrading to a newer Consul version, or "" if none exists or the user chose the version."""
     newer = [
         name
         for name in consul_versions.load_supported_versions()
@@ -49,7 +49,7 @@ def describe_newer_consul(target: Target) -> str:
 
 
 def describe_placeholders(target: Target, text: str) -> str:
-    """Explain the placeholders that commands in a text have for the unknown parts of a target."""
+    """Return a sentence explaining the RELEASE and NAMESPACE placeholders in `text`, or "" if it has none."""
     unknown = [
         (placeholder, noun, flag)
         for placeholder, noun, flag in (("RELEASE", "name", "--release"), ("NAMESPACE", "namespace", "--namespace"))

@@ -1,6 +1,6 @@
 """Post-render transforms, for changes that values cannot express: image renaming, patches and baselines.
 
-`Document.marks` records which flag or patch changed a field.
+`Document.changed_fields` records which flag or patch changed a field.
 """
 
 from collections.abc import Mapping
@@ -50,8 +50,8 @@ class Transforms(NamedTuple):
 class KeptBaseline(NamedTuple):
     """The objects of a baseline that a chart keeps.
 
-    `objects` are those that later builds need, and `sha256` is their order-independent digest. `total` is the number of
-    objects in the chart that keep the baseline's formatting.
+    `objects` are the objects that later builds need, and `sha256` is their order-independent digest. `total` is the
+    number of objects in the chart that keep the baseline's formatting.
     """
 
     release: str

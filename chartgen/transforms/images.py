@@ -112,14 +112,14 @@ def read_digests(path: str) -> DigestsFile:
 
 
 class _ImageRenamer:
-    """A resolver of new image names that records the old names of each."""
+    """A renamer that computes the new names of images and records their original names."""
 
     def __init__(self, renaming: ImageRewrite) -> None:
         self.renaming = renaming
         self.original_names: dict[str, set[str]] = {}
 
     def apply_mirror(self, image: str) -> str:
-        """Return the image's known new name, or else its name in the mirror."""
+        """Return the image's name in the mirror. A new name recorded by an earlier build takes precedence."""
         known_name = self.renaming.known.get(image)
         if known_name is not None:
             return known_name
@@ -137,7 +137,7 @@ class _ImageRenamer:
         return str(parts._replace(digest=entry[0])) if parts and entry and not parts.digest else image
 
     def find_digest(self, *names: str) -> tuple[str, str] | None:
-        """Return the digest and key for the first of the names that the digests file lists."""
+        """Return the (digest, key) entry for the first of `names` listed in the digests file, or None."""
         listed = self.renaming.digests.entries if self.renaming.digests is not None else {}
         known = (
             listed.get((*parts.qualified_name, parts.tag)) for parts in map(parse_reference, names) if parts is not None
@@ -227,7 +227,7 @@ def rewrite_in_documents(
 
 
 def _attribute_rename(renamer: _ImageRenamer, old: str, new: str) -> tuple[str, Span | None]:
-    """Return the flag or digests file line that renamed an image, and its location if it has one."""
+    """Return a label for the flag or digests file line that renamed an image, and the line's span if any."""
     renaming = renamer.renaming
     if renaming.known_flags:
         return format_rewrite_flags(old, new, renaming.known_flags), None

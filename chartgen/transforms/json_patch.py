@@ -71,7 +71,7 @@ def _resolve_existing_path(data: Any, pointer: str) -> KeyPath:
 
 
 def _find_changed_path(data: Any, pointer: str) -> KeyPath:
-    """Return the path that an operation changed: the whole list if its other items may have moved."""
+    """Return the path that an operation changed, or the path of the whole list if list items may have shifted."""
     path = _resolve_existing_path(data, pointer)
     if pointer.endswith("/-"):
         return (*path, len(tree.get_value(data, path)) - 1)

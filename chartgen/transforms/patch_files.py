@@ -112,7 +112,10 @@ def _validate_object(parsed: Source, path: KeyPath, entry: Any) -> Iterator[Find
 
 
 def create_input_error(parsed: Source, path: KeyPath, message: str, code: str = "bad-patch", **details: Any) -> Finding:
-    """Create an error in an input file of `chartgen build`, at the value if `found` is passed, or else at its key."""
+    """Create an error finding in a patch or digests file.
+
+    The finding points to the value if `found` is passed, and otherwise to the key.
+    """
     spans = values.find_value_spans(path, (parsed,)) if "found" in details else values.find_key_spans(path, (parsed,))
     return Finding(code, message, path=path, spans=spans or (Span(parsed.name, 0, 0),), **details)
 
@@ -184,7 +187,7 @@ def _find_object_errors(entry: Any) -> Iterator[tuple[KeyPath, str, str]]:
     if str(entry.get("kind")).endswith("List") and "items" in entry:
         yield ("kind",), "List objects are not supported", f"each item listed separately under {_OBJECTS}"
         return
-    yield from _validate_kind(str(entry.get("apiVersion")), str(entry.get("kind")))
+    yield from _find_kind_errors(str(entry.get("apiVersion")), str(entry.get("kind")))
     metadata = get_map(entry, "metadata")
     if not isinstance(metadata.get("name"), str) or not metadata["name"]:
         is_other_type = metadata.get("name") not in (None, "")
@@ -204,8 +207,8 @@ def _find_object_errors(entry: Any) -> Iterator[tuple[KeyPath, str, str]]:
             yield ("metadata", key), f"metadata.{key} must not be set on a new object", expected
 
 
-def _validate_kind(api_version: str, kind: str) -> Iterator[tuple[KeyPath, str, str]]:
-    """Report a kind that a built-in API version lacks, or a built-in kind with an unknown API version."""
+def _find_kind_errors(api_version: str, kind: str) -> Iterator[tuple[KeyPath, str, str]]:
+    """Yield an error for an unknown kind in a built-in API version, or a built-in kind with a wrong API version."""
     known = fields.list_built_in_kinds()
     if kind in known.get(api_version, ()) or has_placeholder(api_version) or has_placeholder(kind):
         return

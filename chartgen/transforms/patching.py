@@ -38,7 +38,7 @@ _IDENTITY: tuple[KeyPath, ...] = (("apiVersion",), ("kind",), ("metadata", "name
 
 
 class RemovedObject(NamedTuple):
-    """An object that a patch deleted, with its index among all objects and the mark of that patch."""
+    """An object deleted by a patch, with its index among all objects and the location of the patch (`mark`)."""
 
     position: int
     document: Document
@@ -89,13 +89,13 @@ def apply_patches(
                 findings += rejected.diagnostics
                 continue
             if data is DELETED:
-                removed.append(RemovedObject(index, current.pop(index), _create_mark(patch, (), ())))
+                removed.append(RemovedObject(index, current.pop(index), _create_changed_field(patch, (), ())))
             elif changed := _map_changed_fields(document.data, data, origins):
                 marked = marks.setdefault(index, {mark.path: mark for mark in document.changed_fields})
                 for path, patch_path in changed.items():
                     # the newest mark is the last
                     marked.pop(path, None)
-                    marked[path] = _create_mark(patch, path, patch_path)
+                    marked[path] = _create_changed_field(patch, path, patch_path)
                 current[index] = replace(document, head=data, text="")
             else:
                 unchanged += 1
@@ -107,14 +107,14 @@ def apply_patches(
     return PatchResult(_update_checksums(current.values(), documents), tuple(sorted(removed)), tuple(findings))
 
 
-def _create_mark(patch: Patch, path: KeyPath, patch_path: KeyPath) -> ChangedField:
-    """Create the mark for a field that was changed by the part of the patch at `patch_path`."""
+def _create_changed_field(patch: Patch, path: KeyPath, patch_path: KeyPath) -> ChangedField:
+    """Return a record that the patch entry at `patch_path` changed the field at `path`."""
     span = patch.locate(patch_path)
     return ChangedField(path, f"{span.source}:{span.line}", span)
 
 
 def _convert_helm_expressions(node: Any, names: Mapping[str, str]) -> Any:
-    """Rewrite Helm expressions such as `{{ .Release.Name }}` in user data to the form used in the chart's objects."""
+    """Replace Helm expressions such as `{{ .Release.Name }}` in user data with placeholders or literal names."""
     if isinstance(node, str):
         if "{{" not in node:
             return node
@@ -130,7 +130,7 @@ def _convert_helm_expressions(node: Any, names: Mapping[str, str]) -> Any:
 
 
 def _apply_patch(patch: Patch, body: Any, document: Document, origins: Origins) -> Any:
-    """Return an object's data with a patch applied, or `DELETED` if the patch deletes it. Raise `Rejected` on errors."""
+    """Return an object's patched data, or `DELETED` if the patch deletes the object. Raise `Rejected` on errors."""
     name = _format_title(document)
     try:
         if patch.is_json:
@@ -184,8 +184,8 @@ def _diff_paths(old: Any, new: Any, path: KeyPath) -> Iterator[KeyPath]:
 # ---------------------------------------------------------------- targets
 
 
-def _list_aliases(name: str) -> set[str]:
-    """Return an object's names in patches: with RELEASE or consul as the release name, or without a release name."""
+def _collect_name_aliases(name: str) -> set[str]:
+    """Return the names by which a patch can refer to an object, such as `consul-server` and `server`."""
     if PLACEHOLDER_START not in name:
         return {name, name.removeprefix("consul-")}
     bare = PLACEHOLDER.sub("", name).strip("-")
@@ -210,7 +210,7 @@ def _find_targets(patch: Patch, documents: Mapping[int, Document]) -> list[int]:
     matches = {
         index: document
         for index, document in of_kind.items()
-        if any(fnmatchcase(name, patch.name) for name in _list_aliases(document.name))
+        if any(fnmatchcase(name, patch.name) for name in _collect_name_aliases(document.name))
         and patch.namespace in (None, _get_namespace(document))
     }
     if not matches:
@@ -250,7 +250,7 @@ def _create_target_error(patch: Patch, key: str, message: str, found: str, hint:
 
 
 def _update_checksums(documents: Iterable[Document], before: Iterable[Document]) -> tuple[Document, ...]:
-    """Update the checksum annotations of pods that mount a patched ConfigMap or Secret, so that they are replaced.
+    """Update the checksum annotations of pods that mount a patched ConfigMap or Secret, to restart the pods.
 
     `before` holds the unpatched documents.
     """
@@ -286,7 +286,7 @@ def _update_pod_checksums(document: Document, patched: Sequence[tuple[str, str]]
 
 
 def _salt_checksums(annotations: Any, salt: str) -> Any:
-    """Mix a salt into each checksum annotation. Helm does that wherever install-time values are involved."""
+    """Mix a salt into each checksum annotation, deferring to Helm if the annotations have install-time values."""
     if isinstance(annotations, str):
         as_map = f"({convert_to_go_expression(annotations)} | fromYaml)"
         return make_placeholder(f'include "consul.saltChecksums" (list {as_map} "{salt}")', plain=True, yields="line")

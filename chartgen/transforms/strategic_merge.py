@@ -18,7 +18,7 @@ Origins: TypeAlias = list[tuple[KeyPath, KeyPath]]
 
 
 class PatchError(Exception):
-    """A patch that cannot be applied to its object. `path` is the location in the patch, and `message` the message."""
+    """Raised when a patch cannot be applied to its object. `path` is the location in the patch."""
 
     def __init__(self, path: KeyPath, message: str, expected: str = "", found: str = "") -> None:
         self.path, self.message, self.expected, self.found = path, message, expected, found
