@@ -23,6 +23,7 @@ class Reader(NamedTuple):
 
 
 READERS: tuple[Reader, ...] = (
+    Reader("terraform", (".tf", ".tofu"), ("helm_release",)),
     Reader("flux", YAML_SUFFIXES, ("HelmRelease",)),
     # an app of apps has its Applications in a chart's templates, which the repository does not list
     Reader("argocd", YAML_SUFFIXES, ("argoproj.io/", "apiVersion: v2")),

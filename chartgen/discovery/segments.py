@@ -4,7 +4,7 @@ import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from itertools import accumulate
+from itertools import accumulate, islice
 from typing import Any, NamedTuple
 
 from chartgen.findings import Finding, Span
@@ -80,7 +80,8 @@ class AssembledText:
             return span
         start = self.get_offset(max(span.line, 1), max(span.column, 1))
         length = max(span.end_column - span.column, 1)
-        pieces = list(self.slice(start, start + length)) or self.segments[-1:]
+        # only the first few pieces matter, and one line of JSON can have thousands
+        pieces = list(islice(self.slice(start, start + length), 4)) or self.segments[-1:]
         if len(pieces) > 1 and pieces[0].text in ('"', "'"):
             # the quotes of "${x}" are in the template, but the value is written elsewhere
             return pieces[1].span if len(pieces) == 3 else pieces[0].span

@@ -1,0 +1,80 @@
+"""Expansion of blocks: `count`, `for_each` and `dynamic`."""
+
+import json
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.scope import Scope
+from chartgen.discovery.terraform.syntax import Block, Node
+from chartgen.discovery.terraform.value import Entry, NotKnownError, SetItems, Value, make_object, make_unknown
+
+# a block with more instances is treated as if their number were unknown
+MAX_INSTANCES = 500
+
+
+class Instance(NamedTuple):
+    """One instance of a block. If it is unknown which instances exist, one stands for all, and `reason` says why."""
+
+    scope: Scope
+    key: int | str | None = None
+    reason: str = ""
+
+    @property
+    def suffix(self) -> str:
+        """The end of the instance's address, such as `["eu"]`."""
+        return "" if self.key is None else f"[{json.dumps(self.key, ensure_ascii=False)}]"
+
+
+def expand_instances(block: Block, scope: Scope) -> list[Instance]:
+    """Return the instances of a resource or module call."""
+    if "for_each" in block.attributes:
+        return _expand_for_each(block.attributes["for_each"], "each", scope)
+    if "count" not in block.attributes:
+        return [Instance(scope)]
+    count = evaluate(block.attributes["count"], scope)
+
+    def bind(index: Value) -> Scope:
+        return scope.bind({"count": make_object({"index": index}, count.location)})
+
+    try:
+        number = _limit(int(count.as_number()))
+    except NotKnownError as error:
+        return [Instance(bind(make_unknown(str(error), count.location)), reason=str(error))]
+    return [Instance(bind(Value(index, count.location)), index) for index in range(number)]
+
+
+def expand_nested_blocks(parent: Block, block_type: str, scope: Scope) -> Iterator[tuple[Block, Instance]]:
+    """Yield the nested blocks of a type in order, including those that `dynamic` blocks generate."""
+    for block in parent.blocks:
+        if block.type == block_type:
+            yield block, Instance(scope)
+        elif block.generated_type == block_type and "for_each" in block.attributes:
+            iterator = block.attributes["iterator"].text if "iterator" in block.attributes else block_type
+            for instance in _expand_for_each(block.attributes["for_each"], iterator, scope):
+                yield from ((content, instance) for content in block.select("content"))
+
+
+def _expand_for_each(expression: Node, iterator: str, scope: Scope) -> list[Instance]:
+    collection = evaluate(expression, scope)
+
+    def bind(entry: Entry) -> Scope:
+        return scope.bind({iterator: make_object(entry._asdict(), collection.location)})
+
+    try:
+        entries = collection.as_entries()
+        _limit(len(entries))
+    except NotKnownError as error:
+        unknown = make_unknown(str(error), expression.location)
+        return [Instance(bind(Entry(unknown, unknown)), reason=str(error))]
+    is_keyed = isinstance(collection.data, dict | SetItems)
+    keys = [entry.key.as_plain() if is_keyed else None for entry in entries]
+    return [
+        Instance(bind(entry), key if isinstance(key, str) else None) for key, entry in zip(keys, entries, strict=True)
+    ]
+
+
+def _limit(count: int) -> int:
+    if count > MAX_INSTANCES:
+        raise NotKnownError("the block has too many instances to evaluate")
+    return count

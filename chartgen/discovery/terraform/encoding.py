@@ -1,0 +1,94 @@
+"""`yamlencode`, `jsonencode` and their inverses. Every key and scalar keeps its location."""
+
+import json
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from chartgen.discovery.terraform.text import UNKNOWN_TEXT, Location, Piece, Text
+from chartgen.discovery.terraform.value import Entry, NotKnownError, Value, make_string, make_unknown
+from chartgen.findings import KeyPath, Rejected, Span
+from chartgen.values import source
+
+# characters that JSON allows in a string, but YAML does not
+_UNPRINTABLE = r"[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]"
+
+
+def encode_yaml(_call: Location, value: Value) -> Value:
+    """Encode a value in Terraform's block style, with quoted keys and strings."""
+    return Value(Text(tuple(_write_yaml(value, ""))), value.location)
+
+
+def encode_json(_call: Location, value: Value) -> Value:
+    return Value(Text(tuple(_write_json(value))), value.location)
+
+
+def _write_yaml(value: Value, indent: str) -> Iterator[Piece]:
+    """Write a value from the current column, and end the line. `indent` starts each further line."""
+    if not isinstance(value.data, list | dict) or not value.data:
+        yield from (*_write_json(value), Piece("\n", value.location))
+        return
+    for index, (key, item) in enumerate(value.as_entries()):
+        if index:
+            yield Piece(indent, key.location)
+        if isinstance(value.data, list):
+            yield Piece("- ", item.location)
+            yield from _write_yaml(item, indent + "  ")
+            continue
+        inner = indent if isinstance(item.data, list) else indent + "  "
+        is_block = isinstance(item.data, list | dict) and item.data
+        yield from (_write_scalar(key), Piece(f":\n{inner}" if is_block else ": ", key.location))
+        yield from _write_yaml(item, inner)
+
+
+def _write_json(value: Value) -> Iterator[Piece]:
+    if not isinstance(value.data, list | dict):
+        yield _write_scalar(value, escaped=f"[<>&]|{_UNPRINTABLE}")
+        return
+    is_map = isinstance(value.data, dict)
+    yield Piece("{" if is_map else "[", value.location)
+    for index, (key, item) in enumerate(value.as_entries()):
+        if index:
+            yield Piece(",", value.location)
+        if is_map:
+            yield from (_write_scalar(key), Piece(":", key.location))
+        yield from _write_json(item)
+    yield Piece("}" if is_map else "]", value.location)
+
+
+def _write_scalar(value: Value, escaped: str = _UNPRINTABLE) -> Piece:
+    if value.reason:
+        return Piece(UNKNOWN_TEXT, value.location, value.reason)
+    text = json.dumps(value.data.string if isinstance(value.data, Text) else value.data, ensure_ascii=False)
+    return Piece(re.sub(escaped, lambda match: f"\\u{ord(match[0]):04x}", text), value.location)
+
+
+def decode(_call: Location, value: Value) -> Value:
+    """Decode YAML or JSON. A scalar with an unknown piece is unknown; any other unknown piece makes it all unknown."""
+    text = value.as_text()
+    if any(piece.guards for piece in text.pieces) or re.search(f"(?m)^[ \t]*{UNKNOWN_TEXT}", text.string):
+        raise NotKnownError(text.reason)
+    try:
+        decoded = source.read_text(text.string, value.location.document.name, any_shape=True)
+    except Rejected:
+        raise NotKnownError(text.reason or "chartgen cannot decode the text") from None
+    line_offsets = [0, *(match.end() for match in re.finditer("\n", text.string))]
+
+    def locate(span: Span | None) -> Location:
+        if span is None or not 0 < span.line <= len(line_offsets):
+            return value.location
+        offset = line_offsets[span.line - 1] - 1
+        return text.locate(offset + span.column, offset + span.end_column) or value.location
+
+    def convert(data: Any, path: KeyPath) -> Value:
+        location = locate(decoded.value_spans.get(path))
+        if isinstance(data, list):
+            return Value([convert(item, (*path, index)) for index, item in enumerate(data)], location)
+        if UNKNOWN_TEXT in (" ".join(data) if isinstance(data, dict) else str(data)):
+            return make_unknown(text.reason or "chartgen cannot decode the text", location)
+        if isinstance(data, dict):
+            keys = {key: make_string(key, locate(decoded.spans.get((*path, key)))) for key in data}
+            return Value({key: Entry(keys[key], convert(item, (*path, key))) for key, item in data.items()}, location)
+        return make_string(data, location) if isinstance(data, str) else Value(data, location)
+
+    return convert(decoded.data, ())

@@ -1,0 +1,216 @@
+"""Evaluation of HCL expressions. Whatever is not understood evaluates to an unknown value."""
+
+import inspect
+import math
+import operator
+from collections.abc import Callable, Iterator, Sequence
+
+from chartgen.discovery.terraform.scope import Function, Scope
+from chartgen.discovery.terraform.syntax import Node
+from chartgen.discovery.terraform.templates import render_inline_template
+from chartgen.discovery.terraform.text import Guard, Location, Text
+from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, Value, make_string, normalize_number
+
+_ARITHMETIC: dict[str, Callable[[float, float], float]] = {
+    "+": operator.add,
+    "-": operator.sub,
+    "*": operator.mul,
+    "/": operator.truediv,
+    "%": math.fmod,
+}
+_COMPARISONS = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}
+_BINARY_OPERATORS = (*_ARITHMETIC, *_COMPARISONS, "==", "!=", "&&", "||")
+
+
+def evaluate(node: Node, scope: Scope) -> Value:
+    """Evaluate an expression. The result is unknown if it depends on anything unknown, or if Terraform would fail."""
+    node = node.unwrap()
+    try:
+        with scope.budget.descend():
+            return _EVALUATORS.get(node.type, _reject_syntax)(node, scope)
+    except NotKnownError as error:
+        return Value(error.opaque, node.location)
+
+
+def get_item(collection: Value, key: Value, location: Location) -> Value:
+    """Return an attribute of an object, or an item of a list. Raise `NotKnownError` if there is none."""
+    if isinstance(collection.data, Opaque) and collection.data.get_attribute:
+        return collection.data.get_attribute(key.as_string(), location)
+    if isinstance(collection.data, list):
+        index = key.as_number()
+        if isinstance(index, int) and 0 <= index < len(collection.data):
+            return collection.data[index]
+    elif entry := collection.as_map().get(key.as_string()):
+        return entry.value
+    raise NotKnownError("the attribute or index does not exist", is_error=True)
+
+
+def _reject_syntax(_node: Node, _scope: Scope) -> Value:
+    raise NotKnownError("chartgen does not evaluate this kind of expression")
+
+
+def _evaluate_name(node: Node, scope: Scope) -> Value:
+    return scope.names.get(node.text) or scope.resolve(node.text, node.location)
+
+
+def _evaluate_term(nodes: Sequence[Node], scope: Scope) -> Value:
+    """Evaluate an operand and the attributes, indexes and splats after it, which tree-sitter makes its siblings."""
+    operand, steps = (nodes[1], nodes[3:]) if nodes[0].type == "(" else (nodes[0], nodes[1:])
+    location = nodes[0].location._replace(end=nodes[-1].location.end)
+    return _traverse(evaluate(operand, scope), steps, scope, location)
+
+
+def _traverse(value: Value, steps: Sequence[Node], scope: Scope, location: Location) -> Value:
+    for step in steps:
+        try:
+            value = _take_step(value, step, scope, location)
+        except NotKnownError as error:
+            return Value(error.opaque, location)
+    return value
+
+
+def _take_step(value: Value, step: Node, scope: Scope, location: Location) -> Value:
+    if step.type == "get_attr":
+        return get_item(value, make_string(step.children[-1].text, step.location), location)
+    if step.type == "index":
+        # `list.0` is the legacy form of `list[0]`
+        expressions = step.children[0].select("expression")
+        key = evaluate(expressions[0], scope) if expressions else make_string(step.text.strip(". "), step.location)
+        return get_item(value, key, location)
+    if step.type != "splat" or value.reason:
+        raise NotKnownError(value.reason or "chartgen does not evaluate this kind of expression")
+    items = value.data if isinstance(value.data, list) else [] if value.data is None else [value]
+    steps = step.children[0].children[1:]
+    # the legacy `.*` applies only attributes to each item, and a bracketed index to the result
+    is_legacy = step.children[0].type == "attr_splat"
+    end = next((index for index, node in enumerate(steps) if is_legacy and node.text.startswith("[")), len(steps))
+    with scope.budget.descend():
+        result = Value([_traverse(item, steps[:end], scope, location) for item in items], location)
+    return _traverse(result, steps[end:], scope, location)
+
+
+def _evaluate_unary(node: Node, scope: Scope) -> Value:
+    operand = _evaluate_term(node.children[1:], scope)
+    return Value(not operand.as_bool() if node.children[0].type == "!" else -operand.as_number(), node.location)
+
+
+def _evaluate_binary(node: Node, scope: Scope) -> Value:
+    index = node.children.index(node.select(*_BINARY_OPERATORS)[0])
+    symbol = node.children[index].type
+    left, right = _evaluate_term(node.children[:index], scope), _evaluate_term(node.children[index + 1 :], scope)
+    if symbol in ("&&", "||"):
+        deciding = symbol == "||"
+        is_decided = left.data is deciding or right.data is deciding or deciding in (left.as_bool(), right.as_bool())
+        return Value(is_decided == deciding, node.location)
+    if symbol in ("==", "!="):
+        return Value((left.as_plain() == right.as_plain()) == (symbol == "=="), node.location)
+    if symbol in _COMPARISONS:
+        return Value(_COMPARISONS[symbol](left.as_number(), right.as_number()), node.location)
+    if symbol in ("/", "%") and right.as_number() == 0:
+        raise NotKnownError("the expression divides by zero")
+    return Value(normalize_number(_ARITHMETIC[symbol](left.as_number(), right.as_number())), node.location)
+
+
+def _evaluate_conditional(node: Node, scope: Scope) -> Value:
+    # tree-sitter nests `a ? b : c ? d : e` to the left, but Terraform nests it to the right
+    operands = node.select("expression")
+    while operands[0].unwrap().type == "conditional":
+        operands[:1] = operands[0].unwrap().select("expression")
+    return _choose_branch(operands, scope, node.location)
+
+
+def _choose_branch(operands: Sequence[Node], scope: Scope, location: Location) -> Value:
+    """Evaluate alternating conditions and results, of which the last is the default."""
+    if len(operands) == 1:
+        return evaluate(operands[0], scope)
+    with scope.budget.descend():
+        condition = evaluate(operands[0], scope)
+        if not condition.reason or condition.is_error:
+            return _choose_branch(operands[1:2] if condition.as_bool() else operands[2:], scope, location)
+        first, second = evaluate(operands[1], scope), _choose_branch(operands[2:], scope, location)
+    if not isinstance(first.data, Text) or not isinstance(second.data, Text):
+        raise NotKnownError(condition.reason)
+    guard = Guard(operands[0].location, False, condition.reason)
+    return Value(Text.concatenate((first.data.guard(guard), second.data.guard(guard._replace(is_else=True)))), location)
+
+
+def _evaluate_object(node: Node, scope: Scope) -> Value:
+    entries = {}
+    for element in node.select("object_elem"):
+        key_node, value_node = element.select("expression")
+        is_name = key_node.unwrap().type in ("variable_expr", "bool_lit", "null_lit")
+        key = make_string(key_node.text, key_node.location) if is_name else evaluate(key_node, scope)
+        entries[key.as_string()] = Entry(Value(key.as_text(), key.location), evaluate(value_node, scope))
+    return Value(entries, node.location)
+
+
+def _iterate(node: Node, scope: Scope) -> Iterator[Scope]:
+    """Yield the scope of each iteration of a `for` expression that passes its condition."""
+    header = node.select("for_intro")[0]
+    conditions = [condition.children[-1] for condition in node.select("for_cond")]
+    for entry in evaluate(header.select("expression")[0], scope).as_entries():
+        inner = scope.bind_loop(header, entry)
+        if all(evaluate(condition, inner).as_bool() for condition in conditions):
+            yield inner
+
+
+def _evaluate_for_list(node: Node, scope: Scope) -> Value:
+    return Value([evaluate(node.select("expression")[0], inner) for inner in _iterate(node, scope)], node.location)
+
+
+def _evaluate_for_map(node: Node, scope: Scope) -> Value:
+    if node.select("ellipsis"):
+        return _reject_syntax(node, scope)
+    key_node, value_node = node.select("expression")
+    entries = {}
+    for inner in _iterate(node, scope):
+        key = evaluate(key_node, inner)
+        entries[key.as_string()] = Entry(Value(key.as_text(), key.location), evaluate(value_node, inner))
+    return Value(entries, node.location)
+
+
+def _evaluate_call(node: Node, scope: Scope) -> Value:
+    name = node.children[0].text
+    nodes = [child for arguments in node.select("function_arguments") for child in arguments.children]
+    # the arguments of an unsupported function are evaluated too, to learn which files they read
+    arguments = [evaluate(child, scope) for child in nodes if child.type == "expression"]
+    if nodes and nodes[-1].type == "ellipsis":
+        arguments[-1:] = arguments[-1].as_list()
+    if name not in scope.functions:
+        raise NotKnownError(f"chartgen does not evaluate {name}()")
+    if not _accepts(scope.functions[name], len(arguments)):
+        raise NotKnownError(f"{name}() has the wrong number of arguments")
+    scope.budget.spend(sum(argument.size for argument in arguments) // 1000)
+    return scope.functions[name](node.location, *arguments)
+
+
+def _accepts(function: Function, argument_count: int) -> bool:
+    try:
+        inspect.signature(function).bind(*range(1 + argument_count))
+    except TypeError:
+        return False
+    return True
+
+
+def _evaluate_template(node: Node, scope: Scope) -> Value:
+    return render_inline_template(node, scope, evaluate)
+
+
+_EVALUATORS: dict[str, Callable[[Node, Scope], Value]] = {
+    "null_lit": lambda node, _: Value(None, node.location),
+    "bool_lit": lambda node, _: Value(node.text == "true", node.location),
+    "numeric_lit": lambda node, _: Value(make_string(node.text, node.location).as_number(), node.location),
+    "string_lit": _evaluate_template,
+    "quoted_template": _evaluate_template,
+    "heredoc_template": _evaluate_template,
+    "tuple": lambda node, scope: Value([evaluate(item, scope) for item in node.select("expression")], node.location),
+    "object": _evaluate_object,
+    "variable_expr": _evaluate_name,
+    "expression": lambda node, scope: _evaluate_term(node.children, scope),
+    "unary_operation": _evaluate_unary,
+    "binary_operation": _evaluate_binary,
+    "conditional": _evaluate_conditional,
+    "for_tuple_expr": _evaluate_for_list,
+    "for_object_expr": _evaluate_for_map,
+    "function_call": _evaluate_call,
+}

@@ -1,0 +1,134 @@
+"""Module instances, and the names that their expressions refer to: variables, locals, resources and module outputs."""
+
+import os
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from functools import partial
+from typing import NamedTuple
+
+from chartgen.discovery.terraform.blocks import Instance, expand_instances
+from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.resources import read_resource_attribute
+from chartgen.discovery.terraform.scope import Scope
+from chartgen.discovery.terraform.syntax import Block
+from chartgen.discovery.terraform.text import Location
+from chartgen.discovery.terraform.value import Entry, NotKnownError, Opaque, Value, conceal, make_string
+from chartgen.discovery.terraform.variables import convert_to_type
+from chartgen.discovery.terraform.workspace import Workspace
+
+MAX_MODULE_DEPTH = 20
+
+
+class Call(NamedTuple):
+    """One instance of a `module` block."""
+
+    parent: "Module"
+    block: Block
+    instance: Instance
+
+
+class Module:
+    """One instance of a module. Its names are evaluated when they are first used."""
+
+    def __init__(self, workspace: Workspace, directory: str, call: Call | None = None) -> None:
+        self.workspace, self.directory, self._call = workspace, directory, call
+        self.files = workspace.configuration.load_module(directory)
+        self.scope: Scope = replace(workspace.scope, resolve=self._resolve_name)
+        # this module and those that call it, from the root down
+        self.lineage: tuple[Module, ...] = (*call.parent.lineage, self) if call else (self,)
+        # the start of the addresses of its resources, such as `module.mesh.`
+        self.prefix: str = f"{call.parent.prefix}module.{call.block.labels[0]}{call.instance.suffix}." if call else ""
+
+    def find_child_directory(self, block: Block) -> str | None:
+        """Return the directory that a `module` block calls, unless it is remote or the calls are circular."""
+        directory = self.workspace.configuration.find_called_directory(self.directory, block)
+        is_circular = any(module.directory == directory for module in self.lineage)
+        return None if is_circular or len(self.lineage) > MAX_MODULE_DEPTH else directory
+
+    def instantiate_children(self, block: Block, directory: str) -> Iterator["Module"]:
+        """Yield the instances of a `module` block."""
+        for instance in expand_instances(block, self.scope):
+            yield Module(self.workspace, directory, Call(self, block, instance))
+
+    def _resolve_name(self, name: str, location: Location) -> Value:
+        if name == "data":
+            return _defer(name, lambda label, at: self._refer_to_blocks(("data", label), at), location)
+        if name == "module":
+            return self._refer_to_blocks(("module",), location)
+        if name == "path":
+            return _defer(name, self._read_path, location)
+        if name in ("var", "local"):
+            return _defer(name, self._cache(self._read_variable if name == "var" else self._read_local), location)
+        return self._refer_to_blocks(("resource", name), location)
+
+    def _cache(self, read: Callable[[str, Location], Value]) -> Callable[[str, Location], Value]:
+        return lambda name, location: self.workspace.evaluate_once((read, name), partial(read, name, location))
+
+    def _read_path(self, name: str, location: Location) -> Value:
+        if name not in ("module", "root", "cwd"):
+            raise NotKnownError(f"path.{name} is not defined")
+        path = os.path.relpath(self.directory, self.workspace.directory) if name == "module" else "."
+        return make_string(path.replace(os.sep, "/"), location)
+
+    def _read_local(self, name: str, _location: Location) -> Value:
+        if name not in self.files.locals:
+            raise NotKnownError(f"local.{name} is not declared")
+        return evaluate(self.files.locals[name], self.scope)
+
+    def _read_variable(self, name: str, _location: Location) -> Value:
+        if (block := self.files.blocks.get(("variable", name))) is None:
+            raise NotKnownError(f"var.{name} is not declared")
+        value = self._find_argument(name)
+        if value is None or (value.data is None and _is_set_to(block, "nullable", "false")):
+            if "default" not in block.attributes:
+                raise NotKnownError(f"var.{name} has no value in the repository")
+            value = evaluate(block.attributes["default"], self.workspace.scope)
+        is_sensitive = any(_is_set_to(block, flag, "true") for flag in ("sensitive", "ephemeral"))
+        if "type" in block.attributes:
+            value = convert_to_type(value, block.attributes["type"], self.workspace.scope)
+        return conceal(value) if is_sensitive else value
+
+    def _find_argument(self, name: str) -> Value | None:
+        if self._call is None:
+            return self.workspace.find_assignment(name)
+        node = self._call.block.attributes.get(name)
+        return evaluate(node, self._call.instance.scope) if node else None
+
+    def _refer_to_blocks(self, prefix: tuple[str, ...], location: Location) -> Value:
+        """Return the object whose attributes are the module calls, or the resources or data sources of one type."""
+        return _defer(prefix[-1], lambda label, at: self._refer_to_block((*prefix, label), at), location)
+
+    def _refer_to_block(self, key: tuple[str, ...], location: Location) -> Value:
+        """Return a block's only instance, or the list or map of its instances."""
+        address = ".".join(key).removeprefix("resource.")
+        if (block := self.files.blocks.get(key)) is None:
+            raise NotKnownError(f"{address} is known only when Terraform runs")
+        instances = expand_instances(block, self.scope)
+        self.scope.budget.spend(len(instances))
+        if instances and instances[0].reason:
+            raise NotKnownError(instances[0].reason)
+        read = self._read_output if block.type == "module" else partial(read_resource_attribute, self.workspace)
+        objects = {instance.key: _defer(address, partial(read, block, instance), location) for instance in instances}
+        if "for_each" in block.attributes:
+            entries = {str(key): Entry(make_string(str(key), location), item) for key, item in objects.items()}
+            return Value(entries, location)
+        return Value([*objects.values()], location) if "count" in block.attributes else objects[None]
+
+    def _read_output(self, block: Block, instance: Instance, name: str, _location: Location) -> Value:
+        if directory := self.find_child_directory(block):
+            child = Module(self.workspace, directory, Call(self, block, instance))
+            self.workspace.reads.files.update(child.files.names)
+            output = child.files.blocks.get(("output", name))
+            if output and "value" in output.attributes:
+                value = evaluate(output.attributes["value"], child.scope)
+                return conceal(value) if _is_set_to(output, "sensitive", "true") else value
+        raise NotKnownError(f"module.{block.labels[0]}.{name} is known only when Terraform runs")
+
+
+def _defer(name: str, get_attribute: Callable[[str, Location], Value], location: Location) -> Value:
+    """Return an object whose attributes are evaluated on demand."""
+    return Value(Opaque(f"{name} is known only when Terraform runs", get_attribute=get_attribute), location)
+
+
+def _is_set_to(block: Block, attribute: str, literal: str) -> bool:
+    return attribute in block.attributes and block.attributes[attribute].text == literal

@@ -1,0 +1,99 @@
+"""Find the `helm_release` resources in a repository's Terraform configurations."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+
+from chartgen.discovery.deployment import Deployment, Discovery
+from chartgen.discovery.repository import Repository
+from chartgen.discovery.terraform.blocks import Instance, expand_instances, expand_nested_blocks
+from chartgen.discovery.terraform.configuration import Configuration
+from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.modules import Module
+from chartgen.discovery.terraform.releases import ARGUMENTS, Release, build_deployment, identify_chart
+from chartgen.discovery.terraform.scope import Scope
+from chartgen.discovery.terraform.set_layers import SET_ARGUMENTS
+from chartgen.discovery.terraform.syntax import Block
+from chartgen.discovery.terraform.value import Value, make_object, make_unknown
+from chartgen.discovery.terraform.workspace import Reads, Workspace
+from chartgen.findings import Finding
+
+# for each root module: module instances and releases together
+MAX_VISITS = 2000
+
+
+def read_deployments(repository: Repository) -> Discovery:
+    """Return the releases of HashiCorp's chart in every root module, which is a module that no other module calls."""
+    reader = _Reader(Configuration(repository))
+    callers = reader.configuration.find_callers()
+    for directory in sorted(callers):
+        if not callers[directory]:
+            reader.read_root(directory, callers)
+    return Discovery(tuple(reader.deployments), frozenset(reader.foreign_files), tuple(reader.configuration.findings))
+
+
+class _Reader:
+    def __init__(self, configuration: Configuration) -> None:
+        self.configuration = configuration
+        self.deployments: list[Deployment] = []
+        self.foreign_files: set[str] = set()
+
+    def read_root(self, directory: str, relevant_directories: Collection[str]) -> None:
+        """Read the releases of a root module and of the modules that it calls."""
+        visits = 0
+        for module in _walk_modules(Module(Workspace(self.configuration, directory), directory), relevant_directories):
+            visits += 1
+            for block in module.files.select("resource", "helm_release"):
+                module.workspace.start_release()
+                for instance in expand_instances(block, module.scope):
+                    visits += 1
+                    module.workspace.start_release()
+                    self.read_release(module, block, instance)
+            if visits > MAX_VISITS:
+                message = f"{directory} has more than {MAX_VISITS} module instances and releases; the rest were skipped"
+                self.configuration.findings.append(Finding("file-skipped", message, "unwise"))
+                return
+
+    def read_release(self, module: Module, block: Block, instance: Instance) -> None:
+        repository, workspace = self.configuration.repository, module.workspace
+        address = f"{module.prefix}helm_release.{block.labels[1]}{instance.suffix}"
+        release = Release(address, block.location, _evaluate_arguments(block, instance.scope), workspace.directory)
+        identity = identify_chart(repository, release)
+        if deployment := build_deployment(repository, release, identity):
+            files = workspace.reads.files.union(*(ancestor.files.names for ancestor in module.lineage))
+            findings = tuple(_report_missing_files(workspace.reads))
+            self.deployments.append(replace(deployment, files=frozenset(files), findings=findings))
+        elif identity.kind != "uncertain" and release.get_string("chart"):
+            self.foreign_files |= workspace.reads.files
+
+
+def _walk_modules(module: Module, relevant_directories: Collection[str]) -> Iterator[Module]:
+    yield module
+    for block in module.files.select("module"):
+        directory = module.find_child_directory(block)
+        if directory is not None and directory in relevant_directories:
+            module.workspace.start_release()
+            for child in module.instantiate_children(block, directory):
+                yield from _walk_modules(child, relevant_directories)
+
+
+def _evaluate_arguments(block: Block, scope: Scope) -> dict[str, Value]:
+    arguments = {name: evaluate(block.attributes[name], scope) for name in ARGUMENTS if name in block.attributes}
+    for name in SET_ARGUMENTS:
+        if assignments := [_evaluate_assignment(*nested) for nested in expand_nested_blocks(block, name, scope)]:
+            arguments[name] = Value(assignments, block.location)
+    return arguments
+
+
+def _evaluate_assignment(block: Block, instance: Instance) -> Value:
+    """Evaluate a block such as `set`. If the block may not exist, its value is unknown."""
+    fields = {name: evaluate(node, instance.scope) for name, node in block.attributes.items()}
+    if instance.reason and "value" in fields:
+        fields["value"] = make_unknown(instance.reason, fields["value"].location)
+    return make_object(fields, block.location)
+
+
+def _report_missing_files(reads: Reads) -> Iterator[Finding]:
+    """Warn about files that do not exist. They are no error, because they may be generated or kept out of git."""
+    for name, call in reads.missing.items():
+        hint = "relative paths start at the root module; use path.module for a file beside this one"
+        yield Finding("file-not-found", f"file not found: {name}", "unwise", spans=(call.to_span(),), hint=hint)

@@ -1,0 +1,102 @@
+"""Turn the evaluated arguments of a `helm_release` into a deployment."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from chartgen.discovery import charts
+from chartgen.discovery.charts import ChartIdentity
+from chartgen.discovery.deployment import Deployment, Layer
+from chartgen.discovery.repository import Repository
+from chartgen.discovery.terraform.set_layers import SENSITIVE_ARGUMENTS, SET_ARGUMENTS, build_set_layer
+from chartgen.discovery.terraform.text import Location, Text
+from chartgen.discovery.terraform.value import Opaque, Value, conceal
+from chartgen.discovery.terraform.values_layers import build_values_layer
+
+ARGUMENTS = ("name", "namespace", "repository", "chart", "version", "values", *SET_ARGUMENTS)
+
+
+@dataclass(frozen=True)
+class Release:
+    """One instance of a `helm_release`. Blocks such as `set` are lists of objects, as in provider 3."""
+
+    address: str
+    location: Location
+    arguments: Mapping[str, Value]
+    # where relative chart paths start
+    directory: str
+
+    def get_string(self, argument: str) -> str | None:
+        """Return an argument, or None if it is unknown, omitted or blank."""
+        value = self.arguments.get(argument)
+        if value is None or value.reason or not isinstance(value.data, Text | int | float):
+            return None
+        return value.as_string() or None
+
+    def get_items(self, argument: str) -> list[Value]:
+        """Return the items of a list argument, without nulls."""
+        value = self.arguments.get(argument)
+        if value is None:
+            return []
+        items = value.as_partial_list() if isinstance(value.data, list | Opaque) else [value]
+        return [item for item in items if item.data is not None]
+
+
+def identify_chart(repository: Repository, release: Release) -> ChartIdentity:
+    """Return whose chart a release installs."""
+    chart, source = release.get_string("chart"), release.get_string("repository")
+    if chart is None:
+        return ChartIdentity("uncertain" if re.search("consul|hashicorp", f"{release.address} {source}") else "other")
+    if source is not None and not source.startswith((".", "/")):
+        return charts.identify_remote_chart(chart, source)
+    path = f"{source}/{chart}" if source else chart
+    is_source_unknown = "repository" in release.arguments and release.arguments["repository"].reason
+    directory = None if is_source_unknown else repository.resolve(release.directory, path)
+    if directory and (identity := charts.identify_local_chart(repository, directory)):
+        return identity
+    if re.search(r"(?:^|/)consul-helm/?$", path) and "://" not in path:
+        # a clone of the chart's former repository, which is not checked in
+        return ChartIdentity("uncertain")
+    return charts.identify_remote_chart(path)
+
+
+def build_deployment(repository: Repository, release: Release, identity: ChartIdentity) -> Deployment | None:
+    """Return the deployment of a release, or None if the release does not install HashiCorp's chart."""
+    if identity.kind in ("other", "compiled"):
+        return None
+    layers = _build_layers(repository, release)
+    if not charts.is_consul_release(repository, identity, layers):
+        return None
+    version, version_span = identity.version, identity.version_span
+    if version is None and (version := charts.normalize_version(release.get_string("version"))):
+        version_span = release.arguments["version"].location.to_span()
+    return Deployment(
+        "terraform",
+        release.address,
+        release.location.to_span(),
+        layers,
+        chart_version=version,
+        chart_version_span=version_span,
+        release=release.get_string("name"),
+        namespace=release.get_string("namespace"),
+    )
+
+
+def _build_layers(repository: Repository, release: Release) -> tuple[Layer, ...]:
+    # secrets are concealed before any span is made, because a span holds its whole line
+    assignments = [
+        (argument, _conceal_assignment(item) if argument in SENSITIVE_ARGUMENTS else item)
+        for argument in SET_ARGUMENTS
+        for item in release.get_items(argument)
+    ]
+    return (
+        *(build_values_layer(repository, item) for item in release.get_items("values")),
+        *(build_set_layer(argument, item) for argument, item in assignments),
+    )
+
+
+def _conceal_assignment(assignment: Value) -> Value:
+    if not isinstance(assignment.data, dict) or "value" not in assignment.data:
+        return assignment
+    entry = assignment.data["value"]
+    return Value({**assignment.data, "value": entry._replace(value=conceal(entry.value))}, assignment.location)

@@ -1,0 +1,46 @@
+"""The attributes of resources and data sources that follow from the configuration alone."""
+
+from chartgen.discovery.terraform.blocks import Instance
+from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.syntax import Block
+from chartgen.discovery.terraform.text import Location
+from chartgen.discovery.terraform.value import NotKnownError, Opaque, Value, make_object
+from chartgen.discovery.terraform.workspace import Workspace
+
+# by resource type: the arguments that the provider returns unchanged
+_UNCHANGED_ARGUMENTS = {"helm_release": ("name", "namespace", "version"), "local_file": ("content", "filename")}
+
+
+def read_resource_attribute(
+    workspace: Workspace, block: Block, instance: Instance, name: str, location: Location
+) -> Value:
+    """Return an attribute of a resource or data source. Raise `NotKnownError` if only its provider knows it."""
+    resource_type = block.labels[0]
+    address = ".".join(("data", *block.labels) if block.type == "data" else block.labels)
+    reason = f"{address}.{name} is known only when Terraform runs"
+
+    def read_argument(owner: Block, argument: str) -> Value:
+        value = evaluate(owner.attributes[argument], instance.scope) if argument in owner.attributes else None
+        if value is None or value.data is None:
+            raise NotKnownError(reason)
+        return value
+
+    if (block.type, resource_type, name) == ("data", "local_file", "content"):
+        return workspace.read_file(block.location, read_argument(block, "filename"))
+    if (resource_type, name) == ("template_file", "rendered"):
+        names = read_argument(block, "vars") if "vars" in block.attributes else make_object({}, location)
+        return workspace.render_template(read_argument(block, "template"), _convert_to_strings(names))
+    if name in _UNCHANGED_ARGUMENTS.get(resource_type, ()):
+        return read_argument(block, name)
+    if resource_type.startswith("kubernetes_") and (metadata := next(block.select("metadata"), None)):
+        if name == "id" and resource_type.removesuffix("_v1") == "kubernetes_namespace":
+            return read_argument(metadata, "name")
+        if name == "metadata":
+            fields = Opaque(reason, get_attribute=lambda argument, _: read_argument(metadata, argument))
+            return Value([Value(fields, location)], location)
+    raise NotKnownError(reason)
+
+
+def _convert_to_strings(names: Value) -> Value:
+    """Convert the `vars` of a `template_file`, which is a map of strings."""
+    return names if names.reason else names.map_children(lambda item: Value(item.as_text(), item.location))

@@ -1,0 +1,66 @@
+"""The names and functions that an expression can use, and the limits on its evaluation."""
+
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from typing import TypeAlias
+
+from chartgen.discovery.terraform.syntax import Node
+from chartgen.discovery.terraform.text import Location
+from chartgen.discovery.terraform.value import Entry, NotKnownError, Value
+
+MAX_STEPS = 100_000
+# this also ends circular references, well before Python's own recursion limit
+MAX_NESTING = 60
+
+# takes the location of the call, followed by the arguments
+Function: TypeAlias = Callable[..., Value]
+
+
+@dataclass
+class Budget:
+    """The work that is left for evaluating one release."""
+
+    steps: int = MAX_STEPS
+    nesting: int = 0
+
+    def renew(self) -> None:
+        self.steps = MAX_STEPS
+
+    def spend(self, steps: int = 1) -> None:
+        """Raise `NotKnownError` if the budget is used up."""
+        self.steps -= steps
+        if self.steps < 0:
+            raise NotKnownError("the configuration takes too many steps to evaluate")
+
+    @contextmanager
+    def descend(self) -> Iterator[None]:
+        """Spend one step, and one level of nesting for the duration of the block."""
+        self.spend()
+        if self.nesting >= MAX_NESTING:
+            raise NotKnownError("the expression is circular or nested too deeply")
+        self.nesting += 1
+        try:
+            yield
+        finally:
+            self.nesting -= 1
+
+
+@dataclass(frozen=True)
+class Scope:
+    """The context of an expression. `resolve` evaluates the names that are not in `names`."""
+
+    resolve: Callable[[str, Location], Value]
+    functions: Mapping[str, Function]
+    budget: Budget
+    names: Mapping[str, Value] = field(default_factory=dict)
+
+    def bind(self, names: Mapping[str, Value]) -> "Scope":
+        """Return a scope with additional names."""
+        return replace(self, names={**self.names, **names})
+
+    def bind_loop(self, header: Node, entry: Entry) -> "Scope":
+        """Return the scope for one iteration of `for value in` or `for key, value in`."""
+        self.budget.spend()
+        names = [identifier.text for identifier in header.select("identifier")]
+        return self.bind(dict(zip(reversed(names), reversed(entry), strict=False)))

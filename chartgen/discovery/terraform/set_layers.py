@@ -1,0 +1,84 @@
+"""Layers from a release's `set`, `set_list`, `set_sensitive` and `set_wo`."""
+
+import re
+from collections.abc import Mapping
+
+from chartgen.discovery.deployment import Layer
+from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer
+from chartgen.discovery.segments import Segment
+from chartgen.discovery.terraform.text import Text
+from chartgen.discovery.terraform.value import NotKnownError, Value
+
+# from lowest to highest precedence; the provider removed `set_string` in 2020
+SET_ARGUMENTS = ("set", "set_list", "set_sensitive", "set_wo", "set_string")
+SENSITIVE_ARGUMENTS = ("set_sensitive", "set_wo")
+
+# the complete keys before the last dot of an assignment's name
+_PARENT_KEYS = re.compile(r"((?:\\.|[^\\])+)\.", re.DOTALL)
+
+
+def build_set_layer(argument: str, assignment: Value) -> Layer:
+    """Parse one object or block with `name`, `value` and `type`, as the provider does: without escaping anything."""
+    try:
+        fields = {name: entry.value for name, entry in assignment.as_map().items() if entry.value.data is not None}
+        if "name" not in fields:
+            raise NotKnownError("the assignment has no name")
+        return _parse_assignment(argument, fields)
+    except NotKnownError as error:
+        return build_unknown_layer(assignment.location.to_span(), str(error))
+
+
+def _parse_assignment(argument: str, fields: Mapping[str, Value]) -> Layer:
+    name, kind = fields["name"], fields.get("type")
+    if name.reason:
+        return _parse_partial_name(name)
+    key = _to_segment(name)
+    if "value" not in fields:
+        return parse_assignment_layer(key, Segment(None, key.span, "the value is null"))
+    if kind and kind.reason:
+        return parse_assignment_layer(key, Segment(None, kind.location.to_span(), kind.reason))
+    if kind and kind.as_string() == "literal":
+        raise NotKnownError('chartgen does not evaluate type = "literal"')
+    value = _join_items(fields["value"]) if argument == "set_list" else _to_segment(fields["value"])
+    is_string = argument == "set_string" or (kind is not None and kind.as_string() == "string")
+    layer = parse_assignment_layer(key, value, "set-string" if is_string else "set")
+    return _locate_items(layer, fields["value"]) if argument == "set_list" else layer
+
+
+def _parse_partial_name(name: Value) -> Layer:
+    """Parse a name such as `global.extraLabels.${unknown}`, which can only set something below its known keys."""
+    text = name.as_text()
+    known = next(index for index, piece in enumerate(text.pieces) if piece.reason or piece.guards)
+    span = name.location.to_span()
+    if match := _PARENT_KEYS.match(Text(text.pieces[:known]).string):
+        return parse_assignment_layer(Segment(match[1], span), Segment(None, span, name.reason))
+    return build_unknown_layer(span, name.reason)
+
+
+def _to_segment(value: Value) -> Segment:
+    return Segment(None if value.reason else value.as_string(), value.location.to_span(), value.reason)
+
+
+def _join_items(items: Value) -> Segment:
+    """Return a list in Helm's syntax, `{a,b}`."""
+    try:
+        strings = [item.as_string() for item in items.as_list()]
+        if "" in strings:
+            raise NotKnownError("only some versions of the Helm provider keep an empty item")
+    except NotKnownError as error:
+        return Segment(None, items.location.to_span(), str(error))
+    return Segment(f"{{{','.join(strings)}}}", items.location.to_span())
+
+
+def _locate_items(layer: Layer, items: Value) -> Layer:
+    """Locate each item of a `set_list` where it is written, unless a comma has split an item in two."""
+    spans = {
+        (*path, index): item.location.to_span()
+        for path, value in layer.source.edits
+        if isinstance(value, list) and len(value) == len(items.children)
+        for index, item in enumerate(items.children)
+    }
+    source = layer.source
+    return layer._replace(
+        source=source._replace(spans={**source.spans, **spans}, value_spans={**source.value_spans, **spans})
+    )

@@ -1,0 +1,137 @@
+"""One run of Terraform in a root module: its working directory, variables files, and functions that read files."""
+
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass, field
+from functools import cached_property
+from pathlib import Path
+
+from chartgen.discovery.terraform import encoding
+from chartgen.discovery.terraform.configuration import Configuration
+from chartgen.discovery.terraform.expressions import evaluate
+from chartgen.discovery.terraform.functions import FUNCTIONS
+from chartgen.discovery.terraform.scope import Budget, Function, Scope
+from chartgen.discovery.terraform.syntax import HclSyntaxError, parse_template
+from chartgen.discovery.terraform.templates import render_template_file
+from chartgen.discovery.terraform.text import Document, Location
+from chartgen.discovery.terraform.value import NotKnownError, Value, find_whole_file, make_string
+
+
+@dataclass
+class Reads:
+    """The files that an evaluation read, and the calls that named a file that does not exist."""
+
+    files: set[str] = field(default_factory=set)
+    missing: dict[str, Location] = field(default_factory=dict)
+
+    def update(self, other: "Reads") -> None:
+        self.files |= other.files
+        self.missing |= other.missing
+
+
+class Workspace:
+    """The state that all modules below one root module share. Relative paths start at `directory`."""
+
+    def __init__(self, configuration: Configuration, directory: str) -> None:
+        self.configuration, self.directory = configuration, directory
+        self.budget, self.reads = Budget(), Reads()
+        self._results: dict[Hashable, tuple[Value, Reads]] = {}
+        functions: dict[str, Function] = {
+            **FUNCTIONS,
+            "abspath": self._make_absolute,
+            "file": self.read_file,
+            "fileexists": self._check_file_exists,
+            "templatefile": lambda call, path, names: self.render_template(self.read_file(call, path), names),
+        }
+        # the scope of an expression that cannot refer to a module's names
+        self.scope = Scope(_reject_name, functions, self.budget)
+
+    def start_release(self) -> None:
+        """Renew the budget, and forget which files the previous release read."""
+        self.budget.renew()
+        self.reads = Reads()
+
+    def evaluate_once(self, key: Hashable, compute: Callable[[], Value]) -> Value:
+        """Return a cached value. Its files count as read each time."""
+        if key not in self._results:
+            outer, self.reads = self.reads, Reads()
+            try:
+                self._results[key] = (compute(), self.reads)
+            finally:
+                self.reads = outer
+        value, reads = self._results[key]
+        self.reads.update(reads)
+        return value
+
+    @cached_property
+    def variables_files(self) -> list[str]:
+        """The variables files that Terraform loads by itself, from highest to lowest precedence."""
+        names = self.configuration.repository.list_directory(self.directory)
+        standard = [name for name in names if Path(name).name in ("terraform.tfvars", "terraform.tfvars.json")]
+        automatic = [name for name in names if name.endswith((".auto.tfvars", ".auto.tfvars.json"))]
+        return [*standard, *automatic][::-1]
+
+    def find_assignment(self, variable: str) -> Value | None:
+        """Return the value that the variables files give a variable, if any."""
+        for name in self.variables_files:
+            self.reads.files.add(name)
+            if name.endswith(".json") and (document := self.configuration.read_document(name)):
+                text = _make_file_value(document)
+                if entry := encoding.decode(text.location, text).as_map().get(variable):
+                    return entry.value
+            elif (file := self.configuration.parse(name)) is None:
+                raise NotKnownError(f"{name} cannot be read")
+            elif variable in file.attributes:
+                return evaluate(file.attributes[variable], self.scope)
+        return None
+
+    def read_file(self, call: Location, path: Value) -> Value:
+        """Evaluate `file(path)`."""
+        name = self._resolve_path(path)
+        if not self.configuration.repository.is_file(name):
+            self.reads.missing[name] = call
+            raise NotKnownError(f"{name} does not exist")
+        if (document := self.configuration.read_document(name)) is None:
+            raise NotKnownError(f"{name} cannot be read as text")
+        self.reads.files.add(name)
+        return _make_file_value(document)
+
+    def render_template(self, template: Value, names: Value) -> Value:
+        """Render the text of a file as a template with the variables in the map `names`."""
+        template.as_string()
+        if (document := find_whole_file(template)) is None:
+            raise NotKnownError("chartgen only renders templates that are files")
+        try:
+            node = parse_template(document)
+        except HclSyntaxError:
+            raise NotKnownError(f"{document.name} is not a valid template") from None
+
+        def resolve(name: str, location: Location) -> Value:
+            entry = names.as_map().get(name)
+            return entry.value if entry else _reject_name(name, location)
+
+        self.budget.spend(len(document.text) // 100)
+        return render_template_file(node, Scope(resolve, self.scope.functions, self.budget), evaluate)
+
+    def _check_file_exists(self, call: Location, path: Value) -> Value:
+        name = self._resolve_path(path)
+        if not self.configuration.repository.is_file(name):
+            raise NotKnownError(f"{name} is not in the repository, but may exist when Terraform runs")
+        return Value(True, call)
+
+    def _make_absolute(self, _call: Location, path: Value) -> Value:
+        return make_string(Path(self._resolve_path(path)).absolute().as_posix(), path.location)
+
+    def _resolve_path(self, path: Value) -> str:
+        is_in_home = path.as_string().startswith("~")
+        name = None if is_in_home else self.configuration.repository.resolve(self.directory, path.as_string())
+        if name is None:
+            raise NotKnownError("the file is outside the repository")
+        return name
+
+
+def _make_file_value(document: Document) -> Value:
+    return make_string(document.text, Location(document, 0, len(document.text)))
+
+
+def _reject_name(name: str, _location: Location) -> Value:
+    raise NotKnownError(f"{name} is not defined")
