@@ -11,7 +11,7 @@ from chartgen import rules
 from chartgen.compiler.official import keys
 from chartgen.findings import Finding, Hint, KeyPath
 from chartgen.findings.hints import REMOVED, Edit, combine_hints, remove, set_to, set_to_choice
-from chartgen.schema import chart_versions
+from chartgen.schema import chart_versions, nodes
 from chartgen.schema.chart_pin import ChartPin
 from chartgen.values import tree
 
@@ -79,7 +79,9 @@ def _is_about_input(finding: Finding) -> bool:
 
 def _is_about_structure(finding: Finding) -> bool:
     """Return whether a finding is about the chart's keys and types. Agent options depend on the Consul version."""
-    is_structural = finding.about in ("key", "type", "entry") or finding.code in _STRUCTURE_CODES
+    # booleans that also accept "-" are enums in the schema
+    is_boolean = finding.code == "bad-enum" and True in nodes.get_keywords(finding.path).get("enum", ())
+    is_structural = is_boolean or finding.about in ("key", "type", "entry") or finding.code in _STRUCTURE_CODES
     return is_structural and "extraConfig" not in finding.path[:-1]
 
 

@@ -20,6 +20,7 @@ from tests.support.pinned import check_values
         ("0.49.8", "controller: true", "controller has the wrong type"),
         ("0.49.8", "server: {replicas: many}", "server.replicas has the wrong type"),
         ("1.6.3", "server: {tolerations: [{operator: Exists}]}", "server.tolerations must be a string in chart 1.6.3"),
+        ("1.4.3", "client: {enabled: 'no'}", "client.enabled has an invalid value"),
         ("2.1.1", "pods: {}", "the official chart ignores pods"),
         (
             "0.40.0",
