@@ -1,6 +1,7 @@
 """The variables and functions available to templates."""
 
 import hashlib
+import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
@@ -102,7 +103,7 @@ def build_context(
         # renders a shell script for a container's command
         "script": render_once,
         "chart": components.load_chart_metadata(),
-        "control_plane_version": consul_versions.get_current_version().control_plane,
+        "control_plane_version": _get_control_plane_version,
         "consul_at_least": consul_versions.is_at_least,
         "kube_at_least": lambda minor: kube_version is None or kube_version >= (1, minor),
         "merge": _merge_maps,
@@ -129,6 +130,14 @@ def _parse_image_tag(image: str) -> str:
     """Return an image's tag, without the digest; "" if there is none."""
     parts = image_name.parse_reference(image)
     return parts.tag if parts is not None else image.partition(":")[2].partition(":")[0]
+
+
+def _get_control_plane_version(image: object) -> str:
+    """Return the version in an image's tag if it is a patch release of the target version, else the default version."""
+    default = consul_versions.get_current_version().control_plane
+    minor = re.escape(default.rpartition(".")[0])
+    tag = re.fullmatch(rf"({minor}\.\d+)(-.*)?", _parse_image_tag(str(image)))
+    return tag[1] if tag else default
 
 
 def _reject_value(message: str, text: str) -> None:
