@@ -87,8 +87,8 @@ def _parse_embedded_document(
     try:
         parsed = _parse_document(document, format_name)
     except Rejected as rejected:
-        if "{{" in original and format_name == "yaml":
-            # there is a separate rule for templates whose result is not YAML
+        if "{{" in original and format_name == "yaml" and placeholders.try_replace_name_actions(original) is None:
+            # a rule reports invalid YAML from templates that do more than insert names
             return None
         findings = []
         for finding in rejected.diagnostics:
