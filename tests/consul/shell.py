@@ -4,9 +4,11 @@ import os
 import re
 import subprocess
 import sys
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
+from tests.cluster import programs
+from tests.support.consul_cluster import Cluster
 from tests.support.paths import ROOT
 
 PLACE = "--release main --namespace mesh"
@@ -20,25 +22,24 @@ KV = f'{SERVER} env CONSUL_HTTP_TOKEN="{TOKEN}" consul kv'
 class Shell:
     """A shell in a directory with values.yaml. Variables and functions persist between steps."""
 
-    def __init__(
-        self,
-        folder: Path,
-        commands: Mapping[str, str],
-        bash: Sequence[str] = ("bash",),
-        environment: Mapping[str, str] = {},
-    ) -> None:
-        """`commands` maps command names to scripts."""
-        programs = folder / "bin"
-        programs.mkdir()
+    def __init__(self, folder: Path, commands: Mapping[str, str], environment: Mapping[str, str]) -> None:
+        """`commands` maps command names to scripts. `environment` is the shell's whole environment."""
+        bin_directory = folder / "bin"
+        bin_directory.mkdir()
         chartgen = f'PYTHONPATH={ROOT} exec {sys.executable} -m chartgen "$@"'
         for name, script in {**commands, "chartgen": chartgen}.items():
-            (programs / name).write_text(f"#!/bin/sh\n{script}\n")
-            (programs / name).chmod(0o755)
+            (bin_directory / name).write_text(f"#!/bin/sh\n{script}\n")
+            (bin_directory / name).chmod(0o755)
         self._bash = subprocess.Popen(
-            bash, cwd=folder, env={**os.environ, **environment}, text=True,
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-        )  # fmt: skip
-        self.run(f"PATH={programs}:$PATH")
+            ["bash"],
+            cwd=folder,
+            env=environment,
+            text=True,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+        )
+        self.run(f"PATH={bin_directory}:$PATH")
         self.run("set -e")
 
     def run(self, commands: str) -> str:
@@ -79,3 +80,14 @@ class Shell:
 
     def close(self) -> None:
         self._bash.communicate()
+
+
+def open_shell(folder: Path, cluster: Cluster) -> Shell:
+    """Open a shell for the test cluster, in which `kubectl exec` reaches the simulated kubelet."""
+    kubectl = programs.ensure_program(programs.kubectl(), "kubectl")
+    own = f"PYTHONPATH={ROOT} exec {sys.executable} -m tests.consul.kubectl"
+    commands = {
+        "helm": f'exec {cluster.helm.program} "$@"',
+        "kubectl": f'[ "$1" = exec ] || exec {kubectl} "$@"\n{own} "$@"',
+    }
+    return Shell(folder, commands, {**os.environ, **cluster.helm.environment})

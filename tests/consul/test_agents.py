@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from tests.consul.shell import Shell
+from tests.consul.shell import open_shell
 from tests.support.consul_cluster import Cluster
 from tests.support.paths import ROOT
 
@@ -24,7 +24,7 @@ def find_block(kind: str, word: str) -> str:
 def test_agents_join_the_servers_of_another_release(cluster: Cluster, tmp_path: Path) -> None:
     (tmp_path / "examples").symlink_to(ROOT / "examples")
     (tmp_path / "values.yaml").write_text(SERVERS)
-    shell = Shell(cluster, tmp_path)
+    shell = open_shell(tmp_path, cluster)
     shell.run("chartgen build -f values.yaml")
     shell.run("helm install consul charts/consul-0.1.0.tgz --namespace consul --create-namespace --wait")
 

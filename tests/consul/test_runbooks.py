@@ -10,8 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.cluster import programs
-from tests.consul.shell import KV, SERVER, TOKEN, Shell
+from tests.consul.shell import KV, SERVER, TOKEN, Shell, open_shell
 from tests.support.consul_cluster import Cluster
 from tests.support.paths import ROOT
 
@@ -41,16 +40,6 @@ global:
 server: {replicas: 3, storage: 1Gi, storageClass: disks}
 """
 PLAIN = "server: {replicas: 3, storage: 1Gi, storageClass: disks}\n"
-
-
-def open_shell(folder: Path, cluster: Cluster) -> Shell:
-    kubectl = programs.ensure_program(programs.kubectl(), "kubectl")
-    own = f"PYTHONPATH={ROOT} exec {sys.executable} -m tests.consul.kubectl"
-    commands = {
-        "helm": f'exec {cluster.helm.program} "$@"',
-        "kubectl": f'[ "$1" = exec ] || exec {kubectl} "$@"\n{own} "$@"',
-    }
-    return Shell(folder, commands, environment=cluster.helm.environment)
 
 
 @pytest.fixture(scope="module")

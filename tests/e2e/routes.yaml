@@ -1,4 +1,4 @@
-# What an installation with ACLs needs for the calls of mesh.yaml, and a route that 2.1 stores in another version.
+# The intention that mesh.yaml needs with ACLs, and a route whose storage version changes in Consul 2.1.
 apiVersion: consul.hashicorp.com/v1alpha1
 kind: ServiceIntentions
 metadata: {name: prices}

@@ -1,4 +1,4 @@
-# Two services of a mesh: `orders` asks `prices` four times a second, and prints a line for each call.
+# Two mesh services: `orders` calls `prices` four times a second, and logs a line for each call.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: prices}
@@ -31,8 +31,8 @@ spec:
       serviceAccountName: prices
       containers:
       - name: prices
-        image: loopback/shell
-        command: [python3, -m, http.server, "8080", --bind, 127.0.0.1, --directory, /consul]
+        image: python:3.13-alpine
+        command: [python3, -m, http.server, "8080", --bind, 127.0.0.1, --directory, /tmp]
         ports: [{containerPort: 8080}]
 ---
 apiVersion: apps/v1
@@ -52,7 +52,7 @@ spec:
       serviceAccountName: orders
       containers:
       - name: orders
-        image: loopback/shell
+        image: python:3.13-alpine
         ports: [{containerPort: 8080}]
         command:
         - python3
@@ -60,9 +60,9 @@ spec:
         - |
           import http.client, signal, sys, time
 
-          # the first process of a container gets no signal that it does not ask for
+          # PID 1 ignores signals that have no handler
           signal.signal(signal.SIGTERM, lambda *_: sys.exit())
-          begun = False
+          started = False
           while True:
               start = time.time()
               try:
@@ -71,8 +71,8 @@ spec:
                   result = connection.getresponse().status
               except Exception as error:
                   result = type(error).__name__
-              # the proxy starts at the same time
-              begun = begun or result == 200
-              if begun:
+              # ignore failures until the sidecar proxy has started
+              started = started or result == 200
+              if started:
                   print(time.strftime("%H:%M:%S"), result, f"{time.time() - start:.2f}", flush=True)
               time.sleep(0.25)

@@ -1,0 +1,1 @@
+"""End-to-end tests against a disposable cluster with real pods. CI does not run them."""
