@@ -9,11 +9,12 @@ INSTALL := PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.txt $
 PYTEST := $(BIN)/pytest --hypothesis-profile=ci -n auto --dist worksteal
 # without cached bytecode, every worker and subprocess compiles the tests and their helpers again
 unexport PYTHONDONTWRITEBYTECODE
+OFFICIAL_CHARTS := $(or $(CHARTGEN_OFFICIAL_CHARTS),$(or $(XDG_CACHE_HOME),$(HOME)/.cache)/chartgen-official-charts)
 WORKBENCH := tests/editors/vscode
 # the tests with a cluster that CI runs
 CORE := lifecycle releases custom_resources refused patched own_objects pods restricted existing_definitions clusters autoscaling monitoring argocd whole_way
 
-.PHONY: official chart docs test test-all test-without-go go-programs test-browser test-editors test-vscode test-workbench test-registry test-cluster test-cluster-whole test-consul lint generate cases lock bench clean
+.PHONY: official official-charts test-e2e chart docs test test-all test-without-go go-programs test-browser test-editors test-vscode test-workbench test-registry test-cluster test-cluster-whole test-consul lint generate cases lock bench clean
 
 chart: $(VENV)/.installed
 	$(BIN)/chartgen build -f examples/quickstart.yaml --name consul-quickstart
@@ -69,13 +70,13 @@ test-registry: $(VENV)/.installed-test
 
 # the newest Kubernetes and Helm: needs Go
 test-cluster: go-programs
-	$(BIN)/pytest -n 2 tests/journeys/test_cluster.py $(addprefix tests/cluster/test_,$(addsuffix .py,$(CORE)))
+	$(BIN)/pytest -n 2 -rs tests/journeys/test_cluster.py $(addprefix tests/cluster/test_,$(addsuffix .py,$(CORE)))
 
 # the oldest supported releases, too, and all tests with a cluster (two hours): before a release
 test-cluster-whole: export CHARTGEN_WHOLE_CLUSTER = 1
 test-cluster-whole: $(VENV)/.installed-test
 	$(BIN)/python -m tests.cluster build
-	$(BIN)/pytest -n 2 tests/cluster tests/journeys/test_cluster.py
+	$(BIN)/pytest -n 2 -rs tests/cluster tests/journeys/test_cluster.py
 
 # servers of Consul that run, in a network of their own: needs Linux, root, ip, curl, jq and Go, which builds Consul once (ten
 # minutes on two cores)
@@ -83,13 +84,25 @@ test-consul: $(VENV)/.installed-test
 	$(BIN)/python -m tests.cluster build --consul
 	unshare --net --mount --pid --fork --kill-child --mount-proc $(BIN)/pytest tests/consul
 
+# A real mesh in the disposable cluster that CHARTGEN_E2E_CONTEXT names. CI does not run this.
+test-e2e: $(VENV)/.installed-test
+	$(if $(CHARTGEN_E2E_CONTEXT),,$(error set CHARTGEN_E2E_CONTEXT to the kubeconfig context of a disposable cluster))
+	$(BIN)/pytest --exitfirst tests/e2e
+
 lint: $(VENV)/.installed-test
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
 	$(BIN)/mypy
 
-# what is different between official charts (folders or archives) and chartgen, also for some files:
-# `make official CHART=consul-2.2.0.tgz VALUES=values.yaml`; ALL=1 prints all rows
+# Download the official charts that the adoption tests, `make official` and `make bench` use. Needs `helm`.
+official-charts:
+	mkdir -p "$(OFFICIAL_CHARTS)"
+	for version in 1.8.16 2.0.3; do \
+	  helm pull consul --repo https://helm.releases.hashicorp.com --version $$version --destination "$(OFFICIAL_CHARTS)" || exit; \
+	done
+
+# Compare the downloaded official charts with chartgen. CHART selects versions or paths, VALUES adds values files,
+# and ALL=1 prints all rows: `make official CHART=2.0.3 VALUES=values.yaml`
 official: $(VENV)/.installed-test
 	@$(BIN)/python -m tools.official $(CHART) $(addprefix --values ,$(VALUES)) $(if $(ALL),--all)
 
@@ -109,9 +122,10 @@ lock: | $(VENV)/bin/python
 	  --no-emit-index-url --no-emit-find-links --no-annotate --quiet \
 	  --custom-compile-command "make lock" --output-file constraints.txt
 
-# the figures of docs/reference/performance.md, on a machine without other work: needs `helm`
+# Measure the figures of docs/reference/performance.md. Needs `helm`, an official chart and an idle machine.
+# QUICK=1 measures only the three time budgets.
 bench: $(VENV)/.installed-test
-	$(BIN)/python benchmarks/measure.py
+	$(BIN)/python -m benchmarks.measure $(if $(QUICK),--quick)
 
 $(VENV)/bin/python:
 	$(PYTHON) -m venv $(VENV)

@@ -1,9 +1,7 @@
-"""Scores chartgen against observed objects of the official chart, with the images of the release that was observed.
+"""Score chartgen against recorded objects of the official chart: `.ci/conformance.py RECORDINGS [OPTION]...`.
 
-    .ci/conformance.py FOLDER [OPTION]...
-
-FOLDER has the observations and `score.py`, whose options this takes. A chart gets newer patch releases than the observed one.
-Differences on purpose that docs/reference/deviations.md lists count as equal.
+RECORDINGS is a directory with the objects and `score.py`, which receives the options. The intentional differences in
+docs/reference/deviations.md count as equal.
 """
 
 import gc
@@ -12,13 +10,13 @@ import re
 import sys
 from pathlib import Path
 
-# as in the program; by default, each worker keeps rescanning the expected objects
+# as in chartgen itself: by default, each worker keeps rescanning the expected objects
 gc.set_threshold(200_000)
 
 HERE = Path(__file__).resolve().parent
-# of Consul, and of its control plane and dataplane
-OBSERVED = {"1.21": ("1.21.5", "1.8.16"), "2.0": ("2.0.3", "2.0.3"), "2.1": ("2.1.0", "2.1.0")}
-ON_PURPOSE = re.compile(
+# the recorded version of Consul, and of the control plane and dataplane; chartgen defaults to newer patch releases
+RECORDED_VERSIONS = {"1.21": ("1.21.5", "1.8.16"), "2.0": ("2.0.3", "2.0.3"), "2.1": ("2.1.0", "2.1.0")}
+DEVIATIONS = re.compile(
     r"ports\[name=https?\]\.hostPort$"  # the HTTP API of exposed servers
     r"|^spec\.hostPorts"  # the same in their PodSecurityPolicy
     r"|/auto-join-port$"
@@ -26,36 +24,41 @@ ON_PURPOSE = re.compile(
 )
 
 
+def format_images(consul):
+    """Return the images that a Consul version was recorded with, by their key under `global`."""
+    version, control_plane = RECORDED_VERSIONS[consul]
+    return {
+        "image": f"hashicorp/consul:{version}",
+        "imageK8S": f"hashicorp/consul-k8s-control-plane:{control_plane}",
+        "imageConsulDataplane": f"hashicorp/consul-dataplane:{control_plane}",
+    }
+
+
 def render(case):
-    """Compiles a case as `score.py` does, with the observed images as defaults."""
+    """Compile a case as `score.py` does, with the recorded images as defaults."""
     import score
 
     from chartgen import schema
     from chartgen.schema import consul_versions
 
     name = os.environ["CONSUL_RELEASE"]
-    known = consul_versions.load_supported_versions()
-    version, others = OBSERVED[name]
-    if (known[name].version, known[name].control_plane) != (version, others):
-        known[name] = known[name]._replace(version=version, control_plane=others)
-        images = {
-            "image": f"hashicorp/consul:{version}",
-            "imageK8S": f"hashicorp/consul-k8s-control-plane:{others}",
-            "imageConsulDataplane": f"hashicorp/consul-dataplane:{others}",
-        }
+    supported = consul_versions.load_supported_versions()
+    version, control_plane = RECORDED_VERSIONS[name]
+    if (supported[name].version, supported[name].control_plane) != (version, control_plane):
+        supported[name] = supported[name]._replace(version=version, control_plane=control_plane)
         with consul_versions.use_consul_version(name):
-            schema.load_defaults()["global"].update(images)
+            schema.load_defaults()["global"].update(format_images(name))
     return score.render(case)
 
 
-def without_deviations(results):
-    """The results, with objects that differ only on purpose counted as equal."""
+def ignore_deviations(results):
+    """Yield the results, counting objects with only intentional differences as equal."""
     for result in results:
         kept = []
         for key, template, differences in result.diffs:
-            others = [each for each in differences if not ON_PURPOSE.search(each.path)]
-            if others:
-                kept.append((key, template, others))
+            unintended = [difference for difference in differences if not DEVIATIONS.search(difference.path)]
+            if unintended:
+                kept.append((key, template, unintended))
             else:
                 result.equal += 1
                 result.per_template[(template, "equal")] += 1
@@ -64,15 +67,15 @@ def without_deviations(results):
 
 
 def main():
-    folder = sys.argv.pop(1)
+    recordings = sys.argv.pop(1)
     # the workers import both modules
-    os.environ["PYTHONPATH"] = os.pathsep.join([str(HERE), folder, os.environ.get("PYTHONPATH", "")])
-    sys.path.insert(0, folder)
+    os.environ["PYTHONPATH"] = os.pathsep.join([str(HERE), recordings, os.environ.get("PYTHONPATH", "")])
+    sys.path.insert(0, recordings)
     import compare
     import score
 
     compare_all = compare.compare_all
-    compare.compare_all = lambda cases, kind, _, *rest: without_deviations(
+    compare.compare_all = lambda cases, kind, _, *rest: ignore_deviations(
         compare_all(cases, kind, "conformance:render", *rest)
     )
     score.main()

@@ -1,157 +1,205 @@
-"""Measures chartgen against `helm template`: `make bench`, with `helm` in PATH and no other work on the machine.
+"""Measure chartgen against `helm template` of the official chart: `make bench`, or `make bench QUICK=1`.
 
-Helm renders the official chart if CONSUL_CHART names it. Otherwise it renders a chart that chartgen compiled, which takes
-0.9 of the time.
+It needs `helm` on the PATH, an official chart (see `docs/contributing/testing.md`) and an idle machine.
 """
 
 import os
 import resource
+import shutil
 import statistics
 import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
-ROOT = Path(__file__).parent.parent
-sys.path.insert(0, str(ROOT))
+import click
 
-from tests.support import fleets, large_repository  # noqa: E402
+from tests.support import fleets, large_repository
+from tests.support.paths import ROOT
+from tools.official import charts
 
 SECURE = ROOT / "examples" / "secure.yaml"
-OFFICIAL = os.environ.get("CONSUL_CHART")
 ENVIRONMENT = {**os.environ, "PYTHONPATH": str(ROOT)}
-COMPILED = 1 if OFFICIAL else 0.9
-RUNS, FLEET_RUNS = 31, 7
-CHARTS, RENDERED = 200, 40
-DIFF_CHARTS, DIFF_BUDGET_MB = 400, 200
+# CPU time as a multiple of Helm's
+CPU_BUDGETS = {"check": 1.2, "build": 1.5}
+MIN_FLEET_SPEEDUP = 4
+FLEET_SIZE = 200
+DIFF_FLEET_SIZE, DIFF_BUDGET_MB = 400, 200
 REPOSITORY_FILES, REPOSITORY_BUDGET_SECONDS = 10_000, 5
 
 
-class Cost(NamedTuple):
-    """Seconds of the clock and of the processors."""
+class SampleSizes(NamedTuple):
+    """How often each measurement is repeated, and how many charts of the fleet Helm renders each time."""
 
-    clock: float
-    processors: float
+    single_runs: int
+    fleet_runs: int
+    helm_renders: int
 
 
-def measure(action: Callable[[], object]) -> Cost:
-    """What an action costs that runs in other processes."""
+FULL, QUICK = SampleSizes(31, 7, 40), SampleSizes(11, 3, 20)
+
+
+class Duration(NamedTuple):
+    """Wall time and CPU time, in seconds."""
+
+    wall: float
+    cpu: float
+
+
+def time_subprocesses(action: Callable[[], object]) -> Duration:
+    """Time an action that does its work in child processes."""
     before, start = resource.getrusage(resource.RUSAGE_CHILDREN), time.perf_counter()
     action()
-    clock, after = time.perf_counter() - start, resource.getrusage(resource.RUSAGE_CHILDREN)
-    return Cost(clock, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
+    wall, after = time.perf_counter() - start, resource.getrusage(resource.RUSAGE_CHILDREN)
+    return Duration(wall, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
 
 
-def command(*arguments: str) -> list[str]:
-    return [sys.executable, "-m", "chartgen", *arguments]
+def run_chartgen(directory: Path, *arguments: str) -> resource.struct_rusage:
+    """Run chartgen and return its resource usage. Exit if it fails."""
+    command = [sys.executable, "-m", "chartgen", *arguments]
+    with subprocess.Popen(
+        command, cwd=directory, env=ENVIRONMENT, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True
+    ) as process:
+        errors = process.stderr.read() if process.stderr else ""
+        _, status, usage = os.wait4(process.pid, 0)
+    if status:
+        raise click.ClickException(f"chartgen {' '.join(arguments)} failed:\n{errors}")
+    return usage
 
 
-def chartgen(folder: Path, *arguments: str) -> None:
-    subprocess.run(command(*arguments), cwd=folder, check=True, capture_output=True, env=ENVIRONMENT)
+def run_helm_template(chart: Path, files: Sequence[str]) -> None:
+    command = ["helm", "template", "consul", str(chart), "--kube-version", "1.33.0"]
+    subprocess.run([*command, *(f"--values={file}" for file in files)], check=True, stdout=subprocess.DEVNULL)
 
 
-def helm(chart: str, *files: str) -> None:
-    words = [
-        "helm",
-        "template",
-        "consul",
-        chart,
-        "--kube-version",
-        "1.33.0",
-        *(f"--values={file}" for file in files),
-    ]
-    subprocess.run(words, check=True, stdout=subprocess.DEVNULL)
+def get_cpu_seconds(usage: resource.struct_rusage) -> float:
+    return usage.ru_utime + usage.ru_stime
 
 
-def one_chart(folder: Path) -> None:
-    """`check` and `build` of one file."""
-    chartgen(folder, "build", "-f", str(SECURE), "-o", "first")
-    chart = next((folder / "first").glob("*/*/Chart.yaml")).parent
-    rendered = (OFFICIAL, str(SECURE)) if OFFICIAL else (str(chart),)
-    actions = {
-        "helm template": lambda: helm(*rendered),
-        "check": lambda: chartgen(folder, "check", str(SECURE)),
-        "build": lambda: chartgen(folder, "build", "-f", str(SECURE), "-o", tempfile.mkdtemp(dir=folder)),
-    }
-    costs: dict[str, list[float]] = {name: [] for name in actions}
-    for _ in range(RUNS):
-        for name, action in actions.items():
-            costs[name].append(measure(action).processors)
-    medians = {name: statistics.median(times) for name, times in costs.items()}
-    base = medians["helm template"] / COMPILED
-    for name in ("check", "build"):
-        print(f"{name}: {medians[name] * 1000:.0f} ms, {medians[name] / base:.2f} of helm template")
+def get_peak_megabytes(usage: resource.struct_rusage) -> float:
+    # ru_maxrss is in bytes on macOS, and in kilobytes on Linux
+    return usage.ru_maxrss / (1024**2 if sys.platform == "darwin" else 1024)
 
 
-def fleet(folder: Path) -> None:
-    """A build file with many charts, against `helm template` for each, two at a time. Both take turns, as a machine's speed varies."""
-    layers = fleets.write_fleet(folder, CHARTS)
-    chartgen(folder, "build", "--quiet")
-    rendered = [
-        (OFFICIAL, *files) if OFFICIAL else (str(folder / f"charts/consul-{Path(files[-1]).stem}/0.1.0"),)
-        for files in layers[:: CHARTS // RENDERED]
-    ]
-    ours, theirs = [], []
-    with ThreadPoolExecutor(2) as pool:
-        for _ in range(FLEET_RUNS):
-            ours.append(measure(lambda: chartgen(folder, "build", "--quiet", "-o", tempfile.mkdtemp(dir=folder))).clock)
-            theirs.append(measure(lambda: list(pool.map(lambda each: helm(*each), rendered))).clock)
-    each, base = statistics.median(ours) / CHARTS, statistics.median(theirs) / len(rendered) / COMPILED
-    print(f"{CHARTS} charts: {each * 1000:.0f} ms each by the clock, {base / each:.1f} times faster than helm template")
+@contextmanager
+def create_scratch_directory() -> Iterator[Path]:
+    with tempfile.TemporaryDirectory() as directory:
+        yield Path(directory)
 
 
-def growth(folder: Path) -> None:
-    """The time and the memory of four times as many gateways."""
-    used = []
-    for count in (200, 800):
-        file = folder / f"{count}.yaml"
-        gateways = ", ".join(f"{{name: gateway-{number}}}" for number in range(count))
-        file.write_text(f"ingressGateways: {{enabled: true, gateways: [{gateways}]}}\n", encoding="utf-8")
-        process = subprocess.Popen(
-            command("build", "-f", str(file), "-o", str(count)), cwd=folder, env=ENVIRONMENT, stdout=subprocess.DEVNULL
-        )
-        used.append(os.wait4(process.pid, 0)[2])
-    few, many = used
-    print(f"800 gateways: {(many.ru_utime + many.ru_stime) / (few.ru_utime + few.ru_stime):.1f} times the cost of 200")
-    # in kilobytes on Linux, in bytes on macOS
-    unit = 1024**2 if sys.platform == "darwin" else 1024
-    print(f"memory: {few.ru_maxrss / unit:.0f} MB for 200 gateways, {many.ru_maxrss / unit:.0f} MB for 800")
+def report(measurement: str, budget: str, is_within_budget: bool) -> bool:
+    """Print a measurement with its budget, and return whether it is within the budget."""
+    click.echo(f"{measurement} ({'budget' if is_within_budget else 'MISSES the budget of'} {budget})")
+    return is_within_budget
 
 
-def measure_fleet_diff(folder: Path) -> None:
-    """Measure the memory of `diff --changed-since` after a change that affects every cluster. Exit if it is over budget."""
-    fleets.write_fleet(folder, DIFF_CHARTS)
+def measure_single_chart(chart: Path, sizes: SampleSizes) -> bool:
+    """Measure the CPU time of `check` and `build`. The programs alternate, because a machine's speed varies."""
+    with create_scratch_directory() as directory:
+        actions: dict[str, Callable[[], object]] = {
+            "helm": lambda: run_helm_template(chart, [str(SECURE)]),
+            "check": lambda: run_chartgen(directory, "check", str(SECURE)),
+            "build": lambda: run_chartgen(directory, "build", "-f", str(SECURE), "-o", tempfile.mkdtemp(dir=directory)),
+        }
+        rounds = [
+            {name: time_subprocesses(action).cpu for name, action in actions.items()}
+            for _ in range(1 + sizes.single_runs)
+        ]
+    # the first round fills the caches
+    medians = {name: statistics.median(seconds[name] for seconds in rounds[1:]) for name in actions}
+    click.echo(f"helm template: {medians['helm'] * 1000:.0f} ms of CPU time")
+    verdicts = []
+    for name, budget in CPU_BUDGETS.items():
+        ratio = medians[name] / medians["helm"]
+        measurement = f"{name}: {medians[name] * 1000:.0f} ms of CPU time, {ratio:.2f} times Helm's"
+        verdicts.append(report(measurement, str(budget), ratio <= budget))
+    return all(verdicts)
+
+
+def measure_fleet(chart: Path, sizes: SampleSizes) -> bool:
+    """Measure the wall time of a build with many charts, against one `helm template` process per core."""
+    chartgen_seconds, helm_seconds = [], []
+    with create_scratch_directory() as directory, ThreadPoolExecutor(os.cpu_count()) as pool:
+        sample = fleets.write_fleet(directory, FLEET_SIZE)[:: FLEET_SIZE // sizes.helm_renders]
+
+        def build_fleet() -> None:
+            run_chartgen(directory, "build", "--quiet", "-o", tempfile.mkdtemp(dir=directory))
+
+        def render_sample() -> None:
+            list(pool.map(lambda files: run_helm_template(chart, files), sample))
+
+        for _ in range(sizes.fleet_runs):
+            chartgen_seconds.append(time_subprocesses(build_fleet).wall / FLEET_SIZE)
+            helm_seconds.append(time_subprocesses(render_sample).wall / len(sample))
+    per_chart = statistics.median(chartgen_seconds)
+    speedup = statistics.median(helm_seconds) / per_chart
+    measurement = (
+        f"{FLEET_SIZE} charts: {per_chart * 1000:.0f} ms of wall time each, {speedup:.1f} times as fast as Helm"
+    )
+    return report(measurement, str(MIN_FLEET_SPEEDUP), speedup >= MIN_FLEET_SPEEDUP)
+
+
+def measure_scaling() -> None:
+    """Measure the CPU time and memory of a build with 200 and with 800 gateways."""
+    with create_scratch_directory() as directory:
+        for count in (200, 800):
+            gateways = ", ".join(f"{{name: gateway-{number}}}" for number in range(count))
+            values = directory / f"{count}.yaml"
+            values.write_text(f"ingressGateways: {{enabled: true, gateways: [{gateways}]}}\n", encoding="utf-8")
+            usage = run_chartgen(directory, "build", "-f", str(values), "-o", str(count))
+            click.echo(
+                f"{count} gateways: {get_cpu_seconds(usage):.1f} s of CPU time, {get_peak_megabytes(usage):.0f} MB"
+            )
+
+
+def measure_fleet_diff() -> bool:
+    """Measure the memory of `diff --changed-since` after a change that affects every cluster."""
     identity = ("-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com", "-c", "commit.gpgsign=false")
-    for arguments in (("init", "--quiet"), ("add", "."), ("commit", "--quiet", "--message=fleet")):
-        subprocess.run(["git", *identity, *arguments], cwd=folder, check=True)
-    with (folder / "chartgen.yaml").open("a", encoding="utf-8") as build_file:
-        build_file.write("    set: {global.logLevel: trace}\n")
-    diff = command("diff", "--changed-since", "HEAD", "--format", "markdown", "--quiet")
-    process = subprocess.Popen(diff, cwd=folder, env=ENVIRONMENT, stdout=subprocess.DEVNULL)
-    _, status, usage = os.wait4(process.pid, 0)
-    megabytes = usage.ru_maxrss / (1024**2 if sys.platform == "darwin" else 1024)
-    print(f"diff of {DIFF_CHARTS} charts: {megabytes:.0f} MB, {usage.ru_utime + usage.ru_stime:.0f} s of CPU time")
-    if status or megabytes > DIFF_BUDGET_MB:
-        sys.exit(f"diff --changed-since failed, or exceeded its budget of {DIFF_BUDGET_MB} MB")
+    with create_scratch_directory() as directory:
+        fleets.write_fleet(directory, DIFF_FLEET_SIZE)
+        for arguments in (("init", "--quiet"), ("add", "."), ("commit", "--quiet", "--message=fleet")):
+            subprocess.run(["git", *identity, *arguments], cwd=directory, check=True)
+        with (directory / "chartgen.yaml").open("a", encoding="utf-8") as build_file:
+            build_file.write("    set: {global.logLevel: trace}\n")
+        usage = run_chartgen(directory, "diff", "--changed-since", "HEAD", "--format", "markdown", "--quiet")
+    megabytes = get_peak_megabytes(usage)
+    measurement = f"diff of {DIFF_FLEET_SIZE} charts: {get_cpu_seconds(usage):.0f} s of CPU time, {megabytes:.0f} MB"
+    return report(measurement, f"{DIFF_BUDGET_MB} MB", megabytes <= DIFF_BUDGET_MB)
 
 
-def measure_large_repository(folder: Path) -> None:
-    """Measure `check .` in a large repository. Exit if it is over budget."""
-    large_repository.write_large_repository(folder, REPOSITORY_FILES)
-    seconds = statistics.median(measure(lambda: chartgen(folder, "check", ".")).clock for _ in range(3))
-    print(f"check . on {REPOSITORY_FILES:,} files: {seconds:.1f} s")
-    if seconds > REPOSITORY_BUDGET_SECONDS:
-        sys.exit(f"check . exceeded its budget of {REPOSITORY_BUDGET_SECONDS} s")
+def measure_large_repository() -> bool:
+    """Measure the wall time of `check .` in a large repository."""
+    with create_scratch_directory() as directory:
+        large_repository.write_large_repository(directory, REPOSITORY_FILES)
+        runs = [time_subprocesses(lambda: run_chartgen(directory, "check", ".")) for _ in range(3)]
+    seconds = statistics.median(run.wall for run in runs)
+    measurement = f"check . on {REPOSITORY_FILES:,} files: {seconds:.1f} s"
+    return report(measurement, f"{REPOSITORY_BUDGET_SECONDS} s", seconds <= REPOSITORY_BUDGET_SECONDS)
 
 
-def main() -> None:
-    for part in (one_chart, fleet, growth, measure_fleet_diff, measure_large_repository):
-        with tempfile.TemporaryDirectory() as folder:
-            part(Path(folder))
+@click.command()
+@click.option("--quick", is_flag=True, help="Measure only `check`, `build` and the fleet, with fewer runs.")
+@click.option("--chart", "version", default="", help="The official chart version. Defaults to the newest downloaded.")
+def main(*, quick: bool, version: str) -> None:
+    """Print the measurements, and exit with 1 if any misses its budget."""
+    downloaded = charts.find_charts()
+    version = version or next(reversed(downloaded), "")
+    if version not in downloaded:
+        raise click.UsageError(charts.describe_missing_chart(version))
+    if not shutil.which("helm"):
+        raise click.UsageError("helm is not on the PATH")
+    chart, sizes = downloaded[version], QUICK if quick else FULL
+    click.echo(f"official chart {version}: {chart}")
+    verdicts = [measure_single_chart(chart, sizes), measure_fleet(chart, sizes)]
+    if not quick:
+        measure_scaling()
+        verdicts += [measure_fleet_diff(), measure_large_repository()]
+    sys.exit(0 if all(verdicts) else 1)
 
 
 if __name__ == "__main__":

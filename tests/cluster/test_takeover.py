@@ -1,7 +1,4 @@
-"""Upgrading a release of the official chart in place.
-
-These tests need the official chart's rendered objects, which are not in this repository.
-"""
+"""Upgrading a release of the official chart in place."""
 
 from pathlib import Path
 from typing import Any
@@ -12,66 +9,57 @@ import chartgen
 from tests.cluster.inventory import list_objects, wipe
 from tests.support.cluster import PAIRS, Cluster
 from tests.support.installation import assert_chart_is_installed, make_priorities
-from tests.support.official_objects import OBSERVED, WORKLOADS, Observed, load_official_cases, write_static_chart
+from tests.support.official_release import load_values, prepare_release
+from tests.support.release_state import WORKLOADS
+from tools.official.charts import NAMESPACE, RELEASE
 
-# cases that run different components
+# values files that run different components
 CASES = (
-    "scenario/default",
-    "scenario/secure-all-clients-sync",
-    "scenario/all-gateways",
-    "scenario/federation-primary",
-    "scenario/vault-everything",
-    "scenario/snapshot-agent-secure",
-    "scenario/telemetry-collector",
-    "scenario/openshift",
-    "scenario/cni-multus",
-    "scenario/datadog",
+    "default",
+    "secure",
+    "sync-catalog",
+    "client-grpc",
+    "gateways",
+    "federation-primary",
+    "vault",
+    "snapshots-and-audit",
+    "cni-multus",
+    "datadog-otlp",
 )
-
-pytestmark = pytest.mark.skipif(not OBSERVED.is_dir(), reason="the observed objects are not beside the project")
-
-
-@pytest.fixture(scope="module")
-def observed() -> Observed:
-    return load_official_cases(CASES)
 
 
 @pytest.mark.parametrize("cluster", PAIRS, indirect=True)
 @pytest.mark.parametrize("case", CASES)
-def test_in_place_upgrade_keeps_objects_and_pvcs(
-    cluster: Cluster, case: str, observed: Observed, tmp_path: Path
-) -> None:
-    told, objects = observed[case]
-    release, namespace = told["release"], told["namespace"]
-    chart = chartgen.compile(told["values"], strict=False)
-    make_priorities(cluster.api, chart, namespace)
-    before = list_objects(cluster.api, namespace)
+def test_in_place_upgrade_keeps_objects_and_pvcs(cluster: Cluster, case: str, tmp_path: Path) -> None:
+    official = prepare_release("2.0", load_values(case))
+    chart = chartgen.compile(official.pinned_values, strict=False, consul="2.0")
+    make_priorities(cluster.api, chart, NAMESPACE)
+    before = list_objects(cluster.api, NAMESPACE)
     try:
-        cluster.helm.install(release, write_static_chart(objects, tmp_path / "official"), namespace, wait=False)
-        running = [one for one in objects if "helm.sh/hook" not in (one["metadata"].get("annotations") or {})]
+        running = official.install(cluster.helm, tmp_path)
         # a hook has deleted the setup Job by now
-        lived = {_get_identity(one): live for one in running if (live := cluster.api.live(one, namespace))}
-        claims = _list_pvcs(cluster, namespace)
-        cluster.helm.upgrade(release, chart.write_archive(tmp_path / "ours.tgz"), namespace, "--reset-values")
-        assert_chart_is_installed(cluster, chart, namespace, "upgrade", release)
-        for name, then in lived.items():
-            now = cluster.api.live(then, namespace)
+        original = {_get_identity(one): live for one in running if (live := cluster.api.live(one, NAMESPACE))}
+        claims = _list_pvcs(cluster)
+        cluster.helm.upgrade(RELEASE, chart.write_archive(tmp_path / "ours.tgz"), NAMESPACE, "--reset-values")
+        assert_chart_is_installed(cluster, chart, NAMESPACE, "upgrade", RELEASE)
+        for name, then in original.items():
+            now = cluster.api.live(then, NAMESPACE)
             assert now, f"{name} is gone"
             assert now["metadata"]["uid"] == then["metadata"]["uid"], f"{name} was replaced"
-        assert _list_pvcs(cluster, namespace) == claims
-        rolled = {name for name, then in lived.items() if _is_restarted(then, cluster.api.live(then, namespace))}
-        assert rolled == _list_reformatted_workloads(running, chart, release, namespace)
+        assert _list_pvcs(cluster) == claims
+        restarted = {name for name, then in original.items() if _is_restarted(then, cluster.api.live(then, NAMESPACE))}
+        assert restarted == _list_reformatted_workloads(running, chart)
     finally:
-        wipe(cluster.api, namespace, before)
+        wipe(cluster.api, NAMESPACE, before)
 
 
 def _get_identity(data: dict[str, Any]) -> tuple[str, str]:
     return data["kind"], data["metadata"]["name"]
 
 
-def _list_pvcs(cluster: Cluster, namespace: str) -> list[Any]:
+def _list_pvcs(cluster: Cluster) -> list[Any]:
     """Return the namespace's PVCs, including their resource versions."""
-    claims = cluster.api.get(f"/api/v1/namespaces/{namespace}/persistentvolumeclaims")["items"]
+    claims = cluster.api.get(f"/api/v1/namespaces/{NAMESPACE}/persistentvolumeclaims")["items"]
     return sorted((one["metadata"]["name"], one["metadata"]["uid"], str(one["spec"])) for one in claims)
 
 
@@ -79,11 +67,9 @@ def _is_restarted(then: dict[str, Any], now: dict[str, Any]) -> bool:
     return then["kind"] in WORKLOADS and then["spec"]["template"] != now["spec"]["template"]
 
 
-def _list_reformatted_workloads(
-    official: list[dict[str, Any]], chart: chartgen.Chart, release: str, namespace: str
-) -> set[tuple[str, str]]:
+def _list_reformatted_workloads(official: list[dict[str, Any]], chart: chartgen.Chart) -> set[tuple[str, str]]:
     """Return the workloads whose pod templates the chart formats differently."""
-    ours = {_get_identity(data): data for _, data in chart.objects(release, namespace, upgrade=True)}
+    ours = {_get_identity(data): data for _, data in chart.objects(RELEASE, NAMESPACE, upgrade=True)}
     return {
         _get_identity(one)
         for one in official

@@ -13,82 +13,74 @@ from chartgen.schema import consul_versions
 from tests.cluster.inventory import list_objects, wipe
 from tests.cluster.programs import WHOLE
 from tests.support.cluster import Cluster
-from tests.support.official_objects import OBSERVED_1_21, WORKLOADS, load_official_cases, write_static_chart
+from tests.support.official_release import SECURE_VALUES, prepare_release
+from tests.support.release_state import WORKLOADS
+from tools.official.charts import NAMESPACE, RELEASE
 
-CASES = ("scenario/default", *(("scenario/secure-all-clients-sync",) if WHOLE else ()))
-# the running images; chartgen's defaults are newer
-IMAGES = {
-    "image": "hashicorp/consul:1.21.5",
-    "imageK8S": "hashicorp/consul-k8s-control-plane:1.8.16",
-    "imageConsulDataplane": "hashicorp/consul-dataplane:1.8.16",
-}
-
-pytestmark = pytest.mark.skipif(not OBSERVED_1_21.is_dir(), reason="the observed objects are not beside the project")
+CASES = {"default": {}, **({"secure": {**SECURE_VALUES, "client": {"enabled": True}}} if WHOLE else {})}
 
 
 class Workspace:
     """A directory from which a user upgrades a release."""
 
-    def __init__(self, folder: Path, cluster: Cluster, release: str, namespace: str) -> None:
-        self.folder, self.cluster, self.release, self.namespace = folder, cluster, release, namespace
+    def __init__(self, directory: Path, cluster: Cluster) -> None:
+        self.directory, self.cluster = directory, cluster
 
     def chartgen(self, *arguments: str) -> str:
         command = [sys.executable, "-m", "chartgen", *arguments]
-        done = subprocess.run(command, cwd=self.folder, text=True, capture_output=True, check=False)
-        assert done.returncode == 0, done.stdout + done.stderr
-        return done.stdout
+        process = subprocess.run(command, cwd=self.directory, text=True, capture_output=True, check=False)
+        assert process.returncode == 0, process.stdout + process.stderr
+        return process.stdout
 
     def save_running(self) -> None:
         """Run `helm get manifest > running.yaml`."""
-        text = self.cluster.helm.run("get", "manifest", self.release, "--namespace", self.namespace)
-        (self.folder / "running.yaml").write_text(text)
+        text = self.cluster.helm.run("get", "manifest", RELEASE, "--namespace", NAMESPACE)
+        (self.directory / "running.yaml").write_text(text)
 
-    def foretold(self, state: str, *options: str) -> set[str]:
+    def predict_restarts(self, state: str, *options: str) -> set[str]:
         """Return the workloads that `diff` predicts will restart in an upgrade to `state`."""
-        where = ("--release", self.release, "--namespace", self.namespace)
-        told = json.loads(self.chartgen("diff", "running.yaml", state, *where, *options, "--format", "json"))
+        where = ("--release", RELEASE, "--namespace", NAMESPACE)
+        report = json.loads(self.chartgen("diff", "running.yaml", state, *where, *options, "--format", "json"))
         return {
             f"{change['kind']}/{change['name']}"
-            for change in told["difference"]["changes"]
+            for change in report["difference"]["changes"]
             if change["kind"] in WORKLOADS and "restarts" in {effect["consequence"] for effect in change["effects"]}
         }
 
-    def upgraded(self, version: str) -> set[str]:
+    def upgrade(self, version: str) -> set[str]:
         """Upgrade to a chart version, and return the workloads whose pod template changed."""
-        before = self._templates()
-        chart = self.folder / "charts" / f"consul-{version}.tgz"
-        self.cluster.helm.upgrade(self.release, chart, self.namespace, "--reset-values")
-        after = self._templates()
+        before = self._read_pod_templates()
+        chart = self.directory / "charts" / f"consul-{version}.tgz"
+        self.cluster.helm.upgrade(RELEASE, chart, NAMESPACE, "--reset-values")
+        after = self._read_pod_templates()
         return {name for name in before.keys() & after.keys() if before[name] != after[name]}
 
-    def _templates(self) -> dict[str, Any]:
-        found = {}
+    def _read_pod_templates(self) -> dict[str, Any]:
+        templates = {}
         for kind in WORKLOADS:
-            path = f"/apis/apps/v1/namespaces/{self.namespace}/{kind.lower()}s"
-            for one in self.cluster.api.get(path)["items"]:
-                found[f"{kind}/{one['metadata']['name']}"] = one["spec"]["template"]
-        return found
+            path = f"/apis/apps/v1/namespaces/{NAMESPACE}/{kind.lower()}s"
+            for workload in self.cluster.api.get(path)["items"]:
+                templates[f"{kind}/{workload['metadata']['name']}"] = workload["spec"]["template"]
+        return templates
 
 
 @pytest.mark.parametrize("case", CASES)
 def test_predicted_restarts_hold_from_1_21_to_the_newest_version(cluster: Cluster, case: str, tmp_path: Path) -> None:
-    told, objects = load_official_cases([case], OBSERVED_1_21)[case]
-    release, namespace = told["release"], told["namespace"]
-    values = {**told["values"], "global": {**told["values"].get("global", {}), **IMAGES}}
-    (tmp_path / "values.yaml").write_text(yaml.safe_dump(values))
-    before = list_objects(cluster.api, namespace)
-    desk = Workspace(tmp_path, cluster, release, namespace)
+    official = prepare_release("1.21", CASES[case])
+    (tmp_path / "values.yaml").write_text(yaml.safe_dump(official.pinned_values))
+    before = list_objects(cluster.api, NAMESPACE)
+    workspace = Workspace(tmp_path, cluster)
     try:
-        cluster.helm.install(release, write_static_chart(objects, tmp_path / "official"), namespace, wait=False)
-        desk.save_running()
-        adopt = ("--baseline", "running.yaml", "--release", release, "--namespace", namespace)
-        desk.chartgen("build", "-f", "values.yaml", "--consul", "1.21", *adopt, "--version", "1.0.0")
-        assert desk.foretold("charts/consul-1.0.0.tgz") == desk.upgraded("1.0.0") == set()
-        (tmp_path / "values.yaml").write_text(yaml.safe_dump(told["values"]))
+        official.install(cluster.helm, tmp_path)
+        workspace.save_running()
+        adopt = ("--baseline", "running.yaml", "--release", RELEASE, "--namespace", NAMESPACE)
+        workspace.chartgen("build", "-f", "values.yaml", "--consul", "1.21", *adopt, "--version", "1.0.0")
+        assert workspace.predict_restarts("charts/consul-1.0.0.tgz") == workspace.upgrade("1.0.0") == set()
+        (tmp_path / "values.yaml").write_text(yaml.safe_dump(official.values))
         for number, name in enumerate([*consul_versions.load_supported_versions()][1:], 2):
-            desk.save_running()
-            foretold = desk.foretold("values.yaml", "--consul", name)
-            desk.chartgen("build", "-f", "values.yaml", "--consul", name, "--version", f"{number}.0.0")
-            assert desk.upgraded(f"{number}.0.0") == foretold != set()
+            workspace.save_running()
+            predicted = workspace.predict_restarts("values.yaml", "--consul", name)
+            workspace.chartgen("build", "-f", "values.yaml", "--consul", name, "--version", f"{number}.0.0")
+            assert workspace.upgrade(f"{number}.0.0") == predicted != set()
     finally:
-        wipe(cluster.api, namespace, before)
+        wipe(cluster.api, NAMESPACE, before)

@@ -169,12 +169,12 @@ def test_scripts_pass_shellcheck(name: str, tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(shutil.which("go") is None, reason="actionlint comes as a module of Go, which is not here")
-@pytest.mark.parametrize("workflow", [WORKFLOW, PUSH], ids=["check", "push"])
-def test_workflows_pass_actionlint(workflow: str, tmp_path: Path) -> None:
-    file = tmp_path / "workflow.yml"
-    file.write_text(workflow)
+def test_workflows_pass_actionlint(tmp_path: Path) -> None:
+    (tmp_path / "check.yml").write_text(WORKFLOW)
+    (tmp_path / "push.yml").write_text(PUSH)
+    files = [*tmp_path.glob("*.yml"), *(ROOT / ".github" / "workflows").iterdir()]
     done = subprocess.run(
-        ["go", "run", "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12", "-no-color", str(file)],
+        ["go", "run", "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12", "-no-color", *files],
         cwd=tmp_path, capture_output=True, text=True,
     )  # fmt: skip
     assert done.returncode == 0, done.stdout + done.stderr

@@ -1,6 +1,5 @@
-"""The ways of use that end in a cluster: with a real API server and the real Helm, once `make test-cluster` has built them."""
+"""Documented workflows that end in a cluster, run with a real API server and the real Helm."""
 
-import json
 from pathlib import Path
 
 import pytest
@@ -10,12 +9,11 @@ from tests.cluster.conftest import cluster, clusters
 from tests.cluster.inventory import list_objects, wipe
 from tests.journeys.pages import Reader, blocks
 from tests.support.cluster import Cluster
-from tests.support.official_objects import OBSERVED, load_official_cases, write_static_chart
+from tests.support.official_release import SECURE_VALUES, prepare_release
 from tests.support.release_state import wait_until_settled
+from tools.official.charts import NAMESPACE, get_images
 
 __all__ = ["cluster", "clusters"]
-NAMESPACE = "consul"
-OFFICIAL = "scenario/secure-all@consul-ns"
 
 pytestmark = [
     pytest.mark.slow,
@@ -36,20 +34,15 @@ def test_the_readme(cluster: Cluster, tmp_path: Path) -> None:
         wipe(cluster.api, NAMESPACE, before)
 
 
-@pytest.mark.skipif(not OBSERVED.is_dir(), reason="the observed objects are not beside the project")
 def test_coming_from_the_official_chart(cluster: Cluster, tmp_path: Path) -> None:
-    told, objects = load_official_cases([OFFICIAL])[OFFICIAL]
+    official = prepare_release("2.0", SECURE_VALUES)
     reader, before = reader_of(cluster, tmp_path), list_objects(cluster.api, NAMESPACE)
-    reader.write("official.yaml", json.dumps(told["values"]))
-    chart = write_static_chart(objects, tmp_path / "official")
-    names = {"image": "consul", "imageK8S": "consul-k8s-control-plane", "imageConsulDataplane": "consul-dataplane"}
-    images = ",".join(f"global.{key}=hashicorp/{name}:2.0.3" for key, name in names.items())
-    running = [data for data in objects if "helm.sh/hook" not in (data["metadata"].get("annotations") or {})]
+    images = ",".join(f"global.{key}={image}" for key, image in get_images(official.chart.defaults).items())
     try:
-        reader.run(f"helm install consul {chart} --namespace consul --create-namespace -f official.yaml")
+        running = official.install(cluster.helm, tmp_path)
         then = wait_until_settled(cluster.api, running, NAMESPACE)
         for block in blocks("docs/getting-started/adopt-a-release.md"):
-            # the page says to add the release of Consul, and the images that run
+            # the page says to add the Consul version and the running images
             reader.run(block.replace("chartgen build", f"chartgen build --consul 2.0 --set {images}"))
         assert wait_until_settled(cluster.api, running, NAMESPACE).pods == then.pods
     finally:

@@ -32,6 +32,7 @@ ELSEWHERE = {
 LINES_ELSEWHERE = {
     "uv |pipx ": "tests/distribution/test_wheel.py",
     "make ": "CI",
+    "kind |CHARTGEN_E2E_CONTEXT=": "by hand, with a disposable cluster",
     "docker ": "tests/distribution/test_ci_integrations.py",
     "consul ": "tests/consul: they run in a pod",
     ".*oci://": "tests/registry",

@@ -1,4 +1,4 @@
-"""A stand-in for an official chart with canned output, for the tests of `tools.official`."""
+"""A stand-in for an official chart with canned output."""
 
 import json
 from collections.abc import Iterable, Mapping

@@ -4,7 +4,9 @@ import time
 from typing import Any, NamedTuple
 
 from tests.cluster.api import NAMES, Api
-from tests.support.official_objects import WORKLOADS
+
+# the kinds that replace their pods when the pod template changes
+WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
 
 
 class State(NamedTuple):

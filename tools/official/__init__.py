@@ -1,1 +1,1 @@
-"""Compare an official chart with chartgen: `make official CHART=consul-2.2.0.tgz`."""
+"""Compare the official chart with chartgen: `make official` (see `docs/contributing/testing.md`)."""

@@ -1,34 +1,81 @@
-"""Compare official charts with chartgen: `python -m tools.official CHART... [--values FILE]... [--all]`."""
+"""Compare official charts with chartgen: `python -m tools.official [CHART]... [--values FILE]... [--all]`."""
 
 import sys
 from collections.abc import Sequence
+from pathlib import Path
 
 import click
 
+from chartgen import Rejected
 from chartgen.schema import consul_versions
-from tools.official import defaults, report, trials
-from tools.official.objects import OfficialChart, run_trials
+from tools.official import charts, defaults, objects, report, trials
 
 
 @click.command()
 @click.option(
-    "--values", "files", multiple=True, type=click.Path(exists=True, dir_okay=False), help="Also try this file."
+    "--values",
+    "files",
+    multiple=True,
+    type=click.Path(exists=True, dir_okay=False),
+    help="Also compare with this values file.",
 )
-@click.option("--all", "whole", is_flag=True, help="Show all rows.")
+@click.option("--all", "show_all", is_flag=True, help="Show all rows.")
 @click.option(
-    "--consul", type=click.Choice([*consul_versions.load_supported_versions()]), help="Compare with this release."
+    "--consul",
+    type=click.Choice([*consul_versions.load_supported_versions()]),
+    help="Compare with this Consul version.",
 )
-@click.argument("charts", nargs=-1, required=True, type=click.Path(exists=True))
-def main(charts: Sequence[str], files: Sequence[str], *, whole: bool, consul: str | None) -> None:
-    """Print what is different between official charts, folders or archives, and chartgen."""
-    for path in charts:
-        official = OfficialChart(path)
-        release = consul or trials.find_nearest_version(str(official.metadata.get("appVersion")))
-        with consul_versions.use_consul_version(release):
-            changed_settings = defaults.compare_defaults(official.values, release)
-            trial_results = run_trials(path, release, [*trials.generate_trials(files)])
-        click.echo(report.format_report(official, release, changed_settings, trial_results, whole=whole))
+@click.argument("names", metavar="[CHART]...", nargs=-1)
+def main(names: Sequence[str], files: Sequence[str], *, show_all: bool, consul: str | None) -> None:
+    """Report the differences between official charts and chartgen, and exit with 1 if there are any.
+
+    CHART is an archive, a chart directory, or the version of a chart in $CHARTGEN_OFFICIAL_CHARTS. The default is every
+    chart in that directory.
+    """
+    try:
+        officials = [charts.OfficialChart(path) for path in _resolve_charts(names)]
+        matches = [_compare_chart(official, consul, files, show_all) for official in officials]
+    except (charts.ChartReadError, Rejected) as error:
+        raise click.UsageError(str(error)) from error
+    sys.exit(0 if all(matches) else 1)
+
+
+def _resolve_charts(names: Sequence[str]) -> list[Path]:
+    if names:
+        return [Path(name) if Path(name).exists() else _find_version(name) for name in names]
+    if downloaded := charts.find_charts():
+        return [*downloaded.values()]
+    raise click.UsageError(charts.describe_missing_chart())
+
+
+def _find_version(name: str) -> Path:
+    if not name.replace(".", "").isdecimal():
+        raise click.UsageError(f"{name} is neither an existing path nor a chart version")
+    if path := charts.find_charts().get(name):
+        return path
+    raise click.UsageError(charts.describe_missing_chart(name))
+
+
+def _compare_chart(official: charts.OfficialChart, consul: str | None, files: Sequence[str], show_all: bool) -> bool:
+    """Print the report for a chart. Return whether its defaults and objects match chartgen's."""
+    consul = consul or trials.find_nearest_version(str(official.metadata.get("appVersion") or 0))
+    with consul_versions.use_consul_version(consul):
+        changed_defaults = defaults.compare_defaults(official.defaults, consul)
+        # the official chart ignores the values that it lacks
+        missing = [difference.path for difference in changed_defaults if difference.kind == "removed"]
+        results = objects.run_trials(official.path, consul, [*trials.generate_trials(files, skipped=missing)])
+        click.echo(report.format_report(official, consul, changed_defaults, results, show_all=show_all))
+    if _is_older_patch(official, consul):
+        changed_defaults = [difference for difference in changed_defaults if difference.kind != "removed"]
+    return not changed_defaults and not any(result.differences for result in results)
+
+
+def _is_older_patch(official: charts.OfficialChart, consul: str) -> bool:
+    """Return whether chartgen follows a later chart version, which may have added values."""
+    version = str(official.metadata["version"]).partition("-")[0]
+    followed = consul_versions.get_supported_version(consul).control_plane
+    return consul_versions.parse_version_number(version) < consul_versions.parse_version_number(followed)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

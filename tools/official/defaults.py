@@ -2,93 +2,87 @@
 
 import json
 from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from chartgen import Rejected, compile, schema
 from chartgen.findings import KeyPath, format_path
 from chartgen.schema import nodes, removed
 from chartgen.schema.chart_versions import is_chartgen_only
 from chartgen.values import tree
+from tools.official.charts import IMAGE_KEYS
 
-IMAGES = (("global", "image"), ("global", "imageK8S"), ("global", "imageConsulDataplane"))
+_IMAGE_PATHS = [("global", key) for key in IMAGE_KEYS]
+_JSON_TYPES = {bool: "boolean", int: "integer", float: "number", str: "string", list: "array", dict: "object"}
 
 
 class DefaultDifference(NamedTuple):
-    """A value that differs between the official chart and chartgen (`here`).
+    """A value that only one side has, or whose default differs. "rejected" means that chartgen rejects the default."""
 
-    `kind` is "new", "gone", "default" (the defaults differ) or "type" (chartgen rejects the official default).
-    """
-
-    kind: str
+    kind: Literal["added", "removed", "changed", "rejected"]
     path: KeyPath
     official: Any = None
     chartgen: Any = None
 
     def __str__(self) -> str:
         name = f"`{format_path(self.path)}`"
-        official, here = (f"`{json.dumps(value, ensure_ascii=False)}`" for value in (self.official, self.chartgen))
+        official, chartgen = (f"`{json.dumps(value, ensure_ascii=False)}`" for value in (self.official, self.chartgen))
         return {
-            "new": f"{name} is new, with the default {official}",
-            "gone": f"{name} is gone; its default here is {here}",
-            "default": f"{name} has the default {official}, here {here}",
-            "type": f"{name} has the default {official}, which is refused here; the default here is {here}",
+            "added": f"{name} exists only in the official chart (default {official})",
+            "removed": f"{name} exists only in chartgen (default {chartgen})",
+            "changed": f"{name}: official {official}, chartgen {chartgen}",
+            "rejected": f"{name}: official {official} (rejected by chartgen), chartgen {chartgen}",
         }[self.kind]
 
-    def format_schema_snippet(self, release: str) -> str:
-        """Return the snippet to add to the schema source for a new value, or "" for any other difference."""
-        if self.kind != "new":
-            return ""
-        kinds = {bool: "boolean", int: "integer", float: "number", str: "string", list: "array", dict: "object"}
-        kind = kinds.get(type(self.official), "[string, 'null']")
+    def format_schema_snippet(self, consul_version: str) -> str:
+        """Return the lines that add this value to the schema source."""
+        json_type = _JSON_TYPES.get(type(self.official), "[string, 'null']")
         parent_path = ".".join(str(key) for key in self.path[1:-1])
         return (
             f"# schema/{self.path[0]}.yaml{f', in {parent_path}' if parent_path else ''}\n"
             f"{self.path[-1]}:\n"
-            f'  since: "{release}"\n'
-            f"  type: {kind}\n"
+            f'  since: "{consul_version}"\n'
+            f"  type: {json_type}\n"
             f"  default: {json.dumps(self.official, ensure_ascii=False)}\n"
             '  description: ""'
         )
 
 
-def compare_defaults(official: Mapping[str, Any], release: str) -> list[DefaultDifference]:
+def compare_defaults(official: Mapping[str, Any], consul_version: str) -> list[DefaultDifference]:
     """Return the values that differ between an official chart's defaults and the schema, except for the images."""
-    differences = [
-        setting for setting in _compare_defaults(official, schema.load_defaults(), ()) if setting.path not in IMAGES
-    ]
     return [
-        setting._replace(kind="type") if setting.kind == "default" and _is_rejected(setting, release) else setting
-        for setting in differences
+        difference._replace(kind="rejected") if _is_rejected(difference, consul_version) else difference
+        for difference in _compare_sections(official, schema.load_defaults(), ())
+        if difference.path not in _IMAGE_PATHS
     ]
 
 
-def _compare_defaults(
-    official: Mapping[str, Any], here: Mapping[str, Any], path: KeyPath
+def _compare_sections(
+    official: Mapping[str, Any], chartgen: Mapping[str, Any], path: KeyPath
 ) -> Iterator[DefaultDifference]:
-    for key in (*official, *(key for key in here if key not in official)):
+    for key in {**official, **chartgen}:
         key_path = (*path, key)
-        official_value, chartgen_value = official.get(key), here.get(key)
+        official_value, chartgen_value = official.get(key), chartgen.get(key)
         if is_chartgen_only(key_path):
             continue
-        if key not in here:
+        if key not in chartgen:
             # a key inside a value such as `resources` has no default of its own, and removed values are already known
             if nodes.find_node(key_path) is None and removed.find_removal(key_path) is None:
-                yield from (
-                    DefaultDifference("new", leaf, value)
-                    for leaf, value in tree.collect_leaves(official_value, key_path).items()
-                )
+                for leaf, value in tree.collect_leaves(official_value, key_path).items():
+                    yield DefaultDifference("added", leaf, value)
         elif key not in official:
-            yield DefaultDifference("gone", key_path, chartgen=chartgen_value)
+            yield DefaultDifference("removed", key_path, chartgen=chartgen_value)
         elif isinstance(official_value, Mapping) and isinstance(chartgen_value, Mapping):
-            yield from _compare_defaults(official_value, chartgen_value, key_path)
+            yield from _compare_sections(official_value, chartgen_value, key_path)
         elif not tree.is_identical(official_value, chartgen_value):
-            yield DefaultDifference("default", key_path, official_value, chartgen_value)
+            yield DefaultDifference("changed", key_path, official_value, chartgen_value)
 
 
-def _is_rejected(setting: DefaultDifference, release: str) -> bool:
-    """Return whether chartgen rejects the official default."""
+def _is_rejected(difference: DefaultDifference, consul_version: str) -> bool:
+    """Return whether a default has changed to one that chartgen rejects."""
+    if difference.kind != "changed":
+        return False
     try:
-        compile(tree.replace_value({}, setting.path, setting.official), strict=False, consul=release)
+        compile(tree.replace_value({}, difference.path, difference.official), strict=False, consul=consul_version)
     except Rejected as rejected:
-        return any(finding.path == setting.path for finding in rejected.diagnostics)
+        return any(finding.path == difference.path for finding in rejected.diagnostics)
     return False

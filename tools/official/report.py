@@ -1,59 +1,65 @@
 """Format the differences as a Markdown report, with the most important first."""
 
+import json
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from chartgen import schema
 from chartgen.schema import consul_versions
+from tools.official.charts import OfficialChart, get_images
 from tools.official.defaults import DefaultDifference
-from tools.official.objects import CRD_KIND, PRESENT, OfficialChart, TrialResult
+from tools.official.objects import CRD_KIND, PRESENT, TrialResult
 from tools.official.trials import DEFAULTS
 
 # the maximum number of rows per section, unless `--all` is given
 _MAX_ROWS = 25
-_MAX_VALUE_LENGTH = 90
+_MAX_VALUE_LENGTH = 160
 
 
 def format_report(
     official: OfficialChart,
-    release: str,
-    settings: Sequence[DefaultDifference],
+    consul_version: str,
+    defaults: Sequence[DefaultDifference],
     results: Sequence[TrialResult],
     *,
-    whole: bool = False,
+    show_all: bool = False,
 ) -> str:
     """Return the report for an official chart as Markdown."""
-    version = str(official.metadata.get("version"))
-    name = ".".join(str(official.metadata.get("appVersion")).split(".")[:2])
-    limit = len(results) if whole else _MAX_ROWS
-    settings_rows = [str(setting) for setting in settings]
-    schema_snippets = [row for setting in settings if (row := setting.format_schema_snippet(name))]
-    objects, crds = _format_differences(results)
-    parts = [
-        (
-            _pluralize(len(settings), "different setting"),
-            _format_list(settings_rows, limit)
-            + (["", "```yaml", "\n\n".join(schema_snippets), "```"] if schema_snippets else []),
+    chart_consul = ".".join(str(official.metadata.get("appVersion")).split(".")[:2])
+    snippets = [difference.format_schema_snippet(chart_consul) for difference in defaults if difference.kind == "added"]
+    object_rows, crd_rows = _format_differences(results)
+    sections = {
+        "Differences in defaults": [*map(str, defaults)],
+        "Differences in objects": object_rows,
+        "Differences in CRDs": crd_rows,
+        "Rejected only by chartgen": _format_rejections(
+            [(result.trial, result.chartgen_error) for result in results if not result.official_error]
         ),
-        (_pluralize(len(objects), "difference") + " in objects", _format_list(objects, limit)),
-        *_iter_rejection_sections(results, limit),
-        ("Images and Kubernetes", [*_compare_versions(official, release)]),
-        (_pluralize(len(crds), "difference") + " in definitions of custom resources", _format_list(crds, limit)),
+        "Rejected only by the official chart": _format_rejections(
+            [(result.trial, result.official_error) for result in results if not result.chartgen_error]
+        ),
+        "Images and Kubernetes versions": [*_compare_versions(official, consul_version)],
+    }
+    rendered = sum(not result.official_error and not result.chartgen_error for result in results)
+    paragraphs = [
+        f"# Official chart {official.metadata.get('version')} compared with chartgen for Consul {consul_version}",
+        f"Tried {len(results)} sets of values; both charts rendered {rendered}.",
     ]
-    title = f"# {official.metadata.get('name')} {version}, compared with chartgen for Consul {release}\n"
-    summary = f"{len(results)} sets of values were compared.\n"
-    return "\n".join(
-        [title, summary, *(f"## {heading}\n\n" + "\n".join(rows) + "\n" for heading, rows in parts if rows)]
-    )
+    if chart_consul != consul_version:
+        paragraphs.append(f"This chart is for Consul {chart_consul}, so differences are expected.")
+    for heading, rows in sections.items():
+        if rows:
+            paragraphs += [f"## {heading} ({len(rows)})", _format_list(rows, show_all)]
+    if snippets:
+        paragraphs += ["## Schema entries for the new values", "```yaml\n" + "\n\n".join(snippets) + "\n```"]
+    return "\n\n".join(paragraphs) + "\n"
 
 
-def _pluralize(count: int, noun: str) -> str:
-    return f"{count} {noun}{'s' * (count != 1)}"
-
-
-def _format_list(rows: Sequence[str], limit: int) -> list[str]:
-    more = [f"- and {len(rows) - limit} more: `ALL=1` shows them"] if len(rows) > limit else []
-    return [*(f"- {row}" for row in rows[:limit]), *more]
+def _format_list(rows: Sequence[str], show_all: bool) -> str:
+    if len(rows) > _MAX_ROWS and not show_all:
+        rows = [*rows[:_MAX_ROWS], f"and {len(rows) - _MAX_ROWS} more; pass `ALL=1` to list them"]
+    return "\n".join(f"- {row}" for row in rows)
 
 
 class _DifferenceGroup(NamedTuple):
@@ -73,9 +79,10 @@ def _format_differences(results: Sequence[TrialResult]) -> tuple[list[str], list
             group.objects[difference.object] = difference.template
             group.trials[result.trial] = result
     rows, crd_rows = [], []
-    for (field, official, here), group in groups.items():
+    for (field, official, chartgen), group in groups.items():
         first = min(group.objects)
-        text = f"{_summarize_names(group.objects)}: {_describe_difference(field, official, here)}{_describe_cause(group.trials)}"
+        description = _describe_difference(field, official, chartgen)
+        text = f"{_summarize_names(group.objects)}: {description}{_describe_cause(group.trials)}"
         if first.startswith(CRD_KIND):
             crd_rows.append(text)
         else:
@@ -88,10 +95,10 @@ def _summarize_names(names: Collection[str]) -> str:
     return min(names) + (f" and {len(names) - 1} more" if len(names) > 1 else "")
 
 
-def _describe_difference(field: str, official: str, here: str) -> str:
-    if PRESENT in (official, here):
-        return "only in the official chart" if official else "only here"
-    return f"`{field}` is {_format_value(official)}, here {_format_value(here)}"
+def _describe_difference(field: str, official: str, chartgen: str) -> str:
+    if PRESENT in (official, chartgen):
+        return "only in the official chart" if official else "only in chartgen"
+    return f"`{field}`: official {_format_value(official)}, chartgen {_format_value(chartgen)}"
 
 
 def _format_value(text: str) -> str:
@@ -102,27 +109,19 @@ def _describe_cause(trials: Mapping[str, TrialResult]) -> str:
     """Name the smallest trial that shows a difference, or return "" if the defaults show it."""
     if DEFAULTS in trials:
         return ""
-    smallest = min(trials.values(), key=lambda result: (result.size, result.trial))
-    more = len(trials) - 1
-    return f", with {smallest.trial}" + (f" and {more} other sets" if more else "")
+    smallest = min(trials.values(), key=lambda result: (len(json.dumps(result.values)), result.trial))
+    return f" (with {smallest.trial}" + (f" and {len(trials) - 1} more)" if len(trials) > 1 else ")")
 
 
-def _iter_rejection_sections(results: Sequence[TrialResult], limit: int) -> Iterator[tuple[str, list[str]]]:
-    for side, title in (("here", "Refused here only"), ("official", "Refused by the official chart only")):
-        names = [*dict.fromkeys(result.trial for result in results if result.rejected_by == side)]
-        if names:
-            yield f"{title}: {len(names)}", _format_list(names, limit)
+def _format_rejections(errors: Sequence[tuple[str, str]]) -> list[str]:
+    """Return a row for each distinct (trial, error) pair that has an error."""
+    return [f"{trial}: {_format_value(error)}" for trial, error in dict.fromkeys(errors) if error]
 
 
-def _compare_versions(official: OfficialChart, release: str) -> Iterator[str]:
-    known = consul_versions.get_supported_version(release)
-    expected_tags = {
-        "image": known.version,
-        "imageK8S": known.control_plane,
-        "imageConsulDataplane": known.control_plane,
-    }
-    for key, image in official.images.items():
-        if not str(image).endswith(f":{expected_tags[key]}"):
-            yield f"- `global.{key}` is `{image}`, here `{expected_tags[key]}` (`schema/_consul_versions.yaml`)"
-    oldest, newest = known.kubernetes
-    yield f"- it asks for Kubernetes `{official.metadata.get('kubeVersion')}`; here {oldest} to {newest} are supported"
+def _compare_versions(official: OfficialChart, consul_version: str) -> Iterator[str]:
+    for key, image in get_images(official.defaults).items():
+        chartgen_image = schema.load_defaults()["global"][key]
+        if image != chartgen_image:
+            yield f"`global.{key}`: official `{image}`, chartgen `{chartgen_image}`"
+    oldest, newest = consul_versions.get_supported_version(consul_version).kubernetes
+    yield f"Kubernetes: official `{official.metadata.get('kubeVersion')}`, chartgen {oldest} to {newest}"
