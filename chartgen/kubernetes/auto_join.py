@@ -15,11 +15,11 @@ _OPTIONS = ("retry_join", "retry_join_wan")
 
 
 class AutoJoinSyntaxError(ValueError):
-    """An auto-join string that the agent cannot parse. The message starts at the offending entry."""
+    """Raised when the agent cannot parse an auto-join string. The message starts at the invalid entry."""
 
 
 def parse_auto_join(text: str) -> dict[str, str]:
-    """Parse an auto-join string as the agent does; return {} for a plain address. Raise `AutoJoinSyntaxError` if invalid."""
+    """Parse an auto-join string, or return {} for a plain address. Raise `AutoJoinSyntaxError` if it is invalid."""
     # the agent looks for this substring at any position
     if "provider=" not in text:
         return {}

@@ -17,9 +17,9 @@ _CONTAINERS = ("containers", "initContainers")
 
 
 class ObjectFinding(NamedTuple):
-    """A validation error in an object: its path, the problem, and what is expected there.
+    """A validation error in an object, with the field's path and the expected value.
 
-    With a code other than `refused-by-kubernetes`, the API server silently drops the field. `is_cross_field` is true if the
+    Any code but `refused-by-kubernetes` means that the API server drops the field. `is_cross_field` is true if the
     error involves several fields, so another value may be the wrong one. `is_malformed` is true if a field has the
     wrong type or a required field is missing, so other checks cannot read the object.
     """
@@ -41,7 +41,7 @@ def _list_set_fields(node: Node, names: Collection[str]) -> list[str]:
 
 
 def _check_workload(spec: Node, *policies: str) -> Iterator[ObjectFinding]:
-    """Validate a workload's volume mounts, selector and restart policy, which must be one of `policies`."""
+    """Validate a workload's volume mounts, selector and restart policy. `policies` lists the allowed policies."""
     template = get_map(spec, "template")
     claims = {get_map(claim, "metadata").get("name") for _, claim in iter_list_items(spec, "volumeClaimTemplates")}
     volumes = claims | {as_map(volume).get("name") for _, volume in iter_list_items(template, "spec", "volumes")}

@@ -156,7 +156,7 @@ def _check_format(value: Any, check: FormatCheck | None, path: KeyPath) -> Itera
 
 
 def _check_duplicates(node: Any, keys: Sequence[str], path: KeyPath) -> Iterator[ObjectFinding]:
-    """Report list entries that have the same `keys` as an earlier entry.
+    """Report each list entry whose values for `keys` repeat an earlier entry.
 
     Server-side apply, which Helm 4 uses, rejects duplicates. Other ways of creating an object silently keep only one.
     """

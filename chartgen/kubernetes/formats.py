@@ -1,7 +1,7 @@
 """Validate the formats of names, labels, quantities and addresses.
 
-A `FormatCheck` returns None for a valid string, and otherwise describes what Kubernetes expects. Do not pass it a string for
-which `has_placeholder` is true.
+A `FormatCheck` returns None for a valid string, and otherwise describes what Kubernetes expects. Do not pass it a
+string for which `has_placeholder` is true.
 """
 
 import ipaddress
@@ -29,57 +29,57 @@ _FACTORS = {
 
 
 def has_placeholder(value: Any) -> bool:
-    """Return whether a value is a string with a placeholder or template action, so its final form is unknown."""
+    """Return whether a value is a string that contains a placeholder or a template action."""
     return isinstance(value, str) and (PLACEHOLDER_START in value or _ACTION in value)
 
 
-def _make_format(pattern: str, expected: str, max_length: float = math.inf) -> FormatCheck:
-    """Return a format that accepts strings of at most `max_length` characters that match a pattern."""
+def _make_format_check(pattern: str, expected: str, max_length: float = math.inf) -> FormatCheck:
+    """Return a check that requires a full match of `pattern` and at most `max_length` characters."""
     return lambda text: None if re.fullmatch(pattern, text) and len(text) <= max_length else expected
 
 
 # a DNS label (RFC 1123), such as the name of a namespace, container or volume
-dns_label = _make_format(
+dns_label = _make_format_check(
     _LABEL,
     "at most 63 lowercase letters, digits and hyphens, with a letter or digit at both ends",
     MAX_LABEL_LENGTH,
 )
 # a DNS label that starts with a letter (RFC 1035), such as the name of a Service before Kubernetes 1.36
-service_name = _make_format(
+service_name = _make_format_check(
     r"[a-z]([-a-z0-9]*[a-z0-9])?",
     "at most 63 lowercase letters, digits and hyphens, starting with a letter",
     MAX_LABEL_LENGTH,
 )
 # DNS labels separated by dots, such as the names of most objects
-dns_subdomain = _make_format(
+dns_subdomain = _make_format_check(
     rf"{_LABEL}(\.{_LABEL})*",
     "at most 253 lowercase letters, digits, hyphens and dots, with a letter or digit at both ends of each part",
     MAX_SUBDOMAIN_LENGTH,
 )
 # the value of a label, which may be empty
-label_value = _make_format(
+label_value = _make_format_check(
     f"({_NAME_PART})?",
     'at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends',
     MAX_LABEL_LENGTH,
 )
 # the name of an environment variable in Kubernetes 1.32 and later
-env_var_name = _make_format("[ -<>-~]+", 'printable ASCII without "="')
+env_var_name = _make_format_check("[ -<>-~]+", 'printable ASCII without "="')
 # a key of a ConfigMap or Secret
-config_key = _make_format(
+config_key = _make_format_check(
     r"(?!\.\.|\.\Z)[-._a-zA-Z0-9]+",
     'letters, digits, "-", "_" and ".", not starting with ".."',
     MAX_SUBDOMAIN_LENGTH,
 )
 # the name of a container's port (RFC 6335)
-port_name = _make_format(
+port_name = _make_format_check(
     "(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*",
     "at most 15 lowercase letters, digits and single hyphens, with at least one letter",
     15,
 )
 # the name of an HTTP header
-header_name = _make_format("[-A-Za-z0-9]+", 'letters, digits and "-"')
+header_name = _make_format_check("[-A-Za-z0-9]+", 'letters, digits and "-"')
 # the name of a kernel parameter
-sysctl_name = _make_format(
+sysctl_name = _make_format_check(
     r"([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?",
     "a name such as net.core.somaxconn",
     MAX_SUBDOMAIN_LENGTH,
@@ -87,14 +87,14 @@ sysctl_name = _make_format(
 
 
 # a number of pods as a percentage
-percentage = _make_format("[0-9]+%", "a number, or a percentage such as 25%")
-percentage_up_to_100 = _make_format("[0-9]{1,2}%|100%", "a number, or a percentage of at most 100%")
+percentage = _make_format_check("[0-9]+%", "a number, or a percentage such as 25%")
+percentage_up_to_100 = _make_format_check("[0-9]{1,2}%|100%", "a number, or a percentage of at most 100%")
 # the schedule of a CronJob
-cron_schedule = _make_format(r"@.+|(CRON_)?TZ=.+|(\S+\s+){4}\S+", 'five fields, such as "0 3 * * *"')
+cron_schedule = _make_format_check(r"@.+|(CRON_)?TZ=.+|(\S+\s+){4}\S+", 'five fields, such as "0 3 * * *"')
 # the path of an Ingress
-url_path = _make_format("/.*", "a path that starts with /")
+url_path = _make_format_check("/.*", "a path that starts with /")
 # a pod field that the downward API exposes to environment variables and files
-pod_field_path = _make_format(
+pod_field_path = _make_format_check(
     r"metadata\.(name|namespace|uid|(labels|annotations)(\['.+'\])?)|spec\.(nodeName|serviceAccountName)"
     r"|status\.(host|pod)IPs?",
     "a field such as status.podIP",
@@ -124,7 +124,7 @@ def check_local_path(text: str) -> str | None:
 
 
 def check_local_unreserved_path(text: str) -> str | None:
-    """Validate a local path that does not start with `..`, a prefix reserved for the kubelet's files."""
+    """Validate a relative path, also rejecting the prefix `..`, which the kubelet reserves."""
     return "a path that does not start with .." if text.startswith("..") else check_local_path(text)
 
 
@@ -138,7 +138,7 @@ def check_ip_address(text: str) -> str | None:
 
 
 def check_cluster_ip(text: str) -> str | None:
-    """Validate the cluster IP of a Service, which is `None` for a headless Service."""
+    """Validate a Service's clusterIP: an IP address, or the string "None" for a headless Service."""
     return None if text == "None" else check_ip_address(text)
 
 

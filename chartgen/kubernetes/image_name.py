@@ -27,7 +27,7 @@ _MOVING_TAGS = frozenset(
 
 
 class ImageReference(NamedTuple):
-    """An image reference as written; missing parts are ""."""
+    """A parsed image reference. Omitted components are empty strings."""
 
     registry: str
     repository: str
@@ -45,7 +45,7 @@ class ImageReference(NamedTuple):
 
     @property
     def is_floating(self) -> bool:
-        """Whether the reference can move to another image: it has no digest, and no tag or one such as `latest`."""
+        """Whether the reference is mutable: it has no digest, and its tag is missing or is a tag such as `latest`."""
         if self.digest:
             return False
         tag = self.tag.lower()

@@ -35,9 +35,9 @@ _EMBEDDED_PATTERNS = (
 
 
 class ImageOccurrence(NamedTuple):
-    """An occurrence of an image in an object: the path of the string, and the image's offsets within it.
+    """The position of an image in an object: the path of a string, and offsets within that string.
 
-    `by` describes the location, such as `container consul` or `flag -consul-image`.
+    `location` is a label for messages, such as `container consul` or `flag -consul-image`.
     """
 
     image: str
@@ -50,18 +50,18 @@ class ImageOccurrence(NamedTuple):
 def find_images(data: Mapping[str, Any]) -> Iterator[ImageOccurrence]:
     """Yield every image in an object, in order. CRDs are skipped, because their images are only examples."""
     if data.get("kind") != "CustomResourceDefinition":
-        yield from _find_in_data(data, ())
+        yield from _iter_images(data, ())
 
 
 def rewrite_image_strings(data: Any, rename: Callable[[ImageOccurrence], str]) -> dict[KeyPath, str]:
     """Rename each image with `rename`; return the strings that changed, by path."""
     changed: dict[KeyPath, str] = {}
     # replace from the end, so that earlier offsets in a string stay valid
-    for use in sorted(find_images(data), key=lambda use: use.start, reverse=True):
-        name = rename(use)
-        if name != use.image:
-            text = changed[use.path] if use.path in changed else tree.get_value(data, use.path)
-            changed[use.path] = text[: use.start] + name + text[use.end :]
+    for occurrence in sorted(find_images(data), key=lambda occurrence: occurrence.start, reverse=True):
+        name = rename(occurrence)
+        if name != occurrence.image:
+            text = changed[occurrence.path] if occurrence.path in changed else tree.get_value(data, occurrence.path)
+            changed[occurrence.path] = text[: occurrence.start] + name + text[occurrence.end :]
     return changed
 
 
@@ -72,40 +72,44 @@ def replace_images(data: Any, rename: Callable[[ImageOccurrence], str]) -> Any:
     return data
 
 
-def _find_in_data(data: Any, path: KeyPath) -> Iterator[ImageOccurrence]:
+def _iter_images(data: Any, path: KeyPath) -> Iterator[ImageOccurrence]:
     """Yield the images in a map or list."""
     if isinstance(data, dict):
         for key, item in data.items():
             if isinstance(item, str):
-                yield from _find_in_entry(data, key, item, path)
+                yield from _iter_entry_images(data, key, item, path)
             elif isinstance(item, list) and key in _POD_LISTS:
-                yield from _find_in_pod_list(item, (*path, key), *_POD_LISTS[key])
+                yield from _iter_pod_list_images(item, (*path, key), *_POD_LISTS[key])
             elif isinstance(item, (dict, list)):
-                yield from _find_in_data(item, (*path, key))
+                yield from _iter_images(item, (*path, key))
     elif isinstance(data, list):
         previous: Any = None
         for index, item in enumerate(data):
             if not isinstance(item, str):
-                yield from _find_in_data(item, (*path, index))
+                yield from _iter_images(item, (*path, index))
             # a flag and its value may be two items
             elif isinstance(previous, str) and re.fullmatch(_FLAG, previous) and parse_reference(item) is not None:
                 yield _make_occurrence(item, (*path, index), f"flag {previous}")
             else:
-                yield from _find_in_string(item, (*path, index))
+                yield from _iter_embedded_images(item, (*path, index))
             previous = item
 
 
-def _find_in_pod_list(items: Iterable[Any], path: KeyPath, kind: str, image_path: KeyPath) -> Iterator[ImageOccurrence]:
+def _iter_pod_list_images(
+    items: Iterable[Any], path: KeyPath, kind: str, image_path: KeyPath
+) -> Iterator[ImageOccurrence]:
     """Yield the images in the containers or volumes of a pod."""
     for index, item in enumerate(items):
         image = tree.get_value(item, image_path)
         if isinstance(image, str) and image:
             yield _make_occurrence(image, (*path, index, *image_path), f"{kind} {item.get('name', index)}")
             item = {key: value for key, value in item.items() if key != "image"}
-        yield from _find_in_data(item, (*path, index))
+        yield from _iter_images(item, (*path, index))
 
 
-def _find_in_entry(entries: Mapping[str, Any], key: Any, text: str, parent_path: KeyPath) -> Iterator[ImageOccurrence]:
+def _iter_entry_images(
+    entries: Mapping[str, Any], key: Any, text: str, parent_path: KeyPath
+) -> Iterator[ImageOccurrence]:
     """Yield the images in a string value of a map."""
     path = (*parent_path, key)
     if key == "value" and _is_image_variable(entries):
@@ -115,7 +119,7 @@ def _find_in_entry(entries: Mapping[str, Any], key: Any, text: str, parent_path:
             text, path, f"annotation {key}" if "annotations" in parent_path else f"field {format_path(path)}"
         )
     else:
-        yield from _find_in_string(text, path)
+        yield from _iter_embedded_images(text, path)
 
 
 def _is_image_variable(entries: Mapping[str, Any]) -> bool:
@@ -130,12 +134,12 @@ def _is_likely_image(key: str, text: str) -> bool:
     return parse_reference(bare) is not None and (key == "image" or re.search(r"[/:]", text) is not None)
 
 
-def _make_occurrence(text: str, path: KeyPath, by: str) -> ImageOccurrence:
-    """Return a `ImageOccurrence` for an image that spans the whole string."""
-    return ImageOccurrence(text, path, 0, len(text), by)
+def _make_occurrence(text: str, path: KeyPath, location: str) -> ImageOccurrence:
+    """Return an `ImageOccurrence` that spans the whole string."""
+    return ImageOccurrence(text, path, 0, len(text), location)
 
 
-def _find_in_string(text: str, path: KeyPath) -> Iterator[ImageOccurrence]:
+def _iter_embedded_images(text: str, path: KeyPath) -> Iterator[ImageOccurrence]:
     """Yield the images in flags, JSON and YAML embedded in a string."""
     if "image" not in text and "Image" not in text:
         return
@@ -145,6 +149,6 @@ def _find_in_string(text: str, path: KeyPath) -> Iterator[ImageOccurrence]:
             start = match.end()
             end = start + len(match_reference_at(text, start))
             if end > start and re.compile(after, re.ASCII | re.MULTILINE).match(text, end):
-                by = f"flag {match[1]}" if match[1].startswith("-") else f"{match[1]} in {format_path(path)}"
-                embedded.append(ImageOccurrence(text[start:end], path, start, end, by))
-    yield from sorted(embedded, key=lambda use: use.start)
+                location = f"flag {match[1]}" if match[1].startswith("-") else f"{match[1]} in {format_path(path)}"
+                embedded.append(ImageOccurrence(text[start:end], path, start, end, location))
+    yield from sorted(embedded, key=lambda occurrence: occurrence.start)

@@ -14,7 +14,7 @@ NEWEST_TESTED = (1, 37)
 
 
 def parse_kube_version(text: str | None) -> tuple[int, int] | None:
-    """Parse a version such as `1.30`, `v1.30.4` or `1.30.4-gke.1` into (major, minor); pass None through.
+    """Parse a version such as `1.30`, `v1.30.4` or `1.30.4-gke.1` into (major, minor); return None for None.
 
     Raise `Rejected` if the string is not a version.
     """

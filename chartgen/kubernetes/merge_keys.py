@@ -37,7 +37,7 @@ def find_merge_key(kind: str, path: KeyPath) -> str | None:
 
 
 def is_merged_scalar_list(path: KeyPath) -> bool:
-    """Return whether a patch adds its items to the list of scalars at a path."""
+    """Return whether a patch extends the list of scalars at a path instead of replacing the list."""
     return path[-2:] in _MERGED_SCALAR_LISTS
 
 

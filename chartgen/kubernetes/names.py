@@ -33,7 +33,7 @@ _ANY_CHARACTERS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
 
 
 def iter_length_limits(data: Mapping[str, Any]) -> Iterator[tuple[str, int]]:
-    """Yield (string, maximum length) for an object's name, its label values and those of its pod template."""
+    """Yield (string, maximum length) for an object's name, label values and pod template label values."""
     name = str(get_map(data, "metadata").get("name"))
     yield name, _MAX_LENGTHS.get(str(data.get("kind")), MAX_SUBDOMAIN_LENGTH)
     for owner in (data, get_map(get_map(data, "spec"), "template")):

@@ -31,13 +31,14 @@ def check(
     *,
     cross_field_checks: bool = True,
 ) -> list[Finding]:
-    """Report what a Kubernetes version (default: the oldest maintained) rejects.
+    """Report the fields and names that Kubernetes rejects. `version` defaults to the oldest maintained version.
 
-    Only the metadata of custom resources is validated. If `cross_field_checks` is false, cross-field findings are omitted.
+    Only the metadata of custom resources is validated. If `cross_field_checks` is false, cross-field findings are
+    omitted.
     """
     findings: dict[tuple[KeyPath, str], Finding] = {}
     # pre-rendered documents are CRDs
-    checked = [(document, _check_document(document, version)) for document in documents if not document.text]
+    checked = [(document, _validate_document(document, version)) for document in documents if not document.text]
     longest = max(values.iter_strings(merged.user), key=lambda entry: len(entry[1]), default=((), ""))
     for document, (field_findings, _, _) in checked:
         if not field_findings:
@@ -73,7 +74,8 @@ def check(
                     format_placeholders(format_path(field_finding.path)) + (f" in {name}" if value_path else ""),
                 )
                 if field_finding.code == "refused-by-kubernetes":
-                    message = f"Kubernetes will reject {format_path(value_path) or name}: {format_placeholders(field_finding.message)}"
+                    subject = format_path(value_path) or name
+                    message = f"Kubernetes will reject {subject}: {format_placeholders(field_finding.message)}"
                 expected, hint = (
                     format_placeholders(field_finding.expected),
                     origin.suggest_bug_report(document, value_path, spans),
@@ -93,7 +95,7 @@ _LongString: TypeAlias = tuple[str, int, int, int]
 
 
 class _ObjectValidation(NamedTuple):
-    """An object's field findings, its strings that may be too long, and the expected format if its name is invalid."""
+    """The result of validating one object. `expected_name_format` is set only if the name is invalid."""
 
     field_findings: Sequence[ObjectFinding]
     long_strings: Sequence[_LongString]
@@ -102,30 +104,37 @@ class _ObjectValidation(NamedTuple):
 
 # the charts of a fleet share most objects; this cache saves 15% of the time per chart
 @lru_cache(2000)
-def _check_document(document: Document, version: tuple[int, int] | None) -> _ObjectValidation:
+def _validate_document(document: Document, version: tuple[int, int] | None) -> _ObjectValidation:
     name_format = names.get_name_format(document.head, version or OLDEST_MAINTAINED)
     expected = name_format(document.name) if name_format and not PLACEHOLDER.search(document.name) else None
     field_findings = [*fields.validate_object(document.data, version)]
-    return _ObjectValidation(field_findings, [*_find_long_strings(names.iter_length_limits(document.data))], expected)
+    return _ObjectValidation(field_findings, [*_iter_long_strings(names.iter_length_limits(document.data))], expected)
 
 
 def find_invalid_extra_manifests(documents: Iterable[Document], version: tuple[int, int] | None) -> list[Document]:
     """Return the extra manifests that have invalid fields. They may lack fields that other checks rely on."""
     return [
-        document for document in documents if document.field_spans and _check_document(document, version).field_findings
+        document
+        for document in documents
+        if document.field_spans and _validate_document(document, version).field_findings
     ]
 
 
 def has_malformed_object(documents: Iterable[Document], version: tuple[int, int] | None) -> bool:
-    """Return whether a value or a patch gave one of the chart's own objects a shape that other checks cannot read."""
+    """Return whether a rendered object has a field of the wrong type or lacks a required field.
+
+    CRDs and extra manifests are not checked.
+    """
     rendered = (document for document in documents if not document.text and not document.field_spans)
     return any(
-        finding.is_malformed for document in rendered for finding in _check_document(document, version).field_findings
+        finding.is_malformed
+        for document in rendered
+        for finding in _validate_document(document, version).field_findings
     )
 
 
 def _get_deepest_value(node: Any, path: KeyPath) -> Any:
-    """Return the value at a path, or the deepest part of it that exists."""
+    """Return the value at a path, or at the longest prefix of the path that exists."""
     for key in path:
         is_item = isinstance(node, list) and isinstance(key, int) and key < len(node)
         if not is_item and not (isinstance(node, Mapping) and key in node):
@@ -135,7 +144,10 @@ def _get_deepest_value(node: Any, path: KeyPath) -> Any:
 
 
 def _check_names(checked: Iterable[tuple[Document, _ObjectValidation]], merged: MergedValues) -> Iterator[Finding]:
-    """Report invalid or overlong names: all of them in extra manifests, otherwise the worst for each causing value."""
+    """Report invalid and overlong names.
+
+    Every name in an extra manifest is reported. For rendered objects, only the worst name per value is reported.
+    """
     worst: dict[KeyPath, tuple[int, Finding]] = {}
     # the prefix for a one-letter release name
     shortest_prefix = f"r-{merged.effective.get('nameOverride') or 'consul'}"[:63]
@@ -145,7 +157,8 @@ def _check_names(checked: Iterable[tuple[Document, _ObjectValidation]], merged: 
         if document.field_spans:
             problems = [(text, f"at most {limit} characters") for text, limit, _, _ in too_long]
             for text, requirement in [*problems, *([(document.name, expected)] if expected else [])]:
-                message = f"Kubernetes will reject {document.kind} {format_placeholders(document.name)}: invalid name or label"
+                name = format_placeholders(document.name)
+                message = f"Kubernetes will reject {document.kind} {name}: invalid name or label"
                 spans = origin.locate_string(document, text)
                 yield Finding(
                     "refused-by-kubernetes", message, spans=spans, found=format_placeholders(text), expected=requirement
@@ -168,7 +181,7 @@ def _check_names(checked: Iterable[tuple[Document, _ObjectValidation]], merged: 
     yield from (finding for _, finding in worst.values())
 
 
-def _find_long_strings(limits: Iterable[tuple[str, int]]) -> Iterator[_LongString]:
+def _iter_long_strings(limits: Iterable[tuple[str, int]]) -> Iterator[_LongString]:
     """Yield the strings that may exceed their length limit at install time."""
     for text, limit in limits:
         fixed, count = len(text), 0

@@ -1,4 +1,4 @@
-"""Report images that cannot run the commands, flags or agent configuration that the rendered objects give them."""
+"""Report images that do not support the commands, flags or agent options in the rendered objects."""
 
 import json
 import re
@@ -41,16 +41,16 @@ class _Container(NamedTuple):
 
 
 def check(documents: Sequence[Document], merged: MergedValues) -> list[Finding]:
-    """Return one finding for each image that lacks a feature which its containers use."""
+    """Report each image that does not support a command, flag or agent option used by its containers."""
     findings: dict[tuple[str, KeyPath], Finding] = {}
-    for container in _list_containers(documents):
+    for container in _iter_containers(documents):
         for finding in _check_container(container, documents, merged):
             findings.setdefault((container.image, finding.path), finding)
     return list(findings.values())
 
 
 def merge_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
-    """Merge the findings about mismatched images that have the same remedy into the first error among them."""
+    """Merge image mismatch findings with the same hint into a single error. Groups without an error are unchanged."""
     errors = [finding for finding in findings if finding.code in _MISMATCH_CODES and finding.severity == "error"]
     merged = []
     for finding in findings:
@@ -64,7 +64,7 @@ def merge_findings(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     return tuple(merged)
 
 
-def _list_containers(documents: Sequence[Document]) -> Iterator[_Container]:
+def _iter_containers(documents: Sequence[Document]) -> Iterator[_Container]:
     for document in documents:
         template = find_template_path(document.head)
         if template is not None:
@@ -81,7 +81,7 @@ def _check_container(container: _Container, documents: Sequence[Document], merge
     configured = _read_agent_options(container, documents) if options else set()
     for option in options:
         if option in configured:
-            path = _find_in_extra_config(container, option, merged)
+            path = _find_extra_config_path(container, option, merged)
             if path:
                 yield _report_extra_config(container, option, path, merged)
             else:
@@ -95,7 +95,7 @@ def _check_container(container: _Container, documents: Sequence[Document], merge
 
 
 def _find_missing_features(image: str) -> list[Mapping[str, Any]]:
-    """Return the rows of `_image_features.yaml` that an image lacks; none if its name does not state its version."""
+    """Return the rows of `_image_features.yaml` that an image does not support; [] if its version is unknown."""
     kind, tag = image_versions.find_kind_name(image), image_name.get_tag(image)
     if kind is None or not image_versions.is_release_tag(tag):
         return []
@@ -117,7 +117,7 @@ def _has_known_features(image: str) -> bool:
 
 
 def _find_used_flags(feature: Mapping[str, Any], command_line: str) -> list[str]:
-    """Describe the command or the flags of a feature that a command line uses."""
+    """List the feature's command or flags that appear in a command line, formatted for a message."""
     command = feature.get("command")
     if command and not re.search(rf"consul-k8s-control-plane\s+{command}(?![\w-])", command_line):
         return []
@@ -128,10 +128,10 @@ def _find_used_flags(feature: Mapping[str, Any], command_line: str) -> list[str]
 
 
 def _read_agent_options(container: _Container, documents: Sequence[Document]) -> set[str]:
-    """Return the options in an agent's `-hcl` flags and mounted JSON files; none for other programs."""
+    """Return the agent options set by `-hcl` flags and mounted JSON files. The set is empty for other containers."""
     if not re.search(r"\bconsul\s+agent\b", container.command_line):
         return set()
-    options = {name for line in container.command_line.splitlines() if "-hcl=" in line for name in _list_hcl_keys(line)}
+    options = {name for line in container.command_line.splitlines() if "-hcl=" in line for name in _iter_hcl_keys(line)}
     mounted = {as_map(mount).get("name") for _, mount in iter_list_items(container.spec, "volumeMounts")}
     volumes = [
         volume for _, volume in iter_list_items(container.pod, "volumes") if as_map(volume).get("name") in mounted
@@ -143,7 +143,7 @@ def _read_agent_options(container: _Container, documents: Sequence[Document]) ->
     return options
 
 
-def _list_hcl_keys(text: str) -> Iterator[str]:
+def _iter_hcl_keys(text: str) -> Iterator[str]:
     """Yield the dotted name of each block and attribute, such as `ports` and `ports.grpc` for `ports { grpc = 1 }`."""
     blocks: list[str] = []
     for key, opening, closing in re.findall(r"(?<![\w$-])(\w+) (?:(?:= )?(\{)|=)|(?<![A-Z])(\})", text):
@@ -169,7 +169,7 @@ def _format_option(path: KeyPath) -> str:
     return ".".join(key for key in path if isinstance(key, str))
 
 
-def _find_in_extra_config(container: _Container, option: str, merged: MergedValues) -> KeyPath:
+def _find_extra_config_path(container: _Container, option: str, merged: MergedValues) -> KeyPath:
     """Return the path of an option in the `extraConfig` of the container's component; () if it is not there."""
     config_path = (container.document.template.partition("-")[0], "extraConfig")
     paths = (path for path, _ in tree.walk(tree.get_value(merged.user, config_path)) if _format_option(path) == option)
@@ -184,7 +184,7 @@ def _report_extra_config(container: _Container, option: str, path: KeyPath, merg
 
 
 def _locate_image(container: _Container, merged: MergedValues) -> tuple[KeyPath, tuple[Span, ...]]:
-    """Return the value that sets a container's image, and its location. `--mirror` may have changed the registry."""
+    """Return the path and location of the value that sets a container's image, ignoring the image's registry."""
     document, image = container.document, container.image
     # a component's own image overrides the global one
     for key in reversed(image_versions.IMAGE_KEYS):

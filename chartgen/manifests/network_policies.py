@@ -1,4 +1,4 @@
-"""Report NetworkPolicies that block a port that Consul requires."""
+"""Report NetworkPolicies that block a port required by Consul."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
@@ -11,17 +11,17 @@ from chartgen.render.document import Document
 from chartgen.values import MergedValues
 from chartgen.values.placeholders import PLACEHOLDER
 
-_API = "other components will not reach the servers"
-_MEMBERS = "servers and client agents will not reach each other"
+_API_BLOCKED = "other components will not reach the servers"
+_GOSSIP_OR_RPC_BLOCKED = "servers and client agents will not reach each other"
 # the consequence of blocking a port, by component and port name
 _REQUIRED_PORTS: Mapping[str, Mapping[str, str]] = {
     "server": {
         "grpc": "proxies will get no configuration",
-        "https": _API,
-        "http": _API,
-        "server": _MEMBERS,
-        "serflan-tcp": _MEMBERS,
-        "serflan-udp": _MEMBERS,
+        "https": _API_BLOCKED,
+        "http": _API_BLOCKED,
+        "server": _GOSSIP_OR_RPC_BLOCKED,
+        "serflan-tcp": _GOSSIP_OR_RPC_BLOCKED,
+        "serflan-udp": _GOSSIP_OR_RPC_BLOCKED,
     },
     "connect-injector": {"webhook-server": "Kubernetes will not be able to create injected pods"},
     "mesh-gateway": {"gateway": "no traffic will reach the gateway"},
@@ -38,11 +38,11 @@ def check(documents: Sequence[Document]) -> Iterator[Finding]:
     if not any(document.field_spans or document.changed_fields for document in policies):
         return
     for pod in filter(None, map(reference_extraction.summarize_pod, documents)):
-        selecting = [policy for policy in policies if _is_selecting(policy, pod)]
+        selecting = [policy for policy in policies if _is_pod_selected(policy, pod)]
         user_policy = next((policy for policy in selecting if policy.field_spans or policy.changed_fields), None)
         blocked = {
             port["containerPort"]: reason
-            for port, reason in _list_required_ports(pod)
+            for port, reason in _iter_required_ports(pod)
             if not any(_is_port_allowed(policy, port) for policy in selecting)
         }
         if user_policy is not None and blocked:
@@ -59,7 +59,7 @@ def _is_for_ingress(policy: Document) -> bool:
     return "Ingress" in (get_map(policy.data, "spec").get("policyTypes") or ["Ingress"])
 
 
-def _list_required_ports(pod: PodSummary) -> Iterator[tuple[Mapping[str, Any], str]]:
+def _iter_required_ports(pod: PodSummary) -> Iterator[tuple[Mapping[str, Any], str]]:
     """Yield each port that the pod's component requires, with the consequence of blocking it."""
     consequences = _REQUIRED_PORTS.get(str(pod.labels.get("component")), {})
     for container in pod.containers:
@@ -69,7 +69,7 @@ def _list_required_ports(pod: PodSummary) -> Iterator[tuple[Mapping[str, Any], s
                 yield port, consequences[name]
 
 
-def _is_selecting(policy: Document, pod: PodSummary) -> bool:
+def _is_pod_selected(policy: Document, pod: PodSummary) -> bool:
     selector = get_map(policy.data, "spec").get("podSelector") or {}
     requirements: list[tuple[str, str, Sequence[Any]]] = [
         (key, "In", [value]) for key, value in (selector.get("matchLabels") or {}).items()
@@ -84,7 +84,7 @@ def _is_selecting(policy: Document, pod: PodSummary) -> bool:
 
 
 def _is_label_match(label: Any, operator: str, values: Sequence[Any]) -> bool:
-    """Return whether a label meets a requirement. An install-time label, such as the release name, is `In` any set."""
+    """Return whether a label meets a selector requirement. A label set at install time always satisfies `In`."""
     if operator in ("Exists", "DoesNotExist"):
         return (label is not None) == (operator == "Exists")
     is_listed = label in values or bool(PLACEHOLDER.search(str(label)))

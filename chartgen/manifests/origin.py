@@ -1,4 +1,4 @@
-"""Trace part of a rendered object back to the user's value that produced it."""
+"""Trace a field of a rendered object back to the user's value that produced the field."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -13,11 +13,12 @@ from chartgen.render.document import Document
 from chartgen.values import MergedValues, tree
 
 
-def guess_value_path(document: Document, path: KeyPath, part: Any, user: Mapping[str, Any]) -> KeyPath:
-    """Return the path of the user's value that most likely produced `part` at `path`; () if there is none.
+def guess_value_path(document: Document, path: KeyPath, field_value: Any, user: Mapping[str, Any]) -> KeyPath:
+    """Guess which user value produced `field_value` at `path` in an object; return the value's path, or ().
 
-    Candidates are the values that the object's template read and that contain the part. The one whose path shares the
-    most keys with `path` wins. Ties go to the longest common suffix, then the shortest path, then the last candidate.
+    Candidates are the values that the object's template read and that contain `field_value`. The one whose path shares
+    the most keys with `path` wins. Ties go to the longest common suffix, then the shortest path, then the last
+    candidate.
     """
     field = path[-1] if path else ""
     names = {name for name in path if isinstance(name, str)}
@@ -31,17 +32,18 @@ def guess_value_path(document: Document, path: KeyPath, part: Any, user: Mapping
             continue
         # names are keys in some values, and the chart adds a prefix to those of volumes
         is_name_match = field == "name" and (
-            candidate_path[-1] == part or (candidate_path[-1] == field and str(part).endswith(f"-{value}"))
+            candidate_path[-1] == field_value
+            or (candidate_path[-1] == field and str(field_value).endswith(f"-{value}"))
         )
         if (
             is_name_match
-            or (_is_named_after(candidate_path[-1], field) and value == part)
-            or _has_part(value, field, part)
+            or (_is_named_after(candidate_path[-1], field) and value == field_value)
+            or _has_field_value(value, field, field_value)
         ):
             component = re.sub(r"[A-Z]", lambda match: "-" + match[0].lower(), str(candidate_path[0]))
             score = 2 * len(names.intersection(candidate_path)) + document.template.startswith(component)
             score += (
-                sum(word.lower() in str(part) for word in re.findall("[A-Z]?[a-z]+", str(candidate_path[1:-1])))
+                sum(word.lower() in str(field_value) for word in re.findall("[A-Z]?[a-z]+", str(candidate_path[1:-1])))
                 if is_name_match
                 else 0
             )
@@ -60,16 +62,18 @@ def _is_named_after(key: str | int, field: str | int) -> bool:
     return key == field or (isinstance(key, str) and str(field).lower().endswith(key.lower()))
 
 
-def find_origin(document: Document, path: KeyPath, part: Any, merged: MergedValues) -> tuple[KeyPath, tuple[Span, ...]]:
-    """Return the path and source location of the user's value that produced part of an object.
+def find_origin(
+    document: Document, path: KeyPath, field_value: Any, merged: MergedValues
+) -> tuple[KeyPath, tuple[Span, ...]]:
+    """Return the path and source location of the user's value that produced the field at `path`.
 
-    If a patch changed the part, or the object is an extra manifest, return () and the location in that file.
+    If a patch changed the field, or the object is an extra manifest, return () and the location in that file.
     """
     patches = [(mark.path, mark.span) for mark in document.changed_fields if mark.span is not None]
     overlapping = [patch for patch in patches if _count_common_prefix(path, patch[0]) == min(len(path), len(patch[0]))]
     if document.field_spans and not any(source_path for source_path, _ in overlapping):
         return (), (locate_field(document.field_spans, path),)
-    source_path = () if overlapping else guess_value_path(document, path, part, merged.user)
+    source_path = () if overlapping else guess_value_path(document, path, field_value, merged.user)
     if patches and not source_path:
         # only patches can cause errors in a patched object
         return (), (
@@ -90,7 +94,7 @@ def suggest_bug_report(document: Document, source_path: KeyPath, spans: Sequence
 
 
 def locate_field(spans: Mapping[KeyPath, Span], path: KeyPath) -> Span:
-    """Return the location of a field in an extra manifest, or that of its nearest ancestor."""
+    """Return the location of a field in an extra manifest, falling back to the field's nearest ancestor."""
     return next(spans[path[:length]] for length in range(len(path), -1, -1) if path[:length] in spans)
 
 
@@ -107,17 +111,17 @@ def _count_common_prefix(path: KeyPath, other: KeyPath) -> int:
     return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(path, other, strict=False)))
 
 
-def _has_part(value: Any, field: str | int, part: Any) -> bool:
-    """Return whether a value equals the part, or is a string that contains it literally, as YAML or in a template."""
+def _has_field_value(value: Any, field: str | int, field_value: Any) -> bool:
+    """Return whether `value` equals `field_value`, or contains it as a substring, as YAML or in a template."""
     if not isinstance(value, str):
-        return isinstance(value, (dict, list)) and value == part
-    if value == part or (isinstance(part, str) and len(part) > 3 and part.strip() in value):
+        return isinstance(value, (dict, list)) and value == field_value
+    if value == field_value or (isinstance(field_value, str) and len(field_value) > 3 and field_value.strip() in value):
         return True
     if ":" not in value:
         return False
     if "{{" in value:
         return str(field) in value
     try:
-        return any(node == part for _, node in tree.walk(yaml12.parse_yaml(value)))
+        return any(node == field_value for _, node in tree.walk(yaml12.parse_yaml(value)))
     except ValueError:
         return False

@@ -20,7 +20,7 @@ _VARIABLE = r"\$\$|\$\(([A-Z_][A-Z0-9_]*)\)"
 
 
 class ObjectReference(NamedTuple):
-    """A reference to another object or, if `is_object` is false, to something within the same pod."""
+    """A reference to another object. If `is_object` is false, it refers to a port or variable in the same pod."""
 
     kind: str
     name: Any
@@ -30,8 +30,7 @@ class ObjectReference(NamedTuple):
 class PodSummary(NamedTuple):
     """A summary of a pod template.
 
-    `ports` holds the port names, `references` the references, and `undefined_variables` the environment variables that are used but
-    not defined.
+    `ports` holds the port names. `undefined_variables` holds the environment variables that are used but not defined.
     """
 
     namespace: str
@@ -43,7 +42,7 @@ class PodSummary(NamedTuple):
 
 
 def find_object_references(document: Document) -> Iterator[ObjectReference]:
-    """Yield the references of an object, except those in its pod template."""
+    """Yield an object's references to other objects, excluding the references in its pod template."""
     match document.kind:
         case "RoleBinding" | "ClusterRoleBinding":
             yield from _find_binding_references(document)
@@ -74,7 +73,9 @@ def summarize_pod(document: Document) -> PodSummary | None:
         containers=containers,
         ports=frozenset(filter(None, ports)),
         references=[*_find_pod_references(spec, containers)],
-        undefined_variables=[need for container in containers for need in _find_undefined_variables(container)],
+        undefined_variables=[
+            reference for container in containers for reference in _find_undefined_variables(container)
+        ],
     )
 
 
@@ -90,7 +91,7 @@ def format_placeholders(text: str) -> str:
 
 
 def format_selector(selector: Mapping[str, Any]) -> str:
-    """Format a selector for messages, omitting placeholder labels (shared by all pods) if it has any others."""
+    """Format a selector for messages. Labels set at install time are omitted, unless no other label remains."""
     distinctive = {key: value for key, value in selector.items() if not PLACEHOLDER.fullmatch(str(value))}
     return ", ".join(f"{key}={value}" for key, value in (distinctive or selector).items())
 
@@ -143,7 +144,7 @@ def _find_pod_references(spec: Mapping[str, Any], containers: Sequence[Mapping[s
     for container in containers:
         yield from _find_environment_references(container)
         port_names = {port.get("name") for port in container.get("ports") or ()}
-        for port in _list_probe_ports(container):
+        for port in _iter_probe_ports(container):
             if port not in port_names:
                 yield ObjectReference("container port", port, is_object=False)
 
@@ -171,7 +172,7 @@ def _find_environment_references(container: Mapping[str, Any]) -> Iterator[Objec
                 yield ObjectReference(kind, source[key].get("name"))
 
 
-def _list_probe_ports(container: Mapping[str, Any]) -> Iterator[str]:
+def _iter_probe_ports(container: Mapping[str, Any]) -> Iterator[str]:
     """Yield the named ports that a container's probes use."""
     for probe in ("startupProbe", "livenessProbe", "readinessProbe"):
         for handler in ("httpGet", "tcpSocket", "grpc"):

@@ -37,7 +37,7 @@ _OPENSHIFT_SCCS = frozenset((
 
 
 class _DanglingReference(NamedTuple):
-    """A reference to something that does not exist. For pods, `selector` holds the keys of the unmatched selector."""
+    """A reference to a missing object, port or variable. For a pod, `selector` holds the selector's keys."""
 
     document: Document
     kind: str
@@ -55,7 +55,7 @@ class _DanglingReference(NamedTuple):
         message = format_placeholders(f"{document.kind} {document.name} references a {self.kind} that does not exist")
         hint = f"the reference is in {spans[0].source if document.field_spans and spans else document.template}"
         if self.kind == "Secret":
-            hint += "; if the cluster already has it, set its name in your values"
+            hint += "; if the Secret already exists in the cluster, set its name in your values"
         return Finding(
             "dangling-reference", message, path=path, spans=spans, found=format_placeholders(self.name), hint=hint
         )
@@ -75,7 +75,7 @@ def _locate_patch(document: Document, name: str) -> tuple[Span, ...]:
 
 
 def _is_external_name(document: Document, name: str) -> bool:
-    """Return whether an extra manifest refers to a name that lacks the chart's name prefix."""
+    """Return whether `document` is an extra manifest and `name` lacks the chart's name prefix."""
     return bool(document.field_spans) and not name.startswith(make_placeholder(FULL_NAME))
 
 
@@ -93,21 +93,21 @@ class _ChartIndex(NamedTuple):
     user_strings: Mapping[str, Sequence[KeyPath]]
     patched: Mapping[str, Span]
 
-    def find_dangling(self, document: Document, needed: Iterable[ObjectReference]) -> Iterator[_DanglingReference]:
-        """Yield the references in `needed` that do not resolve."""
-        for need in needed:
-            if need not in self.existing and not (need.is_object and self._is_external(need, document)):
-                yield _DanglingReference(document, need.kind, str(need.name or ""))
+    def find_dangling(self, document: Document, references: Iterable[ObjectReference]) -> Iterator[_DanglingReference]:
+        """Yield each of the `references` that does not resolve."""
+        for reference in references:
+            if reference not in self.existing and not (reference.is_object and self._is_external(reference, document)):
+                yield _DanglingReference(document, reference.kind, str(reference.name or ""))
 
-    def _is_external(self, need: ObjectReference, document: Document) -> bool:
+    def _is_external(self, reference: ObjectReference, document: Document) -> bool:
         """Return whether the cluster provides the referenced object or the user chose its name."""
-        is_openshift_scc = need.kind == "SecurityContextConstraints" and need.name in _OPENSHIFT_SCCS
-        if is_openshift_scc or need.name == _CLUSTER_CA or _is_external_name(document, str(need.name)):
+        is_openshift_scc = reference.kind == "SecurityContextConstraints" and reference.name in _OPENSHIFT_SCCS
+        if is_openshift_scc or reference.name == _CLUSTER_CA or _is_external_name(document, str(reference.name)):
             return True
-        return any(self.find_value_paths(need.name, document))
+        return any(self.find_value_paths(reference.name, document))
 
     def find_value_paths(self, text: Any, document: Document) -> Iterator[KeyPath]:
-        """Yield the paths of the user's values that equal `text` and that the document's template read."""
+        """Yield the path of each user value that equals `text` and was read by the document's template."""
         paths = self.user_strings.get(text, ())
         return (path for path in paths if any(ancestor in document.reads for ancestor in tree.iter_ancestors(path)))
 
@@ -154,7 +154,7 @@ def check(
     for document in built_in:
         missing += [
             *chart.find_dangling(document, reference_extraction.find_object_references(document)),
-            *_check_kind_references(document, chart),
+            *_find_dangling_by_kind(document, chart),
         ]
     for document, pod in pods:
         missing += chart.find_dangling(document, pod.references)
@@ -163,7 +163,9 @@ def check(
             text for text in with_variables if pod.undefined_variables and any(chart.find_value_paths(text, document))
         ]
         defined = {name for text in texts for name in reference_extraction.find_variables(text)}
-        missing += chart.find_dangling(document, [need for need in pod.undefined_variables if need.name not in defined])
+        missing += chart.find_dangling(
+            document, [reference for reference in pod.undefined_variables if reference.name not in defined]
+        )
     expected = (
         {dangling for component in components.load_components() for dangling in component.dangling} if missing else ()
     )
@@ -238,27 +240,27 @@ def _check_resources_of_bundled_crds(documents: Sequence[Document]) -> Iterator[
             yield Finding("object-before-definition", message, spans=origin.locate_string(document, document.kind))
 
 
-def _check_kind_references(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
-    """Yield the dangling references to pods and Services that are specific to an object's kind."""
+def _find_dangling_by_kind(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
+    """Yield the unresolved selectors and Service references of an object, depending on its kind."""
     match document.kind:
         case "Service":
-            yield from _check_service(document, chart)
+            yield from _find_dangling_in_service(document, chart)
         case "Ingress":
-            yield from _check_ingress(document, chart)
+            yield from _find_dangling_in_ingress(document, chart)
         case "PodDisruptionBudget":
             selector = (get_map(document.data, "spec").get("selector") or {}).get("matchLabels") or {}
             if "release" in selector and not chart.select_pods(selector, document):
                 yield _DanglingReference(document, "pod", format_selector(selector), selector)
         case "StatefulSet":
             if name := document.data["spec"].get("serviceName"):
-                yield from _check_service_port(document, chart, name)
+                yield from _find_dangling_service_port(document, chart, name)
         case "MutatingWebhookConfiguration" | "ValidatingWebhookConfiguration":
             for webhook in document.data.get("webhooks") or ():
                 if service := webhook["clientConfig"].get("service"):
-                    yield from _check_service_port(document, chart, service["name"], service.get("port", 443))
+                    yield from _find_dangling_service_port(document, chart, service["name"], service.get("port", 443))
 
 
-def _check_service(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
+def _find_dangling_in_service(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
     spec = document.data["spec"]
     selector = spec.get("selector")
     # a selector without the release label is the user's own
@@ -274,16 +276,16 @@ def _check_service(document: Document, chart: _ChartIndex) -> Iterator[_Dangling
             yield _DanglingReference(document, "target port", target)
 
 
-def _check_ingress(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
+def _find_dangling_in_ingress(document: Document, chart: _ChartIndex) -> Iterator[_DanglingReference]:
     for rule in get_map(document.data, "spec").get("rules") or ():
         for path in rule.get("http", {}).get("paths") or ():
             if "service" in path["backend"]:
                 service = path["backend"]["service"]
                 port = service["port"].get("number") or service["port"].get("name")
-                yield from _check_service_port(document, chart, service["name"], port)
+                yield from _find_dangling_service_port(document, chart, service["name"], port)
 
 
-def _check_service_port(
+def _find_dangling_service_port(
     document: Document, chart: _ChartIndex, name: str, port: str | int = ""
 ) -> Iterator[_DanglingReference]:
     """Yield a dangling reference if a Service, or the given port on it, does not exist."""

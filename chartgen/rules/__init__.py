@@ -51,7 +51,7 @@ _RULE_MODULES = (
 
 @cache
 def list_finding_kinds() -> Mapping[str, FindingKind]:
-    """Return every kind of finding, sorted by code: those in `KINDS`, plus one for each rule."""
+    """Return the kinds in `KINDS` and one kind per rule, keyed and sorted by finding code."""
     no_effect_rules = get_module_rules(unused)
     rule_kinds = [
         FindingKind(
@@ -76,7 +76,10 @@ def rules_by_code() -> dict[str, tuple[Weight, Rule]]:
 
 
 class RuleResults(NamedTuple):
-    """The findings, the paths that each rule read (by code), and the invalid values that caused rules to be skipped."""
+    """The result of running all rules.
+
+    `reads` maps each rule's code to the paths it read. `invalid_paths` holds the values that caused skipped rules.
+    """
 
     findings: tuple[Finding, ...]
     reads: Mapping[str, frozenset[KeyPath]]
@@ -90,14 +93,14 @@ def check(values: Section, facts: Facts, sources: Sequence[Source]) -> RuleResul
     """
     findings: list[Finding] = []
     reads: dict[str, frozenset[KeyPath]] = {}
-    waiting: set[KeyPath] = set()
+    invalid_paths: set[KeyPath] = set()
     for code in rules_by_code():
         try:
             rule_findings, reads[code] = values.reads.track(partial(run_rule, code, values, facts, sources))
             findings += rule_findings
         except InvalidValueError as skipped:
-            waiting.add(skipped.path)
-    return RuleResults(tuple(limit_findings(findings)), reads, frozenset(waiting))
+            invalid_paths.add(skipped.path)
+    return RuleResults(tuple(limit_findings(findings)), reads, frozenset(invalid_paths))
 
 
 def run_rule(code: str, values: Section, facts: Facts, sources: Sequence[Source]) -> list[Finding]:

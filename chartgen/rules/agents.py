@@ -62,7 +62,7 @@ def _format_option(path: KeyPath) -> str:
 
 
 def _suggest_removal(path: KeyPath) -> Hint:
-    """Return a hint to remove the option that a finding points to."""
+    """Return a "remove it" hint for the agent option at `path`."""
     return Hint("remove it", remove(path).alternatives)
 
 
@@ -94,7 +94,7 @@ def _check_repeated_option(values: Values, facts: Facts, option: str, chart_key:
     yield RuleFinding(message, (path, chart_key), hint)
 
 
-def _has_statsd(values: Values, facts: Facts) -> bool:
+def _is_dogstatsd_enabled(values: Values, facts: Facts) -> bool:
     return bool(facts.agent_metrics and get_value(values, f"{_STATSD}.enabled"))
 
 
@@ -129,14 +129,14 @@ def extra_config_repeats_prefix_filter(values: Values, facts: Facts) -> Iterator
 @rule("invalid")
 def extra_config_repeats_statsd_tags(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The chart already sets `dogstatsd_tags`. With two definitions, the result depends on file order."""
-    if facts.server and _has_statsd(values, facts):
+    if facts.server and _is_dogstatsd_enabled(values, facts):
         yield from _check_repeated_option(values, facts, "dogstatsd_tags", f"{_STATSD}.dogstatsdTags")
 
 
 @rule("invalid")
 def extra_config_repeats_statsd_address(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """The chart already sets `dogstatsd_addr`. With two definitions, the result depends on file order."""
-    if facts.server and _has_statsd(values, facts):
+    if facts.server and _is_dogstatsd_enabled(values, facts):
         yield from _check_repeated_option(values, facts, "dogstatsd_addr", f"{_STATSD}.dogstatsdAddr")
 
 
@@ -519,7 +519,7 @@ def secondary_without_federation(values: Values, facts: Facts) -> Iterator[RuleF
         )
         yield RuleFinding(
             f"the injector will not be able to log in: {primary} is the primary datacenter, but "
-            "global.federation does not say so",
+            "global.federation is not configured for it",
             (("server", "extraConfig", option), "global.acls.manageSystemACLs"),
             warn_of_disruption(hint, "global.federation.enabled"),
         )

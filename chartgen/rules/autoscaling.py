@@ -20,7 +20,7 @@ _SCALING_PATHS: tuple[tuple[str, ...], ...] = (
 def _iter_autoscaled_gateways(
     values: Values, facts: Facts
 ) -> Iterator[tuple[Mapping[str, Any], Mapping[str, KeyPath]]]:
-    """Yield the effective values of each autoscaled gateway, and the path at which each value is set."""
+    """Yield (values, paths) for each autoscaled gateway: its effective scaling values and where each is set."""
     mesh_path: KeyPath = ("meshGateway",)
     gateway_paths = [(mesh_path, mesh_path)] if facts.mesh_gateway else []
     for key in ("ingressGateways", "terminatingGateways"):

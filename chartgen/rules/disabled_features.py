@@ -1,4 +1,4 @@
-"""Report values of a feature that is disabled by default and that the user has not enabled."""
+"""Report values that configure a feature without enabling it."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any

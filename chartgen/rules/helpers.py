@@ -23,7 +23,7 @@ def iter_gateways(values: Values, section: str) -> Iterator[tuple[KeyPath, Value
 
 
 class IngressService(NamedTuple):
-    """The Service of an ingress gateway. Its type and ports are the gateway's own or inherited from the defaults."""
+    """The effective Service of an ingress gateway, including a type and ports inherited from the defaults."""
 
     gateway: KeyPath
     name: Any

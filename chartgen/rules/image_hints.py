@@ -1,4 +1,4 @@
-"""Suggest images that stay within the user's Consul version, or that take the next supported upgrade step."""
+"""Suggest images for the user's Consul version or for the next supported upgrade step."""
 
 from collections.abc import Collection, Mapping, Sequence
 
@@ -21,9 +21,9 @@ def suggest_images(values: Values, keys: Sequence[str]) -> Hint:
     running = format_minor_version(servers)
     if running == chart:
         hint = _suggest_matching_images(values, keys, chart)
-        lines = {image_versions.infer_consul_version(str(get_value(values, key))) for key in keys}
-        other = format_minor_version(lines.pop()) if len(lines) == 1 else chart
-        if other == chart or _is_pinned(values, _find_server_image_key(values)):
+        minor_versions = {image_versions.infer_consul_version(str(get_value(values, key))) for key in keys}
+        other = format_minor_version(minor_versions.pop()) if len(minor_versions) == 1 else chart
+        if other == chart or _is_image_pinned(values, _find_server_image_key(values)):
             return hint
         if other in consul_versions.load_supported_versions():
             return hint.with_suffix(f", or pass --consul {other} if the cluster runs Consul {other}")
@@ -69,7 +69,7 @@ def _find_server_image_key(values: Values) -> str:
 
 
 def _find_server_version(values: Values) -> MinorVersion:
-    """Return the Consul version of the servers' image; the chart's version if the image's name does not state one."""
+    """Return the Consul version of the server image, or the chart's Consul version if the image has none."""
     pinned = image_versions.infer_consul_version(str(get_value(values, _find_server_image_key(values))))
     return (
         pinned
@@ -78,8 +78,8 @@ def _find_server_version(values: Values) -> MinorVersion:
     )
 
 
-def _is_pinned(values: Values, key: str) -> bool:
-    """Return whether a value replaces the chart's default image with a known version of one of Consul's images."""
+def _is_image_pinned(values: Values, key: str) -> bool:
+    """Return whether the image at `key` differs from the default and belongs to a known Consul version."""
     image = get_value(values, key)
     is_known = isinstance(image, str) and image_versions.infer_consul_version(image) != image_versions.UNKNOWN_VERSION
     return is_known and image != get_value(schema.load_defaults(), key)
@@ -89,7 +89,7 @@ def _list_mismatched_keys(values: Values, version: str) -> list[str]:
     return [
         key
         for key in image_versions.IMAGE_KEYS
-        if _is_pinned(values, key)
+        if _is_image_pinned(values, key)
         and image_versions.infer_consul_version(get_value(values, key)) != parse_minor_version(version)
     ]
 

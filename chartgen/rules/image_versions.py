@@ -32,13 +32,13 @@ _VARIANT = re.compile(r"v?\d+\.\d+(?:\.\d+)?(?:-(?:alpha|beta|rc)\d*)?((?:[-.+_]
 
 
 def find_kind_name(image: str) -> str | None:
-    """Return the key of an image in `schema/_versions.yaml`; None if it is not one of Consul's."""
+    """Return an image's key in `schema/_versions.yaml`, or None if it is not a Consul image."""
     name = image_name.get_short_name(image)
     return next((key for key, kind in bundle.load_table("versions")["images"].items() if name in kind["names"]), None)
 
 
 def find_kind(image: str) -> Mapping[str, Any] | None:
-    """Return an image's entry in `schema/_versions.yaml`; None if it is not one of Consul's images."""
+    """Return an image's entry in `schema/_versions.yaml`, or None if it is not a Consul image."""
     kind: Mapping[str, Any] | None = bundle.load_table("versions")["images"].get(find_kind_name(image))
     return kind
 
@@ -61,7 +61,7 @@ def format_minor_version(version: MinorVersion) -> str:
 
 
 def is_release_tag(tag: str) -> bool:
-    """Return whether a tag has the form that HashiCorp gives to releases, unlike a prerelease or a custom build."""
+    """Return whether a tag is an official release tag, rather than a prerelease or a custom build."""
     return _VARIANT.fullmatch(tag) is not None and not re.search("alpha|beta|rc", tag)
 
 
@@ -84,7 +84,7 @@ def infer_consul_version(image: str) -> MinorVersion:
 
 
 def find_first_version(first_versions: Sequence[str], version: PatchVersion) -> PatchVersion:
-    """Return the first version with a change: the backport to the same minor version, or else the last listed."""
+    """Return the entry of `first_versions` with the same minor version as `version`, or else the last entry."""
     numbers = [parse_version(first) for first in first_versions]
     return next((first for first in numbers if first[:2] == version[:2]), numbers[-1])
 
@@ -117,17 +117,17 @@ def find_vulnerabilities(image: str) -> Mapping[str, Mapping[str, Any]]:
 def _find_fixed_version(
     fixed: Iterable[str], version: tuple[int, int, float], enterprise: bool
 ) -> tuple[int, int, float]:
-    """Return the version that fixes a vulnerability: the one with the same minor version, or else the last listed."""
+    """Return the fixed release with the same minor version as `version`, or else the last fixed release."""
     return find_first_version([release for release in fixed if enterprise or not release.endswith("-ent")], version)
 
 
 def get_default_image(kind: Mapping[str, Any]) -> str:
-    """Return the chart's default image of a kind."""
+    """Return the chart's default image for an entry of `schema/_versions.yaml`."""
     return str(get_value(schema.load_defaults(), kind["key"]))
 
 
 def find_newest_patch(image: str) -> str:
-    """Return HashiCorp's image with the newest known patch release of an image's minor version and edition."""
+    """Return the official image for the latest known patch release with the minor version and edition of `image`."""
     kind, tag = find_kind_name(image), image_name.get_tag(image)
     kind_entry, release = (
         bundle.load_table("versions")["images"][kind],
@@ -152,7 +152,7 @@ def find_newest_patch(image: str) -> str:
 
 
 def find_enterprise_fix(image: str, cves: Iterable[str]) -> str:
-    """Return the Enterprise patch release of a community image that fixes all `cves`; "" if there is none."""
+    """Return the Enterprise patch version that fixes all `cves` in a Community Edition image, or ""."""
     if find_kind_name(image) != "consul" or is_enterprise(image):
         return ""
     patch = find_newest_patch(f"hashicorp/consul-enterprise:{image_name.get_tag(image)}")
@@ -160,7 +160,7 @@ def find_enterprise_fix(image: str, cves: Iterable[str]) -> str:
 
 
 def recommend_image(image: str, release: str) -> str:
-    """Return the image to use instead of one of Consul's in a chart for `release`."""
+    """Return the recommended replacement for a Consul image in a chart for the Consul version `release`."""
     kind = find_kind(image)
     assert kind is not None
     with consul_versions.use_consul_version(release):
@@ -171,7 +171,7 @@ def recommend_image(image: str, release: str) -> str:
 
 
 def replace_version(image: str, version: str) -> str:
-    """Return an image with the same registry, path and variant in another version.
+    """Return `image` with its version replaced, keeping its variant and following any repository rename.
 
     If no such image is known to exist, as with the tags of other publishers, describe the version in words.
     """
@@ -190,7 +190,7 @@ def replace_version(image: str, version: str) -> str:
 
 
 def rename_image(image: str) -> str:
-    """Return an image under the name that its repository has today, with the same tag and digest."""
+    """Return `image` with its repository's current name, keeping the tag and digest."""
     repository = image.partition("@")[0].removesuffix(f":{image_name.get_tag(image)}")
     return _resolve_repository(repository) + image.removeprefix(repository)
 

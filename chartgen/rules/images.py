@@ -55,7 +55,7 @@ def _iter_extra_container_images(values: Values) -> Iterator[tuple[KeyPath, Any]
 
 
 def _find_mismatched_images(values: Values) -> dict[str, str]:
-    """Return each pinned image of another Consul version than the chart's, by the value that sets it.
+    """Return the pinned images that do not match the chart's Consul version, by dotted path.
 
     A newer image is accepted if the chart's default has a known vulnerability.
     """
@@ -70,7 +70,7 @@ def _find_mismatched_images(values: Values) -> dict[str, str]:
     return mismatched
 
 
-def _is_before_rename(image: str) -> bool:
+def _is_legacy_control_plane(image: str) -> bool:
     """Return whether a control plane image is older than 0.33, which renamed the image and its program."""
     if re.match(r"((index\.)?docker\.io/)?hashicorp/consul-k8s([:@]|$)", image):
         # this repository has no newer image, whatever the tag says
@@ -90,7 +90,7 @@ def control_plane_without_commands(values: Values, facts: Facts) -> Iterator[Rul
     """
     for path in IMAGE_KEYS:
         image = str(get_value(values, path))
-        if _is_before_rename(image):
+        if _is_legacy_control_plane(image):
             message = (
                 f"{image} does not contain the program consul-k8s-control-plane, which replaced consul-k8s in 0.33"
             )
@@ -106,7 +106,9 @@ def control_plane_without_commands(values: Values, facts: Facts) -> Iterator[Rul
 def images_of_other_releases(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """Each chart is built for and tested with one minor version of Consul, its control plane and Consul Dataplane."""
     # control-plane-without-commands reports the oldest images
-    images = {path: image for path, image in _find_mismatched_images(values).items() if not _is_before_rename(image)}
+    images = {
+        path: image for path, image in _find_mismatched_images(values).items() if not _is_legacy_control_plane(image)
+    }
     if not images:
         return
     versions = bundle.load_table("versions")
@@ -114,14 +116,15 @@ def images_of_other_releases(values: Values, facts: Facts) -> Iterator[RuleFindi
         f"{versions['images'][image_versions.find_kind_name(image)]['what']} {image_name.get_tag(image)}"
         for image in images.values()
     )
-    message = f"the chart is built for Consul {consul_versions.get_current_version().name}, but these images belong to other versions: "
+    chart_version = consul_versions.get_current_version().name
+    message = f"the chart is built for Consul {chart_version}, but these images belong to other versions: "
     message += ", ".join(dict.fromkeys(described))
     first_dataplane_version = versions["dataplanes_since"]
     agents = (image for image in images.values() if image_versions.find_kind_name(image) == "consul")
     if facts.connect_inject and any(
         infer_consul_version(image) < parse_minor_version(first_dataplane_version) for image in agents
     ):
-        message += f"; servers before {first_dataplane_version} do not work with its sidecars"
+        message += f"; servers before {first_dataplane_version} do not work with the chart's sidecars"
     yield RuleFinding(message, tuple(images), suggest_images(values, [*images]))
 
 
@@ -164,7 +167,7 @@ def _is_enabled(values: Values, facts: Facts, key: str) -> bool:
 
 
 def _find_eol_version(values: Values, agents: Sequence[str]) -> str:
-    """Return the first end-of-life Consul version among the chart's and those of the agent images; "" if none is."""
+    """Return the first end-of-life Consul version used by the chart or an agent image, or ""."""
     versions = [consul_versions.get_current_version().name]
     images = [str(get_value(values, path)) for path in agents]
     versions += [

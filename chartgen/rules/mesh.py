@@ -78,7 +78,8 @@ def gateways_with_dash_injector(values: Values, facts: Facts) -> Iterator[RuleFi
     ]
     if enabled_gateways and values["connectInject"]["enabled"] == "-" and not values["global"]["enabled"]:
         yield RuleFinding(
-            'gateways require the injector, which is disabled: "-" inherits global.enabled',
+            "gateways require the injector, which is disabled: "
+            'connectInject.enabled is "-" and global.enabled is false',
             (f"{enabled_gateways[0]}.enabled", "connectInject.enabled", "global.enabled"),
             set_to("connectInject.enabled", True),
             is_uncertain=facts.external_servers,
@@ -93,7 +94,10 @@ def component_with_dash_injector(values: Values, facts: Facts) -> Iterator[RuleF
     """
     for path in ("connectInject.cni.enabled", "telemetryCollector.enabled"):
         if get_value(values, path) and values["connectInject"]["enabled"] == "-" and not facts.connect_inject:
-            message = f'{path} requires the injector, which is disabled: "-" inherits global.enabled'
+            message = (
+                f"{path} requires the injector, which is disabled: "
+                'connectInject.enabled is "-" and global.enabled is false'
+            )
             yield RuleFinding(
                 message, (path, "connectInject.enabled"), set_to(path, False).with_suffix(", or enable the injector")
             )

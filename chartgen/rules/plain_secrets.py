@@ -1,4 +1,4 @@
-"""Warn about secrets in plain text, and say how to move each one into a Kubernetes Secret."""
+"""Warn about secrets in plain text, and suggest how to move each secret into a Kubernetes Secret."""
 
 import json
 from collections.abc import Collection, Iterator, Mapping
@@ -29,7 +29,7 @@ _SECRET_REFERENCES = (
 
 
 def check_values(merged: MergedValues, reported: Collection[KeyPath]) -> Iterator[Finding]:
-    """Yield a warning for each secret in the user's values, except at the paths that are already `reported`."""
+    """Report plain-text secrets and redacted values. Secrets at the `reported` paths are skipped."""
     for path, secrets in _group_by_path(merged.user).items():
         if path not in reported:
             detail = "" if secrets == [path[-1]] else f" ({', '.join(secrets)})"
@@ -63,7 +63,7 @@ def check_patches(patches: Source) -> Iterator[Finding]:
 
 
 def suggest_config_secret(user: Mapping[str, Any], component: str, path: KeyPath, option: str) -> Hint:
-    """Return the hint for a secret agent option: load it from a Secret that holds a configuration file."""
+    """Return a hint to move a secret agent option into a configuration file in a Secret."""
     volume = {"type": "secret", "name": f"consul-{component}-secrets", "load": True}
     volumes = (component, "extraVolumes")
     return (remove(path) & _suggest_append(user, volumes, volume)).with_text(

@@ -15,7 +15,7 @@ _EXAMPLE_NO_PROXY = "127.0.0.1,10.0.0.0/8,.svc"
 
 
 class _EnvVariable(NamedTuple):
-    """An environment variable. `text` is None if the value comes from `valueFrom`."""
+    """An environment variable. `value` is None if the variable uses `valueFrom`."""
 
     path: KeyPath
     name: str
@@ -72,7 +72,7 @@ def _suggest_no_proxy(values: Values, proxy_path: KeyPath, no_proxy_paths: list[
 def _find_missing_exceptions(
     values: Values, facts: Facts, workload: str, proxy: _EnvVariable, exceptions: str
 ) -> Iterator[str]:
-    """Yield the destinations that a workload calls and that `NO_PROXY` should list but does not."""
+    """Yield each destination of a workload that is missing from `NO_PROXY`."""
     entries = [entry.strip() for entry in exceptions.split(",")]
     if "*" in entries:
         return
@@ -95,7 +95,7 @@ def _parse_network(text: str) -> Any:
 
 
 def _iter_environments(values: Values, facts: Facts) -> Iterator[tuple[str, list[_EnvVariable]]]:
-    """Yield each workload's key in `pods`, with the environment variables that the values set for it."""
+    """Yield (workload, variables) with the environment variables that the values set for each workload."""
     pods = values.get("pods") or {}
     for workload in dict.fromkeys(("server", "client", *pods)):
         extra_path = (workload, "extraEnvironmentVars")

@@ -15,8 +15,8 @@ class RuleFinding(NamedTuple):
     """A problem that a rule found in the values.
 
     `paths` are shown in order, and `hint` says what to write instead. `offset` is an offset into the string at the
-    first path. A `is_uncertain` finding is only a warning, even in strict mode, because the values may be correct; it stays
-    an error if the official chart rejects them.
+    first path. An `is_uncertain` finding is only a warning, even in strict mode, because the values may be correct; it
+    stays an error if the official chart rejects them.
     """
 
     message: str
@@ -63,12 +63,12 @@ def report_missing_dependency(path: str, missing: str, message: str, *prerequisi
 
 
 def suggest_enabling(values: Values, *paths: str) -> list[Hint]:
-    """Return a hint to enable each of the given values that is disabled."""
+    """Return one hint per disabled path in `paths`, suggesting to enable it."""
     return [set_to(path, True) for path in filter_disabled(values, *paths)]
 
 
 def suggest_tls_prerequisites(values: Values, facts: Facts) -> list[Hint]:
-    """Return hints for the unset values that TLS requires when no job creates a CA (Vault or external servers)."""
+    """Return hints for the unset values that TLS requires with Vault or external servers."""
     needed = {}
     if facts.vault:
         needed = {

@@ -15,7 +15,7 @@ _STRING_MAPS = ("extraEnvironmentVars", "nodeMeta")
 
 
 def check(user: Mapping[str, Any], sources: Sequence[Source]) -> Iterator[Finding]:
-    """Warn about each number or boolean in a string map whose converted form differs from what the file says."""
+    """Warn about numbers and booleans whose spelling changes when Helm converts them to strings."""
     for path, value in _iter_coerced_values(user):
         spans = values.find_value_spans(path, sources)
         match = re.match(r"[\w.+-]+", spans[0].text[spans[0].column - 1 :]) if spans and spans[0].text else None

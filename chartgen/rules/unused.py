@@ -222,7 +222,7 @@ def request_rates_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     section = "server.limits.requestLimits"
     customized = _filter_customized(values, f"{section}.readRate", f"{section}.writeRate")
     if facts.server and customized and get_value(values, f"{section}.mode") == "disabled":
-        advice = f"set {section}.mode: permissive, which only logs, then enforce"
+        advice = f"set {section}.mode to permissive, which only logs violations, and later to enforce"
         hint = set_to_choice(f"{section}.mode", "permissive").with_text(advice) | remove(*customized)
         yield RuleFinding(
             "a request rate is set, but request limits are disabled", (*customized, f"{section}.mode"), hint
@@ -272,7 +272,7 @@ def dns_token_unused(values: Values, facts: Facts) -> Iterator[RuleFinding]:
     """With managed ACLs, the DNS proxy logs in to get its own token and ignores `dns.proxy.aclToken`."""
     path = "dns.proxy.aclToken"
     if facts.dns_proxy and facts.acls and get_value(values, f"{path}.secretName"):
-        message = "the DNS proxy ignores this token: with managed ACLs, it gets its own"
+        message = "the DNS proxy ignores this token: with managed ACLs, it logs in to get a token"
         yield RuleFinding(message, (f"{path}.secretName", "global.acls.manageSystemACLs"), remove(path))
 
 

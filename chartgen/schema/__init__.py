@@ -36,7 +36,7 @@ def load_defaults() -> dict[str, Any]:
 
 
 def load_sections() -> dict[str, Any]:
-    """Return the tree of sections. Every key that is not in it holds a value."""
+    """Return the section names as a nested map, without the keys that hold values."""
     return _load_table("sections")
 
 
@@ -46,7 +46,7 @@ def load_validation_schema() -> dict[str, Any]:
 
 
 def load_embedded_formats() -> dict[str, str]:
-    """Return the format, `yaml` or `json`, of each value that accepts a string instead of a map or list."""
+    """Return the format (`yaml` or `json`) of each value that accepts an embedded document, by dotted path."""
     return _load_table("texts")
 
 
@@ -74,7 +74,7 @@ def list_unsupported_sections() -> tuple[str, ...]:
 
 
 def find_unsupported_section(path: KeyPath) -> str | None:
-    """Return the section of `not_built()` that contains `path`, if any."""
+    """Return the unsupported section that contains `path`, or None."""
     return next(
         (name for name in list_unsupported_sections() if path[: name.count(".") + 1] == tuple(name.split("."))), None
     )
@@ -108,12 +108,12 @@ def list_paths_referencing(definition: str) -> tuple[str, ...]:
 
 
 def fill_removed_defaults(effective: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the effective values with None for each default that a null removed, so templates can read the key."""
+    """Return the effective values with each removed default restored as None, so that templates can read the key."""
     return _fill_missing(effective, load_defaults(), include_removed=True)
 
 
 def normalize_values(effective: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the effective values in the order of the defaults, with None for each omitted key that defaults to null.
+    """Order the effective values like the defaults, and add each missing key whose default is null.
 
     Templates treat such a key the same whether it is missing or null.
     """
@@ -137,7 +137,7 @@ def _fill_missing(
         else:
             continue
         is_section = isinstance(default, dict) and isinstance(value, dict)
-        # a default section is already complete; `normalize_values` still copies it, because callers may mutate the result
+        # a default section is already complete, but `normalize_values` copies it because its callers may mutate it
         is_complete = include_removed and value is default
         filled[key] = (
             _fill_missing(value, default, include_removed=include_removed) if is_section and not is_complete else value
@@ -167,7 +167,7 @@ def create_values_view(
 ) -> Section:
     """Wrap complete values in the access-tracking view that rules and templates read.
 
-    Reading a value in `invalid_paths`, or a section that contains such a value, raises `SetAside`.
+    Reading a value in `invalid_paths`, or a section that contains such a value, raises `InvalidValueError`.
     """
     return access_tracking.create_view(values, load_sections(), invalid_paths, reads)
 

@@ -15,7 +15,7 @@ Resolution = Literal["exact", "range", "unrecorded", "newer", "unknown"]
 
 
 class ChartPin(NamedTuple):
-    """A pinned chart version as it is written, and the recorded versions that stand for it.
+    """A pinned chart version or range, and the recorded chart versions that it resolves to.
 
     `version` supplies the defaults. A key is valid if one of the `candidates` reads it.
     """
@@ -27,7 +27,7 @@ class ChartPin(NamedTuple):
 
     @property
     def name(self) -> str:
-        """The version for messages."""
+        """The version to show in messages."""
         return self.version if self.resolution == "range" else self.text
 
     @property
@@ -35,7 +35,9 @@ class ChartPin(NamedTuple):
         """The supported Consul version that the chart's minor version belongs to, if any."""
         if self.resolution == "unknown":
             return None
-        first_patch = next(v for v in chart_versions.list_versions() if _get_minor(v) == _get_minor(self.version))
+        first_patch = next(
+            v for v in chart_versions.list_versions() if _parse_minor_version(v) == _parse_minor_version(self.version)
+        )
         return consul_versions.find_minor_version(chart_versions.get_consul_version(first_patch))
 
     @property
@@ -44,13 +46,13 @@ class ChartPin(NamedTuple):
         return next(
             supported
             for supported in consul_versions.load_supported_versions().values()
-            if _get_minor(supported.control_plane) >= _get_minor(self.version)
+            if _parse_minor_version(supported.control_plane) >= _parse_minor_version(self.version)
         )
 
     @property
     def is_compiled(self) -> bool:
-        """Whether chartgen compiles the chart's minor version, so that its rules hold."""
-        is_same_minor = _get_minor(self.nearest_supported.control_plane) == _get_minor(self.version)
+        """Whether chartgen supports the chart's minor version, so that the rules apply."""
+        is_same_minor = _parse_minor_version(self.nearest_supported.control_plane) == _parse_minor_version(self.version)
         return is_same_minor and self.resolution not in ("newer", "unknown")
 
     def is_before(self, version: str) -> bool:
@@ -63,7 +65,7 @@ class ChartPin(NamedTuple):
 
 
 def resolve_pin(text: str) -> ChartPin:
-    """Resolve an exact version or a range. As in Helm, a range selects its highest version, and "" is any version."""
+    """Resolve an exact version or a range. As in Helm, a range selects the highest match, and "" matches all."""
     text, versions = text.strip() or "*", chart_versions.list_versions()
     if exact := _EXACT_VERSION.fullmatch(text):
         return _resolve_exact(exact[1], exact[2] or "")
@@ -89,9 +91,9 @@ def _resolve_exact(release: str, prerelease: str) -> ChartPin:
     earlier = [version for version in versions if parse_version_number(version) < number]
     neighbors = versions[max(len(earlier) - 1, 0) : len(earlier) + 1]
     # a patch of an older minor version does not have the keys of the next minor version
-    candidates = tuple(version for version in neighbors if _get_minor(version) <= number[:2])
+    candidates = tuple(version for version in neighbors if _parse_minor_version(version) <= number[:2])
     return ChartPin(text, "unrecorded", nearest, candidates)
 
 
-def _get_minor(version: str) -> tuple[int, ...]:
+def _parse_minor_version(version: str) -> tuple[int, ...]:
     return parse_version_number(version)[:2]

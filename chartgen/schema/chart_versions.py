@@ -54,7 +54,7 @@ def find_version(text: str) -> str | None:
 
 
 def get_next_version(version: str) -> str:
-    """Return the version after a recorded one, which must not be the last."""
+    """Return the next recorded chart version. `version` must not be the latest."""
     return list_versions()[list_versions().index(version) + 1]
 
 
@@ -84,7 +84,7 @@ def list_versions_reading(path: KeyPath) -> list[str]:
 
 
 def list_keys(section: KeyPath) -> list[str]:
-    """Return the keys that any version has in a section."""
+    """Return the keys of a section across all chart versions."""
     return _index_children().get(section, [])
 
 
@@ -136,7 +136,7 @@ def is_in_use(key: KeyPath, effective: Mapping[str, Any]) -> bool:
 
 
 def resolve_value(key: KeyPath, effective: Mapping[str, Any]) -> Any:
-    """Return a value as templates treat it: `"-"` inherits another boolean, and all empty values are alike."""
+    """Return the value at `key` with `"-"` resolved, or None if the value is empty."""
     value = tree.get_value(effective, key)
     if value == "-":
         value = tree.get_value(effective, _INHERITS_FROM.get(key, ("global", "enabled")))
@@ -147,7 +147,7 @@ def resolve_value(key: KeyPath, effective: Mapping[str, Any]) -> Any:
 
 @cache
 def _load_history(path: KeyPath, table: str = "defaults") -> Mapping[str, Any]:
-    """Return a key's entry by chart version. A map's default is `{}`, because its keys have their own rows."""
+    """Return a key's entry in `table`, by chart version. In the defaults table, a map is recorded as `{}`."""
     versions = list_versions()
     # a key with a dot is not the nested key of the same spelling
     name = "" if any("." in str(key) for key in path) else ".".join(map(str, path))
@@ -160,7 +160,7 @@ def _load_history(path: KeyPath, table: str = "defaults") -> Mapping[str, Any]:
 
 @cache
 def _index_children() -> Mapping[KeyPath, list[str]]:
-    """Return the keys that any version has in each map."""
+    """Return the keys of each map across all chart versions, by path."""
     children: dict[KeyPath, list[str]] = {}
     for name in bundle.load_table("chart_versions")["defaults"]:
         *parent, key = name.split(".")

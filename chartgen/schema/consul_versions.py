@@ -1,7 +1,7 @@
 """The Consul version, such as `2.1`, that values are validated against and charts are built for.
 
-Like a `decimal` context, the version applies to all code inside `use_consul_version`; the default is the newest version. Markers in
-`schema/` and `templates/` express the differences between versions.
+Like a `decimal` context, the version applies to all code inside `use_consul_version`; the default is the newest
+version. Markers in `schema/` and `templates/` express the differences between versions.
 """
 
 from collections.abc import Callable, Iterator
@@ -17,7 +17,7 @@ T = TypeVar("T")
 
 
 class ConsulVersion(NamedTuple):
-    """A Consul minor version, with the oldest and newest supported Kubernetes versions and its image versions.
+    """A supported Consul minor version, with its image versions and its range of Kubernetes versions.
 
     `version` is the full Consul version. The control plane was versioned separately before 2.0.
     """
@@ -82,7 +82,7 @@ def parse_version_number(version: str) -> tuple[int, ...]:
 
 
 _current_version: ContextVar[ConsulVersion | None] = ContextVar("consul_version", default=None)
-_is_explicit: ContextVar[bool] = ContextVar("is_stated", default=False)
+_is_explicit: ContextVar[bool] = ContextVar("is_explicit", default=False)
 
 
 def get_current_version() -> ConsulVersion:
@@ -91,7 +91,7 @@ def get_current_version() -> ConsulVersion:
 
 
 def is_version_explicit() -> bool:
-    """Return whether the user specified the current Consul version, rather than an input or the default."""
+    """Return whether the current Consul version was specified explicitly, rather than inferred or defaulted."""
     return _is_explicit.get()
 
 
@@ -102,19 +102,19 @@ def is_at_least(version: str) -> bool:
 
 @contextmanager
 def use_consul_version(version: str | None, *, explicit: bool = True) -> Iterator[None]:
-    """Apply a Consul version inside the block; None changes nothing. Raise `Rejected` as `get_supported_version` does.
+    """Use a Consul version inside the block; None keeps the current version. Raise `Rejected` if unsupported.
 
-    Pass `stated=False` for a version that the user did not specify.
+    Pass `explicit=False` for a version that the user did not specify.
     """
     if version is None:
         yield
         return
-    version_token, stated_token = _current_version.set(get_supported_version(version)), _is_explicit.set(explicit)
+    version_token, explicit_token = _current_version.set(get_supported_version(version)), _is_explicit.set(explicit)
     try:
         yield
     finally:
         _current_version.reset(version_token)
-        _is_explicit.reset(stated_token)
+        _is_explicit.reset(explicit_token)
 
 
 def cache_per_version(function: Callable[..., T]) -> Callable[..., T]:

@@ -56,7 +56,7 @@ class Facts:
         self._facts: dict[Callable[[Facts], Any], tuple[Any, frozenset[KeyPath]]] = {}
 
     def memoize(self, function: Callable[["Facts"], T]) -> T:
-        """Return the cached result of `function`, and record the values that it read as read by the caller too."""
+        """Return the cached result of `function`, and add the paths that it read to the caller's reads."""
         if function not in self._facts:
             self._facts[function] = self.values.reads.track(lambda: function(self))
         value: T
@@ -220,7 +220,7 @@ class Facts:
 
     @fact
     def login_datacenter(self) -> Any:
-        """The datacenter of `global_auth_method`."""
+        """The datacenter that holds `global_auth_method`: the primary if there is one, otherwise this datacenter."""
         return self.primary_datacenter or self.values["global"]["datacenter"]
 
     vault_webhook_certs = _make_truthy_fact(

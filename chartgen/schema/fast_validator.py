@@ -62,12 +62,12 @@ def has_type(value: Any, type_names: str | Sequence[str], *_: Any) -> bool:
     )
 
 
-def _check_properties(value: Any, properties: Mapping[str, Subschema], _: Any, definitions: Definitions) -> bool:
+def _matches_properties(value: Any, properties: Mapping[str, Subschema], _: Any, definitions: Definitions) -> bool:
     known_keys = value.keys() & properties.keys() if isinstance(value, dict) else ()
     return all(matches_schema(value[key], properties[key], definitions) for key in known_keys)
 
 
-def _check_pattern_properties(
+def _matches_pattern_properties(
     value: Any, schemas_by_pattern: Mapping[str, Subschema], _: Any, definitions: Definitions
 ) -> bool:
     return not isinstance(value, dict) or all(
@@ -78,7 +78,7 @@ def _check_pattern_properties(
     )
 
 
-def _check_additional_properties(
+def _matches_additional_properties(
     value: Any, additional_schema: Subschema, node: Mapping[str, Any], definitions: Definitions
 ) -> bool:
     properties, patterns = node.get("properties", {}), node.get("patternProperties", {})
@@ -89,7 +89,7 @@ def _check_additional_properties(
     )
 
 
-def _check_members(container_type: type[Any], value: Any, node: Subschema, definitions: Definitions) -> bool:
+def _matches_members(container_type: type[Any], value: Any, node: Subschema, definitions: Definitions) -> bool:
     """Return whether all list items or map keys are valid. A value that is not a `container_type` always passes."""
     return not isinstance(value, container_type) or all(matches_schema(item, node, definitions) for item in value)
 
@@ -116,12 +116,12 @@ KEYWORD_VALIDATORS: Mapping[str, Callable[[Any, Any, Mapping[str, Any], Definiti
         matches_schema(value, node, definitions) for node in constraint
     ),
     "not": lambda value, constraint, _, definitions: not matches_schema(value, constraint, definitions),
-    "properties": _check_properties,
-    "patternProperties": _check_pattern_properties,
-    "additionalProperties": _check_additional_properties,
-    "propertyNames": lambda value, constraint, _, definitions: _check_members(dict, value, constraint, definitions),
+    "properties": _matches_properties,
+    "patternProperties": _matches_pattern_properties,
+    "additionalProperties": _matches_additional_properties,
+    "propertyNames": lambda value, constraint, _, definitions: _matches_members(dict, value, constraint, definitions),
     "required": lambda value, constraint, *_: not isinstance(value, dict) or all(key in value for key in constraint),
-    "items": lambda value, constraint, _, definitions: _check_members(list, value, constraint, definitions),
+    "items": lambda value, constraint, _, definitions: _matches_members(list, value, constraint, definitions),
     "pattern": lambda value, constraint, *_: not isinstance(value, str) or matches_pattern(constraint, value),
     "minLength": lambda value, constraint, *_: not isinstance(value, str) or len(value) >= constraint,
     "maxLength": lambda value, constraint, *_: not isinstance(value, str) or len(value) <= constraint,

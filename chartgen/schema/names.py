@@ -16,7 +16,7 @@ def truncate_name(text: object) -> str:
 
 
 def get_app_label(values: Mapping[str, Any]) -> str:
-    """Return the `get_app_label` label that the values specify, or "" if it is the chart's name or is set at install time."""
+    """Return the `app` label from `nameOverride`, or "" if that value is unset or is set at install time."""
     return _pick_static_name(values.get("nameOverride"))
 
 

@@ -38,7 +38,7 @@ def get_types(node: Node) -> list[str]:
 
 
 def find_paths_named(key: str) -> list[KeyPath]:
-    """Return the paths that end in `key`."""
+    """Return the schema paths that end in `key`."""
     return [path for path, _ in index_by_key(()).get(key, ())]
 
 
@@ -64,7 +64,7 @@ def _walk_properties(node: Node, path: KeyPath, *, follow_refs: bool) -> Iterato
 
 @consul_versions.cache_per_version
 def index_by_key(base: KeyPath) -> dict[str, list[tuple[KeyPath, Node]]]:
-    """Group the results of `settings(base)` by their last key."""
+    """Group the results of `walk_schema(base)` by the last key of each path."""
     by_key: dict[str, list[tuple[KeyPath, Node]]] = {}
     for path, node in walk_schema(base):
         by_key.setdefault(str(path[-1]), []).append((path, node))
@@ -103,7 +103,7 @@ def rate_match(node: Node, value: Any) -> MatchQuality:
 
 
 def is_plausible_value(node: Node, value: Any) -> bool:
-    """Return whether a node roughly accepts the value, either directly or as a list item."""
+    """Return whether a value at least partially matches a schema node, or is a valid item of a list node."""
     is_list = "array" in get_types(resolve_refs(node))
     return rate_match(node, value) != MatchQuality.NONE or (is_list and rate_match(node, [value]) == MatchQuality.FULL)
 
@@ -125,13 +125,13 @@ def get_keywords(path: KeyPath) -> Node:
 
 
 def is_valid_at(path: KeyPath, value: Any) -> bool:
-    """Return whether the value is valid at a path as it is."""
+    """Return whether a path is in the schema and accepts the value."""
     node = find_node(path)
     return node is not None and fast_validator.matches_schema(value, node, schema.load_validation_schema()["$defs"])
 
 
 def is_valid_when_unquoted(path: KeyPath, value: Any) -> bool:
-    """Return whether the value is valid at a path, either as it is or after unquoting numbers and booleans.
+    """Return whether a path accepts the value, either unchanged or with its numbers and booleans unquoted.
 
     A string with embedded YAML or JSON is not validated here and always yields False.
     """

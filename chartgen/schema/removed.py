@@ -80,7 +80,7 @@ def _find_entries_above(path: KeyPath) -> list[RemovedValue]:
     ]
 
 
-def _get_entry(path: KeyPath) -> RemovedValue:
+def _get_removal_entry(path: KeyPath) -> RemovedValue:
     return _find_entries_above(path)[0]
 
 
@@ -107,29 +107,29 @@ def report_removed_value(path: KeyPath, effective: Mapping[str, Any], user: Mapp
     ]
     combined = part_findings[0]
     if len(part_findings) > 1:
-        removal, is_unused = _get_entry(path), all(part.weight == "unwise" for part in part_findings)
+        removal, is_unused = _get_removal_entry(path), all(part.weight == "unwise" for part in part_findings)
         combined = _report_removal(
             path, is_unused, hint=removal.advice or f"set {format_path(removal.to)}", parts=tuple(part_findings)
         )
     for enabled_path in reversed(disabled_by_default):
-        combined = _make_conditional(combined, enabled_path)
+        combined = _downgrade_to_conditional(combined, enabled_path)
     return combined
 
 
 def _split_by_entry(
     path: KeyPath, leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any]
 ) -> Iterator[tuple[KeyPath, Mapping[KeyPath, Any]]]:
-    """Yield the path and leaves of each part of a removed value that is reported separately.
+    """Split a removed value into groups that are reported separately; yield (path, leaves) for each group.
 
-    Each entry of `schema/_removed.yaml` is one part. If an entry has nested entries, its remaining leaves are reported
+    Each entry of `schema/_removed.yaml` is one group. If an entry has nested entries, its remaining leaves are reported
     individually.
     """
-    if _can_remove(leaves, effective):
+    if _can_remove_values(leaves, effective):
         yield path, leaves
         return
     by_entry: dict[KeyPath, dict[KeyPath, Any]] = {}
     for leaf, value in leaves.items():
-        by_entry.setdefault(max(_get_entry(leaf).path, path, key=len), {})[leaf] = value
+        by_entry.setdefault(max(_get_removal_entry(leaf).path, path, key=len), {})[leaf] = value
     for entry, entry_leaves in by_entry.items():
         if any(other != entry and other[: len(entry)] == entry for other in by_entry):
             yield from ((leaf, {leaf: value}) for leaf, value in entry_leaves.items())
@@ -137,9 +137,9 @@ def _split_by_entry(
             yield entry, entry_leaves
 
 
-def _make_conditional(finding: Finding, enabled_path: KeyPath) -> Finding:
+def _downgrade_to_conditional(finding: Finding, enabled_path: KeyPath) -> Finding:
     """Downgrade a finding to a warning, for a value that only matters if another file enables `enabled_path`."""
-    parts = tuple(_make_conditional(part, enabled_path) for part in finding.parts)
+    parts = tuple(_downgrade_to_conditional(part, enabled_path) for part in finding.parts)
     finding = replace(finding, weight="unwise", parts=parts)
     removal = remove(finding.path)
     is_only_removed = isinstance(finding.hint, Hint) and finding.hint.alternatives == removal.alternatives
@@ -151,7 +151,7 @@ def _make_conditional(finding: Finding, enabled_path: KeyPath) -> Finding:
 
 
 def collect_prerequisite_defaults() -> dict[str, Any]:
-    """Return the current defaults of the booleans that some removed values need in order to have an effect."""
+    """Return the defaults of the booleans that removed values depend on, as a nested map."""
     defaults: dict[str, Any] = {}
     for enabled_path in sorted({entry.needs for entry in load_removed_values().values() if entry.needs}):
         defaults = tree.replace_value(defaults, enabled_path, schema.index_defaults()[enabled_path])
@@ -159,7 +159,7 @@ def collect_prerequisite_defaults() -> dict[str, Any]:
 
 
 def _report_removal(path: KeyPath, is_unused: bool, **details: Any) -> Finding:
-    removal = _get_entry(path)
+    removal = _get_removal_entry(path)
     message = f"{format_path(path)} was removed after chart {removal.last}: {removal.why}"
     weight: Weight = "unwise" if is_unused else "harmful"
     return Finding("removed-value", message, weight, path=path, found=format_path(path), **details)
@@ -168,13 +168,13 @@ def _report_removal(path: KeyPath, is_unused: bool, **details: Any) -> Finding:
 def _build_part_finding(
     path: KeyPath, leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any], user: Mapping[str, Any] | None
 ) -> Finding:
-    """Build the finding for a removed value that has no separately reported parts."""
-    removal = _get_entry(path)
+    """Build the finding for one group of leaves from `_split_by_entry`."""
+    removal = _get_removal_entry(path)
     target = (*removal.to, *path[len(removal.path) :]) if removal.to else ()
     replacements = _find_replacements(removal, next(iter(leaves.values())), effective) if path == removal.path else ()
     value = tree.get_value(effective, path)
     hint, fix = Hint(removal.advice), None
-    if _can_remove(leaves, effective) and not (target and _has_only_defaults(leaves, effective)):
+    if _can_remove_values(leaves, effective) and not (target and _has_only_defaults(leaves, effective)):
         hint = Hint(removal.advice if removal.drop else "remove it: it has no effect", remove(path).alternatives)
         fix = Fix("remove", path)
     elif replacements:
@@ -194,7 +194,7 @@ def _build_part_finding(
         hint = Hint(removal.advice, remove(path).alternatives)
     if fix and fix.action != "remove" and not _is_fix_unambiguous(removal, replacements, effective):
         fix = None
-    is_unused = all(_is_unused(leaf, value, effective) for leaf, value in leaves.items())
+    is_unused = all(_is_value_unused(leaf, value, effective) for leaf, value in leaves.items())
     return _report_removal(path, is_unused, hint=hint, fix=fix, meant=target)
 
 
@@ -241,13 +241,13 @@ def _is_fix_unambiguous(
     )
 
 
-def _can_remove(leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any]) -> bool:
+def _can_remove_values(leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any]) -> bool:
     """Return whether removing the values changes nothing."""
     return all(
-        _is_unused(path, value, effective)
+        _is_value_unused(path, value, effective)
         or (
-            _get_entry(path).drop
-            and not _get_entry(path).default_pattern
+            _get_removal_entry(path).drop
+            and not _get_removal_entry(path).default_pattern
             and not _is_unless_condition_met(path, effective)
         )
         for path, value in leaves.items()
@@ -257,29 +257,31 @@ def _can_remove(leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any]) -> 
 def _has_only_defaults(leaves: Mapping[KeyPath, Any], effective: Mapping[str, Any]) -> bool:
     """Return whether at least one value is set and all set values equal the defaults of their replacements."""
     set_paths = [path for path, value in leaves.items() if value not in _EMPTY_VALUES]
-    return bool(set_paths) and all(_is_default(path, leaves[path], effective) for path in set_paths)
+    return bool(set_paths) and all(_is_default_of_replacement(path, leaves[path], effective) for path in set_paths)
 
 
 def _is_unless_condition_met(path: KeyPath, effective: Mapping[str, Any]) -> bool:
-    return any(_is_enabled(effective, enabled_path) == state for enabled_path, state in _get_entry(path).unless.items())
+    return any(
+        _is_enabled(effective, enabled_path) == state for enabled_path, state in _get_removal_entry(path).unless.items()
+    )
 
 
-def _is_unused(path: KeyPath, value: Any, effective: Mapping[str, Any]) -> bool:
+def _is_value_unused(path: KeyPath, value: Any, effective: Mapping[str, Any]) -> bool:
     """Return whether the value was a default, matches its replacement, or belongs to a disabled component."""
-    removal = _get_entry(path)
-    if any(_is_disabled(ancestor, effective) for ancestor in _find_entries_above(path)):
+    removal = _get_removal_entry(path)
+    if any(_is_section_disabled(ancestor, effective) for ancestor in _find_entries_above(path)):
         return True
     return not _is_unless_condition_met(path, effective) and (
         value in _EMPTY_VALUES
         or any(tree.is_identical(value, unused_value) for unused_value in removal.no_effect)
         or (isinstance(value, str) and bool(re.fullmatch(removal.default_pattern, value)))
-        or _is_default(path, value, effective)
+        or _is_default_of_replacement(path, value, effective)
         or (removal.drop and not removal.requested)
     )
 
 
-def _is_disabled(removal: RemovedValue, effective: Mapping[str, Any]) -> bool:
-    """Return whether the removed section itself, or a component that it needs, is disabled."""
+def _is_section_disabled(removal: RemovedValue, effective: Mapping[str, Any]) -> bool:
+    """Return whether the removed section or its required component is disabled."""
     enabled_path = (*removal.path, removal.enabled_key)
     is_set = bool(removal.enabled_key) and tree.has_path(effective, enabled_path)
     return (is_set and not _is_enabled(effective, enabled_path)) or (
@@ -287,9 +289,9 @@ def _is_disabled(removal: RemovedValue, effective: Mapping[str, Any]) -> bool:
     )
 
 
-def _is_default(path: KeyPath, value: Any, effective: Mapping[str, Any]) -> bool:
+def _is_default_of_replacement(path: KeyPath, value: Any, effective: Mapping[str, Any]) -> bool:
     """Return whether the value equals both the default and the current value of its replacement."""
-    removal = _get_entry(path)
+    removal = _get_removal_entry(path)
     target = (*removal.to, *path[len(removal.path) :])
     if not removal.to or removal.list or removal.also or target not in schema.index_defaults():
         return False
@@ -323,20 +325,20 @@ def find_conversions(user: Mapping[str, Any], effective: Mapping[str, Any]) -> I
 
 def is_read_by(path: KeyPath, version: str) -> bool:
     """Return whether a chart version still has a removed key."""
-    return chart_versions.has_key(_get_entry(path).path, version)
+    return chart_versions.has_key(_get_removal_entry(path).path, version)
 
 
 def is_overriding(path: KeyPath, set_elsewhere: Collection[KeyPath]) -> bool:
-    """Return whether another values file sets the same removed key, or a boolean that gives the key an effect."""
+    """Return whether `set_elsewhere` contains the removed key or a boolean that enables the key."""
     enabled_paths = {removal.needs for removal in load_removed_values().values() if paths_overlap(removal.path, path)}
     enabled_paths |= {(*removal.path, removal.enabled_key) for removal in _find_entries_above(path)}
     return any(paths_overlap(other, path) or other in enabled_paths for other in set_elsewhere)
 
 
 def restrict_fix(finding: Finding, effective: Mapping[str, Any], since: str | None = None) -> Finding:
-    """Withhold a fix that changes what any official chart from version `since` on installs.
+    """Drop a finding's fix if it would change the output of any official chart from version `since` on.
 
-    `finding()` converts a removed value for the current chart, but the values may still be deployed with an older one.
+    A fix converts a removed value for the current chart, but the values may still be deployed with an older chart.
     If that chart needs the value, the hint says so.
     """
     if finding.parts:
@@ -353,11 +355,11 @@ def _get_alternatives(finding: Finding) -> tuple[tuple[Edit, ...], ...]:
 
 
 def _find_needed_entries(path: KeyPath, effective: Mapping[str, Any], since: str | None) -> Iterator[RemovedValue]:
-    """Yield the entry of each value at or below a path that is not the default in some chart version that reads it."""
+    """Yield the removal entries for the values at or below `path` that still affect an older chart version."""
     for leaf, value in tree.collect_leaves(tree.get_value(effective, path), path).items():
-        is_unused = any(_is_disabled(ancestor, effective) for ancestor in _find_entries_above(leaf))
-        if not is_unused and chart_versions.list_affected_versions(leaf, value, _get_entry(leaf).path, since):
-            yield _get_entry(leaf)
+        is_unused = any(_is_section_disabled(ancestor, effective) for ancestor in _find_entries_above(leaf))
+        if not is_unused and chart_versions.list_affected_versions(leaf, value, _get_removal_entry(leaf).path, since):
+            yield _get_removal_entry(leaf)
 
 
 def _changes_replacement(fix: Fix | None, effective: Mapping[str, Any], since: str | None) -> bool:
@@ -382,21 +384,21 @@ _SUMMARY_PHRASES: dict[RemovalEffect, str] = {
     "conditional": "that only older chart versions may need",
     "some": "that had an effect in older chart versions",
 }
-# the purpose of a command, and the command
+# the words before "run" in the hint, and the command
 _SUMMARY_COMMANDS: dict[RemovalEffect, tuple[str, str]] = {
-    "none": ("to remove them", "fix"),
-    "conditional": ("to remove them, passing any other values files with -f", "migrate --from CHART_VERSION"),
-    "some": ("to convert the keys that have a clear replacement", "migrate --from CHART_VERSION"),
+    "none": ("to remove the keys,", "fix"),
+    "conditional": ("to remove the keys, add -f for each other values file and", "migrate --from CHART_VERSION"),
+    "some": ("to convert the keys that have a clear replacement,", "migrate --from CHART_VERSION"),
 }
 
 
 def is_removed_value_finding(finding: Finding) -> bool:
-    """Return whether a finding is about a removed value. Their codes share a prefix so users can ignore them all."""
+    """Return whether a finding is about a removed value. All such codes start with `removed-`."""
     return finding.code.startswith("removed-")
 
 
 def summarize_removed_values(findings: Sequence[Finding], sources: Sequence[Source]) -> list[Finding]:
-    """If there are many findings about removed values, merge those with the same effect into one summary each."""
+    """Merge findings about removed values into one summary per `RemovalEffect`, if there are more than two."""
     others = [finding for finding in findings if not is_removed_value_finding(finding)]
     about_removed = [_add_line_count(finding, sources) for finding in findings if is_removed_value_finding(finding)]
     if len(about_removed) <= _MAX_SEPARATE:
@@ -423,9 +425,9 @@ def _build_summary(effect: RemovalEffect, group: Sequence[Finding], sources: Seq
     lines = {line for finding in group for line in values.find_source_lines(finding.path, sources)}
     purpose, command = _SUMMARY_COMMANDS[effect]
     files = [span.source for finding in group for span in finding.spans]
-    found, hint = f"{len(lines)} line{'s' * (len(lines) != 1)}", f"{purpose}, run {format_file_command(command, files)}"
+    found, hint = f"{len(lines)} line{'s' * (len(lines) != 1)}", f"{purpose} run {format_file_command(command, files)}"
     if effect != "none":
-        hint = f"keep them while you deploy a chart version that reads them; {hint}"
+        hint = f"keep these keys while you deploy a chart version that reads them; {hint}"
     if effect != "some":
         names = [_format_key_with_line(finding) for finding in group]
         more = f" and {len(names) - _MAX_NAMED} more" if len(names) > _MAX_NAMED else ""

@@ -12,7 +12,7 @@ from chartgen.values.placeholders import make_placeholder
 
 
 def create_compile_context(values: Mapping[str, Any]) -> HelmContext:
-    """Return the template context at compile time, with placeholders for what is only known at install time."""
+    """Return the template context at compile time, with placeholders for the release and chart metadata."""
     release = {name: make_placeholder(f".Release.{name}") for name in ("Name", "Namespace", "Service")}
     chart = {name: make_placeholder(f".Chart.{name}") for name in ("Name", "Version")}
     app = names.get_app_label(values) or make_placeholder('include "consul.name" .')
@@ -66,7 +66,7 @@ def try_expand(text: str, data: HelmContext) -> Expansion | None:
 
 
 def try_render(text: str, data: HelmContext) -> str | None:
-    """Return the rendered string, or equivalent YAML; return None if `try_expand` has no result."""
+    """Return the text of `try_expand`, which may be YAML equivalent to Helm's output; None if it cannot render."""
     expansion = try_expand(text, data)
     return expansion.text if expansion is not None else None
 
@@ -79,7 +79,7 @@ def is_unindented_block(values: Mapping[str, Any], text: str) -> bool:
 
 
 def find_referenced_values(texts: Iterable[str]) -> frozenset[KeyPath]:
-    """Return the paths of the values that the templates in the strings read."""
+    """Return the paths of the values read by the templates in `texts`."""
     paths: set[KeyPath] = set()
     for text in texts:
         try:

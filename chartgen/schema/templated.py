@@ -68,7 +68,7 @@ def _walk_templated_strings(node: Any, path_tree: Mapping[str, Any], path: KeyPa
 
 
 class RenderedConfig(NamedTuple):
-    """A configuration file as the chart writes it, with a map from its offsets to those in the original string."""
+    """A rendered configuration file, with a function that maps its offsets to offsets in the original string."""
 
     text: str
     find_source_offset: Callable[[int], int]

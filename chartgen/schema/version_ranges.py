@@ -12,20 +12,20 @@ _HYPHEN_RANGE = re.compile(rf"({_VERSION})\s+-\s+({_VERSION})")
 
 
 def is_range(text: str) -> bool:
-    """Return whether a text is a valid range. An exact version is a range too."""
+    """Return whether a string is a valid range. An exact version counts as a range."""
     return all(
         comparisons and all(map(_COMPARISON.fullmatch, comparisons)) for comparisons in _split_alternatives(text)
     )
 
 
 def filter_versions(text: str, versions: Iterable[str]) -> list[str]:
-    """Return the versions, such as `1.6.3`, that are in a valid range."""
+    """Return the versions that satisfy the range `text`, which must be valid."""
     alternatives = _split_alternatives(text)
     return [
         version
         for version in versions
         if any(
-            all(_satisfies(parse_version_number(version), comparison) for comparison in comparisons)
+            all(_satisfies_comparison(parse_version_number(version), comparison) for comparison in comparisons)
             for comparisons in alternatives
         )
     ]
@@ -37,12 +37,12 @@ def _split_alternatives(text: str) -> list[list[str]]:
     return [alternative.replace(",", " ").split() for alternative in text.split("||")]
 
 
-def _satisfies(version: tuple[int, ...], comparison: str) -> bool:
+def _satisfies_comparison(version: tuple[int, ...], comparison: str) -> bool:
     operator, operand = _COMPARISON.findall(comparison)[0]
     numbers, _, prerelease = operand.removeprefix("v").partition("+")[0].partition("-")
     # a wildcard is the same as omitting that part and the following ones
-    stated = re.split("[xX*]", numbers)[0].rstrip(".")
-    bound = parse_version_number(stated) if stated else ()
+    fixed_numbers = re.split("[xX*]", numbers)[0].rstrip(".")
+    bound = parse_version_number(fixed_numbers) if fixed_numbers else ()
     prefix = version[: len(bound)]
     # a release is higher than its prereleases
     order = (prefix > bound) - (prefix < bound) or int(bool(prerelease) and len(bound) == 3)

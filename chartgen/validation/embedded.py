@@ -42,7 +42,7 @@ class EmbeddedDocuments(NamedTuple):
 def parse_embedded_documents(
     user: Mapping[str, Any], effective: Mapping[str, Any], sources: Sequence[Source]
 ) -> EmbeddedDocuments:
-    """Replace each YAML or JSON string in the user's values with its content. Templates in it read `effective`."""
+    """Parse the YAML and JSON strings in the user's values, rendering their templates with `effective`."""
     parsed_values = user
     sources_by_path: dict[KeyPath, Source] = {}
     findings: list[Finding] = []
@@ -155,7 +155,7 @@ def check_embedded_documents(documents: EmbeddedDocuments, sources: Sequence[Sou
 
 
 def select_valid_yaml(documents: EmbeddedDocuments, findings: Sequence[Finding]) -> dict[KeyPath, Any]:
-    """Return the content of the YAML strings without `findings`, by path."""
+    """Return the parsed content of each YAML string that has no finding, by path."""
     invalid = {path for finding in findings for path in tree.iter_ancestors(finding.path)}
     paths = (
         path
@@ -187,7 +187,7 @@ _EMPTY_DOCUMENTS = ("", "{}", "[]")
 def _render_string(
     path: KeyPath, text: str, format_name: str, effective: Mapping[str, Any]
 ) -> tuple[str, Callable[[int], int]] | None:
-    """Return the string as the chart uses it, and a function that maps its offsets to the original string.
+    """Return the rendered string and a function that maps its offsets to offsets in the original string.
 
     Return None if only Helm can render it, or if a rule reports an error in it.
     """
@@ -283,7 +283,7 @@ _ESCAPE_LENGTHS = {"x": 4, "u": 6, "U": 10}
 
 
 def _map_columns(text: str, line: str, position: int) -> list[int] | None:
-    """Return the column of each character of a scalar and of its end, or None for a multiline scalar."""
+    """Return the column of each character of a scalar, then the end column; None for a multiline scalar."""
     quote = line[position : position + 1]
     if quote in ('"', "'"):
         position += 1

@@ -31,7 +31,7 @@ def check_install_time_keys(names: Iterable[str]) -> Iterator[Finding]:
 
 
 def _suggest_values(section: KeyPath) -> str:
-    """Return a hint with the values in a section that can be set at install time."""
+    """Return a hint that lists a section's install-time values."""
     paths = sorted((path for path in list_value_paths() if path[: len(section)] == section), key=len)
     names = [name for name in map(format_path, paths) if _can_be_install_time(name)]
     if not names:

@@ -102,10 +102,10 @@ def _report_any_of_error(
     message, found = f"{format_path(path)} cannot be {format_value(value)}", format_value(value)
     expected = ", or ".join(dict.fromkeys(map(describe.describe_expected, subschemas)))
     finding = Finding("wrong-type", message, path=path, found=found, expected=expected, hint=hint, fix=fix)
-    yield _warn_about_quoted_false(finding)
+    yield _withhold_quoted_false_fix(finding)
 
 
-def _warn_about_quoted_false(finding: Finding) -> Finding:
+def _withhold_quoted_false_fix(finding: Finding) -> Finding:
     """Withhold a fix that turns a string into `false`: Helm treats the string as true, so behavior would change."""
     if finding.fix is None or finding.fix.to is not False or nodes.find_node(finding.path) is None:
         return finding
@@ -161,7 +161,7 @@ def _report_invalid_value(error: Any, path: KeyPath, sources: Sequence[Source]) 
             )
     expected = expected.removeprefix(EXPECTED_PREFIX)
     finding = Finding(code, f"{name} {message}", path=path, found=found, expected=expected, hint=hint, fix=fix)
-    return _warn_about_quoted_false(finding)
+    return _withhold_quoted_false_fix(finding)
 
 
 def _report_non_list(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Finding:

@@ -23,7 +23,7 @@ TemplateErrorKind = Literal["malformed", "other-language", "no-yaml", "gap"]
 
 
 class ValueTemplateError(NamedTuple):
-    """An error at offset `at` of a template.
+    """An error at `offset` in a templated value.
 
     Helm fails on `malformed` and `other-language` templates. It renders the other kinds, but the output is invalid YAML
     (`no-yaml`) or lacks a value (`gap`).
@@ -36,7 +36,7 @@ class ValueTemplateError(NamedTuple):
 
 
 def find_template_errors(values: Mapping[str, Any], path: KeyPath, text: str) -> list[ValueTemplateError]:
-    """Return the template errors in the string at a path. Output that varies at install time is checked by example."""
+    """Return the template errors in a value. Output that depends on the release is checked with a sample release."""
     try:
         template = parse_template(text)
     except GoTemplateSyntaxError as malformed:

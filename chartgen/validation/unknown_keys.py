@@ -1,4 +1,4 @@
-"""Suggestions for the key that an unknown key was meant to be.
+"""Suggest the intended key for an unknown key.
 
 | unknown key | suggestion | reason |
 |---|---|---|
@@ -63,7 +63,7 @@ class _UnknownKey(NamedTuple):
 
 
 class _KeyCandidate(NamedTuple):
-    """A key that may have been intended, with its schema, the value meant for it, and whether the match is certain."""
+    """A possible correction for an unknown key, with the schema and the value for the corrected path."""
 
     path: KeyPath
     node: Node
@@ -84,7 +84,7 @@ def explain_unknown_key(
     fix = _build_fix(key, candidate) if candidate is not None else None
     if candidate is None:
         hint = _build_fallback_hint(key)
-    elif not _is_set(key.user, candidate.path, candidate.value):
+    elif not _is_already_set(key.user, candidate.path, candidate.value):
         hint = _suggest_candidate(key, candidate)
     else:
         is_sibling = candidate.is_certain and candidate.path[:-1] == parent
@@ -161,7 +161,7 @@ def _suggest_candidate(key: _UnknownKey, candidate: _KeyCandidate) -> Hint:
 
 
 def _changes_immutable_value(path: KeyPath, value: Any) -> bool:
-    """Return whether the value, or a part of it, would change something that a running installation has to keep."""
+    """Return whether setting `value` at `path` would change an immutable value from its default."""
     leaves = tree.collect_leaves(value, path)
     return any(
         format_path(leaf_path) in _IMMUTABLE_KEYS
@@ -171,7 +171,7 @@ def _changes_immutable_value(path: KeyPath, value: Any) -> bool:
 
 
 def _suggest_alternative(key: _UnknownKey) -> Hint | None:
-    """Return a hint for a key that users often expect but the chart lacks (`schema/_words.yaml`)."""
+    """Return a hint for a commonly expected key that the chart lacks, from `schema/_words.yaml`."""
     for path, value in reversed(_unwrap_single_keys(key.path, key.value)):
         if format_path(path) in bundle.load_table("words")["paths"]:
             # the chart has this key under another name
@@ -215,7 +215,7 @@ def suggest_anchor_key(key: str) -> Hint:
 
 
 def _suggest_image_string(key: _UnknownKey) -> str:
-    """Return the hint for an image that is split into parts as in other charts, or "" for other values."""
+    """Return a hint for an image given as a map with `repository`, `tag` or `registry`; otherwise ""."""
     target = bundle.load_table("words")["paths"].get(format_path(key.path), "")
     default = schema.index_defaults().get(tuple(target.split(".")))
     is_image = isinstance(key.value, Mapping) and {"repository", "tag", "registry"} & key.value.keys()
@@ -234,7 +234,10 @@ def _describe_removed_key(name: str) -> str:
 
 
 def _unwrap_single_keys(path: KeyPath, value: Any) -> list[tuple[KeyPath, Any]]:
-    """Return (path, value) for a value and each level of single-key maps in it: a, a.b, a.b.c for `a: {b: {c: 1}}`."""
+    """Return (path, value) for a value and for each nested single-key map.
+
+    For `a: {b: {c: 1}}`, the paths are `a`, `a.b` and `a.b.c`.
+    """
     levels = [(path, value)]
     while isinstance(value, Mapping) and len(value) == 1:
         ((key, value),) = value.items()
@@ -272,7 +275,7 @@ def _find_candidate(key: _UnknownKey) -> _KeyCandidate | None:
         or _match_alias(key)
         or _match_nesting(key)
         or _match_other_section(key)
-        or _match_content(key)
+        or _match_section_by_keys(key)
     )
     return candidate or misspelled or _match_passthrough_option(key) or _match_words(key)
 
@@ -285,7 +288,7 @@ def _match_dotted_key(key: _UnknownKey) -> _KeyCandidate | None:
 
 
 def _match_alias(key: _UnknownKey) -> _KeyCandidate | None:
-    """Match a name that other charts use, if the value fits."""
+    """Match a key name from other charts, such as `replicaCount` for `replicas`, if the value is plausible."""
     for path, value in reversed(_unwrap_single_keys(key.path, key.value)):
         target = tuple(bundle.load_table("words")["paths"].get(format_path(path), "").split("."))
         node = nodes.find_documented_node(target)
@@ -328,7 +331,7 @@ def _match_nesting(key: _UnknownKey) -> _KeyCandidate | None:
 
 @consul_versions.cache_per_version
 def _index_descendants(base: KeyPath, parent: KeyPath) -> Mapping[str, tuple[KeyPath, nodes.Node]]:
-    """Map the joined keys of each value below `parent` to its path and schema."""
+    """Index the (path, schema) pairs below `parent` by their concatenated lowercase keys, such as `servicetype`."""
     depth = len(parent)
     return {_join_keys(path[depth:]): (path, node) for path, node in nodes.walk_schema(base) if path[:depth] == parent}
 
@@ -337,8 +340,8 @@ def _join_keys(path: KeyPath) -> str:
     return re.sub("[_-]", "", "".join(map(str, path))).lower()
 
 
-def _match_content(key: _UnknownKey) -> _KeyCandidate | None:
-    """Find the only section of this name that has all the keys in the value."""
+def _match_section_by_keys(key: _UnknownKey) -> _KeyCandidate | None:
+    """Match the only section that has the unknown key's name and accepts all keys in its value."""
     # every component has objects with a field such as updateStrategy, so another component's key was not meant
     if not isinstance(key.value, Mapping) or not key.value or key.name in bundle.load_table("words")["fields"]:
         return None
@@ -351,7 +354,7 @@ def _match_content(key: _UnknownKey) -> _KeyCandidate | None:
 
 
 def _match_words(key: _UnknownKey) -> _KeyCandidate | None:
-    """Find the only key in the section that has all the words of the unknown key, and more."""
+    """Match the only sibling key whose name contains every word of the unknown key."""
     words = _split_words(key.name)
     names = [
         name
@@ -366,7 +369,7 @@ def _match_words(key: _UnknownKey) -> _KeyCandidate | None:
 
 
 def _split_words(name: str) -> set[str]:
-    """Return the words of a camelCase or snake_case name, without the endings that tell `enable` from `enabled`."""
+    """Return the lowercase words of a camelCase or snake_case name, without any trailing `s` or `d`."""
     return {word.lower().rstrip("sd") for word in re.findall("[A-Z]?[a-z]+|[A-Z0-9]+(?![a-z])", name)}
 
 
@@ -416,14 +419,14 @@ def _match_other_section(key: _UnknownKey) -> _KeyCandidate | None:
                 candidates[0].path[:1] == key.path[:1] and re.search("[A-Z]", key.name) is not None
             )
             # a whole component with keys that no other section of this name has
-            is_component = len(candidates[0].path) == 1 and candidates[0] == _match_content(key)
+            is_component = len(candidates[0].path) == 1 and candidates[0] == _match_section_by_keys(key)
             return candidates[0]._replace(is_certain=is_component or (len(same_name) == 1 and is_distinct))
     return None
 
 
-def _is_set(user: Any, path: KeyPath, value: Any) -> bool:
-    """Return whether the user already sets the path, or any part of `value` below it."""
+def _is_already_set(user: Any, path: KeyPath, value: Any) -> bool:
+    """Return whether the user already sets `path`. If `value` is a map, only the keys in the map count."""
     existing = tree.get_value(user, path)
     if isinstance(value, Mapping):
-        return existing is not None and any(_is_set(user, (*path, key), item) for key, item in value.items())
+        return existing is not None and any(_is_already_set(user, (*path, key), item) for key, item in value.items())
     return existing is not None and not (value is None and isinstance(existing, Mapping))

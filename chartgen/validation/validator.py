@@ -48,7 +48,7 @@ def validate_values(effective: Mapping[str, Any], sources: Sequence[Source]) -> 
 def find_schema_errors(
     effective: Mapping[str, Any], sources: Sequence[Source], limit: int = MAX_FINDINGS
 ) -> list[Finding]:
-    """Return up to `limit` schema errors without locations, plus a finding that reports any truncation.
+    """Return up to `limit` schema errors without locations, plus one more finding if errors were omitted.
 
     An unknown key is allowed if a template in the user's values reads it.
     """
@@ -142,7 +142,7 @@ def _explain_errors(
 
 
 def _find_consul_version_with(path: KeyPath) -> str | None:
-    """Return the next Consul version that has a key, or else the last one that had it; None if no version does."""
+    """Return the next Consul version that has a key, or else the latest earlier version; None if none has it."""
     supporting = []
     for version in consul_versions.load_supported_versions().values():
         with consul_versions.use_consul_version(version.name):
@@ -163,8 +163,8 @@ def locate_with_hints(finding: Finding, sources: Sequence[Source]) -> Finding:
 
 def locate_finding(finding: Finding, sources: Sequence[Source]) -> Finding:
     """Attach the source location of the offending key or value."""
-    spans_of = values.find_key_spans if finding.about in KEY_SUBJECTS else values.find_value_spans
-    spans = spans_of(finding.path, sources)
+    find_spans = values.find_key_spans if finding.about in KEY_SUBJECTS else values.find_value_spans
+    spans = find_spans(finding.path, sources)
     if spans and spans[0].source.startswith("--set") and not spans[0].source.startswith("--set-json"):
         finding = replace(
             finding,

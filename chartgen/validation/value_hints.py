@@ -36,17 +36,19 @@ def suggest_values(path: KeyPath, *candidates: Any, text: str = "") -> Hint:
     """
     text = text or "use " + " or ".join(map(format_value, candidates))
     return (
-        Hint(text, [(Edit(path, value),) for value in candidates if _is_valid(path, value)]) if candidates else NO_HINT
+        Hint(text, [(Edit(path, value),) for value in candidates if _is_accepted_at(path, value)])
+        if candidates
+        else NO_HINT
     )
 
 
-def _is_valid(path: KeyPath, value: Any) -> bool:
+def _is_accepted_at(path: KeyPath, value: Any) -> bool:
     """Return whether the schema accepts the value. Paths outside the schema, such as build file keys, always pass."""
     return nodes.find_node(path) is None or nodes.is_valid_at(path, value)
 
 
 def diagnose_misread_value(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Hint:
-    """Return a hint for a value that another tool left unexpanded or that YAML misread; otherwise an empty hint."""
+    """Return a hint for an unexpanded placeholder or a value that YAML misread; otherwise an empty hint."""
     types = get_types(node)
     if isinstance(value, str) and re.search(unexpanded_variables.VARIABLE_PATTERN, value):
         return unexpanded_variables.UNEXPANDED_HINT
@@ -58,7 +60,7 @@ def diagnose_misread_value(path: KeyPath, value: Any, node: Mapping[str, Any]) -
         return suggest_values(path, content, text=text) if isinstance(content, dict) else NO_HINT
     if isinstance(value, dict) and list(value.values()) == [None] and "string" in types:
         name = f"{{{next(iter(value))}}}"
-        if _is_valid(path, name):
+        if _is_accepted_at(path, name):
             return suggest_values(path, name, text=f"quote it: YAML reads {name} as a map")
         return Hint(f"another tool must substitute {name} first; pass its output instead")
     return NO_HINT
@@ -77,7 +79,7 @@ def build_unquote_fix(path: KeyPath, value: Any, types: str | Sequence[str]) -> 
 
 
 def build_quote_fix(path: KeyPath, value: Any, node: Mapping[str, Any], sources: Sequence[Source]) -> Fix | None:
-    """Return a fix that quotes a number or boolean that is valid as a string, keeping its spelling, such as 1.20."""
+    """Return a fix that quotes a number or boolean as it is written, such as "1.20", if a string is accepted."""
     if not isinstance(value, (bool, int, float)) or "string" not in get_types(node):
         return None
     # Helm reads 2.0 as 2
@@ -103,7 +105,7 @@ def describe_quoting_fix(fix: Fix) -> Hint:
 
 def find_intended_values(value: Any, node: Mapping[str, Any]) -> list[Any]:
     """Return the valid values that a common spelling, such as `on` or `10 GB`, may stand for."""
-    return [meaning for meaning in _guess_meanings(value) if _is_valid_under(meaning, node)]
+    return [meaning for meaning in _guess_meanings(value) if _matches_node(meaning, node)]
 
 
 def _guess_meanings(value: Any) -> list[Any]:
@@ -130,7 +132,7 @@ def suggest_intended_values(path: KeyPath, meanings: Sequence[Any]) -> Hint:
     )
 
 
-def _is_valid_under(value: Any, node: Mapping[str, Any]) -> bool:
+def _matches_node(value: Any, node: Mapping[str, Any]) -> bool:
     import jsonschema
 
     return bool(jsonschema.Draft7Validator({**node, "$defs": load_full_schema()["$defs"]}).is_valid(value))
@@ -162,7 +164,7 @@ def suggest_list_or_map(path: KeyPath, value: Any, node: Mapping[str, Any]) -> H
 
 def _suggest_names_only(path: KeyPath, names: Any, node: Mapping[str, Any]) -> Hint:
     """Return a hint for name-value pairs where only names are accepted."""
-    if not _is_valid_under(names, node):
+    if not _matches_node(names, node):
         return NO_HINT
     key_path = tuple(part for part in path if isinstance(part, str))
     reason = bundle.load_table("words")["names_only"].get(format_path(key_path), "")
@@ -179,7 +181,7 @@ def suggest_scalar(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Hint:
     keys = (*([str(path[-2]).removesuffix("s")] if is_item else []), *_VALUE_KEYS)
     prefix = "use " if is_item else f"use a single value: {path[-1]}: "
     for key in keys:
-        if key in value and _is_valid_under(value[key], node):
+        if key in value and _matches_node(value[key], node):
             return suggest_values(path, value[key], text=prefix + format_value(value[key]))
     if is_item and len(value) == 1:
         return _suggest_names_only(path, next(iter(value)), node)
@@ -192,7 +194,7 @@ def suggest_scalar(path: KeyPath, value: Any, node: Mapping[str, Any]) -> Hint:
 
 
 def suggest_section_key(path: KeyPath, value: Any) -> Hint:
-    """Return a hint for a scalar that replaces a section but belongs to a key inside it."""
+    """Return a hint for a scalar given for a section, such as `tls: true` for `tls.enabled: true`."""
     if not isinstance(value, (bool, int, str)):
         return NO_HINT
     # treat a word such as `on` as a boolean
@@ -203,7 +205,7 @@ def suggest_section_key(path: KeyPath, value: Any) -> Hint:
 
 
 def _find_candidate_keys(section: KeyPath, value: Any) -> list[KeyPath]:
-    """Return the paths in a section that the value may be meant for, or none if there are more than two."""
+    """Return the paths in a section that could take the value; [] if there are more than two."""
     properties = {
         name: resolve_refs(child) for name, child in _get_properties(nodes.find_documented_node(section) or {}).items()
     }
@@ -250,7 +252,7 @@ def _wrap_scalar(value: Any, node: Mapping[str, Any]) -> Any:
     """Wrap a scalar in a map under the first property that accepts it; otherwise return the value unchanged."""
     is_scalar = not isinstance(value, (Mapping, list))
     return next(
-        ({key: value} for key, child in _get_properties(node).items() if is_scalar and _is_valid_under(value, child)),
+        ({key: value} for key, child in _get_properties(node).items() if is_scalar and _matches_node(value, child)),
         value,
     )
 

@@ -29,7 +29,7 @@ def merge_sources(sources: Sequence[Source]) -> dict[str, Any]:
 
 
 def find_key_spans(path: KeyPath, sources: Sequence[Source], *, exact: bool = False) -> tuple[Span, ...]:
-    """Return the location of `path` in the last source that sets it, or that of its nearest parent section.
+    """Return the location of the key at `path` in the last source that sets it, falling back to the nearest parent.
 
     With `exact`, consider only the path itself and its descendants.
     """
@@ -44,7 +44,7 @@ def find_key_spans(path: KeyPath, sources: Sequence[Source], *, exact: bool = Fa
 
 
 def find_value_spans(path: KeyPath, sources: Sequence[Source]) -> tuple[Span, ...]:
-    """Return the location of the value at `path`, or that of its key if the value is a block below the key."""
+    """Return the location of the value at `path`. For a block below its key, return the key's location."""
     for source in reversed(sources):
         if path in source.spans:
             key, value = source.spans[path], source.value_spans.get(path)
@@ -107,7 +107,7 @@ def find_origin(path: KeyPath, sources: Sequence[Source]) -> ValueOrigin | None:
         for target, data in reversed(source.edits or (((), source.data),)):
             if target != path[: len(target)]:
                 continue
-            steps, value = _descend(data, path[len(target) :])
+            steps, value = _follow_path(data, path[len(target) :])
             reached = path[: len(target) + steps]
             if len(reached) == len(path) or value is None:
                 span = next(
@@ -150,7 +150,7 @@ def describe_origin(path: KeyPath, sources: Sequence[Source]) -> str:
     return str(value_origin) if value_origin is not None and value_origin.exact else "default"
 
 
-def _descend(data: Any, path: KeyPath) -> tuple[int, Any]:
+def _follow_path(data: Any, path: KeyPath) -> tuple[int, Any]:
     """Follow `path` as far as the data allows; return the number of steps taken and the value reached."""
     for step, key in enumerate(path):
         if isinstance(data, list):

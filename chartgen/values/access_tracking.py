@@ -1,8 +1,8 @@
 """Track which values a rule, template or condition reads.
 
 Rules and templates receive the values as sections. A section records the path of each value read from it, but not
-the paths of parent sections. Reading a value that is marked invalid raises `InvalidValueError`, so only the rules that need it
-are skipped.
+the paths of parent sections. Reading a value that is marked invalid raises `InvalidValueError`, so only the rules that
+need it are skipped.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -83,7 +83,7 @@ class Section(Mapping[str, "Any"]):
         return key in self._items
 
     def __iter__(self) -> Iterator[str]:
-        """Iterate over the keys, skipping those of invalid values."""
+        """Iterate over the keys whose values are valid."""
         self.reads.paths.add(self.path)
         return (key for key, item in self._items.items() if not isinstance(item, _InvalidValue))
 
@@ -135,10 +135,10 @@ def create_view(
     invalid_paths: Collection[KeyPath] = (),
     reads: ReadTracker | None = None,
 ) -> Section:
-    """Wrap the values for rules and templates, marking those at or above `invalid_paths` as invalid.
+    """Wrap the values in a `Section` that records reads, and mark the values at `invalid_paths` as invalid.
 
-    `values` must have every key of the schema (`schema.fill_removed_defaults`). A section that is not a map is always marked
-    invalid. Pass `reads` to record reads together with another view.
+    `values` must have every key of the schema (`schema.fill_removed_defaults`). A section that is not a map is always
+    marked invalid. Pass `reads` to record reads together with another view.
     """
     return _build_section(values, (), sections, reads or ReadTracker(), frozenset(invalid_paths))
 

@@ -54,7 +54,10 @@ def parse_ignore_comments(source: Source) -> tuple[list[IgnoreComment], list[Fin
 
 
 def _find_next_content_lines(lines: Sequence[str]) -> list[int]:
-    """Return, for each line, the number of the next line that is not blank or a comment, or else its own number."""
+    """Return the number of the next content line after each line. Blank lines and comments are not content.
+
+    A line with no content after it gets its own number.
+    """
     numbers, following = [], 0
     for number in range(len(lines), 0, -1):
         numbers.append(following or number)

@@ -89,7 +89,7 @@ def is_pipe(path: str) -> bool:
 
 
 def is_empty_pipe(path: str) -> bool:
-    """Return whether a path is a pipe without content, which usually means that the command before it failed."""
+    """Return whether a path is an empty pipe, which usually means that the upstream command failed."""
     return is_pipe(path) and not read_input(path).strip()
 
 

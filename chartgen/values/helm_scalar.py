@@ -38,7 +38,7 @@ _RESERVED_WORDS = frozenset(["y", "n", "yes", "no", "on", "off", "true", "false"
 
 
 class YamlTagError(ValueError):
-    """A scalar does not match its tag, or Helm does not support the tag."""
+    """Raised when a scalar does not match its tag, or when Helm does not support the tag."""
 
 
 def parse_plain_scalar(text: str) -> Scalar:
@@ -68,7 +68,7 @@ def _parse_float(digits: str, text: str) -> float | str:
 
 
 def is_plain_in_yaml_11(text: str) -> bool:
-    """Return whether an editor can omit quotes because YAML 1.1 reads `text` as a string, as with the quantity 100m."""
+    """Return whether YAML 1.1 reads `text` as a string without quotes, as it does `100m`."""
     return re.fullmatch(_YAML_11_PLAIN, text) is not None and isinstance(parse_plain_scalar(text), str)
 
 

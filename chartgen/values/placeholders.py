@@ -51,7 +51,7 @@ def make_placeholder(text: str, *, plain: bool = False, template: str = "", yiel
 
 
 def make_entries_placeholder(template: str, *, is_list: bool, as_is: bool) -> str:
-    """Return the key or list item that stands for the entries that Helm renders from a user's template.
+    """Return a placeholder key or list item that Helm expands into the entries rendered from `template`.
 
     Unless the output can follow other entries `as_is`, Helm parses and reserializes it.
     """
@@ -61,7 +61,7 @@ def make_entries_placeholder(template: str, *, is_list: bool, as_is: bool) -> st
 
 
 def make_entries_key(text: str) -> str:
-    """Return the key that stands for the map entries that an expression prints as YAML."""
+    """Return a placeholder key that Helm expands into the map entries printed by the expression `text`."""
     return _ENTRIES_MARKER + make_placeholder(text, plain=True)
 
 
@@ -78,12 +78,12 @@ def decode_placeholders(text: str) -> list[Expression]:
 
 
 def is_entries_placeholder(entry: object) -> bool:
-    """Return whether a key or list item stands for entries that Helm renders."""
+    """Return whether a key or list item is a placeholder that Helm expands into entries."""
     return isinstance(entry, str) and entry.startswith(_ENTRIES_MARKER)
 
 
 def strip_entries_placeholders(data: Any) -> Any:
-    """Return a copy of `data` without the entries that Helm renders."""
+    """Return a copy of `data` without the keys and list items that Helm expands into entries."""
     if isinstance(data, dict):
         return {key: strip_entries_placeholders(item) for key, item in data.items() if not is_entries_placeholder(key)}
     if isinstance(data, list):
@@ -126,7 +126,7 @@ def convert_scalar_to_template(text: str) -> str:
 
 
 def can_yield_more_than(kind: str, text: str) -> bool:
-    """Return whether a placeholder in the string can yield more than `kind`, one of `OUTPUT_KINDS`."""
+    """Return whether any placeholder in `text` has an output kind that comes after `kind` in `OUTPUT_KINDS`."""
     return PLACEHOLDER_START in text and any(
         OUTPUT_KINDS.index(decoded.yields) > OUTPUT_KINDS.index(kind) for decoded in decode_placeholders(text)
     )
@@ -142,12 +142,12 @@ def convert_to_go_expression(text: str) -> str:
 
 
 def replace_name_actions(text: str) -> str:
-    """Replace each action that yields a name with a placeholder, leaving other braces unchanged."""
+    """Replace name actions, such as `{{ .Release.Name }}`, with placeholders. Other actions are unchanged."""
     return _NAME_ACTION.sub(lambda action: make_placeholder(action[1] or f"include {action[2]} ."), text)
 
 
 def try_replace_name_actions(text: str) -> str | None:
-    """Return `with_names(text)`, or None if the string contains any other action."""
+    """Return `replace_name_actions(text)`, or None if the string contains any other action."""
     converted = replace_name_actions(text)
     return None if "{{" in converted else converted
 

@@ -28,7 +28,7 @@ _KEYWORDS = {"true": True, "false": False, "null": None}
 
 
 class AssignmentConflictError(ValueError):
-    """An assignment conflicts with an existing value. `step` is the index in the path where it fails."""
+    """Raised when an assignment conflicts with an existing value. `step` is the failing index in the path."""
 
     def __init__(self, step: int, found: Any, expected: str) -> None:
         super().__init__(f"{type(found).__name__} instead of {expected}")

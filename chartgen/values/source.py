@@ -46,7 +46,7 @@ def read_mapping(mapping: Mapping[str, Any], name: str = "<values>") -> Source:
     Raise `Rejected` for data that JSON cannot represent.
     """
     warnings: list[Finding] = []
-    data = _normalize(mapping, name, (), warnings)
+    data = _normalize_value(mapping, name, (), warnings)
     return Source(name, data, warnings=tuple(warnings))
 
 
@@ -78,7 +78,7 @@ def read_text(
 
 
 def read_partial_source(text: str, name: str) -> tuple[Source | None, tuple[Finding, ...]]:
-    """Return the readable values and the errors for the rest. The source is None if reading cannot continue."""
+    """Parse YAML text despite errors; return (source, errors). The source is None after a fatal error."""
     reader = YamlReader(YamlText(text, name))
     try:
         source = _build_source(reader, reader.read())
@@ -110,7 +110,7 @@ def _build_source(reader: YamlReader, data: Any, *, any_shape: bool = False) -> 
 # ---------------------------------------------------------------- Python data
 
 
-def _normalize(value: Any, name: str, path: KeyPath, warnings: list[Finding]) -> Any:
+def _normalize_value(value: Any, name: str, path: KeyPath, warnings: list[Finding]) -> Any:
     """Copy the data at `path`, converting numbers and keys as Helm does and appending to `warnings`.
 
     Raise `Rejected` for data that JSON cannot represent.
@@ -128,10 +128,10 @@ def _normalize(value: Any, name: str, path: KeyPath, warnings: list[Finding]) ->
         copy = {}
         for key, item in value.items():
             string_key = _normalize_key(key, name, path)
-            copy[string_key] = _normalize(item, name, (*path, string_key), warnings)
+            copy[string_key] = _normalize_value(item, name, (*path, string_key), warnings)
         return copy
     if isinstance(value, (list, tuple)):
-        return [_normalize(item, name, (*path, index), warnings) for index, item in enumerate(value)]
+        return [_normalize_value(item, name, (*path, index), warnings) for index, item in enumerate(value)]
     return reject(
         "bad-value", f"{format_path(path)} is a {type(value).__name__}", name, expected="JSON-compatible data"
     )

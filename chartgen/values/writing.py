@@ -1,4 +1,4 @@
-"""Write single files so that each is complete or unchanged, even if the disk is full or the process is killed."""
+"""Write a file without leaving it half written, even if the disk is full or the process is killed."""
 
 import errno
 import os

@@ -85,7 +85,7 @@ def _detect_pasted_text(text: YamlText) -> list[Finding]:
             span = Span(text.name, line, column, column + 1, text.lines[line - 1])
             findings.append(Finding("yaml-syntax", row["message"], spans=(span,), hint=row["hint"]))
             repaired = re.sub(row["pattern"], row["replacement"], repaired)
-    return findings if findings and _is_yaml(repaired.splitlines()) else []
+    return findings if findings and _is_valid_yaml(repaired.splitlines()) else []
 
 
 def _check_first_key_indent(text: YamlText, span: Span) -> list[Finding]:
@@ -102,7 +102,7 @@ def _check_first_key_indent(text: YamlText, span: Span) -> list[Finding]:
 
 
 def detect_unrendered_template(text: YamlText) -> list[Finding]:
-    """Return an error if the text is another tool's template that is valid YAML without its actions."""
+    """Return an error if the text is a template for another tool and is valid YAML once the actions are removed."""
     lines, action_rows = list(text.lines), []
     for number, line in enumerate(text.lines):
         if re.match(_STATEMENT, line):
@@ -115,13 +115,13 @@ def detect_unrendered_template(text: YamlText) -> list[Finding]:
             # a statement is on its own line; an expression stands for a value
             line = match["before"] + "x" if match["before"].strip() else ""
         lines[number] = re.sub(_ACTION, "x", line)
-    if not action_rows or not _is_yaml(lines):
+    if not action_rows or not _is_valid_yaml(lines):
         return []
     # an action in quotes or in a block scalar is valid YAML: show the first that is not
     breaking = (
         number
         for number in action_rows[:100]
-        if not _is_yaml([*lines[:number], text.lines[number], *lines[number + 1 :]])
+        if not _is_valid_yaml([*lines[:number], text.lines[number], *lines[number + 1 :]])
     )
     first = next(breaking, action_rows[0])
     line = text.lines[first]
@@ -161,7 +161,7 @@ def detect_look_alike(value: str, span: Span) -> Finding | None:
     return None
 
 
-def _is_yaml(lines: Sequence[str]) -> bool:
+def _is_valid_yaml(lines: Sequence[str]) -> bool:
     """Return whether the lines are valid YAML in which all keys are scalars."""
 
     def has_plain_keys(node: Any) -> bool:

@@ -115,7 +115,7 @@ class YamlReader:
                     found = "%YAML " + ".".join(map(str, event.version))
                     self._report_error("yaml-version", "Helm only supports YAML 1.1", event, found=found)
                 documents += 1
-                if documents > 1 and not _is_empty(next_event()):
+                if documents > 1 and not _is_empty_scalar(next_event()):
                     hint = "split the file: some Helm versions read only the first document, and others merge them all"
                     if re.search(r"(?m)^kind:", self.text.text):
                         hint = "pass manifests to `chartgen diff`, or list them under `objects` in a patches file"
@@ -394,5 +394,5 @@ class YamlReader:
             self.findings.append(warning)
 
 
-def _is_empty(event: Any) -> bool:
+def _is_empty_scalar(event: Any) -> bool:
     return isinstance(event, yaml.ScalarEvent) and event.value == "" and not event.style
