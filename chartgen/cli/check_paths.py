@@ -49,7 +49,12 @@ def resolve_paths(
     from chartgen.cli import check_directories, deployment_search
 
     search = deployment_search.find_deployments([*directories, *declaring])
+    for path in plans:
+        search = deployment_search.add_plan(search, files.get_display_name(path), contents[path])
     handled = {path for path in declaring if _is_handled(path, search, skip_others=skip_others)} | {*plans}
+    for path in declaring:
+        if path in handled and Path(path).resolve() not in search.own_files:
+            output.info(f"skipped {path}: not part of a release of HashiCorp's Consul chart")
     remaining, findings, has_charts = [path for path in paths if path not in handled], [*search.findings], False
     if directories or skip_others:
         remaining, project_findings, has_charts = check_directories.check_discovered_projects(
@@ -59,7 +64,7 @@ def resolve_paths(
     # a hook passes the files of all charts, and most commits touch none of Consul's
     is_hook = skip_others and not directories
     is_empty = not (remaining or has_charts or search.deployments or is_hook)
-    if is_empty:
+    if is_empty and all(finding.code != "nothing-checked" for finding in findings):
         findings.append(_report_nothing_checked(paths, search, is_search=bool(directories)))
     return CheckSubjects(remaining, search.deployments, findings, is_empty)
 

@@ -5,12 +5,13 @@ from pathlib import Path
 from typing import NamedTuple
 
 from chartgen.discovery import charts
-from chartgen.discovery.classify import FileClassification
+from chartgen.discovery.classify import PART_OF_DEPLOYMENT, FileClassification
 from chartgen.discovery.deployment import Deployment, Discovery
 from chartgen.discovery.readers import discover_deployments
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.walk import find_git_root
-from chartgen.findings import Finding
+from chartgen.findings import Finding, Span
+from chartgen.values import files
 
 
 class DeploymentSearch(NamedTuple):
@@ -50,6 +51,21 @@ def find_deployments(paths: Sequence[str]) -> DeploymentSearch:
     return DeploymentSearch(deployments, findings, own_files, classifications, has_other_chart)
 
 
+def add_plan(search: DeploymentSearch, name: str, content: bytes) -> DeploymentSearch:
+    """Add the deployments in the output of `terraform show -json`."""
+    # imported lazily: it loads the HCL parser
+    from chartgen.discovery.terraform.plan import read_plan
+
+    text = content.decode(files.detect_encoding(content), errors="replace").removeprefix("\ufeff")
+    if (plan := read_plan(Repository(), name, text)) is None:
+        hint = "save a plan with `terraform plan -out FILE`, and pass the output of `terraform show -json FILE`"
+        error = Finding("nothing-checked", f"{name} is not a complete plan", spans=(Span(name, 0, 0),), hint=hint)
+        plan = Discovery(findings=(error,))
+    return search._replace(
+        deployments=(*search.deployments, *plan.deployments), findings=(*search.findings, *plan.findings)
+    )
+
+
 def _open_repositories(paths: Sequence[str]) -> list[Repository]:
     """Return the repositories that contain the paths, without those that are inside another one."""
     directories: dict[Path, Path] = {}
@@ -70,5 +86,4 @@ def _classify_files(discovery: Discovery) -> Iterator[tuple[Path, FileClassifica
         values_files = {layer.source.name for layer in deployment.layers if layer.source.lines}
         for name in deployment.files:
             is_values_file = name in values_files and name != deployment.span.source
-            verdict = FileClassification("ours" if is_values_file else "none", f"checked as part of {deployment.name}")
-            yield Path(name).resolve(), verdict
+            yield Path(name).resolve(), FileClassification("ours") if is_values_file else PART_OF_DEPLOYMENT

@@ -132,13 +132,14 @@ def _classify_files(directory: Path, options: _SearchOptions) -> dict[Path, File
     }
     regular_files = {real_path for file, real_path in real_paths.items() if file not in links}
     listed = _collect_listed_files([Path(), *(file.parent for file in real_paths if file.name == project.FILE)])
-    return {
+    owners = {
         file: FileClassification("none", f"symlink to {file.readlink()}")
         if file in links and (options.for_writing or real_path in regular_files)
         else _look_up(real_path, listed, options)
         or _classify_file(file, directory, real_path in listed, include_probable=options.include_probable)
         for file, real_path in real_paths.items()
     }
+    return {file: owner for file, owner in owners.items() if owner != classify.PART_OF_DEPLOYMENT}
 
 
 def _collect_listed_files(directories: Iterable[Path]) -> frozenset[Path]:

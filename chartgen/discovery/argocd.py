@@ -43,7 +43,7 @@ def _read_releases(repository: Repository, item: KubernetesObject) -> Iterator[R
             release = source.get("helm", "releaseName")
             deployment = Deployment(
                 "argocd",
-                f"Application/{name}" if name else f"{item.kind}/{item.name}",
+                f"Application/{name}" if name else f"{item.kind}/{item.name or '(unnamed)'}",
                 item.node.get("kind").span,
                 release=release.text if release.value or release.unknown else name,
                 namespace=get_first_set(source.get("helm", "namespace"), spec.get("destination", "namespace")).text,

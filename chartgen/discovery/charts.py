@@ -9,7 +9,7 @@ from chartgen.discovery import classify
 from chartgen.discovery.compiled_charts import is_compiled_by_chartgen
 from chartgen.discovery.deployment import Layer
 from chartgen.discovery.documents import Document
-from chartgen.discovery.repository import Repository
+from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import TextFile
 from chartgen.findings import Span
 
@@ -106,15 +106,15 @@ def is_consul_release(repository: Repository, identity: ChartIdentity, layers: I
 
 
 def has_other_consul_chart(repository: Repository) -> bool:
-    """Return whether a repository without deployments has or installs another chart named `consul`."""
-    texts = {
-        name: repository.read_text(name) or "" for name in repository.find_files((".tf", ".yaml", ".yml"), "consul")
-    }
-    return any(
-        re.search(r"bitnami(?:charts)?/consul|charts\.bitnami\.com", text)
-        or (name.endswith("Chart.yaml") and re.search(r"(?m)^name: *consul$", text))
-        for name, text in texts.items()
-    )
+    """Return whether a repository installs Bitnami's chart named `consul`, or contains a home-made one."""
+    for name in repository.find_files((".tf", ".yaml", ".yml"), "consul"):
+        text = repository.read_text(name) or ""
+        if re.search(r"bitnami(?:charts)?/consul|charts\.bitnami\.com", text):
+            return True
+        is_named_consul = name.endswith("Chart.yaml") and re.search(r"(?m)^name: *consul$", text)
+        if is_named_consul and identify_local_chart(repository, get_directory(name)) == ChartIdentity("other"):
+            return True
+    return False
 
 
 def normalize_version(version: Any) -> str | None:

@@ -47,6 +47,8 @@ class FileClassification(NamedTuple):
 
 # a file such as `server: {replicas: 3}`: neighboring files may decide it
 ONLY_SHARED_KEYS = FileClassification("uncertain", "other charts use the same keys")
+# a file such as a HelmRelease, which is neither a values file nor skipped
+PART_OF_DEPLOYMENT = FileClassification("none", "part of a deployment")
 _OTHER_PROGRAM = FileClassification("none", "another program's file")
 
 

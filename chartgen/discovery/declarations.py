@@ -15,4 +15,6 @@ def can_declare_deployment(name: str, content: bytes) -> bool:
 
 def is_terraform_plan(content: bytes) -> bool:
     """Return whether a file is the output of `terraform show -json`."""
-    return b'"format_version"' in content[:100] and b'"terraform_version"' in content
+    # PowerShell redirects output as UTF-16
+    start = content[:400].replace(b"\0", b"")
+    return b'"format_version"' in start and b'"terraform_version"' in start

@@ -49,7 +49,7 @@ class _HelmRelease:
         target, kind = self._spec.get("targetNamespace"), self._item.node.get("kind")
         deployment = Deployment(
             "flux",
-            f"HelmRelease/{self._item.name}",
+            f"HelmRelease/{self._item.name or '(unnamed)'}",
             kind.span,
             release=self._compute_release_name(),
             namespace=target.text if target.value or target.unknown else self._namespace,

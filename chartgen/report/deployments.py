@@ -9,7 +9,8 @@ from chartgen.findings import format_path
 
 def describe_deployment(deployment: Deployment, unknown: Sequence[Unknown] = ()) -> str:
     """Describe a deployment in one line, such as `main.tf:3: helm_release.consul (chart 1.9.2, release consul)`."""
-    details = [f"chart {deployment.chart_version}" if deployment.chart_version else "no known chart version"]
+    missing_version = "chart version unknown" if deployment.chart_version_span else "chart not pinned"
+    details = [f"chart {deployment.chart_version}" if deployment.chart_version else missing_version]
     details += [f"release {deployment.release}"] if deployment.release else []
     details += [f"namespace {deployment.namespace}"] if deployment.namespace else []
     suffix = f"; unknown: {count_unknown(unknown)}" if unknown else ""

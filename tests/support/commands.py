@@ -33,7 +33,7 @@ def run_chartgen(*arguments: str, stdin: str | bytes = "", cwd: Path | None = No
         # after an OSError, the program points its standard output at /dev/null
         mock.patch.object(program, "_redirect_to_null"),
     ):
-        returncode = program._run([os.fspath(argument) for argument in arguments])
+        returncode = program._run_command_line([os.fspath(argument) for argument in arguments])
     return Result(returncode, _read_stream(stdout), _read_stream(stderr))
 
 

@@ -68,8 +68,9 @@ def build_deployment(repository: Repository, release: Release, identity: ChartId
     if not charts.is_consul_release(repository, identity, layers):
         return None
     version, version_span = identity.version, identity.version_span
-    if version is None and (version := charts.normalize_version(release.get_string("version"))):
-        version_span = release.arguments["version"].location.to_span()
+    if version is None and (pin := release.arguments.get("version")) is not None:
+        version = charts.normalize_version(release.get_string("version"))
+        version_span = pin.location.to_span() if version or pin.reason else None
     return Deployment(
         "terraform",
         release.address,
