@@ -31,7 +31,7 @@ STAGES = (
     ("publishing",),
     ("project",),
     ("rewrite", "explain", "runbooks"),
-    ("lsp",),
+    ("lsp", "adoption"),
     ("cli",),
     ("__main__",),
 )

@@ -118,7 +118,7 @@ def check(
     findings += deployment_findings
     output.write_check_report(findings, entries)
     if output.format == "text" and (subjects.files or entries or findings or not skip_others):
-        _print_conclusion(findings, unknown_count, output)
+        _print_conclusion(findings, subjects, unknown_count, output)
     return USAGE_ERROR if subjects.is_empty else get_exit_code(findings, fail_level)
 
 
@@ -163,7 +163,9 @@ def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> 
     return attach_fallback_locations(findings, inputs.files)
 
 
-def _print_conclusion(findings: Sequence[Finding], unknown_count: str, output: Output) -> None:
+def _print_conclusion(
+    findings: Sequence[Finding], subjects: check_paths.CheckSubjects, unknown_count: str, output: Output
+) -> None:
     if unknown_count:
         suffix = "" if output.verbose else " (-v lists them)"
         output.info(f"not checked because the repository does not determine them: {unknown_count}{suffix}")
@@ -173,5 +175,5 @@ def _print_conclusion(findings: Sequence[Finding], unknown_count: str, output: O
         # imported lazily: only fixable findings need the YAML editor
         from chartgen.cli import edit
 
-        if suggestion := edit.suggest_fix(findings):
+        if suggestion := edit.suggest_fix(findings, subjects.snapshots):
             output.info(suggestion)

@@ -14,6 +14,7 @@ from chartgen.values.inputs import ValuesArguments
 if TYPE_CHECKING:
     from chartgen.cli.deployment_search import DeploymentSearch
     from chartgen.discovery.deployment import Deployment
+    from chartgen.discovery.snapshot import Snapshot
 
 
 class CheckSubjects(NamedTuple):
@@ -24,6 +25,8 @@ class CheckSubjects(NamedTuple):
     findings: Sequence[Finding] = ()
     # whether a search found nothing to check
     is_empty: bool = False
+    # the repositories that were searched
+    snapshots: Sequence["Snapshot"] = ()
 
 
 def resolve_paths(
@@ -66,7 +69,7 @@ def resolve_paths(
     is_empty = not (remaining or has_charts or search.deployments or is_hook)
     if is_empty and all(finding.code != "nothing-checked" for finding in findings):
         findings.append(_report_nothing_checked(paths, search, is_search=bool(directories)))
-    return CheckSubjects(remaining, search.deployments, findings, is_empty)
+    return CheckSubjects(remaining, search.deployments, findings, is_empty, search.snapshots)
 
 
 def _peek(path: str) -> bytes:

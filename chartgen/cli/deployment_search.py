@@ -7,8 +7,8 @@ from typing import NamedTuple
 from chartgen.discovery import charts
 from chartgen.discovery.classify import PART_OF_DEPLOYMENT, FileClassification
 from chartgen.discovery.deployment import Deployment, Discovery
-from chartgen.discovery.readers import discover_deployments
 from chartgen.discovery.repository import Repository
+from chartgen.discovery.snapshot import Snapshot, take_snapshot
 from chartgen.discovery.walk import find_git_root
 from chartgen.findings import Finding, Span
 from chartgen.values import files
@@ -25,6 +25,8 @@ class DeploymentSearch(NamedTuple):
     classifications: Mapping[Path, FileClassification] = {}
     # whether the repository has another chart named `consul`; only determined if there are no deployments
     has_other_consul_chart: bool = False
+    # the repositories that were searched, with all of their deployments
+    snapshots: Sequence[Snapshot] = ()
 
 
 def find_deployments(paths: Sequence[str]) -> DeploymentSearch:
@@ -42,13 +44,14 @@ def find_deployments(paths: Sequence[str]) -> DeploymentSearch:
     findings: list[Finding] = []
     classifications: dict[Path, FileClassification] = {}
     repositories = _open_repositories(paths)
-    for discovery in map(discover_deployments, repositories):
+    snapshots = [*map(take_snapshot, repositories)]
+    for _, discovery in snapshots:
         deployments += [deployment for deployment in discovery.deployments if any(map(is_wanted, deployment.files))]
         findings += [finding for finding in discovery.findings if any(is_wanted(span.source) for span in finding.spans)]
         classifications |= _classify_files(discovery)
     own_files = frozenset(Path(name).resolve() for deployment in deployments for name in deployment.files)
     has_other_chart = not deployments and any(map(charts.has_other_consul_chart, repositories))
-    return DeploymentSearch(deployments, findings, own_files, classifications, has_other_chart)
+    return DeploymentSearch(deployments, findings, own_files, classifications, has_other_chart, snapshots)
 
 
 def add_plan(search: DeploymentSearch, name: str, content: bytes) -> DeploymentSearch:

@@ -9,8 +9,9 @@ from typing import TypeAlias
 
 import click
 
-from chartgen.cli import values_search
+from chartgen.cli import edit_deployments, values_search
 from chartgen.cli.command import command
+from chartgen.cli.deployment_search import DeploymentSearch, find_deployments
 from chartgen.cli.options import (
     CONSUL,
     SKIP_OTHERS,
@@ -24,17 +25,19 @@ from chartgen.cli.output import Output
 from chartgen.compiler import pipeline
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify, parent_values
+from chartgen.discovery.snapshot import Snapshot
 from chartgen.findings import Finding, Rejected, Span, flatten_findings, has_errors
 from chartgen.findings.hints import format_file_command
 from chartgen.project import BuildFile
 from chartgen.rewrite import fix as fixes
 from chartgen.rewrite import subchart
 from chartgen.rewrite.context import EditContext, read_sources
+from chartgen.rewrite.deployment_fix import DeploymentEdits
 from chartgen.rewrite.tidy import tidy_text
 from chartgen.rewrite.yaml_edits import NotEditable
 from chartgen.schema import chart_versions
 from chartgen.values import source
-from chartgen.values.files import get_display_name
+from chartgen.values.files import get_display_name, is_pipe
 from chartgen.values.inputs import LoadedValues
 from chartgen.values.writing import write_file
 
@@ -74,7 +77,8 @@ def _resolve_chart_version(_: click.Context, __: click.Parameter, text: str | No
 _FROM_OPTION = click.option(
     "--from", "since", metavar="CHART_VERSION", callback=_resolve_chart_version,
     help="The deployed version of the official chart, as shown by `helm list`. "
-    "Without it, values that any chart version needs are kept.",
+    "Defaults to the version that the file's deployment pins. Without either, values that any chart version needs "
+    "are kept.",
 )  # fmt: skip
 
 
@@ -101,8 +105,8 @@ def fix(
     """Fix mistakes that have exactly one solution.
 
     Examples are a misspelled key, a quoted number and a misplaced key. Comments and order are preserved, and the
-    remaining findings are listed. For a directory, fix the Consul values files in it. For -, read standard input and
-    write to standard output.
+    remaining findings are listed. For a directory, fix the Consul values files and deployments in it, such as
+    Terraform's helm_release. For -, read standard input and write to standard output.
 
     Helm ignores a misspelled key, so correcting it changes a running release. A fix is skipped if that upgrade would
     be rejected, lose data, break the cluster or need an operator.
@@ -113,10 +117,18 @@ def fix(
       chartgen fix .
       chartgen fix --unsafe-fixes values.yaml
     """
-    paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
-    context = EditContext(paths, others, _read_build_file(output), since)
+    search = _find_deployments(files)
+    paths = _find_files(files, search, output, skip_others=skip_others, only_diff=only_diff, edits_deployments=True)
+    context = EditContext(paths, others, _read_build_file(output), since, search.deployments)
+    # -f and chartgen.yaml state how a values file is used, and take precedence over its deployments
+    paths = [
+        path for path in paths if others or context.is_listed(path) or Path(path).resolve() not in search.own_files
+    ]
+    options, excluded = Options(chart_version=since), {Path(path).resolve() for path in paths}
+    plans = edit_deployments.plan_fixes(search.snapshots, files, options, excluded=excluded, unsafe_fixes=unsafe_fixes)
+    results = [_apply_plan(snapshot, edits, output, only_diff=only_diff) for snapshot, edits in plans]
     edit = partial(_fix_in_context, fixes.fix_text, context, unsafe_fixes=unsafe_fixes)
-    return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
+    return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others, earlier=results)
 
 
 @command()
@@ -143,10 +155,14 @@ def migrate(
       chartgen migrate --from 0.49.8 values.yaml
       chartgen migrate --from 1.4.10 -f base.yaml production.yaml
     """
-    paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
-    if since is None:
+    search = _find_deployments(files)
+    paths = _find_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
+    context = EditContext(paths, others, _read_build_file(output), since, search.deployments)
+    pinned = {} if since else {path: version for path in paths if (version := context.find_chart_version(path))}
+    for path, version in pinned.items():
+        output.info(f"{path}: converting from chart {version}, which its deployment pins")
+    if since is None and len(pinned) < len(paths):
         output.info("no chart version given (--from CHART_VERSION); keeping every value that some chart version needs")
-    context = EditContext(paths, others, _read_build_file(output), since)
     edit = partial(_fix_in_context, fixes.migrate_text, context, unsafe_fixes=unsafe_fixes)
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not others)
 
@@ -179,18 +195,20 @@ def tidy(
       chartgen tidy -f base.yaml production.yaml
     """
     sources = read_sources(below)
-    paths = _find_files(files, output, skip_others=skip_others, only_diff=only_diff)
-    context = EditContext(paths, (), _read_build_file(output), since)
+    search = _find_deployments(files)
+    paths = _find_files(files, search, output, skip_others=skip_others, only_diff=only_diff)
+    context = EditContext(paths, (), _read_build_file(output), since, search.deployments)
 
     def edit(text: str, name: str) -> EditResult:
         overrides = () if below else context.list_overrides(name)
+        version = context.find_chart_version(name)
         with context.use_consul(text, name):
-            return tidy_text(text, name, sources, ordered=ordered, set_elsewhere=overrides, since=since)
+            return tidy_text(text, name, sources, ordered=ordered, set_elsewhere=overrides, since=version)
 
     return _edit_files(paths, edit, output, only_diff=only_diff, alone=not below)
 
 
-def suggest_fix(findings: Sequence[Finding]) -> str:
+def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ()) -> str:
     """Return a sentence saying how many findings `chartgen fix` corrects, or "" for none, based on a dry run."""
     fixable = {
         (finding.spans[0].source, finding.code, finding.path)
@@ -202,8 +220,10 @@ def suggest_fix(findings: Sequence[Finding]) -> str:
     )
     context = EditContext(paths, (), _read_build_file(Output(quiet=True)))
     edit = partial(_fix_in_context, fixes.fix_text, context, unsafe_fixes=False)
-    corrected = []
+    corrected = [finding.spans[0].source for finding in edit_deployments.list_fixed(snapshots, paths)]
     for file in paths:
+        if any(snapshot.list_deployments([file]) for snapshot in snapshots):
+            continue
         with suppress(Rejected):
             _, fixed, _ = _edit_text(fixes.read_values_text(file), file, edit, lambda _: None, alone=True)
             corrected += [file for finding in fixed if (file, finding.code, finding.path) in fixable]
@@ -225,27 +245,67 @@ def _fix_in_context(
     """Fix or migrate a file's text, taking its other values files and its releases into account."""
     others, overrides = context.read_others(file), context.list_overrides(file)
     releases = () if unsafe_fixes else context.list_releases(file)
+    since = context.find_chart_version(file)
     with context.use_consul(text, file):
-        return fix_text(text, file, others=others, since=context.since, set_elsewhere=overrides, releases=releases)
+        return fix_text(text, file, others=others, since=since, set_elsewhere=overrides, releases=releases)
 
 
-def _find_files(files: Sequence[str], output: Output, *, skip_others: bool, only_diff: bool) -> Sequence[str]:
-    """Return the files to edit, replacing each directory with the values files in it."""
+def _find_deployments(files: Sequence[str]) -> DeploymentSearch:
     if "-" in files and len(files) > 1:
         raise click.UsageError("- (standard input) cannot be combined with other files.")
-    paths = values_search.find_values_files(files, output, for_writing=True, skip_others=skip_others).files
+    return find_deployments([file for file in files if file != "-" and not is_pipe(file)])
+
+
+def _find_files(
+    files: Sequence[str],
+    search: DeploymentSearch,
+    output: Output,
+    *,
+    skip_others: bool,
+    only_diff: bool,
+    edits_deployments: bool = False,
+) -> Sequence[str]:
+    """Return the plain values files to edit, replacing each directory with those in it."""
+    candidates = values_search.find_values_files(
+        files, output, for_writing=True, skip_others=skip_others, known=search.classifications
+    )
+    paths = []
+    for path in candidates.files:
+        if not (reason := edit_deployments.explain_not_plain(path, search)):
+            paths.append(path)
+        elif not edits_deployments or Path(path).resolve() not in search.own_files:
+            output.info(f"skipped {path}: {reason}")
     # the exit code of --diff is a gate, except in a hook, which also gets the files of other charts
-    if not paths and only_diff and not skip_others:
+    if not (paths or (edits_deployments and search.deployments)) and only_diff and not skip_others:
         message = f"no Consul values files found in {', '.join(files)}"
         raise Rejected([Finding("nothing-checked", message, hint="pass the values file explicitly")])
     return paths
 
 
-def _edit_files(paths: Sequence[str], edit: FileEditor, output: Output, *, only_diff: bool, alone: bool) -> int:
-    """Edit files, print the changes and the remaining findings, and return the exit code."""
+def _apply_plan(snapshot: Snapshot, edits: DeploymentEdits, output: Output, *, only_diff: bool) -> DeploymentEdits:
+    """Write the edits of a repository's deployments, and print the changes and the remaining findings."""
+    edit_deployments.write_edits(snapshot, edits, output, only_diff=only_diff)
+    for finding in edits.fixed:
+        output.info(f"{finding.spans[0].source}: {'would fix' if only_diff else 'fixed'}: {_describe_change(finding)}")
+    output.warn(edits.remaining)
+    for line in edit_deployments.describe_manual_fixes(edits):
+        output.info(line)
+    return edits
+
+
+def _edit_files(
+    paths: Sequence[str],
+    edit: FileEditor,
+    output: Output,
+    *,
+    only_diff: bool,
+    alone: bool,
+    earlier: Sequence[DeploymentEdits] = (),
+) -> int:
+    """Edit files, print the changes and the remaining findings, and return the exit code, which counts `earlier`."""
     unreadable: list[Finding] = []
-    all_fixed: list[Finding] = []
-    all_remaining: list[Finding] = []
+    all_fixed = [finding for edits in earlier for finding in edits.fixed]
+    all_remaining = [finding for edits in earlier for finding in edits.remaining if finding.code != fixes.UNSAFE_FIX]
     for file in paths:
         try:
             fixed, remaining = _edit_file(file, edit, output, only_diff=only_diff, alone=alone)
@@ -258,7 +318,7 @@ def _edit_files(paths: Sequence[str], edit: FileEditor, output: Output, *, only_
         output.warn(remaining)
         all_fixed += fixed
         all_remaining += [finding for finding in remaining if finding.code not in (fixes.UNSAFE_FIX, "upgrade-step")]
-    if len(paths) > len(unreadable):
+    if earlier or len(paths) > len(unreadable):
         output.info(
             f"{len(all_fixed)} fixable, {len(all_remaining)} remaining; no files were changed"
             if only_diff

@@ -6,6 +6,7 @@ from pathlib import Path
 import click
 
 from chartgen.cli.command import command
+from chartgen.cli.exit_codes import get_exit_code
 from chartgen.cli.options import CONSUL
 from chartgen.cli.output import Output
 from chartgen.findings import Rejected
@@ -23,13 +24,38 @@ from chartgen.values.writing import write_file
     help="The schema for editors: a URL, or the path of a file to create.",
 )  # fmt: skip
 @click.option("--force", is_flag=True, help="Overwrite FILE; with --schema, overwrite only the schema file.")
+@click.option(
+    "--from",
+    "deployment_path",
+    metavar="PATH",
+    type=click.Path(exists=True),
+    help="Convert the deployment of the official chart in this directory or file.",
+)
+@click.option("--deployment", metavar="NAME", help="With --from, the number, name or Helm release of the deployment.")
+@click.option(
+    "--chart-version",
+    metavar="VERSION",
+    help="With --from, the running version of the official chart, if the deployment does not pin one.",
+)
 @CONSUL
-def init(file: str | None, full: bool, location: str | None, force: bool) -> int:
-    """Create a starter values file or chartgen.yaml.
+def init(
+    file: str | None,
+    full: bool,
+    location: str | None,
+    force: bool,
+    deployment_path: str | None,
+    deployment: str | None,
+    chart_version: str | None,
+) -> int:
+    """Create a starter values file or chartgen.yaml, or convert an existing deployment.
 
     Without FILE, print the starter values. With --schema, a comment on the first line points editors to the schema; an
     existing FILE only gets this comment. Without --schema, the comment points to the nearest consul-values.schema.json
     (or chartgen.schema.json) in the repository, if there is one.
+
+    With --from, merge the values of a Terraform, Flux, Argo CD, helmfile or kustomize deployment into FILE (default:
+    values.yaml), create chartgen.yaml next to it, and print the steps that switch the release to the compiled chart.
+    No existing file is changed.
 
     \b
       chartgen init values.yaml
@@ -37,7 +63,26 @@ def init(file: str | None, full: bool, location: str | None, force: bool) -> int
       chartgen init --schema consul-values.schema.json values.yaml
       chartgen init --schema https://example.com/consul-values.schema.json values.yaml
       chartgen init --schema chartgen.schema.json chartgen.yaml
+      chartgen init --from . consul-chart/values.yaml
     """
+    if deployment_path is None:
+        if deployment or chart_version:
+            raise click.UsageError("--deployment and --chart-version apply only with --from.")
+        return _create_starter(file, location, full=full, force=force)
+    if full or location or force:
+        raise click.UsageError("--from cannot be combined with --full, --schema or --force.")
+    # imported lazily: only a conversion needs the compiler and ruamel.yaml
+    from chartgen.cli.init_from import convert_deployment
+
+    try:
+        convert_deployment(deployment_path, Path(file or "values.yaml"), deployment, chart_version)
+    except Rejected as rejected:
+        Output().report_rejection(rejected.diagnostics)
+        return get_exit_code(rejected.diagnostics)
+    return 0
+
+
+def _create_starter(file: str | None, location: str | None, *, full: bool, force: bool) -> int:
     output = Output()
     path = Path(file) if file else Path("values.yaml")
     # whether to add the schema comment to an existing file instead of writing a new file

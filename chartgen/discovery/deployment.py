@@ -62,3 +62,5 @@ class Discovery(NamedTuple):
     foreign_files: frozenset[str] = frozenset()
     # files that may declare a deployment but could not be read
     findings: tuple[Finding, ...] = ()
+    # values files that Consul's release shares with other charts' releases; readers list them in `foreign_files`
+    shared_files: frozenset[str] = frozenset()

@@ -5,6 +5,7 @@ from dataclasses import replace
 from importlib import import_module
 from typing import NamedTuple
 
+from chartgen.discovery.declarations import TERRAFORM_SUFFIXES
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
 from chartgen.discovery.repository import Repository, get_directory
 
@@ -40,10 +41,18 @@ def discover_deployments(repository: Repository) -> Discovery:
     deployments = [_attach_lines(repository, deployment) for result in results for deployment in result.deployments]
     deployments = [deployment for deployment in deployments if not _is_deployed_by_other(deployment, deployments)]
     own_files = {name for deployment in deployments for name in deployment.files}
+    foreign_files = frozenset(name for result in results for name in result.foreign_files)
+    values_files = {
+        layer.source.name
+        for deployment in deployments
+        for layer in deployment.layers
+        if layer.source.name != deployment.span.source and not layer.source.name.endswith(TERRAFORM_SUFFIXES)
+    }
     return Discovery(
         tuple(sorted(deployments, key=lambda deployment: deployment.span[:2])),
-        frozenset(name for result in results for name in result.foreign_files) - own_files,
+        foreign_files - own_files,
         tuple(finding for result in results for finding in result.findings),
+        foreign_files & values_files,
     )
 
 

@@ -1,7 +1,8 @@
 """Read-only access to a repository's files, which never leaves the repository."""
 
+import copy
 import os
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cached_property
 from pathlib import Path
 
@@ -24,6 +25,20 @@ class Repository:
         self._buffers = {self.normalize(path): _normalize_text(text) for path, text in (buffers or {}).items()}
         self._texts: dict[str, str | None] = {**self._buffers}
         self._listed: set[str] = set()
+
+    def overlay(self, buffers: Mapping[str, str]) -> "Repository":
+        """Return a copy with more buffers, which neither lists nor reads again what this repository has."""
+        added = {self.normalize(path): _normalize_text(text) for path, text in buffers.items()}
+        overlaid = self.limit_to({*self.files, *filter(self.contains, added)})
+        overlaid._buffers = {**self._buffers, **added}
+        overlaid._texts = {**self._texts, **added}
+        return overlaid
+
+    def limit_to(self, names: Iterable[str]) -> "Repository":
+        """Return a copy that lists only these files. The others can still be read."""
+        limited = copy.copy(self)
+        limited.files = tuple(sorted(names))
+        return limited
 
     def _find_root(self) -> Path:
         """Return the root, spelled like `directory` if that was reached through a symlink."""

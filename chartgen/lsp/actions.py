@@ -12,6 +12,7 @@ from lsprotocol import types as lsp
 from chartgen.findings import Finding, Fix, Rejected, Span, truncate_text
 from chartgen.lsp import diagnostics
 from chartgen.lsp.analysis import DocumentAnalysis
+from chartgen.lsp.deployment_actions import DocumentFixer
 from chartgen.lsp.text import DocumentText
 from chartgen.rewrite import fix, safety
 
@@ -58,13 +59,29 @@ def _is_in_range(analysis: DocumentAnalysis, span: Span, selection: lsp.Range) -
 def _make_fix_actions(analysis: DocumentAnalysis, finding: Finding) -> Iterator[lsp.CodeAction]:
     """Yield an action for each fix of a finding. An unsafe fix states its risk and is never preferred."""
     fixes = fix.list_fixes([finding])
-    for candidate in fixes:
-        new_text = fix.apply_fixes(analysis.parsed.text, [candidate])
+    for candidate, new_text, risk in _list_edits(analysis, finding):
         if edit := _make_workspace_edit(analysis, new_text):
-            description, risk = fix.describe_fix(candidate), _find_risk(analysis, new_text)
+            description = fix.describe_fix(candidate)
             title = description[0].upper() + description[1:]
             title += f" (unsafe for a running release: {truncate_text(risk, _MAX_RISK_LENGTH)})" if risk else ""
             yield _make_quick_fix(title, edit, analysis, finding, is_preferred=len(fixes) == 1 and not risk)
+
+
+def _list_edits(analysis: DocumentAnalysis, finding: Finding) -> Iterator[tuple[Fix, str, str]]:
+    """Yield each fix of a finding, the text with that fix, and its risk."""
+    if analysis.deployments is not None:
+        for candidate, text, risk in DocumentFixer(analysis.deployments, analysis.options).list_edits(finding):
+            yield candidate, _restore_encoding(analysis.text, text), risk
+        return
+    for candidate in fix.list_fixes([finding]):
+        text = fix.apply_fixes(analysis.parsed.text, [candidate])
+        yield candidate, text, _find_risk(analysis, text)
+
+
+def _restore_encoding(original: DocumentText, text: str) -> str:
+    """Give a text with LF line endings the line endings and the byte order mark of a document."""
+    bom = "\ufeff" if original.text.startswith("\ufeff") else ""
+    return bom + text.replace("\n", original.detect_line_ending())
 
 
 def _find_risk(analysis: DocumentAnalysis, new_text: str) -> str:
@@ -108,6 +125,8 @@ def _make_ignore_action(analysis: DocumentAnalysis, finding: Finding, analyze: A
         finding.weight in ("refused", "note")
         or finding.code in _IGNORE_COMMENT_CODES
         or analysis.text.text != analysis.parsed.text
+        # in HCL or a template, a comment may land inside a string
+        or not analysis.is_consul_values
     ):
         return
     for label, text in _propose_ignore_comments(analysis.text, _find_line(analysis, finding), finding.code):
@@ -155,6 +174,9 @@ def _propose_ignore_comments(text: DocumentText, number: int, code: str) -> Iter
 
 def make_fix_all_edit(analysis: DocumentAnalysis, analyze: Analyzer) -> lsp.WorkspaceEdit | None:
     """Return the edit that applies all safe fixes, or None if there are none."""
+    if analysis.deployments is not None and fix.list_fixes(analysis.findings):
+        fixed_text = DocumentFixer(analysis.deployments, analysis.options).fix_all()
+        return _make_workspace_edit(analysis, _restore_encoding(analysis.text, fixed_text))
     if analysis.source is None:
         return None
 

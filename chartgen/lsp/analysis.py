@@ -2,7 +2,7 @@
 
 import os.path
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -11,12 +11,13 @@ from chartgen import project, schema
 from chartgen.compiler import pipeline
 from chartgen.compiler.checks import CheckResult
 from chartgen.compiler.options import Options
-from chartgen.discovery import classify
+from chartgen.discovery import classify, declarations
 from chartgen.discovery.classify import FileClassification
 from chartgen.explain.lookup import KeySchema, find_key_by_path
 from chartgen.findings import Finding, KeyPath, Rejected
 from chartgen.kubernetes.accessors import as_map
 from chartgen.lsp import build_file, tolerant_reader
+from chartgen.lsp.deployments import DocumentDeployments
 from chartgen.lsp.text import DocumentText
 from chartgen.lsp.tolerant_reader import PartialParse
 from chartgen.project import BuildFile
@@ -160,7 +161,8 @@ class DocumentAnalysis:
 
     `checked` is None if the document was not checked as a values file. `values` falls back to the last readable state
     where the text is currently unreadable. `consul` is the targeted Consul version. `is_consul_values` is false for a file that
-    is unrelated to this chart. `release` is what a fix is assessed against.
+    is unrelated to this chart. `release` is what a fix is assessed against. If the findings are those of
+    `deployments`, fixes are assessed against those instead, with `options`.
     """
 
     project: ProjectContext
@@ -173,6 +175,8 @@ class DocumentAnalysis:
     values: Source | None = None
     consul: str | None = None
     release: ReleaseContext | None = None
+    deployments: DocumentDeployments | None = None
+    options: Options = field(default_factory=Options)
 
     def find_key(self, path: KeyPath) -> KeySchema | None:
         """Return the schema of the key at a path (the whole document for an empty path), or None."""
@@ -187,16 +191,64 @@ class DocumentAnalysis:
 
 
 def analyze_document(
-    text: DocumentText, context: ProjectContext, settings: ClientSettings, before: DocumentAnalysis | None = None
+    text: DocumentText,
+    context: ProjectContext,
+    settings: ClientSettings,
+    before: DocumentAnalysis | None = None,
+    deployments: DocumentDeployments | None = None,
 ) -> DocumentAnalysis:
-    """Parse and check a text. `before` is the document's previous analysis."""
+    """Parse and check a text. `before` is the document's previous analysis.
+
+    The client's `base` setting and chartgen.yaml take precedence over the deployments that read a values file.
+    """
+    is_stated = bool(context.builds or (settings.base and deployments and deployments.split_layers()))
+    if deployments is not None and deployments.deployments and not is_stated:
+        return _analyze_deployments(text, context, settings, before, deployments)
+    is_foreign = deployments is not None and deployments.is_foreign and not context.builds and settings.files != "all"
+    if is_foreign or context.name.endswith((*declarations.TERRAFORM_SUFFIXES, *declarations.TEMPLATE_SUFFIXES)):
+        return DocumentAnalysis(context, text, PartialParse(None, text.text), None, (), is_consul_values=False)
     parsed = tolerant_reader.parse_tolerantly(text.text, context.name)
     if context.name == project.FILE:
         findings = build_file.check_build_file(text.text, context.name, context.directory)
         return DocumentAnalysis(context, text, parsed, None, findings)
     if not _is_consul_values(parsed, text, context, settings, before):
         return DocumentAnalysis(context, text, parsed, None, (), is_consul_values=False)
-    other_layers, options = load_layers(context, settings), _build_options(context, settings)
+    return _analyze_values(
+        text, parsed, context, load_layers(context, settings), _build_options(context, settings), before
+    )
+
+
+def _analyze_deployments(
+    text: DocumentText,
+    context: ProjectContext,
+    settings: ClientSettings,
+    before: DocumentAnalysis | None,
+    deployments: DocumentDeployments,
+) -> DocumentAnalysis:
+    """Analyze a document that deployments read. Only a plain values file also gets hovers and completion."""
+    options = _build_options(context, settings)
+    analysis = DocumentAnalysis(context, text, PartialParse(None, text.text), None, (), is_consul_values=False)
+    if (layers := deployments.split_layers()) is not None:
+        parsed = tolerant_reader.parse_tolerantly(text.text, context.name)
+        pinned = options._replace(chart_version=deployments.deployments[0].chart_version)
+        analysis = _analyze_values(text, parsed, context, SurroundingLayers(*layers), pinned, before)
+        if parsed.source is None or parsed.text != text.text:
+            # the deployments cannot read a partly typed file, and other findings may depend on their unknown values
+            findings = (finding for finding in analysis.findings if finding.about in ("key", "text", "whole text"))
+            return replace(analysis, findings=tuple(replace(finding, fix=None, parts=()) for finding in findings))
+    return replace(
+        analysis, findings=tuple(deployments.check(options, context.name)), deployments=deployments, options=options
+    )
+
+
+def _analyze_values(
+    text: DocumentText,
+    parsed: PartialParse,
+    context: ProjectContext,
+    other_layers: SurroundingLayers,
+    options: Options,
+    before: DocumentAnalysis | None,
+) -> DocumentAnalysis:
     document_values, restored = tolerant_reader.restore_unreadable_values(
         parsed, before.values if before is not None else None
     )

@@ -6,7 +6,7 @@ import gc
 import logging
 import os
 import sys
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterable
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -16,7 +16,7 @@ from pygls.capabilities import get_capability
 from pygls.exceptions import JsonRpcInvalidParams
 from pygls.lsp.server import LanguageServer
 
-from chartgen import project
+from chartgen.discovery import declarations
 from chartgen.lsp import actions, completion, diagnostics, hover, navigation, outline
 from chartgen.lsp.analysis import (
     ClientSettings,
@@ -25,6 +25,7 @@ from chartgen.lsp.analysis import (
     find_project_context,
     parse_client_settings,
 )
+from chartgen.lsp.deployments import DeploymentIndex
 from chartgen.lsp.text import DocumentText
 from chartgen.schema import consul_versions
 from chartgen.version import __version__
@@ -42,6 +43,7 @@ class ValuesLanguageServer(LanguageServer):
         super().__init__("chartgen", __version__, text_document_sync_kind=lsp.TextDocumentSyncKind.Full)
         self.documents: dict[str, DocumentAnalysis | None] = {}
         self.settings = ClientSettings()
+        self.deployments = DeploymentIndex()
         self._pending_checks: dict[str, asyncio.TimerHandle] = {}
 
     def list_roots(self) -> list[Path]:
@@ -84,9 +86,17 @@ class ValuesLanguageServer(LanguageServer):
 
     def analyze(self, uri: str, source: str) -> DocumentAnalysis:
         """Analyze a document as if it had this text."""
-        context = find_project_context(Path(uris.to_fs_path(uri) or "untitled.yaml"), self.list_roots())
+        file, roots = Path(uris.to_fs_path(uri) or "untitled.yaml"), self.list_roots()
         text = DocumentText(source, self.workspace.position_codec, uri)
-        return analyze_document(text, context, self.settings, self.documents.get(uri))
+        open_texts = {Path(document.path): document.source for document in self.workspace.text_documents.values()}
+        deployments = self.deployments.find(file, roots, {**open_texts, file: source}) if file.is_absolute() else None
+        context = find_project_context(file, roots)
+        return analyze_document(text, context, self.settings, self.documents.get(uri), deployments)
+
+    def refresh_files(self, changed_uris: Iterable[str]) -> None:
+        """Check all open documents again after files have changed on disk."""
+        self.deployments.refresh([Path(path) for uri in changed_uris if (path := uris.to_fs_path(uri))])
+        self.check_all()
 
     async def request_settings(self) -> None:
         """Request the client's settings, if it supports that."""
@@ -132,7 +142,8 @@ def initialize(params: lsp.InitializeParams) -> None:
 @server.feature(lsp.INITIALIZED)
 async def initialized(_: lsp.InitializedParams) -> None:
     if get_capability(server.client_capabilities, "workspace.did_change_watched_files.dynamic_registration"):
-        patterns = [lsp.FileSystemWatcher(f"**/{name}") for name in (project.FILE, "*.yaml", "*.yml")]
+        suffixes = (".yaml", ".yml", *declarations.TERRAFORM_SUFFIXES, *declarations.TEMPLATE_SUFFIXES)
+        patterns = [lsp.FileSystemWatcher(f"**/*{suffix}") for suffix in suffixes]
         options = lsp.DidChangeWatchedFilesRegistrationOptions(patterns)
         registration = lsp.Registration("chartgen", lsp.WORKSPACE_DID_CHANGE_WATCHED_FILES, options)
         server.client_register_capability(lsp.RegistrationParams([registration]))
@@ -167,8 +178,14 @@ async def did_change_configuration(params: lsp.DidChangeConfigurationParams) -> 
 
 
 @server.feature(lsp.WORKSPACE_DID_CHANGE_WATCHED_FILES)
-def did_change_watched_files(_: lsp.DidChangeWatchedFilesParams) -> None:
-    server.check_all()
+def did_change_watched_files(params: lsp.DidChangeWatchedFilesParams) -> None:
+    server.refresh_files(change.uri for change in params.changes)
+
+
+@server.feature(lsp.TEXT_DOCUMENT_DID_SAVE)
+def did_save(params: lsp.DidSaveTextDocumentParams) -> None:
+    # for clients that do not watch files
+    server.refresh_files([params.text_document.uri])
 
 
 @server.feature(lsp.TEXT_DOCUMENT_HOVER)
@@ -200,7 +217,7 @@ def text_document_completion(analysis: DocumentAnalysis, params: lsp.CompletionP
 )
 @wrap_document_handler
 def code_action(analysis: DocumentAnalysis, params: lsp.CodeActionParams) -> list[lsp.CodeAction]:
-    if not analysis.is_consul_values:
+    if not analysis.is_consul_values and analysis.deployments is None:
         return []
     uri = params.text_document.uri
     only = [str(getattr(kind, "value", kind)) for kind in params.context.only or ()]

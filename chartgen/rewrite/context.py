@@ -9,11 +9,12 @@ from pathlib import Path
 
 from chartgen.compiler.options import Options
 from chartgen.discovery import classify, parent_values
+from chartgen.discovery.deployment import Deployment
 from chartgen.findings import KeyPath, Rejected
 from chartgen.project import BuildFile
 from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.targets import TargetFinder
-from chartgen.rewrite import tidy
+from chartgen.rewrite import deployment_values, tidy
 from chartgen.rewrite.safety import ReleaseContext
 from chartgen.schema import consul_versions
 from chartgen.target import TargetOrigin
@@ -33,15 +34,47 @@ def read_sources(files: Sequence[str]) -> Sequence[Source]:
 class EditContext:
     """The surroundings of the files at `paths`.
 
-    `others` are the release's other values files, if the user passed any. `since` is the deployed chart version.
+    `others` are the release's other values files, if the user passed any. `since` is the deployed chart version, if the
+    user passed it. `deployments` are those of the repository.
     """
 
     def __init__(
-        self, paths: Sequence[str], others: Sequence[str], build_file: BuildFile, since: str | None = None
+        self,
+        paths: Sequence[str],
+        others: Sequence[str],
+        build_file: BuildFile,
+        since: str | None = None,
+        deployments: Sequence[Deployment] = (),
     ) -> None:
-        self.since = since
+        self._since, self._deployments = since, deployments
         self._others, self._finder, self._values_files = others, TargetFinder(build_file), ValuesFiles(DiskFiles())
         self._neighbors = _read_neighbors(paths)
+
+    def find_chart_version(self, file: str) -> str | None:
+        """Return the oldest chart version that a file is deployed with, or None if that is unknown."""
+        deployments = [deployment for deployment, _ in self._find_layers(file)]
+        return self._since or deployment_values.find_pinned_version(deployments, Options())
+
+    def is_listed(self, file: str) -> bool:
+        """Return whether a chart of `chartgen.yaml` uses a file."""
+        return bool(self._finder.find_builds([file]))
+
+    def _find_layers(self, file: str) -> list[tuple[Deployment, int]]:
+        """Return each deployment that has a file as a layer, with the index of that layer."""
+        return [
+            (deployment, index)
+            for deployment in self._deployments
+            for index, layer in enumerate(deployment.layers)
+            if _is_same_file(layer.source.name, file)
+        ]
+
+    def _list_lower_paths(self, file: str) -> list[KeyPath]:
+        """Return the paths that deployments set below a file. The path `()` stands for an unknown source."""
+        layers = [layer for deployment, index in self._find_layers(file) for layer in deployment.layers[:index]]
+        return [
+            *(path for layer in layers for path in tidy.find_changed_defaults(layer.source.data)),
+            *(unknown.path for layer in layers for unknown in layer.unknown),
+        ]
 
     def read_others(self, file: str) -> Sequence[Source] | None:
         """Load the release's other values files, or return None if they are unknown."""
@@ -54,23 +87,30 @@ class EditContext:
         if (others := self.read_others(file)) is not None:
             return [*tidy.find_changed_defaults(merge_sources(others))]
         own_paths = self._changed_defaults.get(os.path.realpath(file), ())
-        return [path for path, count in self._override_counts.items() if count > (path in own_paths)]
+        in_neighbors = [path for path, count in self._override_counts.items() if count > (path in own_paths)]
+        return [*in_neighbors, *self._list_lower_paths(file)]
 
     def list_releases(self, file: str) -> list[ReleaseContext]:
         """Return the releases that use a file: that of the other files, those of `chartgen.yaml`, or an unknown one."""
-        options = self._get_options(file)
+        options, since = self._get_options(file), self.find_chart_version(file)
         if (others := self.read_others(file)) is not None:
-            return [ReleaseContext(others, since=self.since, options=options)]
-        releases = []
+            return [ReleaseContext(others, since=since, options=options)]
+        releases = [
+            deployment_values.describe_release(deployment, Options(chart_version=self._since))._replace(
+                below=[Source("", deployment_values.merge_known(deployment.layers[:index]))],
+                above=[Source("", deployment_values.merge_known(deployment.layers[index + 1 :]))],
+            )
+            for deployment, index in self._find_layers(file)
+        ]
         for build in self._finder.find_builds([file]):
             loaded = build.load_values(self._values_files)
             index = next((i for i, other in enumerate(loaded.sources) if _is_same_file(other.name, file)), 0)
             candidates = (build.configured_target, *self._finder.add_previous_version(build).candidates)
             below, above = loaded.sources[:index], loaded.sources[index + 1 :]
-            releases.append(ReleaseContext(below, above, since=self.since, options=Options(candidates=candidates)))
+            releases.append(ReleaseContext(below, above, since=since, options=Options(candidates=candidates)))
         real_path = os.path.realpath(file)
         neighbors = [other for path, sources in self._neighbors.items() if path != real_path for other in sources]
-        return releases or [ReleaseContext(neighbors=neighbors, since=self.since, options=options)]
+        return releases or [ReleaseContext(neighbors=neighbors, since=since, options=options)]
 
     def use_consul(self, text: str, file: str) -> AbstractContextManager[None]:
         """Activate the Consul version that `chartgen.yaml` or the previous chart version specifies for a file."""

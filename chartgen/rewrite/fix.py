@@ -26,7 +26,7 @@ from chartgen.values.inputs import LoadedValues
 from chartgen.values.source import Source
 
 # a fix can lead to new findings, for example about the value of a key that now has the right name
-_MAX_PASSES = 5
+MAX_PASSES = 5
 UNSAFE_FIX = "unsafe-fix"
 
 
@@ -93,7 +93,7 @@ def fix_text(
 
     def apply_passes(skipped: Collection[Fix]) -> tuple[str, list[Finding]]:
         draft, resolved = text, []
-        for _ in range(_MAX_PASSES):
+        for _ in range(MAX_PASSES):
             fixable = [finding for finding in list_fixable(draft) if finding.fix not in skipped]
             previous, draft = draft, apply_fixes(draft, list_fixes(fixable))
             if draft == previous:
@@ -116,7 +116,9 @@ def fix_text(
     )
     new_text, resolved = apply_passes([fix for fix, _ in risks])
     remaining = [finding for finding in check(new_text) if not base_sources or _is_in_file(finding, name)]
-    return new_text, resolved, (*remaining, *(_report_unsafe_fix(fix, risk, new_text, name) for fix, risk in risks))
+    spans = source.read_text(new_text, name).spans if risks else {}
+    unsafe = (report_unsafe_fix(fix, risk, spans.get(fix.path, Span(name, 0, 0))) for fix, risk in risks)
+    return new_text, resolved, (*remaining, *unsafe)
 
 
 def list_fixes(candidates: Iterable[Finding]) -> list[Fix]:
@@ -132,8 +134,8 @@ def find_risk(before: str, after: str, releases: Sequence[ReleaseContext]) -> st
     return next(filter(None, (safety.find_upgrade_risk(old, new, release) for release in releases)), "")
 
 
-def _report_unsafe_fix(fix: Fix, risk: str, text: str, name: str) -> Finding:
-    span = source.read_text(text, name).spans.get(fix.path, Span(name, 0, 0))
+def report_unsafe_fix(fix: Fix, risk: str, span: Span) -> Finding:
+    """Return the note that a fix was skipped because of a risk."""
     message = f"did not {describe_fix(fix)} (unsafe for a running release): {risk}"
     return Finding(UNSAFE_FIX, message, path=fix.path, spans=(span,))
 
@@ -265,10 +267,10 @@ def apply_fixes(text: str, fixes: Sequence[Fix]) -> str:
     )
 
 
-def format_unified_diff(before: str, after: str, name: str) -> str:
+def format_unified_diff(before: str, after: str, name: str, *, context: int = 3) -> str:
     """Return the changes as a unified diff without secrets; empty if there are none."""
     before, after = redact_lines(before), redact_lines(after)
-    lines = difflib.unified_diff(before.splitlines(True), after.splitlines(True), name, name)
+    lines = difflib.unified_diff(before.splitlines(True), after.splitlines(True), name, name, n=context)
     return "".join(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in lines)
 
 
@@ -279,7 +281,7 @@ def _apply_verified(text: str, fixes: Sequence[Fix]) -> str:
     try:
         # an alias shares its data with the anchor, and must not change along with it
         expected = tree.copy_tree(source.read_text(text, "").data)
-        if all(_apply_to_data(expected, fix) for fix in fixes):
+        if all(apply_to_data(expected, fix) for fix in fixes):
             new_text = yaml_edits.edit_yaml(text, fixes)
             if source.read_text(new_text, "").data == expected:
                 return new_text
@@ -291,7 +293,7 @@ def _apply_verified(text: str, fixes: Sequence[Fix]) -> str:
     return _apply_verified(_apply_verified(text, fixes[:half]), fixes[half:])
 
 
-def _apply_to_data(data: Any, fix: Fix) -> bool:
+def apply_to_data(data: Any, fix: Fix) -> bool:
     """Apply a fix to parsed values. Return False if its key is missing or the new key already exists."""
     parent, key = tree.get_value(data, fix.path[:-1]), fix.path[-1]
     try:

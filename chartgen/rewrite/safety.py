@@ -46,7 +46,7 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
     old, new = (
         values.merge_sources([*release.below, source.read_mapping(data), *release.above]) for data in (before, after)
     )
-    changed = _find_changed_paths(old, new)
+    changed = find_changed_paths(old, new)
     if not changed:
         return ""
     try:
@@ -88,7 +88,7 @@ def find_unsafe_fixes(fixes: Sequence[Fix], assess: Callable[[Collection[Fix]], 
     return risks
 
 
-def _find_changed_paths(old: UserValues, new: UserValues) -> list[KeyPath]:
+def find_changed_paths(old: UserValues, new: UserValues) -> list[KeyPath]:
     """Return the paths that are set to a different value, and the deleted paths that the current chart may read."""
     old_leaves, new_leaves = tree.collect_leaves(old), tree.collect_leaves(new)
     deleted = [path for path in old_leaves if not tree.has_path(new, path) and not removed.find_removal(path)]

@@ -44,7 +44,9 @@ def tidy_text(
     data = source.read_text(text, name).data
     lower = values.merge_sources(below)
     base = merging.apply_defaults(lower, schema.load_defaults())
-    for path in set_elsewhere:
+    # below an unknown map or source, any value may be an override
+    nested = [leaf for leaf in tree.collect_leaves(data) for path in set_elsewhere if leaf[: len(path)] == path]
+    for path in (*set_elsewhere, *nested):
         nearest = next((ancestor for ancestor in tree.iter_ancestors(path) if tree.has_path(data, ancestor)), None)
         if nearest is not None and not (
             isinstance(tree.get_value(data, nearest), Mapping) and tree.get_value(data, nearest)

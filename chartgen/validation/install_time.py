@@ -33,7 +33,7 @@ def check_install_time_keys(names: Iterable[str]) -> Iterator[Finding]:
 def _suggest_values(section: KeyPath) -> str:
     """Return a hint that lists a section's install-time values."""
     paths = sorted((path for path in list_value_paths() if path[: len(section)] == section), key=len)
-    names = [name for name in map(format_path, paths) if _can_be_install_time(name)]
+    names = [name for name in map(format_path, paths) if can_be_install_time(name)]
     if not names:
         return "no value in this section can be set at install time"
     return f"specify a key in this section, such as {', '.join(names[:_MAX_SUGGESTED])}"
@@ -41,12 +41,12 @@ def _suggest_values(section: KeyPath) -> str:
 
 def _suggest_spelling(name: str) -> str:
     suggestion = suggest.find_closest(name, [*map(format_path, list_value_paths())])
-    if suggestion and not _can_be_install_time(suggestion):
+    if suggestion and not can_be_install_time(suggestion):
         return f"the closest key is {suggestion}, which must be set at build time"
     return f"did you mean {suggestion}?" if suggestion else ""
 
 
-def _can_be_install_time(name: str) -> bool:
+def can_be_install_time(name: str) -> bool:
     """Return whether a value, and every value inside it, can be set at install time."""
     needed_at_build = (*bundle.load_table("install_time"), *schema.list_unsupported_sections())
     return not any(f"{other}.".startswith(f"{name}.") or name.startswith(f"{other}.") for other in needed_at_build)

@@ -18,7 +18,12 @@ async function start() {
     "chartgen",
     { command, args },
     {
-      documentSelector: [{ language: "yaml" }, { language: "helm" }],
+      documentSelector: [
+        { language: "yaml" },
+        { language: "helm" },
+        // by name, because their languages exist only if other extensions are installed
+        { scheme: "file", pattern: "**/*.{tf,tofu,tfvars,tftpl,tpl,tmpl,gotmpl}" },
+      ],
       initializationOptions: workspace.getConfiguration("chartgen"),
       synchronize: { configurationSection: "chartgen" },
       initializationFailedHandler: () => false,

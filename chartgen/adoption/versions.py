@@ -1,0 +1,117 @@
+"""Determine the Consul version of a deployment, and the defaults that its chart version contributes."""
+
+from collections.abc import Collection, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from chartgen import schema
+from chartgen.compiler import pipeline
+from chartgen.compiler.official.upgrades import find_upgrade_path
+from chartgen.compiler.options import Options
+from chartgen.discovery.deployment import Deployment
+from chartgen.findings import Finding, Hint, KeyPath, Rejected, flatten_findings, format_path
+from chartgen.rewrite import changed_defaults
+from chartgen.schema import chart_versions, consul_versions
+from chartgen.schema.chart_pin import ChartPin, resolve_pin
+from chartgen.target import inputs
+from chartgen.values import merging, source, tree
+from chartgen.values.access_tracking import paths_overlap
+from chartgen.values.inputs import LoadedValues
+
+_IMAGE_PATHS: tuple[KeyPath, ...] = (("global", "image"), ("global", "imageK8S"), ("global", "imageConsulDataplane"))
+_FIND_VERSION = "pass --chart-version with the version in the CHART column of `helm list --all-namespaces`"
+
+
+class DefaultChanges(NamedTuple):
+    """The old defaults that the values must state to keep them, and a sentence for each default that will change."""
+
+    kept: Mapping[KeyPath, Any]
+    notes: tuple[str, ...]
+
+
+def find_running_chart(deployment: Deployment) -> ChartPin | None:
+    """Return the chart version that runs, or None. A range does not say which of its versions is installed."""
+    pin = resolve_pin(deployment.chart_version) if deployment.chart_version else None
+    return pin if pin is not None and pin.resolution in ("exact", "unrecorded") else None
+
+
+def choose_consul_version(deployment: Deployment, pin: ChartPin | None, user: Mapping[str, Any]) -> str:
+    """Return the Consul version to build for. Raise `Rejected` if it is unknown or unsupported."""
+    if consul_versions.is_version_explicit():
+        return consul_versions.get_current_version().name
+    spans = (deployment.chart_version_span or deployment.span,)
+    if pin is None:
+        if consul := inputs.inspect_values(user).consul:
+            return consul
+        message = f"cannot determine the Consul version of {deployment.name}"
+        found = f"chart version {deployment.chart_version}" if deployment.chart_version else "no chart version"
+        raise Rejected([Finding("bad-consul-version", message, spans=spans, found=found, hint=_FIND_VERSION)])
+    if pin.consul is None:
+        consul = chart_versions.get_consul_version(pin.version)
+        message = f"chart {pin.name} installs Consul {consul}, which chartgen does not build charts for"
+        expected = f"Consul {' or '.join(consul_versions.load_supported_versions())}"
+        hint = f"{consul_versions.describe_upgrade_path(consul)} ({_describe_upgrade_path(pin)})"
+        raise Rejected([Finding("bad-consul-version", message, spans=spans, expected=expected, hint=hint)])
+    return pin.consul
+
+
+def _describe_upgrade_path(pin: ChartPin) -> str:
+    return f"upgrade path: chart {' → '.join([pin.name, *find_upgrade_path(pin.version)])}"
+
+
+def compare_defaults(user: Mapping[str, Any], pin: ChartPin | None, unknown: Collection[KeyPath]) -> DefaultChanges:
+    """Compare the defaults of the running chart with those of the current Consul version."""
+    if pin is None:
+        keys = "".join(f", and so may {note.found}" for note in changed_defaults.summarize_unset_defaults(user))
+        return DefaultChanges({}, (f"The default images may differ{keys}. To keep them, {_FIND_VERSION}.",))
+    kept, notes = dict[KeyPath, Any](), [*_describe_ignored_keys(user, pin)]
+    for finding in changed_defaults.find_default_changes([source.read_mapping(user)], user, pin.version):
+        if any(path and paths_overlap(path, finding.path) for path in unknown):
+            continue
+        if isinstance(finding.hint, Hint) and finding.hint.alternatives:
+            kept |= {edit.path: edit.value for edit in finding.hint.alternatives[0]}
+        else:
+            notes.append(f"{finding.message[0].upper()}{finding.message[1:]}; {finding.hint}.")
+    images = _compare_images(user, pin, unknown)
+    return DefaultChanges({**images.kept, **kept}, (*images.notes, *notes))
+
+
+def apply_kept_defaults(user: Mapping[str, Any], kept: Mapping[KeyPath, Any]) -> Mapping[str, Any]:
+    """Return the values with the old defaults added."""
+    for path, value in kept.items():
+        user = merging.merge_layers(user, tree.replace_value({}, path, value))
+    return user
+
+
+def _compare_images(user: Mapping[str, Any], pin: ChartPin, unknown: Collection[KeyPath]) -> DefaultChanges:
+    consul = consul_versions.get_current_version().name
+    if pin.consul != consul:
+        return DefaultChanges(
+            {}, (f"The switch is also an upgrade to Consul {consul}; {_describe_upgrade_path(pin)}.",)
+        )
+    paths = [path for path in _IMAGE_PATHS if not tree.get_value(user, path) and path not in unknown]
+    if paths and pin.resolution != "exact":
+        keys = ", ".join(map(format_path, paths))
+        return DefaultChanges({}, (f"The default images of chart {pin.name} are unknown. To keep them, set {keys}.",))
+    kept, notes, errors = dict[KeyPath, Any](), list[str](), _list_errors(user)
+    for path in paths:
+        old, new = chart_versions.get_default(path, pin.version), tree.get_value(schema.load_defaults(), path)
+        if old is None or old == new:
+            continue
+        if added := _list_errors(tree.replace_value(user, path, old)) - errors:
+            reason = f"the compiled chart rejects the old image ({', '.join(sorted(added))})"
+            notes.append(f"{format_path(path)} will change from {old} to {new}, which restarts pods: {reason}.")
+        else:
+            kept[path] = old
+    return DefaultChanges(kept, tuple(notes))
+
+
+def _list_errors(user: Mapping[str, Any]) -> set[str]:
+    findings = pipeline.check(LoadedValues((source.read_mapping(user),)), Options()).findings
+    return {finding.code for finding in flatten_findings(findings) if finding.severity == "error"}
+
+
+def _describe_ignored_keys(user: Mapping[str, Any], pin: ChartPin) -> Iterator[str]:
+    for key in dict.fromkeys(map(changed_defaults.find_chart_key, tree.collect_leaves(user))):
+        is_recorded = chart_versions.list_versions_with(key) or chart_versions.is_chartgen_only(key)
+        if key in schema.index_defaults() and is_recorded and not pin.reads(key):
+            yield f"{format_path(key)} will take effect; chart {pin.name} ignores it."

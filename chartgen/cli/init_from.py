@@ -1,0 +1,75 @@
+"""`init --from`, which converts a deployment of the official chart to a values file and a chartgen.yaml."""
+
+import os
+import shlex
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+import click
+
+from chartgen import project
+from chartgen.adoption import files, instructions
+from chartgen.adoption.comments import collect_comments
+from chartgen.adoption.plan import plan_adoption
+from chartgen.cli.deployment_search import find_deployments
+from chartgen.cli.output import Output
+from chartgen.discovery.deployment import Deployment
+from chartgen.findings import Finding, Rejected
+from chartgen.report.deployments import describe_deployment
+from chartgen.values.user_text import replace_nonprintable
+from chartgen.values.writing import write_file
+
+
+def convert_deployment(path: str, values_file: Path, selector: str | None, chart_version: str | None) -> None:
+    """Write the values file and, next to it, the chartgen.yaml for a deployment at `path`; print the next steps."""
+    search = find_deployments([path])
+    if not search.deployments:
+        message = f"no release of HashiCorp's Consul chart found in {path}"
+        hint = "pass the directory of the repository, or the file that declares the release"
+        raise Rejected([*search.findings, Finding("nothing-checked", message, hint=hint)])
+    deployment = _choose_deployment(search.deployments, selector)
+    if chart_version is not None:
+        deployment = replace(deployment, chart_version=chart_version, chart_version_span=None)
+    plan = plan_adoption(deployment)
+    build_file = values_file.with_name(project.FILE)
+    _check_destination(path, values_file, build_file)
+    comments = collect_comments(deployment, search.snapshots[0].repository)
+    texts = {
+        values_file: files.format_values_file(plan, comments),
+        build_file: files.format_build_file(plan, values_file.name),
+    }
+    values_file.parent.mkdir(parents=True, exist_ok=True)
+    for file, text in texts.items():
+        write_file(file, text.encode())
+    summary = f"wrote {values_file} and {build_file} from {deployment.name}, for Consul {plan.consul}"
+    lines = [summary, "", *instructions.format_instructions(plan, values_file).splitlines()]
+    Output().write("".join(f"{replace_nonprintable(line)}\n" for line in lines))
+
+
+def _choose_deployment(deployments: Sequence[Deployment], selector: str | None) -> Deployment:
+    numbered = dict(enumerate(deployments, 1))
+    matches = [
+        deployment
+        for number, deployment in numbered.items()
+        if selector is None or selector in (str(number), deployment.name, deployment.release)
+    ]
+    if len(matches) == 1:
+        return matches[0]
+    problem = f"{len(matches)} deployments {'found' if selector is None else f'match {selector!r}'}"
+    listed = (f"  {number}  {describe_deployment(deployment, ())}" for number, deployment in numbered.items())
+    lines = [f"{problem}. Pass --deployment with one of these numbers:", *listed]
+    raise click.UsageError("\n".join(map(replace_nonprintable, lines)))
+
+
+def _check_destination(path: str, values_file: Path, build_file: Path) -> None:
+    if values_file == build_file:
+        raise click.UsageError(f"With --from, FILE is the values file to create. {project.FILE} is created next to it.")
+    existing = [
+        file for file in (values_file, build_file, values_file.with_name("Chart.yaml")) if os.path.lexists(file)
+    ]
+    if existing:
+        raise click.UsageError(
+            f"{existing[0]} already exists, and --from changes no existing file or chart. Pass a values file in "
+            f"another directory, as in:\n  chartgen init --from {shlex.quote(path)} consul-chart/values.yaml"
+        )

@@ -1,0 +1,113 @@
+"""Find and check the deployments that a document belongs to, without searching the repository on every change."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import NamedTuple
+
+from chartgen.compiler.deployments import check_deployment, merge_findings
+from chartgen.compiler.options import Options
+from chartgen.discovery.declarations import can_declare_deployment
+from chartgen.discovery.deployment import Deployment
+from chartgen.discovery.repository import Repository
+from chartgen.discovery.snapshot import Snapshot, take_snapshot
+from chartgen.discovery.walk import find_git_root
+from chartgen.findings import Finding
+from chartgen.rewrite.span_edits import is_whole_file
+from chartgen.values.source import Source
+
+
+class DocumentDeployments(NamedTuple):
+    """A document's name in its repository, and a snapshot that has the unsaved text."""
+
+    name: str
+    snapshot: Snapshot
+    # whether the document holds the values of another chart's release
+    is_foreign: bool = False
+
+    @property
+    def deployments(self) -> list[Deployment]:
+        """The deployments that are read from the document."""
+        return self.snapshot.list_deployments([self.name])
+
+    def split_layers(self) -> tuple[tuple[Source, ...], tuple[Source, ...]] | None:
+        """Return the first deployment's sources below and above the document, or None unless it is a values file."""
+        for deployment in self.deployments:
+            # as maps, because an assignment fails if it conflicts with what the user is typing
+            sources = tuple(layer.source._replace(edits=()) for layer in deployment.layers)
+            for index, source in enumerate(sources):
+                if source.name == self.name and is_whole_file(source) and deployment.tool != "umbrella":
+                    return sources[:index], sources[index + 1 :]
+        return None
+
+    def check(self, options: Options, local_name: str) -> Iterator[Finding]:
+        """Yield the findings of the deployments. In their spans, the document is named `local_name`."""
+        for finding in merge_findings([check_deployment(deployment, options) for deployment in self.deployments]):
+            yield self.rename_spans(finding, local_name)
+
+    def rename_spans(self, finding: Finding, local_name: str) -> Finding:
+        """Return a finding in whose spans the document is named `local_name`."""
+        spans = (span._replace(source=local_name) if span.source == self.name else span for span in finding.spans)
+        parts = (self.rename_spans(part, local_name) for part in finding.parts)
+        return replace(finding, spans=tuple(spans), parts=tuple(parts))
+
+
+class DeploymentIndex:
+    """The deployments of each workspace directory as they are on disk, and the part that each document needs."""
+
+    def __init__(self) -> None:
+        self._repositories: dict[Path, Snapshot] = {}
+        self._narrowed: dict[Path, Snapshot] = {}
+
+    def find(self, file: Path, roots: Sequence[Path], texts: Mapping[Path, str]) -> DocumentDeployments | None:
+        """Return what the repository says about a file, or None if nothing. `texts` are the open documents."""
+        if (on_disk := self._load_repository(file, roots)) is None:
+            return None
+        name = on_disk.repository.normalize(file)
+        if not _is_relevant(on_disk, name, texts[file]):
+            return DocumentDeployments(name, on_disk, True) if name in on_disk.discovery.foreign_files else None
+        if file not in self._narrowed:
+            self._narrowed[file] = on_disk.narrow([name])
+        snapshot = self._narrowed[file]
+        unsaved = {
+            other: text
+            for path, text in texts.items()
+            if (other := snapshot.repository.normalize(path)) == name or other in snapshot.repository.files
+            if text != snapshot.repository.read_text(other)
+        }
+        snapshot = snapshot.overlay(unsaved) if unsaved else snapshot
+        # a narrowed snapshot does not have the releases of other charts
+        discovery = snapshot.discovery._replace(shared_files=on_disk.discovery.shared_files)
+        return DocumentDeployments(name, snapshot._replace(discovery=discovery), name in discovery.foreign_files)
+
+    def refresh(self, files: Sequence[Path]) -> None:
+        """Take note of files that were changed, created or deleted on disk."""
+        for root, snapshot in [*self._repositories.items()]:
+            current = Repository(root)
+            texts = {name: current.read_text(name) for name in map(current.normalize, files) if current.contains(name)}
+            changed = {name: text for name, text in texts.items() if text is not None}
+            if len(changed) < len(texts) or not set(changed) <= set(snapshot.repository.files):
+                # only a new search knows which new files git ignores
+                del self._repositories[root]
+            elif any(_is_relevant(snapshot, name, text) for name, text in changed.items()):
+                self._repositories[root] = snapshot.overlay(changed)
+            else:
+                self._repositories[root] = snapshot._replace(repository=snapshot.repository.overlay(changed))
+        self._narrowed.clear()
+
+    def _load_repository(self, file: Path, roots: Sequence[Path]) -> Snapshot | None:
+        root = next((root for root in roots if file.is_relative_to(root)), None)
+        git_root = find_git_root(file.parent)
+        if git_root is not None and (root is None or git_root.is_relative_to(root.resolve())):
+            root = next((parent for parent in file.parents if parent.resolve() == git_root), root)
+        # searching a home directory would block the server
+        if root is None or Path.home().is_relative_to(git_root or root):
+            return None
+        if root not in self._repositories:
+            self._repositories[root] = take_snapshot(Repository(root))
+        return self._repositories[root]
+
+
+def _is_relevant(snapshot: Snapshot, name: str, text: str) -> bool:
+    """Return whether a file is part of a deployment, or may declare a new one."""
+    return bool(snapshot.list_deployments([name])) or ("consul" in text and can_declare_deployment(name, text.encode()))

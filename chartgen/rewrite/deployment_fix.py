@@ -1,0 +1,194 @@
+"""Apply fixes to the values of deployments where they are written.
+
+An edit is kept only if the repository, read again with that edit, gives each deployment exactly the intended values.
+"""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from chartgen import schema
+from chartgen.compiler.deployments import check_deployment, merge_findings
+from chartgen.compiler.options import Options
+from chartgen.discovery.deployment import Deployment, Layer
+from chartgen.discovery.snapshot import Snapshot
+from chartgen.findings import Finding, Fix, KeyPath, Span, flatten_findings
+from chartgen.rewrite import deployment_values, shared_text, span_edits
+from chartgen.rewrite.deployment_values import mark_unknown
+from chartgen.rewrite.fix import MAX_PASSES, apply_to_data, report_unsafe_fix
+from chartgen.schema import removed
+from chartgen.values import merging, tree
+
+
+class ManualEditError(Exception):
+    """A fix cannot be applied with certainty. The argument says why."""
+
+
+class SkippedFix(NamedTuple):
+    """A fix that the user has to apply by hand, and why."""
+
+    fix: Fix
+    span: Span
+    reason: str
+
+
+class DeploymentEdits(NamedTuple):
+    """The edited repository, the findings that were fixed and those that remain, and the fixes to apply by hand."""
+
+    snapshot: Snapshot
+    fixed: Sequence[Finding]
+    remaining: Sequence[Finding]
+    manual: Sequence[SkippedFix]
+
+
+class DeploymentFixer:
+    """Fixes the deployments that are read from `files`, and edits no other file.
+
+    `read_only` maps the files that must not change either to the reason.
+    """
+
+    def __init__(self, files: Collection[str], options: Options, read_only: Mapping[str, str]) -> None:
+        self._files, self._options, self._read_only = files, options, read_only
+        self._findings: list[tuple[Deployment, tuple[Finding, ...]]] = []
+
+    def fix_all(self, snapshot: Snapshot, *, unsafe_fixes: bool = False) -> DeploymentEdits:
+        """Apply the fixes one by one, skipping those that are unsafe together with the earlier ones."""
+        original, fixed = snapshot, list[Finding]()
+        for _ in range(MAX_PASSES):
+            before, unsafe, manual = snapshot, dict[Span, Finding](), dict[Span, SkippedFix]()
+            for index, finding, fix in list(self.list_fixable(snapshot)):
+                span = finding.spans[0] if finding.spans else snapshot.discovery.deployments[index].span
+                try:
+                    edited = self.apply_fix(snapshot, index, fix)
+                except ManualEditError as error:
+                    manual[span] = SkippedFix(fix, span, str(error))
+                    continue
+                if edited is snapshot:
+                    continue
+                if not unsafe_fixes and (risk := self.find_risk(original, edited, snapshot)):
+                    unsafe[span] = report_unsafe_fix(fix, risk, span)
+                else:
+                    snapshot, fixed = edited, [*fixed, replace(finding, spans=(span,))]
+            if snapshot is before:
+                break
+        results = [check_deployment(deployment, self._options) for deployment in snapshot.list_deployments(self._files)]
+        return DeploymentEdits(snapshot, fixed, [*merge_findings(results), *unsafe.values()], [*manual.values()])
+
+    def list_fixable(self, snapshot: Snapshot) -> Iterator[tuple[int, Finding, Fix]]:
+        """Yield each fixable finding with the index of its deployment, deeper keys first."""
+        for index, deployment in enumerate(snapshot.discovery.deployments):
+            if not deployment.files.isdisjoint(self._files):
+                fixable = [(finding, finding.fix) for finding in self._check(deployment) if finding.fix]
+                yield from ((index, *entry) for entry in sorted(fixable, key=lambda entry: -len(entry[1].path)))
+
+    def apply_fix(self, snapshot: Snapshot, index: int, fix: Fix) -> Snapshot:
+        """Apply a fix to the deployment at an index. Return the same snapshot if an earlier edit made that unnecessary.
+
+        Raise `ManualEditError` unless every deployment ends up with the intended values.
+        """
+        deployments = snapshot.discovery.deployments
+        if _compute_fixed_values(deployments[index].layers, fix) is None:
+            return snapshot
+        spans = _collect_spans(deployments[index], fix)
+        edited = snapshot
+        for position, deployment in enumerate(deployments):
+            if position == index or (spans & _collect_spans(deployment, fix) and self._has_fix(deployment, fix)):
+                edited = self._edit_layers(edited, position, fix)
+        for old, new in zip(deployments, edited.discovery.deployments, strict=True):
+            is_changed = not tree.is_identical(mark_unknown(old.layers), mark_unknown(new.layers))
+            if old is deployments[index] and not _has_fixed_values(old.layers, new.layers, fix):
+                raise ManualEditError("the edit would not give the intended values")
+            if is_changed and not (self._has_fix(old, fix) and _has_fixed_values(old.layers, new.layers, fix)):
+                raise ManualEditError(f"the edit would also change {old.name} ({old.span.source})")
+        return edited
+
+    def find_risk(self, running: Snapshot, edited: Snapshot, assessed: Snapshot | None = None) -> str:
+        """Return why going from `running` to `edited` is unsafe, or "". Deployments as in `assessed` are known safe."""
+        states = (snapshot.discovery.deployments for snapshot in (running, edited, assessed or running))
+        risks = (
+            deployment_values.find_deployment_risk(old, new, self._options)
+            for old, new, safe in zip(*states, strict=True)
+            if not tree.is_identical(mark_unknown(new.layers), mark_unknown(safe.layers))
+        )
+        return next(filter(None, risks), "")
+
+    def _has_fix(self, deployment: Deployment, fix: Fix) -> bool:
+        return any(finding.fix == fix for finding in self._check(deployment))
+
+    def _check(self, deployment: Deployment) -> tuple[Finding, ...]:
+        """Return a deployment's findings, without the fixes that remove what its chart version needs."""
+        # a list, because deployments are not hashable
+        if (known := next((findings for other, findings in self._findings if other == deployment), None)) is not None:
+            return known
+        user = deployment_values.merge_known(deployment.layers)
+        effective = merging.apply_defaults(user, schema.load_defaults())
+        since = deployment_values.find_pinned_version([deployment], self._options)
+        findings = tuple(
+            removed.restrict_fix(finding, effective, since)
+            if finding.fix and removed.is_removed_value_finding(finding)
+            else finding
+            for finding in flatten_findings(check_deployment(deployment, self._options).findings)
+        )
+        self._findings.append((deployment, findings))
+        return findings
+
+    def _edit_layers(self, snapshot: Snapshot, index: int, fix: Fix) -> Snapshot:
+        """Edit each layer of a deployment that has the key, or only the last one if the fix replaces a value."""
+        for _ in snapshot.discovery.deployments[index].layers:
+            layers = snapshot.discovery.deployments[index].layers
+            layer = next((layer for layer in reversed(layers) if _has_key(layer, fix.path)), None)
+            if layer is None or (fix.action == "replace" and _compute_fixed_values(layers, fix) is None):
+                break
+            snapshot = self._edit_layer(snapshot, index, layer, fix)
+        return snapshot
+
+    def _edit_layer(self, snapshot: Snapshot, index: int, layer: Layer, fix: Fix) -> Snapshot:
+        span = span_edits.find_edited_span(layer.source, fix)
+        text = snapshot.repository.read_text(span.source) if span else None
+        if span is None or text is None:
+            raise ManualEditError("the value is computed")
+        if span.source not in self._files:
+            raise ManualEditError(f"it is written in {span.source}, which you did not pass")
+        if reason := self._read_only.get(span.source) or shared_text.explain_other_use(
+            snapshot.repository, layer.source, fix, span
+        ):
+            raise ManualEditError(reason)
+        has_local_chart = any(name.endswith("Chart.yaml") for name in snapshot.discovery.deployments[index].files)
+        if has_local_chart and layer.source.data.keys() == {"global"}:
+            raise ManualEditError("a parent chart may share `global` with other charts")
+        expected = _compute_fixed_values([layer], fix)
+        for new_text in span_edits.propose_edits(text, layer.source, fix, span):
+            edited = snapshot.overlay({span.source: new_text})
+            if new_text != text and _describe_structure(edited) == _describe_structure(snapshot):
+                new_layers = edited.discovery.deployments[index].layers
+                if any(tree.is_identical(mark_unknown([new_layer]), expected) for new_layer in new_layers):
+                    return edited
+        raise ManualEditError("the text cannot be edited with certainty")
+
+
+def _has_key(layer: Layer, path: KeyPath) -> bool:
+    data = mark_unknown([layer])
+    return tree.has_path(data, path) or tree.get_value(data, path) is not None
+
+
+def _collect_spans(deployment: Deployment, fix: Fix) -> set[Span]:
+    return {span for layer in deployment.layers if (span := span_edits.find_edited_span(layer.source, fix))}
+
+
+def _compute_fixed_values(layers: Sequence[Layer], fix: Fix) -> Any:
+    """Return the merged values after a fix, or None if it does not apply or changes nothing."""
+    before = mark_unknown(layers)
+    after = tree.copy_tree(before)
+    return after if apply_to_data(after, fix) and not tree.is_identical(before, after) else None
+
+
+def _has_fixed_values(old: Sequence[Layer], new: Sequence[Layer], fix: Fix) -> bool:
+    return tree.is_identical(mark_unknown(new), _compute_fixed_values(old, fix))
+
+
+def _describe_structure(snapshot: Snapshot) -> list[tuple[object, ...]]:
+    """Return what no fix may change about the deployments."""
+    return [
+        (deployment.name, deployment.chart_version, deployment.release, deployment.namespace, deployment.files)
+        for deployment in snapshot.discovery.deployments
+    ]

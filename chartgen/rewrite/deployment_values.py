@@ -1,0 +1,67 @@
+"""What an edit needs to know about a deployment: its merged values, its chart version, and the risk of changing it."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from chartgen import values
+from chartgen.compiler import unknown_values
+from chartgen.compiler.options import Options
+from chartgen.discovery.deployment import Deployment, Layer
+from chartgen.findings import format_path
+from chartgen.rewrite import safety
+from chartgen.rewrite.safety import ReleaseContext
+from chartgen.schema import chart_versions, consul_versions
+from chartgen.schema.chart_pin import resolve_pin
+from chartgen.target import TargetCandidate, TargetOrigin
+from chartgen.validation.install_time import can_be_install_time
+from chartgen.values import set_flag, tree
+from chartgen.values.access_tracking import paths_overlap
+from chartgen.values.source import Source
+
+# stands for an unknown value, and for the unknown keys of a map; no input can contain it
+_UNKNOWN = "\0unknown"
+
+
+def merge_known(layers: Sequence[Layer]) -> dict[str, Any]:
+    """Merge the known values of layers, skipping the assignments that Helm rejects."""
+    merged: dict[str, Any] = {}
+    for layer in layers:
+        with suppress(set_flag.AssignmentConflictError):
+            merged = values.merge_sources([Source("", merged), layer.source])
+    return merged
+
+
+def mark_unknown(layers: Sequence[Layer]) -> Any:
+    """Merge layers, with a marker for each unknown value, so that two results can be compared."""
+    merged = merge_known(layers)
+    for path, _, _ in unknown_values.collect_unknown(layers):
+        is_map = isinstance(tree.get_value(merged, path), Mapping)
+        merged = tree.replace_value(merged, (*path, _UNKNOWN) if is_map else path, _UNKNOWN)
+    return merged
+
+
+def find_pinned_version(deployments: Sequence[Deployment], options: Options) -> str | None:
+    """Return the oldest chart version that deployments run, or None unless each of them pins an exact version."""
+    pins = [options.chart_version or deployment.chart_version or "" for deployment in deployments]
+    versions = [version for pin in pins if (version := chart_versions.find_version(pin))]
+    return min(versions, key=consul_versions.parse_version_number) if pins and len(versions) == len(pins) else None
+
+
+def describe_release(deployment: Deployment, options: Options) -> ReleaseContext:
+    """Return the running release of a deployment, without its layers."""
+    since = find_pinned_version([deployment], options)
+    consul = resolve_pin(since).consul if since else None
+    target = TargetCandidate(TargetOrigin.DEPLOYMENT, deployment.name, consul, deployment.release, deployment.namespace)
+    return ReleaseContext(since=since, options=Options(consul=options.consul, candidates=(target,)))
+
+
+def find_deployment_risk(old: Deployment, new: Deployment, options: Options) -> str:
+    """Return why a change of a deployment's values is unsafe for its running release, or "" if it is safe."""
+    changed = safety.find_changed_paths(mark_unknown(old.layers), mark_unknown(new.layers))
+    for path, span, _ in unknown_values.collect_unknown(new.layers) if changed else ():
+        # an install-time value cannot change which objects and fields the chart has
+        if any(paths_overlap(path, other) for other in changed) or not can_be_install_time(format_path(path)):
+            subject = format_path(path) or f"the source at {span}"
+            return f"its effect cannot be determined because {subject} is unknown"
+    return safety.find_upgrade_risk(merge_known(old.layers), merge_known(new.layers), describe_release(old, options))
