@@ -26,6 +26,7 @@ ELSEWHERE = {
     "docs/guides/publishing.md, Publish from CI": "tests/registry",
     "docs/guides/publishing.md, Sign a chart": "tests/registry",
     "docs/contributing/release-process.md": "only a release can run them",
+    "docs/guides/terraform.md, Check a plan in CI": "tests/discovery/terraform/test_real_provider.py",
     "docs/guides/vault.md": "tests/product/test_vault.py",
 }
 # skipped lines, as patterns
@@ -79,6 +80,7 @@ SETUP = {
     "docs/guides/pod-settings.md": EXAMPLES,
     "docs/guides/publishing.md": VALUES,
     "docs/guides/runbooks.md": VALUES,
+    "docs/guides/terraform.md": VALUES,
     "docs/guides/upgrades.md": f"{INSTALLED}echo 'connectInject: {{replicas: 2}}' >> values.yaml",
     # the page rolls back to revision 3
     "docs/guides/upgrades.md, Roll back": "helm upgrade consul charts/consul-0.1.1.tgz --namespace consul\n" * 2,

@@ -42,7 +42,7 @@ def list_unknown_paths(deployment: Deployment) -> list[str]:
     return sorted(format_path(unknown.path) or "*" for layer in deployment.layers for unknown in layer.unknown)
 
 
-def run_tofu(*arguments: str) -> str:
+def run_tofu(*arguments: str, kubeconfig: str = "") -> str:
     """Run OpenTofu in the current directory and return its output. Skip the test if it is not installed.
 
     Providers come only from the directory `plugins` beside its `bin`, where conda-forge installs them.
@@ -59,6 +59,7 @@ def run_tofu(*arguments: str) -> str:
         "TF_CLI_CONFIG_FILE": str(settings),
         "TF_CLI_ARGS": "-no-color",
         "HOME": str(Path.cwd()),
+        **({"KUBE_CONFIG_PATH": kubeconfig} if kubeconfig else {}),
     }
     result = subprocess.run([program, *arguments], env=environment, capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stdout + result.stderr

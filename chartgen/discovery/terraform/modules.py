@@ -1,7 +1,7 @@
 """Module instances, and the names that their expressions refer to: variables, locals, resources and module outputs."""
 
 import os
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
@@ -44,11 +44,6 @@ class Module:
         directory = self.workspace.configuration.find_called_directory(self.directory, block)
         is_circular = any(module.directory == directory for module in self.lineage)
         return None if is_circular or len(self.lineage) > MAX_MODULE_DEPTH else directory
-
-    def instantiate_children(self, block: Block, directory: str) -> Iterator["Module"]:
-        """Yield the instances of a `module` block."""
-        for instance in expand_instances(block, self.scope):
-            yield Module(self.workspace, directory, Call(self, block, instance))
 
     def _resolve_name(self, name: str, location: Location) -> Value:
         if name == "data":

@@ -8,7 +8,7 @@ from chartgen.discovery.repository import Repository
 from chartgen.discovery.terraform.blocks import Instance, expand_instances, expand_nested_blocks
 from chartgen.discovery.terraform.configuration import Configuration
 from chartgen.discovery.terraform.expressions import evaluate
-from chartgen.discovery.terraform.modules import Module
+from chartgen.discovery.terraform.modules import Call, Module
 from chartgen.discovery.terraform.releases import ARGUMENTS, Release, build_deployment, identify_chart
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.set_layers import SET_ARGUMENTS
@@ -16,42 +16,66 @@ from chartgen.discovery.terraform.syntax import Block
 from chartgen.discovery.terraform.value import Value, make_object, make_unknown
 from chartgen.discovery.terraform.workspace import Reads, Workspace
 from chartgen.findings import Finding
+from chartgen.findings.kinds import Weight
 
-# for each root module: module instances and releases together
-MAX_VISITS = 2000
+# module instances and releases together
+MAX_INSTANCES_PER_ROOT = 2000
 
 
 def read_deployments(repository: Repository) -> Discovery:
     """Return the releases of HashiCorp's chart in every root module, which is a module that no other module calls."""
-    reader = _Reader(Configuration(repository))
-    callers = reader.configuration.find_callers()
+    configuration = Configuration(repository)
+    callers = configuration.find_callers()
+    reader = _Reader(configuration, callers)
     for directory in sorted(callers):
         if not callers[directory]:
-            reader.read_root(directory, callers)
-    return Discovery(tuple(reader.deployments), frozenset(reader.foreign_files), tuple(reader.configuration.findings))
+            reader.read_root(directory)
+    return Discovery(tuple(reader.deployments), frozenset(reader.foreign_files), tuple(configuration.findings))
 
 
 class _Reader:
-    def __init__(self, configuration: Configuration) -> None:
-        self.configuration = configuration
+    """Collects releases. `directories` are the modules that have a release or lead to one."""
+
+    def __init__(self, configuration: Configuration, directories: Collection[str]) -> None:
+        self.configuration, self.directories = configuration, directories
         self.deployments: list[Deployment] = []
         self.foreign_files: set[str] = set()
+        self.instances_left = MAX_INSTANCES_PER_ROOT
 
-    def read_root(self, directory: str, relevant_directories: Collection[str]) -> None:
-        """Read the releases of a root module and of the modules that it calls."""
-        visits = 0
-        for module in _walk_modules(Module(Workspace(self.configuration, directory), directory), relevant_directories):
-            visits += 1
-            for block in module.files.select("resource", "helm_release"):
+    def read_root(self, directory: str) -> None:
+        self.instances_left = MAX_INSTANCES_PER_ROOT
+        self.read_module(Module(Workspace(self.configuration, directory), directory))
+
+    def read_module(self, module: Module) -> None:
+        """Read the releases of a module and of the modules that it calls."""
+        for block in module.files.select("resource", "helm_release"):
+            for instance in self.expand(module, block):
                 module.workspace.start_release()
-                for instance in expand_instances(block, module.scope):
-                    visits += 1
-                    module.workspace.start_release()
-                    self.read_release(module, block, instance)
-            if visits > MAX_VISITS:
-                message = f"{directory} has more than {MAX_VISITS} module instances and releases; the rest were skipped"
-                self.configuration.findings.append(Finding("file-skipped", message, "unwise"))
-                return
+                self.read_release(module, block, instance)
+        for block in module.files.select("module"):
+            directory = module.find_child_directory(block)
+            if directory is not None and directory in self.directories:
+                for instance in self.expand(module, block):
+                    self.read_module(Module(module.workspace, directory, Call(module, block, instance)))
+
+    def expand(self, module: Module, block: Block) -> list[Instance]:
+        """Return the instances of a release or module call that will be read, and report it if there are none."""
+        module.workspace.start_release()
+        instances = expand_instances(block, module.scope)
+        if len(instances) > self.instances_left:
+            self.report_skipped(block, "the configuration has too many instances", "unwise")
+            return []
+        self.instances_left -= len(instances)
+        if not instances and block.body and "consul" in block.location.text + block.body.text:
+            self.report_skipped(block, "it has no instances with the variables in the repository", "note")
+        return instances
+
+    def report_skipped(self, block: Block, reason: str, weight: Weight) -> None:
+        name = ".".join((block.type, *block.labels)).removeprefix("resource.")
+        message, hint = f"{name} was skipped because {reason}", "to check it, pass a plan to `chartgen check`"
+        finding = Finding("file-skipped", message, weight, spans=(block.location.to_span(),), hint=hint)
+        if finding not in self.configuration.findings:
+            self.configuration.findings.append(finding)
 
     def read_release(self, module: Module, block: Block, instance: Instance) -> None:
         repository, workspace = self.configuration.repository, module.workspace
@@ -64,16 +88,6 @@ class _Reader:
             self.deployments.append(replace(deployment, files=frozenset(files), findings=findings))
         elif identity.kind != "uncertain" and release.get_string("chart"):
             self.foreign_files |= workspace.reads.files
-
-
-def _walk_modules(module: Module, relevant_directories: Collection[str]) -> Iterator[Module]:
-    yield module
-    for block in module.files.select("module"):
-        directory = module.find_child_directory(block)
-        if directory is not None and directory in relevant_directories:
-            module.workspace.start_release()
-            for child in module.instantiate_children(block, directory):
-                yield from _walk_modules(child, relevant_directories)
 
 
 def _evaluate_arguments(block: Block, scope: Scope) -> dict[str, Value]:

@@ -54,10 +54,18 @@ def identify_chart(repository: Repository, release: Release) -> ChartIdentity:
     directory = None if is_source_unknown else repository.resolve(release.directory, path)
     if directory and (identity := charts.identify_local_chart(repository, directory)):
         return identity
+    if directory and _is_compiled_archive(repository, directory):
+        return ChartIdentity("compiled")
     if re.search(r"(?:^|/)consul-helm/?$", path) and "://" not in path:
         # a clone of the chart's former repository, which is not checked in
         return ChartIdentity("uncertain")
     return charts.identify_remote_chart(path)
+
+
+def _is_compiled_archive(repository: Repository, name: str) -> bool:
+    """Return whether a file is `NAME-VERSION.tgz` beside the compiled chart `NAME`, as `chartgen build` writes them."""
+    archive = re.fullmatch(r"(.+)-\d+\.\d+\.\d+[^/]*\.tgz", name)
+    return archive is not None and charts.identify_local_chart(repository, archive[1]) == ChartIdentity("compiled")
 
 
 def build_deployment(repository: Repository, release: Release, identity: ChartIdentity) -> Deployment | None:

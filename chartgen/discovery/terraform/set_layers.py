@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 
 from chartgen.discovery.deployment import Layer
-from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer
+from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, parse_text_layer
 from chartgen.discovery.segments import Segment
 from chartgen.discovery.terraform.text import Text
 from chartgen.discovery.terraform.value import NotKnownError, Value
@@ -38,11 +38,18 @@ def _parse_assignment(argument: str, fields: Mapping[str, Value]) -> Layer:
     if kind and kind.reason:
         return parse_assignment_layer(key, Segment(None, kind.location.to_span(), kind.reason))
     if kind and kind.as_string() == "literal":
-        raise NotKnownError('chartgen does not evaluate type = "literal"')
+        return _parse_literal(key, _to_segment(fields["value"]))
     value = _join_items(fields["value"]) if argument == "set_list" else _to_segment(fields["value"])
     is_string = argument == "set_string" or (kind is not None and kind.as_string() == "string")
     layer = parse_assignment_layer(key, value, "set-string" if is_string else "set")
     return _locate_items(layer, fields["value"]) if argument == "set_list" else layer
+
+
+def _parse_literal(key: Segment, value: Segment) -> Layer:
+    """Parse `type = "literal"`. Unlike `--set-literal`, it replaces one top-level key with a YAML value."""
+    layer = parse_text_layer(key.span.source, [key, Segment(": ", value.span), value])
+    edits = tuple(((name,), data) for name, data in layer.source.data.items())
+    return layer._replace(source=layer.source._replace(edits=edits))
 
 
 def _parse_partial_name(name: Value) -> Layer:

@@ -35,6 +35,8 @@ class Workspace:
         self.configuration, self.directory = configuration, directory
         self.budget, self.reads = Budget(), Reads()
         self._results: dict[Hashable, tuple[Value, Reads]] = {}
+        # the files that `fileexists` has tested
+        self._optional_files: set[str] = set()
         functions: dict[str, Function] = {
             **FUNCTIONS,
             "abspath": self._make_absolute,
@@ -88,7 +90,8 @@ class Workspace:
         """Evaluate `file(path)`."""
         name = self._resolve_path(path)
         if not self.configuration.repository.is_file(name):
-            self.reads.missing[name] = call
+            if name not in self._optional_files:
+                self.reads.missing[name] = call
             raise NotKnownError(f"{name} does not exist")
         if (document := self.configuration.read_document(name)) is None:
             raise NotKnownError(f"{name} cannot be read as text")
@@ -115,6 +118,7 @@ class Workspace:
     def _check_file_exists(self, call: Location, path: Value) -> Value:
         name = self._resolve_path(path)
         if not self.configuration.repository.is_file(name):
+            self._optional_files.add(name)
             raise NotKnownError(f"{name} is not in the repository, but may exist when Terraform runs")
         return Value(True, call)
 

@@ -117,3 +117,21 @@ def test_invalid_file_is_reported_and_the_others_are_read() -> None:
     deployments, _, (finding,) = read_deployments(Repository())
     assert (len(deployments), finding.severity, finding.spans[0].source) == (1, "warning", "broken.tf")
     assert "hunter2" not in repr(finding)
+
+
+def test_disabled_release_is_reported_as_skipped() -> None:
+    write_files({"main.tf": make_release("count = var.on ? 1 : 0") + 'variable "on" { default = false }'})
+    deployments, _, (finding,) = read_deployments(Repository())
+    assert (deployments, finding.code, finding.severity) == ((), "file-skipped", "note")
+
+
+def test_file_that_fileexists_guards_may_be_missing() -> None:
+    deployment = read_deployment({"main.tf": make_release('values = [fileexists("a") ? file("a") : ""]')})
+    assert (deployment.findings, list_unknown_paths(deployment)) == ((), ["*"])
+
+
+def test_compiled_archive_is_not_the_official_chart() -> None:
+    body = 'chart = "./charts/consul-0.1.0.tgz"\nvalues = ["connectInject: {replicas: 2}"]'
+    files = {"main.tf": f'resource "helm_release" "consul" {{\n{body}\n}}'}
+    assert list_releases(files) == [("helm_release.consul", None)]
+    assert list_releases({"charts/consul/Chart.yaml": "annotations: {chartgen/name: consul}"}) == []

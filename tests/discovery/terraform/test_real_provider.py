@@ -6,6 +6,7 @@ import pytest
 
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.terraform import read_plan
+from tests.support.commands import run_chartgen
 from tests.support.terraform import HELM_PROVIDER, merge_values, read_deployment, run_tofu
 
 pytestmark = pytest.mark.slow
@@ -34,6 +35,8 @@ ARGUMENTS = r"""
     { name = "labels.example\\.com/team", value = "a\\,b" },
     { name = "hosts[0].port", value = 8500 },
     { name = "typed.string", value = "true", type = "string" },
+    { name = "literal.key", value = "[1, a]", type = "literal" },
+    { name = "east", value = "{a: 1}", type = "literal" },
     { name = "two", value = "1,three=3" },
   ], [for key, value in { int = "3", float = 1.5, bool = true, list = "{a,2}", empty = "" } : {
     name = "typed.${key}", value = value
@@ -88,3 +91,5 @@ def test_configuration_and_plan_give_the_providers_values() -> None:
     assert merge_values(deployment) == expected
     assert merge_values(planned) == expected
     assert (planned.name, planned.release) == (deployment.name, deployment.release)
+    report = json.loads(run_chartgen("check", "-", "--format", "json", stdin=plan).stdout)
+    assert [entry["release"] for entry in report["deployments"]] == ["mesh"]

@@ -1,10 +1,13 @@
 """Keys and values point to where they are written, and unknown parts of a template stay unknown."""
 
+import json
 from typing import Any
 
 import pytest
 
 from chartgen.findings import Span
+from tests.support.commands import run_chartgen
+from tests.support.repository import write_files
 from tests.support.terraform import list_unknown_paths, make_release, merge_values, read_deployment
 
 TEMPLATE_RELEASE = make_release('values = [templatefile("values.tftpl", { unknown = var.unknown })]')
@@ -70,10 +73,14 @@ def test_unknown_part_of_a_template_is_no_error(template: str, known: dict[str, 
     assert not deployment.layers[0].findings
 
 
-def test_key_in_an_unknown_branch_keeps_its_location() -> None:
-    template = "server:\n%{ if unknown ~}\n  replica: 1\n%{ endif ~}\n"
-    (layer,) = read_deployment({"main.tf": TEMPLATE_RELEASE, "values.tftpl": template}).layers
-    assert describe(layer.source.spans["server", "replica"]) == ("values.tftpl", 3, "replica")
+def test_only_the_typo_in_an_unknown_branch_is_an_error() -> None:
+    template = (
+        "server:\n%{ if unknown ~}\n  replica: 1\n  storage: ${unknown}\n%{ else ~}\n  enabled: no\n%{ endif ~}\n"
+    )
+    write_files({"main.tf": TEMPLATE_RELEASE, "values.tftpl": template})
+    findings = json.loads(run_chartgen("check", ".", "--format", "json").stdout)["diagnostics"]
+    errors = [(finding["code"], finding["spans"][0]) for finding in findings if finding["severity"] == "error"]
+    assert [(code, span["source"], span["line"]) for code, span in errors] == [("unknown-key", "values.tftpl", 3)]
 
 
 def test_invalid_yaml_in_a_heredoc_is_reported_there() -> None:
