@@ -29,9 +29,10 @@ class ChartUse(NamedTuple):
 
     def complete(self, deployment: Deployment) -> Deployment:
         """Return the deployment with this instance's values, version and files."""
+        key = ".".join(self.prefix)
         return replace(
             deployment,
-            name=f"{deployment.name} ({'.'.join(self.prefix)})" if self.prefix else deployment.name,
+            name=deployment.name if key in ("", "consul") else f"{deployment.name} as {key}",
             layers=self.layers,
             chart_version=self.identity.version,
             chart_version_span=self.identity.version_span,
@@ -76,9 +77,10 @@ def find_chart_uses(
             base = subchart_values.select_edited_values(base, identity.version)
         layers = [base, *overrides]
     uses = [ChartUse(identity, tuple(layers))] if identity.kind == "official" else []
-    for dependency in _list_dependencies(repository, directory):
+    dependencies = list(_list_dependencies(repository, directory))
+    for dependency in dependencies:
         if _is_enabled(dependency.entry, layers):
-            uses += _find_dependency_uses(repository, dependency, layers, (*parents, directory))
+            uses += _find_dependency_uses(repository, dependency, layers, (*parents, directory), len(dependencies) > 1)
     for use in uses:
         own_paths = _find_template_paths(repository, directory, use.prefix)
         own_layers = subchart_values.remove_custom_keys(use.layers, own_paths, use.identity.version)
@@ -86,15 +88,18 @@ def find_chart_uses(
 
 
 def _find_dependency_uses(
-    repository: Repository, dependency: _Dependency, layers: Sequence[Layer], parents: tuple[str, ...]
+    repository: Repository,
+    dependency: _Dependency,
+    layers: Sequence[Layer],
+    parents: tuple[str, ...],
+    has_siblings: bool,
 ) -> Iterator[ChartUse]:
     key, entry, directory = dependency
     identity = _identify_dependency(entry)
     if not directory and identity.kind == "other":
         return
-    layers = subchart_values.extract_subchart_layers(
-        layers, key, None if identity.kind == "other" else identity.version
-    )
+    version = None if identity.kind == "other" else identity.version
+    layers = subchart_values.extract_subchart_layers(layers, key, version, has_siblings=has_siblings)
     uses = find_chart_uses(repository, directory, layers, parents) if directory else [ChartUse(identity, tuple(layers))]
     for use in uses:
         prefix = (key, *use.prefix)
@@ -152,7 +157,7 @@ def _is_enabled(entry: Node, layers: Sequence[Layer]) -> bool:
 
 
 def _find_template_paths(repository: Repository, directory: str, prefix: tuple[str, ...]) -> set[KeyPath]:
-    """Return the paths below `prefix` that a chart's own templates read."""
-    pattern = re.escape(".".join((".Values", *prefix))) + r"\.([\w.]+)"
+    """Return the paths below `prefix` and in `global` that a chart's own templates read."""
+    pattern = rf"\.Values(?:{re.escape('.'.join(('', *prefix)))}|(?=\.global\.))\.([\w.]+)"
     texts = (repository.read_text(name) or "" for name in repository.list_directory(f"{directory}/templates"))
     return {tuple(path.split(".")) for text in texts for path in re.findall(pattern, text)}

@@ -6,8 +6,8 @@ from pathlib import PurePath
 from typing import Any
 
 from chartgen import bundle, schema
-from chartgen.discovery import classify, gitops_sources
-from chartgen.findings import Finding, running_command
+from chartgen.discovery import classify
+from chartgen.findings import Finding, Hint, running_command
 from chartgen.findings.hints import suggest_command
 from chartgen.schema import removed
 from chartgen.values.source import Source
@@ -18,6 +18,8 @@ _OTHER_CHARTS = bundle.load_table("other_charts")
 _UNIVERSAL_KEYS = frozenset(("global", "nameOverride", "fullnameOverride"))
 # these commands read no chartgen.yaml and take no patches
 _EDITING_COMMANDS = ("fix", "migrate", "tidy")
+# the objects of Argo CD, Flux and k3s that install charts
+_INSTALLER_KINDS = ("Application", "ApplicationSet", "HelmRelease", "HelmChart", "HelmChartConfig")
 
 
 def summarize_wrong_file(
@@ -62,12 +64,24 @@ def summarize_wrong_file(
 
 def _detect_kustomization(user: Mapping[str, Any], name: str) -> Finding | None:
     """Return the finding for a kustomization that was passed as a values file."""
-    if not user or user.keys() & _get_consul_keys() or not gitops_sources.is_kustomization(user, name):
+    if not user or user.keys() & _get_consul_keys() or not _is_kustomization(user, name):
         return None
     code = "object-as-values" if "kind" in user and "apiVersion" in user else "file-without-values"
     path = ("helmCharts" if "helmCharts" in user else next(iter(user)),)
-    hint = gitops_sources.suggest_kustomization_values(user, name)
-    return Finding(code, "this is a kustomization, not a values file", path=path, hint=hint)
+    return Finding(code, "this is a kustomization, not a values file", path=path, hint=_suggest_deployment(name))
+
+
+def _is_kustomization(data: Mapping[str, Any], name: str) -> bool:
+    """Return whether a file is kustomize's, which needs neither `apiVersion` nor `kind`."""
+    is_named = PurePath(name).name in ("kustomization.yaml", "kustomization.yml", "Kustomization")
+    return is_named or "helmCharts" in data or str(data.get("apiVersion")).startswith("kustomize.config.k8s.io/")
+
+
+def _suggest_deployment(name: str) -> Hint:
+    """Return the hint for a deployment tool's file that was passed as a values file."""
+    if running_command.get_command_name() in ("check", *_EDITING_COMMANDS):
+        return suggest_command("chartgen check .", "list and check the repository's releases of the Consul chart: ")
+    return suggest_command(f"chartgen init --from {shlex.quote(name)}", "extract the Consul chart's values first: ")
 
 
 def _detect_non_values_file(user: Mapping[str, Any], name: str) -> Finding | None:
@@ -77,7 +91,7 @@ def _detect_non_values_file(user: Mapping[str, Any], name: str) -> Finding | Non
     if kind and "apiVersion" in user:
         message, hint = (
             f"this is a Kubernetes object ({kind}), not a values file",
-            gitops_sources.suggest_installer_values(user, file),
+            _suggest_deployment(name) if kind in _INSTALLER_KINDS else Hint(),
         )
         return Finding("object-as-values", message, path=("kind",), found=kind, hint=hint)
     if isinstance(user.get("sops"), Mapping) and "mac" in user["sops"]:
@@ -88,7 +102,7 @@ def _detect_non_values_file(user: Mapping[str, Any], name: str) -> Finding | Non
         if key in user and not user.keys() & schema.load_defaults().keys():
             message, hint = f"this is {row['description']}, not a values file", row["hint"]
             if not hint:
-                hint = gitops_sources.suggest_helmfile_values(user, file)
+                hint = _suggest_deployment(name)
             elif (command := running_command.get_command_name()) in _EDITING_COMMANDS:
                 directory = shlex.quote(PurePath(name).parent.as_posix())
                 hint = suggest_command(f"chartgen {command} {directory}", "pass values files or their directory: ")

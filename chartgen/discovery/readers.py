@@ -25,12 +25,12 @@ class Reader(NamedTuple):
 
 READERS: tuple[Reader, ...] = (
     Reader("terraform", (".tf", ".tofu"), ("helm_release",)),
-    Reader("flux", YAML_SUFFIXES, ("HelmRelease",)),
+    Reader("gitops.flux", YAML_SUFFIXES, ("HelmRelease",)),
     # an app of apps has its Applications in a chart's templates, which the repository does not list
-    Reader("argocd", YAML_SUFFIXES, ("argoproj.io/", "apiVersion: v2")),
-    Reader("helmfile", (*YAML_SUFFIXES, ".gotmpl"), ("releases:",)),
-    Reader("kustomize", (*YAML_SUFFIXES, "Kustomization"), ("helmChart", "HelmChartInflationGenerator")),
-    Reader("k3s", YAML_SUFFIXES, ("helm.cattle.io/",)),
+    Reader("gitops.argocd", YAML_SUFFIXES, ("argoproj.io/", "apiVersion: v2")),
+    Reader("gitops.helmfile", (*YAML_SUFFIXES, ".gotmpl"), ("releases:",)),
+    Reader("gitops.kustomize", (*YAML_SUFFIXES, "Kustomization"), ("helmChart", "HelmChartInflationGenerator")),
+    Reader("gitops.k3s", YAML_SUFFIXES, ("helm.cattle.io/",)),
     Reader("umbrella", ("Chart.yaml",)),
 )
 

@@ -11,10 +11,15 @@ from chartgen.values import tree
 _MovePath = Callable[[KeyPath], KeyPath | None]
 
 
-def extract_subchart_layers(layers: Sequence[Layer], key: str, version: str | None) -> list[Layer]:
-    """Return the values under `key`, followed by the parent's `global`, which takes precedence."""
+def extract_subchart_layers(
+    layers: Sequence[Layer], key: str, version: str | None, *, has_siblings: bool
+) -> list[Layer]:
+    """Return the values under `key`, followed by the parent's `global`, which takes precedence.
+
+    If the subchart has siblings, an unknown key at any depth of `global` may be theirs; otherwise only a top-level one.
+    """
     own = [_extract_section(layer, key) for layer in layers]
-    shared = [_extract_globals(layer, version) for layer in layers]
+    shared = [_extract_globals(layer, version, None if has_siblings else 2) for layer in layers]
     return [*own, *(layer for layer in shared if layer.source.data.get("global") or layer.unknown)]
 
 
@@ -24,15 +29,15 @@ def _extract_section(layer: Layer, key: str) -> Layer:
     return moved._replace(source=moved.source._replace(data=section if isinstance(section, Mapping) else {}))
 
 
-def _extract_globals(layer: Layer, version: str | None) -> Layer:
-    """Return the parent's `global` without the keys that are meant for other charts."""
+def _extract_globals(layer: Layer, version: str | None, depth: int | None) -> Layer:
+    """Return the parent's `global` without the keys, down to `depth`, that are meant for other charts."""
     section = layer.source.data.get("global")
     moved = _move_paths(layer, lambda path: path if path[:1] == ("global",) else None)
     data = {"global": section} if isinstance(section, Mapping) else {}
     # the subchart's section already carries the file's comments and findings
     moved = moved._replace(source=moved.source._replace(data=data, lines=()), findings=())
     paths = [*tree.collect_leaves(data), *(unknown.path for unknown in moved.unknown)]
-    return remove_custom_keys([moved], paths, version)[0]
+    return remove_custom_keys([moved], [path[:depth] for path in paths], version)[0]
 
 
 def remove_custom_keys(layers: Iterable[Layer], paths: Iterable[KeyPath], version: str | None) -> tuple[Layer, ...]:

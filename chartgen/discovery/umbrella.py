@@ -37,14 +37,14 @@ def _read_chart(repository: Repository, metadata_file: str) -> Iterator[Deployme
             # other files beside a vendored chart are classified on their own
             if use.span and not layer.source.data.keys().isdisjoint((use.prefix[0], "global", "tags")):
                 is_deployed = True
-                label = f"{name.text} with {file.removeprefix(f'{directory}/')}"
+                label = f"Chart/{name.text} with {file.removeprefix(f'{directory}/')}"
                 yield use.complete(Deployment("umbrella", label, use.span))
     # with environments, values.yaml alone may be incomplete
     for use in () if is_deployed else find_chart_uses(repository, directory, []):
         if use.span:
-            yield use.complete(Deployment("umbrella", name.text or "", use.span))
+            yield use.complete(Deployment("umbrella", f"Chart/{name.text}", use.span))
         elif any(layer.source.data or layer.findings for layer in use.layers):
-            yield use.complete(Deployment("vendored", name.text or "", name.span))
+            yield use.complete(Deployment("vendored", f"Chart/{name.text}", name.span))
 
 
 def _find_environment_files(repository: Repository, directory: str) -> list[str]:

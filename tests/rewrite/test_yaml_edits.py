@@ -86,7 +86,7 @@ def test_edit_keeps_anchors_comments_and_aliased_values(before: str, change: Fix
         ("global: {enableNamespaces: true}", "global.enableConsulNamespaces"),
         ("ui: {serviceType: NodePort}", "ui.service.type"),
         ("server: {extraConfig: {ui: true}}", '{"ui_config": {"enabled": true}}'),
-        ("helmCharts: [{name: consul, valuesFile: a.yaml}]", "-f a.yaml"),
+        ("helmCharts: [{name: consul, valuesFile: a.yaml}]", "chartgen init --from"),
     ],
 )
 def test_hint_names_what_was_meant(text: str, hint: str) -> None:

@@ -9,7 +9,7 @@ from chartgen.discovery.terraform.blocks import Instance, expand_instances, expa
 from chartgen.discovery.terraform.configuration import Configuration
 from chartgen.discovery.terraform.expressions import evaluate
 from chartgen.discovery.terraform.modules import Call, Module
-from chartgen.discovery.terraform.releases import ARGUMENTS, Release, build_deployment, identify_chart
+from chartgen.discovery.terraform.releases import ARGUMENTS, Release, build_deployments, identify_chart
 from chartgen.discovery.terraform.scope import Scope
 from chartgen.discovery.terraform.set_layers import SET_ARGUMENTS
 from chartgen.discovery.terraform.syntax import Block
@@ -82,10 +82,10 @@ class _Reader:
         address = f"{module.prefix}helm_release.{block.labels[1]}{instance.suffix}"
         release = Release(address, block.location, _evaluate_arguments(block, instance.scope), workspace.directory)
         identity = identify_chart(repository, release)
-        if deployment := build_deployment(repository, release, identity):
+        if deployments := build_deployments(repository, release, identity):
             files = workspace.reads.files.union(*(ancestor.files.names for ancestor in module.lineage))
             findings = tuple(_report_missing_files(workspace.reads))
-            self.deployments.append(replace(deployment, files=frozenset(files), findings=findings))
+            self.deployments += (replace(item, files=item.files | files, findings=findings) for item in deployments)
         elif identity.kind != "uncertain" and release.get_string("chart"):
             self.foreign_files |= workspace.reads.files
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from chartgen.discovery import charts
 from chartgen.discovery.charts import ChartIdentity
 from chartgen.discovery.deployment import Deployment, Layer
+from chartgen.discovery.local_charts import find_chart_uses, may_contain_consul
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.terraform.set_layers import SENSITIVE_ARGUMENTS, SET_ARGUMENTS, build_set_layer
 from chartgen.discovery.terraform.text import Location, Text
@@ -50,8 +51,7 @@ def identify_chart(repository: Repository, release: Release) -> ChartIdentity:
     if source is not None and not source.startswith((".", "/")):
         return charts.identify_remote_chart(chart, source)
     path = f"{source}/{chart}" if source else chart
-    is_source_unknown = "repository" in release.arguments and release.arguments["repository"].reason
-    directory = None if is_source_unknown else repository.resolve(release.directory, path)
+    directory = find_chart_directory(repository, release)
     if directory and (identity := charts.identify_local_chart(repository, directory)):
         return identity
     if directory and _is_compiled_archive(repository, directory):
@@ -66,6 +66,27 @@ def _is_compiled_archive(repository: Repository, name: str) -> bool:
     """Return whether a file is `NAME-VERSION.tgz` beside the compiled chart `NAME`, as `chartgen build` writes them."""
     archive = re.fullmatch(r"(.+)-\d+\.\d+\.\d+[^/]*\.tgz", name)
     return archive is not None and charts.identify_local_chart(repository, archive[1]) == ChartIdentity("compiled")
+
+
+def find_chart_directory(repository: Repository, release: Release) -> str | None:
+    """Return the directory that a release's chart names if it is local. The directory need not exist."""
+    chart, source = release.get_string("chart"), release.get_string("repository")
+    is_source_unknown = "repository" in release.arguments and release.arguments["repository"].reason
+    if chart is None or is_source_unknown or (source is not None and not source.startswith((".", "/"))):
+        return None
+    return repository.resolve(release.directory, f"{source}/{chart}" if source else chart)
+
+
+def build_deployments(repository: Repository, release: Release, identity: ChartIdentity) -> list[Deployment]:
+    """Return the deployments of a release. A local chart adds its own values, and may be an umbrella chart."""
+    directory = find_chart_directory(repository, release)
+    if directory is None or not may_contain_consul(repository, directory):
+        deployment = build_deployment(repository, release, identity)
+        return [deployment] if deployment else []
+    declared = build_deployment(repository, release, ChartIdentity("official"))
+    return (
+        [use.complete(declared) for use in find_chart_uses(repository, directory, declared.layers)] if declared else []
+    )
 
 
 def build_deployment(repository: Repository, release: Release, identity: ChartIdentity) -> Deployment | None:

@@ -5,17 +5,18 @@ import re
 from collections.abc import Iterator
 
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
-from chartgen.discovery.flux_objects import Build, FluxObjects, get_generator_file
-from chartgen.discovery.kubernetes_objects import KubernetesObject
-from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, parse_text_layer, read_file_layer
-from chartgen.discovery.releases import (
+from chartgen.discovery.gitops.flux_objects import Build, FluxObjects, get_generator_file
+from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject
+from chartgen.discovery.gitops.releases import (
     Chart,
     Release,
     collect_deployments,
     find_from_root,
+    format_label,
     identify_git_chart,
     identify_versioned_chart,
 )
+from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, parse_text_layer, read_file_layer
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
 from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set
@@ -46,11 +47,11 @@ class _HelmRelease:
         self._chart_spec, self._source = self._find_chart()
 
     def read(self) -> Release:
-        target, kind = self._spec.get("targetNamespace"), self._item.node.get("kind")
+        target = self._spec.get("targetNamespace")
         deployment = Deployment(
             "flux",
-            f"HelmRelease/{self._item.name or '(unnamed)'}",
-            kind.span,
+            format_label("HelmRelease", self._item.name),
+            self._item.span,
             release=self._compute_release_name(),
             namespace=target.text if target.value or target.unknown else self._namespace,
             files=frozenset(node.document.name for node in self._spec.walk()),

@@ -5,12 +5,18 @@ from collections.abc import Iterator
 from pathlib import PurePosixPath
 
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
-from chartgen.discovery.helmfile_state import State, load_states
+from chartgen.discovery.gitops.helmfile_state import State, load_states
+from chartgen.discovery.gitops.releases import (
+    Chart,
+    Release,
+    collect_deployments,
+    format_label,
+    identify_versioned_chart,
+)
+from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, parse_text_layer, read_file_layer
-from chartgen.discovery.releases import Chart, Release, collect_deployments, identify_versioned_chart
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.templates import expand_template
 from chartgen.discovery.yaml_nodes import Node, build_node_layers
 
 _SUFFIXES = (".yaml", ".yml", ".gotmpl")
@@ -112,7 +118,7 @@ class _HelmfileRelease:
         overrides = [node for part in self._state.parts if (node := part.get("namespace")).is_set]
         deployment = Deployment(
             "helmfile",
-            f"releases/{name or '?'}" + ("" if environment == "default" else f" in {environment}"),
+            format_label("releases", name) + ("" if environment == "default" else f" in {environment}"),
             self._entry.span,
             release=name,
             namespace=(overrides[-1] if overrides else self._fields["Namespace"]).text,
@@ -141,11 +147,7 @@ class _HelmfileRelease:
         return [*self._expand(self._entry.get("valuesTemplate")).items, *values]
 
     def _read_layers(self) -> Iterator[Layer]:
-        for key in ("values", "set"):
-            path = self._entry.get(key).path
-            for block in self._entry.document.unknown_blocks:
-                if block.path in (path, self._entry.path) or self._entry.get(key).unknown:
-                    yield build_unknown_layer(block.span, block.reason)
+        yield from self._find_unknown_sources()
         for item in self._list_values():
             if item.unknown:
                 yield build_unknown_layer(item.value_span, item.unknown.reason)
@@ -159,6 +161,15 @@ class _HelmfileRelease:
             yield from _read_assignment(item, is_string=False)
         for item in self._entry.get("setString").items:
             yield from _read_assignment(item, is_string=True)
+
+    def _find_unknown_sources(self) -> Iterator[Layer]:
+        """Yield a layer for each template that may add entries to the release or to its lists of values."""
+        lists = [self._entry.get(key) for key in ("values", "valuesTemplate", "set", "setTemplate", "setString")]
+        for node in (self._entry, *lists):
+            if node.unknown:
+                yield build_unknown_layer(node.unknown.span, node.unknown.reason)
+            blocks = (block for block in node.document.unknown_blocks if block.path == node.path)
+            yield from (build_unknown_layer(block.span, block.reason) for block in blocks)
 
     def _read_file(self, name: str | None, path: Node) -> Iterator[Layer]:
         text = self._repository.read_text(name) if name else None

@@ -7,13 +7,13 @@ from pathlib import PurePosixPath
 from typing import Any
 
 from chartgen.discovery.documents import Document
-from chartgen.discovery.patches import merge_nodes
-from chartgen.discovery.releases import compile_glob
+from chartgen.discovery.gitops.patches import merge_nodes
+from chartgen.discovery.gitops.releases import compile_glob
+from chartgen.discovery.gitops.substitution import replace_matches
+from chartgen.discovery.gitops.template_functions import UNKNOWN, get_field
+from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.substitution import replace_matches
-from chartgen.discovery.template_functions import UNKNOWN, get_field
-from chartgen.discovery.templates import expand_template
 from chartgen.discovery.yaml_nodes import Node, read_node
 from chartgen.findings import Span
 

@@ -7,10 +7,10 @@ from itertools import takewhile
 from pathlib import PurePosixPath
 
 from chartgen.discovery.documents import parse_documents
-from chartgen.discovery.kubernetes_objects import KubernetesObject, ManifestReader
-from chartgen.discovery.patches import apply_json_patch, merge_nodes, set_field
+from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
+from chartgen.discovery.gitops.patches import apply_json_patch, merge_nodes, set_field
 from chartgen.discovery.repository import Repository, get_directory
-from chartgen.discovery.segments import Segment
+from chartgen.discovery.segments import Segment, TextFile
 from chartgen.discovery.yaml_nodes import Node, get_first_set, read_node, read_segments
 
 KUSTOMIZATION_NAMES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
@@ -116,6 +116,10 @@ class OverlayBuilder:
                 key,
                 literal.with_scalar([Segment(re.sub(r"""(?s)^(["'])(.*)\1$""", r"\2", text), literal.value_span)]),
             )
+        for env_file in self._resolve(directory, [generator.get("env"), *generator.get("envs").items]):
+            file_text = TextFile(env_file, self._repository.read_text(env_file) or "")
+            for match in re.finditer(r"(?m)^([\w.-]+)=(.*)", file_text.text):
+                yield match[1], generator.with_scalar([Segment(match[2], file_text.make_span(*match.span(2)))])
         for file in generator.get("files").items:
             key, _, path = (file.text or "").rpartition("=")
             name = self._repository.resolve(directory, path)

@@ -1,16 +1,15 @@
 """Collect Flux's objects as its Kustomizations apply them, and resolve the references between them."""
 
 import base64
-import binascii
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from chartgen.discovery.kubernetes_objects import KubernetesObject, ManifestReader
-from chartgen.discovery.overlays import Objects, OverlayBuilder
-from chartgen.discovery.releases import find_from_root
-from chartgen.discovery.repository import Repository
+from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
+from chartgen.discovery.gitops.overlays import Objects, OverlayBuilder
+from chartgen.discovery.gitops.releases import find_from_root
+from chartgen.discovery.gitops.substitution import Variables
+from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.substitution import Variables
 from chartgen.discovery.yaml_nodes import Node, get_first_set, read_segments
 
 _GROUPS = {
@@ -43,14 +42,21 @@ class FluxObjects:
             if directory:
                 self.builds.append(Build(builder.build_flux_path(directory, spec), item))
         self.builds += map(Build, builder.build_remaining())
+        self._by_name: dict[tuple[str | None, str | None], list[tuple[Build, KubernetesObject]]] = {}
+        for build in self.builds:
+            for item in build.objects:
+                for name in filter(None, {item.name, item.original_name}):
+                    self._by_name.setdefault((item.kind, name), []).append((build, item))
 
     def find_object(self, reference: Node, namespace: str | None, build: Build) -> KubernetesObject | None:
-        """Return the object that a reference names, preferably from the same build; None if there are none or several."""
-        kind, name = reference.get("kind").text, reference.get("name").text
+        """Return the nearest object that a reference names, or None if it is missing or ambiguous."""
+        candidates = self._by_name.get((reference.get("kind").text, reference.get("name").text), [])
         namespace = reference.get("namespace").text or namespace
-        siblings = [other for other in self.builds if other.kustomization and _is_same_cluster(other, build)]
-        for builds in ([build], siblings, self.builds):
-            named = [item for other in builds for item in other.objects if item.kind == kind and item.has_name(name)]
+        for named in (
+            [item for other, item in candidates if other is build],
+            [item for other, item in candidates if _is_same_cluster(other, build)],
+            [item for _, item in candidates],
+        ):
             exact = [item for item in named if item.namespace == namespace]
             if matches := exact or [item for item in named if None in (item.namespace, namespace)]:
                 return matches[0] if all(_is_equivalent(item, matches[0]) for item in matches) else None
@@ -92,7 +98,7 @@ class FluxObjects:
             return get_first_set(plain, entry).segments
         try:
             text = base64.b64decode("".join((entry.text or "").split()), validate=True).decode()
-        except (binascii.Error, ValueError):
+        except ValueError:
             return None
         return [Segment(text, entry.span._replace(text=""))]
 
@@ -104,8 +110,9 @@ def get_generator_file(source: KubernetesObject, key: str) -> str | None:
 
 def _is_same_cluster(left: Build, right: Build) -> bool:
     """Return whether the Kustomizations of two builds are declared in the same directory."""
-    names = [build.kustomization and build.kustomization.node.document.name for build in (left, right)]
-    return None not in names and len({str(name).rpartition("/")[0] for name in names}) == 1
+    if left.kustomization is None or right.kustomization is None:
+        return False
+    return get_directory(left.kustomization.span.source) == get_directory(right.kustomization.span.source)
 
 
 def _is_equivalent(left: KubernetesObject, right: KubernetesObject) -> bool:

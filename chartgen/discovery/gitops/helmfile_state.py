@@ -7,12 +7,12 @@ from itertools import pairwise
 from typing import Any
 
 from chartgen.discovery.documents import Document
-from chartgen.discovery.patches import merge_nodes
-from chartgen.discovery.releases import match_files
+from chartgen.discovery.gitops.patches import merge_nodes
+from chartgen.discovery.gitops.releases import match_files
+from chartgen.discovery.gitops.substitution import replace_matches
+from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import Segment, TextFile
-from chartgen.discovery.substitution import replace_matches
-from chartgen.discovery.templates import expand_template
 from chartgen.discovery.yaml_nodes import Node, read_segments
 
 # expanded later, for each release
@@ -66,6 +66,7 @@ class State:
 
     def load(self, name: str, parents: tuple[str, ...] = ()) -> None:
         """Add a file's parts. Each part is a template that sees the values of the parts before it."""
+        self._merge_values()
         file = TextFile(name, self.repository.read_text(name) or "")
         starts = [match.start() for match in re.finditer(r"(?m)^---[ \t]*$", file.text)]
         for start, end in pairwise([0, *starts, len(file.text)]):
@@ -79,7 +80,6 @@ class State:
                 self._merge_values()
                 # before 1.0, a second pass let a part use its own values
                 self.parts[-1] = self._render(name, segments)
-        self._merge_values()
 
     def _render(self, name: str, segments: list[Segment]) -> Node:
         return Node(Document(name, hide_secret_references(expand_template(segments, self.build_context()))))

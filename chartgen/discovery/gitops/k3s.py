@@ -3,13 +3,13 @@
 from collections.abc import Iterator, Sequence
 
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
-from chartgen.discovery.kubernetes_objects import KubernetesObject, ManifestReader
+from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
+from chartgen.discovery.gitops.overlays import OverlayBuilder
+from chartgen.discovery.gitops.releases import Release, collect_deployments, format_label, identify_versioned_chart
+from chartgen.discovery.gitops.substitution import Variables
 from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer
-from chartgen.discovery.overlays import OverlayBuilder
-from chartgen.discovery.releases import Release, collect_deployments, identify_versioned_chart
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.substitution import Variables
 from chartgen.discovery.yaml_nodes import Node, build_node_layers
 
 
@@ -30,7 +30,13 @@ def _read_release(item: KubernetesObject, objects: Sequence[KubernetesObject]) -
     ]
     namespace = spec.get("targetNamespace").text if spec.get("targetNamespace").is_set else item.namespace
     return Release(
-        Deployment("k3s", f"HelmChart/{item.name}", item.node.get("kind").span, release=item.name, namespace=namespace),
+        Deployment(
+            "k3s",
+            format_label("HelmChart", item.name),
+            item.span,
+            release=item.name,
+            namespace=namespace,
+        ),
         identify_versioned_chart(spec.get("chart").text, spec.get("repo").text, spec.get("version")),
         lambda: _read_layers(spec, overrides),
     )

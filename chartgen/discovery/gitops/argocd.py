@@ -3,23 +3,24 @@
 import re
 from collections.abc import Iterator
 
-from chartgen.discovery.application_sets import expand_application_set
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
-from chartgen.discovery.kubernetes_objects import KubernetesObject, ManifestReader
-from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, read_file_layer
-from chartgen.discovery.overlays import OverlayBuilder
-from chartgen.discovery.releases import (
+from chartgen.discovery.gitops.application_sets import expand_application_set
+from chartgen.discovery.gitops.kubernetes_objects import KubernetesObject, ManifestReader
+from chartgen.discovery.gitops.overlays import OverlayBuilder
+from chartgen.discovery.gitops.releases import (
     Chart,
     Release,
     collect_deployments,
     find_from_root,
+    format_label,
     identify_git_chart,
     identify_versioned_chart,
     match_files,
 )
+from chartgen.discovery.gitops.substitution import Variables
+from chartgen.discovery.layers import build_unknown_layer, parse_assignment_layer, read_file_layer
 from chartgen.discovery.repository import Repository
 from chartgen.discovery.segments import Segment
-from chartgen.discovery.substitution import Variables
 from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set
 
 
@@ -43,8 +44,8 @@ def _read_releases(repository: Repository, item: KubernetesObject) -> Iterator[R
             release = source.get("helm", "releaseName")
             deployment = Deployment(
                 "argocd",
-                f"Application/{name}" if name else f"{item.kind}/{item.name or '(unnamed)'}",
-                item.node.get("kind").span,
+                format_label("Application", name) if name else format_label(item.kind, item.name),
+                item.span,
                 release=release.text if release.value or release.unknown else name,
                 namespace=get_first_set(source.get("helm", "namespace"), spec.get("destination", "namespace")).text,
                 files=frozenset(node.document.name for node in source.walk()),

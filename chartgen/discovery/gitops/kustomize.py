@@ -4,10 +4,16 @@ from collections.abc import Iterator
 from pathlib import PurePosixPath
 
 from chartgen.discovery.deployment import Deployment, Discovery, Layer
-from chartgen.discovery.kubernetes_objects import ManifestReader
+from chartgen.discovery.gitops.kubernetes_objects import ManifestReader
+from chartgen.discovery.gitops.overlays import find_kustomizations
+from chartgen.discovery.gitops.releases import (
+    Chart,
+    Release,
+    collect_deployments,
+    format_label,
+    identify_versioned_chart,
+)
 from chartgen.discovery.layers import build_unknown_layer, read_file_layer
-from chartgen.discovery.overlays import find_kustomizations
-from chartgen.discovery.releases import Chart, Release, collect_deployments, identify_versioned_chart
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.yaml_nodes import Node, build_node_layers, get_first_set, read_node
 from chartgen.findings import Finding
@@ -50,7 +56,7 @@ def _read_release(repository: Repository, entry: Node, kustomization: Node) -> R
     directory = get_directory(kustomization.document.name)
     release = entry.get("releaseName").text or (None if entry.get("nameTemplate").is_set else "release-name")
     namespace = get_first_set(_get_field(entry, "namespace"), kustomization.get("namespace")).text
-    name = f"helmCharts/{_get_field(entry, 'name').text}"
+    name = format_label("helmCharts", _get_field(entry, "name").text)
     files = (_get_field(entry, "valuesFile"), *entry.get("additionalValuesFiles").items)
     return Release(
         Deployment("kustomize", name, entry.span, release=release, namespace=namespace),

@@ -72,6 +72,11 @@ def _is_other_chart(repository: Repository, chart: Chart) -> bool:
     return chart is not None and chart.kind == "other"
 
 
+def format_label(kind: str, name: str | None) -> str:
+    """Return a name for `Deployment.name`, such as `HelmRelease/consul`."""
+    return f"{kind}/{name}" if name else kind
+
+
 def identify_versioned_chart(name: str | None, url: str | None, version: Node) -> ChartIdentity | None:
     """Identify a chart in a Helm or OCI repository, at the version or range that a field states."""
     if not name:

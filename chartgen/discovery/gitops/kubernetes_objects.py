@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from chartgen.discovery.documents import Document
+from chartgen.discovery.gitops.template_functions import UNKNOWN
+from chartgen.discovery.gitops.templates import expand_template
 from chartgen.discovery.repository import Repository, get_directory
 from chartgen.discovery.segments import TextFile
-from chartgen.discovery.template_functions import UNKNOWN
-from chartgen.discovery.templates import expand_template
 from chartgen.discovery.yaml_nodes import Node
-from chartgen.findings import Finding
+from chartgen.findings import Finding, Span
 
 YAML_SUFFIXES = (".yaml", ".yml")
 _TEMPLATE_SYNTAX = r"\{\{|\{%|[$%]\{|<%"
@@ -32,6 +32,11 @@ class KubernetesObject:
     def from_node(cls, node: Node) -> "KubernetesObject":
         name = node.get("metadata", "name").text
         return cls(node, node.get("kind").text or "", name, node.get("metadata", "namespace").text, name)
+
+    @property
+    def span(self) -> Span:
+        """Where the object is declared, even if a patch repeats its `kind`."""
+        return self.node.document.get_span(("kind",))
 
     def has_name(self, name: str | None) -> bool:
         return name is not None and name in (self.name, self.original_name)

@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
+from chartgen.discovery.gitops.substitution import replace_matches
+from chartgen.discovery.gitops.template_functions import UNKNOWN, call_function, get_field, is_unknown, unwrap
 from chartgen.discovery.segments import AssembledText, Segment
-from chartgen.discovery.substitution import replace_matches
-from chartgen.discovery.template_functions import UNKNOWN, call_function, get_field, is_unknown, unwrap
 from chartgen.discovery.yaml_nodes import Node
 from chartgen.findings import Span
 from chartgen.gotemplate import nodes as go

@@ -1,5 +1,0 @@
-apiVersion: helm.cattle.io/v1
-kind: HelmChart
-spec:
-  valuesContent: |-
-    server: {replicas: 3}
