@@ -38,13 +38,19 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
         LoadedValues(tuple(sources), read_findings, unknown_paths), _add_target(options, deployment)
     )
     findings = [
-        # a finding about defaults has no line of its own
-        finding if finding.spans else replace(finding, spans=(deployment.span,))
-        for finding in unknown_values.select_certain_findings(checked, unknown_paths)
+        _add_location(finding, deployment) for finding in unknown_values.select_certain_findings(checked, unknown_paths)
     ]
     if options.chart_version is None and deployment.chart_version is None:
         findings = [*_qualify_unpinned(findings, is_unknown=deployment.chart_version_span is not None)]
     return DeploymentResult(deployment, _redact_secrets(findings, layers), unknown)
+
+
+def _add_location(finding: Finding, deployment: Deployment) -> Finding:
+    """Locate a finding that has no line of its own, such as one about a default, at the deployment."""
+    if finding.spans:
+        return finding
+    is_note = finding.severity == "note"
+    return replace(finding, shown_at=deployment.span) if is_note else replace(finding, spans=(deployment.span,))
 
 
 def _add_target(options: Options, deployment: Deployment) -> Options:
