@@ -9,7 +9,7 @@ patternProperties:
     description: An extension key for YAML anchors. chartgen ignores it.
 properties:
   charts:
-    description: The charts in this repository. `chartgen build` and `chartgen check` use them when given no values.
+    description: The charts in this repository. `chartgen build` and `chartgen check` use this list by default.
     type: [array, "null"]
     items:
       description: >-
@@ -78,7 +78,7 @@ properties:
           pattern: ^v?[0-9]+\.[0-9]+([.+-].*)?$
           patternErrorMessage: 'Expected a Kubernetes version such as "1.33" or "v1.33.4"'
         strict: &strict
-          description: Whether unknown keys and wrong types, which the official chart accepts, are errors or warnings.
+          description: Whether unknown keys and wrong types are errors. If false, they are warnings.
           type: boolean
           default: true
         validate: &validate
@@ -190,7 +190,7 @@ properties:
           minLength: 1
   defaults:
     description: >-
-      Defaults for every chart. `values` and `set` are not replaced: each chart's own are merged over them.
+      Defaults for every chart. A chart's `values` and `set` are merged over these defaults instead of replacing them.
     type: [object, "null"]
     additionalProperties: false
     properties:

@@ -108,14 +108,14 @@ def collect_replacements(options: Mapping[str, Any]) -> dict[str, str]:
     """Map each deprecated option to its replacement, or to "" if it has none."""
     replacements: dict[str, str] = {}
 
-    def walk(keys: Mapping[str, Any], path: str) -> None:
+    def visit_section(keys: Mapping[str, Any], path: str) -> None:
         for key, line in keys.items():
             if isinstance(line, dict):
-                walk(line, f"{path}{key}.")
+                visit_section(line, f"{path}{key}.")
             else:
                 replacement = OptionRow.parse(line).replacement
                 if replacement is not None:
                     replacements[path + key] = replacement
 
-    walk(options, "")
+    visit_section(options, "")
     return replacements

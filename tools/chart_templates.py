@@ -1,4 +1,4 @@
-"""Find out from the templates of an official chart which keys they read, and which of those must be strings."""
+"""Find the keys that an official chart's templates read, and the keys that must be strings."""
 
 import re
 from collections.abc import Iterable
@@ -16,7 +16,7 @@ _TYPE_TEST = re.compile(rf"\b(?:typeOf|kindOf|(?:typeIs|kindIs) \"\w+\"|toYaml) 
 
 
 def normalize_templates(templates: Iterable[str]) -> str:
-    """Join templates without comments, and without the lines that read a key only to reject it."""
+    """Join templates into one string, dropping comments and lines that call `fail`."""
     lines = []
     for template in templates:
         text = _COMMENT.sub("", template)

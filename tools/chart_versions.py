@@ -38,7 +38,7 @@ _CHART_FILES = ("Chart.yaml", "values.yaml", "templates")
 
 
 class ChartFacts(NamedTuple):
-    """What the table records about a chart version. The maps have dotted keys."""
+    """The Consul version, defaults and keys of one official chart version. The maps have dotted keys."""
 
     version: str
     consul: str
@@ -61,7 +61,7 @@ def main(sources: Sequence[Path]) -> None:
 
 
 def generate_files() -> dict[str, str]:
-    """Return the table with the versions that come from chartgen's schema updated."""
+    """Return the content of `schema/chart_versions.json`, with the schema-derived versions refreshed."""
     return {TABLE: format_table(parse_table((bundled_paths.ROOT / TABLE).read_text(encoding="utf-8")))}
 
 
@@ -89,7 +89,7 @@ def _read_tags(clone: Path) -> Iterator[tuple[str, dict[str, str]]]:
 
 
 def _read_directory(directory: Path) -> Iterator[tuple[str, dict[str, str]]]:
-    """Yield no version, and the files, for each archive and chart directory."""
+    """Yield ("", files) for each chart archive and chart directory. Only Git tags supply a version."""
     for entry in sorted(directory.iterdir()):
         if entry.suffix == ".tgz":
             yield "", _read_archive(entry.read_bytes())
@@ -109,7 +109,7 @@ def _read_archive(content: bytes) -> dict[str, str]:
 
 
 def _inspect_chart(version: str, metadata: Mapping[str, Any], files: Mapping[str, str]) -> ChartFacts:
-    defaults = _flatten(yaml.load(files["values.yaml"], yaml.CSafeLoader))
+    defaults = _flatten_defaults(yaml.load(files["values.yaml"], yaml.CSafeLoader))
     # the first charts have no appVersion
     consul = metadata.get("appVersion") or defaults["global.image"].rpartition(":")[2]
     templates = chart_templates.normalize_templates(
@@ -120,7 +120,7 @@ def _inspect_chart(version: str, metadata: Mapping[str, Any], files: Mapping[str
     return ChartFacts(version, consul, defaults, undocumented, strings)
 
 
-def _flatten(defaults: Mapping[str, Any]) -> dict[str, Any]:
+def _flatten_defaults(defaults: Mapping[str, Any]) -> dict[str, Any]:
     return {
         ".".join(map(str, path)): {} if isinstance(default, Mapping) else default
         for path, default in tree.walk(defaults, into_lists=False)
@@ -129,27 +129,27 @@ def _flatten(defaults: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _derive_from_schema(recorded: Mapping[str, ChartFacts]) -> Iterator[ChartFacts]:
-    """Yield a stand-in for each chart version that chartgen compiles, unless it is recorded.
+    """Yield facts derived from chartgen's schema for each supported chart version that is not recorded.
 
-    The facts about its templates are those of the previous version. It also keeps the keys of the previous patch.
+    Facts about templates are copied from the previous version. A patch version also keeps the previous patch's keys.
     """
     for release in consul_versions.load_supported_versions().values():
         if release.control_plane in recorded:
             continue
         with consul_versions.use_consul_version(release.name):
-            defaults = _flatten(schema.load_defaults())
+            defaults = _flatten_defaults(schema.load_defaults())
         official = {name: value for name, value in defaults.items() if not is_chartgen_only(tuple(name.split(".")))}
-        stand_in = ChartFacts(release.control_plane, release.version, official, {}, {})
-        if earlier := [v for v in recorded if parse_version_number(v) < parse_version_number(stand_in.version)]:
+        derived = ChartFacts(release.control_plane, release.version, official, {}, {})
+        if earlier := [v for v in recorded if parse_version_number(v) < parse_version_number(derived.version)]:
             previous = recorded[max(earlier, key=parse_version_number)]
-            stand_in = stand_in._replace(undocumented=previous.undocumented, strings=previous.strings)
-            if parse_version_number(previous.version)[:2] == parse_version_number(stand_in.version)[:2]:
-                stand_in = stand_in._replace(defaults=previous.defaults | official)
-        yield stand_in
+            derived = derived._replace(undocumented=previous.undocumented, strings=previous.strings)
+            if parse_version_number(previous.version)[:2] == parse_version_number(derived.version)[:2]:
+                derived = derived._replace(defaults=previous.defaults | official)
+        yield derived
 
 
 def parse_table(text: str) -> list[ChartFacts]:
-    """Return the official charts in a table, without the stand-ins."""
+    """Parse the table and return its recorded charts, omitting the versions derived from the schema."""
     table = json.loads(text)
     versions = [*table["consul"]]
     charts = [ChartFacts(version, consul, {}, {}, {}) for version, consul in table["consul"].items()]
@@ -162,23 +162,25 @@ def parse_table(text: str) -> list[ChartFacts]:
 
 
 def format_table(official: Iterable[ChartFacts]) -> str:
-    """Return the table as JSON with one line per key. Of two charts with the same version, the later one counts."""
+    """Format the table as JSON with one line per key. If two charts have the same version, the later chart wins."""
     by_version = {chart.version: chart for chart in official}
-    stand_ins = [*_derive_from_schema(by_version)]
-    charts = sorted([*by_version.values(), *stand_ins], key=lambda chart: parse_version_number(chart.version))
+    derived_charts = [*_derive_from_schema(by_version)]
+    charts = sorted([*by_version.values(), *derived_charts], key=lambda chart: parse_version_number(chart.version))
     parts = [
         f' "consul": {json.dumps({chart.version: chart.consul for chart in charts})}',
-        f' "from_schema": {json.dumps([chart.version for chart in stand_ins])}',
+        f' "from_schema": {json.dumps([chart.version for chart in derived_charts])}',
     ]
     for field in _KEY_TABLES:
         by_chart = {chart.version: getattr(chart, field) for chart in charts}
         names = sorted({name for values in by_chart.values() for name in values})
-        lines = ",\n".join(f"  {json.dumps(name)}: {json.dumps([*_find_rows(name, by_chart)])}" for name in names)
+        lines = ",\n".join(
+            f"  {json.dumps(name)}: {json.dumps([*_iter_version_ranges(name, by_chart)])}" for name in names
+        )
         parts.append(f' "{field}": {{\n{lines}\n }}')
     return "{\n" + ",\n".join(parts) + "\n}\n"
 
 
-def _find_rows(name: str, by_chart: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, str, Any]]:
+def _iter_version_ranges(name: str, by_chart: Mapping[str, Mapping[str, Any]]) -> Iterator[tuple[str, str, Any]]:
     """Yield one row for each run of consecutive versions in which a key has the same value."""
     # repr() distinguishes true from 1, and an absent key from null
     for _, group in groupby(by_chart, lambda version: name in by_chart[version] and repr(by_chart[version][name])):

@@ -17,7 +17,7 @@ Schema = dict[str, Any]
 
 
 class NotationError(ValueError):
-    """An error in a compact CRD file. The message gives the problem and, where known, the file and line."""
+    """Raised when a compact CRD file is invalid. The message includes the file and line if they are known."""
 
 
 _SCALARS: dict[str, Schema] = {
@@ -67,7 +67,7 @@ class _Line:
 
 
 class _Scope:
-    """The named types and defaults that a line may refer to. Types are expanded where they are used."""
+    """The named types and defaults that the lines of a field list can refer to."""
 
     def __init__(self, types: tuple[_Line, ...], defaults: Mapping[str, Any]) -> None:
         self.lines = {line.text.split()[0]: line for line in types}
@@ -111,7 +111,10 @@ class _TypeParser:
             self.offset += 1
 
     def consume_end(self, closing: str) -> bool:
-        """Return whether the type ends here: at `closing`, which is consumed, or else at a description or line end."""
+        """Return whether the type ends at the current offset, and consume `closing` if it is there.
+
+        Without `closing`, a type ends at a description or at the end of the line.
+        """
         self.skip_spaces()
         if self.offset >= len(self.text) and not closing:
             return True
@@ -278,7 +281,7 @@ def _parse_field(line: _Line, scope: _Scope) -> tuple[str, bool, Schema]:
 
 
 def _find_innermost_schema(schema: Schema) -> Schema:
-    """Unwrap `[object]` and `{object}` to the inner object, which the nested fields belong to."""
+    """Return the innermost item schema of nested arrays and maps, such as the object in `[{object}]`."""
     while inner := schema.get("items") or schema.get("additionalProperties"):
         schema = inner
     return schema

@@ -11,7 +11,7 @@ from chartgen.schema import bundled_paths
 
 
 def insert_missing_rows(page: str, rows: Mapping[str, str]) -> str:
-    """Insert the rows that a page lacks below the last one it has. `rows` is keyed by the name in each row."""
+    """Append the missing `rows` to a page's table. `rows` maps the name in each row to its Markdown."""
     lines = page.splitlines(keepends=True)
     positions = {name: position for position, line in enumerate(lines) for name in rows if f"| `{name}` |" in line}
     insert_at = max(positions.values()) + 1
@@ -37,7 +37,7 @@ def _format_runbook_row(name: str) -> str:
 
 
 def generate_files() -> dict[str, str]:
-    """Return the content of each page that has such a table, by its path relative to the project root."""
+    """Return the updated pages on components, report formats and runbooks, by path relative to the project root."""
     rows = {
         "docs/reference/components.md": {
             item.name: _format_component_row(item) for item in components.load_components()

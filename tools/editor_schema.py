@@ -38,8 +38,8 @@ def adapt_for_editors(
 ) -> Node:
     """Return the root schema, adapted for editors.
 
-    `kind` describes the type that a node accepts. `removal_messages` maps the dotted path of each removed value to a message.
-    `words` maps commonly mistaken keys to the correct keys.
+    `kind` describes the type that a node accepts. `removal_messages` maps the dotted path of each removed value to a
+    message. `words` maps commonly mistaken keys to the correct keys.
     """
     definitions: Mapping[str, Node] = root["$defs"]
 
@@ -72,7 +72,7 @@ def adapt_for_editors(
 
 
 def _add_gateway_examples(root: Node) -> Node:
-    """Add the integer defaults under a section's `defaults` as examples for the entries of its `gateways`."""
+    """Copy each integer default in a gateway section's `defaults` to the items of `gateways`, as an example."""
     sections = dict(root["properties"])
     for name, section in sections.items():
         match section.get("properties"):
@@ -95,7 +95,7 @@ def _add_gateway_examples(root: Node) -> Node:
 def _explain_unknown_keys(
     node: Node, name: str, removal_messages: Mapping[str, str], corrections: Mapping[str, str]
 ) -> Node:
-    """Add messages for a section's unknown keys: why a key was removed, or which key is the correct one.
+    """Add error messages for removed and commonly mistaken keys to a section's schema.
 
     For an unknown key, the language server offers every key of the section as a quick fix. In a large section, a
     pattern rejects unknown keys instead, so that the server offers none.
@@ -276,7 +276,10 @@ def _convert_examples_to_snippets(node: Node) -> None:
 
 
 def _reduce_to_item_snippet(snippet: Node) -> Node:
-    """Reduce a snippet for a list of maps to its item with the most keys. The server adds the dash."""
+    """Reduce a snippet for a list of maps to the item with the most keys.
+
+    The language server adds the dash.
+    """
     body = snippet["body"]
     if not isinstance(body, list) or not all(isinstance(item, dict) for item in body):
         return snippet
@@ -284,14 +287,17 @@ def _reduce_to_item_snippet(snippet: Node) -> Node:
 
 
 def _choose_first_type(node: Node) -> str:
-    """Return the type to list first. Completion quotes strings if it is `string`, and inserts no `[]` if `null`."""
+    """Return the JSON type to list first in a node's `type`, which controls completion.
+
+    With `string` first, completion quotes strings. With `null` first, it does not insert `[]`.
+    """
     if "default" not in node:
         return "string"
     return "null" if node["default"] == [] and "null" in node["type"] else _JSON_TYPES[type(node["default"])]
 
 
 def _hide_from_completion(node: Node, keywords: Sequence[str]) -> Node:
-    """Move keywords into an `allOf`, where they still validate but the server ignores them for completion."""
+    """Move keywords into an `allOf`, which the language server uses for validation but not for completion."""
     inner = {keyword: node.pop(keyword) for keyword in keywords if keyword in node}
     if "enum" in inner and "type" in node:
         inner["type"] = node["type"]

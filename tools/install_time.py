@@ -30,7 +30,7 @@ required at build time.
 
 
 def list_supported_paths() -> list[KeyPath]:
-    """Return the paths of all values that chartgen supports. A map with defaults is represented by its entries."""
+    """Return the path of every supported value. For a map with defaults, return the paths of its entries instead."""
     supported = [
         path
         for path in install_time.list_value_paths()
@@ -42,7 +42,10 @@ def list_supported_paths() -> list[KeyPath]:
 
 @cache
 def collect_reasons() -> Mapping[KeyPath, Mapping[str, BuildTimeReason | None]]:
-    """Map each value, and each values file that uses it, to why it cannot be set at install time (None if it can)."""
+    """Return why each value is needed at build time, by key path and then by values file.
+
+    The reason is None if the value can be set at install time with that file.
+    """
     by_path: dict[KeyPath, dict[str, BuildTimeReason | None]] = {path: {} for path in list_supported_paths()}
     for file in sorted(
         file for directory in _VALUES_DIRECTORIES for file in (bundled_paths.ROOT / directory).glob("*.yaml")
@@ -50,15 +53,15 @@ def collect_reasons() -> Mapping[KeyPath, Mapping[str, BuildTimeReason | None]]:
         checked = pipeline.check(pipeline.load_values(file), Options())
         if has_errors(checked.findings):
             continue
-        limits = Constraints()
+        constraints = Constraints()
         # values under `pods` cannot be merged with install-time values
         effective = {key: value for key, value in checked.merged.effective.items() if key != "pods"}
-        rendered = install_values.render_with_expressions(effective, list_supported_paths(), limits)
+        rendered = install_values.render_with_expressions(effective, list_supported_paths(), constraints)
         text = json.dumps([document.head for document in rendered.documents], ensure_ascii=False)
         used = " ".join(expression.text for expression in decode_placeholders(text))
         for path in by_path:
-            if path in limits.reasons:
-                by_path[path][str(file)] = limits.reasons[path]
+            if path in constraints.reasons:
+                by_path[path][str(file)] = constraints.reasons[path]
             elif install_values.format_go_operand(path) in used:
                 by_path[path][str(file)] = None
     return by_path

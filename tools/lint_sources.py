@@ -47,7 +47,7 @@ def lint_references(sources: Mapping[str, Any]) -> Iterator[str]:
 
 
 def lint_values(root: dict[str, Any], sources: Mapping[str, Any]) -> Iterator[str]:
-    """Report values without a type or a distinct, meaningful description, and sections without a description."""
+    """Report values that lack a type or a useful description, and sections that lack a description."""
     name_by_description: dict[str, str] = {}
     for leaf in schema_build.iter_leaves(root):
         name = ".".join(leaf.path)

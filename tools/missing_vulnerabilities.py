@@ -55,7 +55,7 @@ class VulnerabilityRow(NamedTuple):
 
 
 def find_missing_rows(directory: Path, table: Mapping[str, Any]) -> Iterator[VulnerabilityRow]:
-    """Yield the vulnerabilities in a directory of CVE records that the table does not mention, newest first."""
+    """Yield a row for each CVE record in `directory` that is missing from the table, newest first."""
     known = {*table["vulnerabilities"], *table["omitted"]}
     files = {file.stem: file for file in directory.rglob("CVE-*.json") if file.stem not in known}
     for cve in sorted(files, key=_extract_numbers, reverse=True):
@@ -105,7 +105,7 @@ def parse_record(record: Mapping[str, Any]) -> Iterator[VulnerabilityRow]:
 
 
 def _classify_product(product: Mapping[str, Any]) -> str:
-    """Return the kind of image that contains a product, `is_envoy` for Envoy itself, or "" for unrelated products."""
+    """Return the kind of image that contains a product, "envoy" for Envoy itself, or "" for unrelated products."""
     vendor, name = (str(product.get(key, "")).lower() for key in ("vendor", "product"))
     if vendor == "envoyproxy" and name == "envoy":
         return "envoy"
@@ -142,7 +142,7 @@ def _extract_numbers(text: str) -> tuple[int, ...]:
 
 
 def main(arguments: list[str]) -> int:
-    """Print the missing rows. Return 1 if there are any, and 2 unless given a directory with CVE records."""
+    """Print the missing rows. Return 1 if there are any, or 2 if the argument is not a directory of CVE records."""
     directory = Path(arguments[0]) if len(arguments) == 1 else None
     if directory is None or next(directory.rglob("CVE-*.json"), None) is None:
         print(

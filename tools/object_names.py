@@ -1,4 +1,4 @@
-"""Generate `schema/object_names.json`: the names of component objects that a gateway's objects could collide with."""
+"""Generate `schema/object_names.json`, which lists the object names that a gateway's name could collide with."""
 
 import json
 import re

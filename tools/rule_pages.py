@@ -50,7 +50,7 @@ def render_rule_page(code: str) -> str:
 
 
 def _load_expected_report(case: Path) -> str:
-    """Return a test case's expected report. Compute it for a new rule, for which `make cases` has not written one."""
+    """Return a test case's `report.txt`, or compute the report if `make cases` has not written it yet."""
     report = case / "report.txt"
     if report.is_file():
         return report.read_text(encoding="utf-8")
@@ -59,7 +59,7 @@ def _load_expected_report(case: Path) -> str:
 
 
 def _report_single_rule(code: str, file: Path) -> str:
-    """Return one rule's report for values that a normal check reports as a schema error instead."""
+    """Run one rule on a values file and return its report, even if the schema rejects the values."""
     values = source.read_text(file.read_bytes(), file.name)
     checked = pipeline.check(LoadedValues((values,)), Options(strict=False))
     findings = rules.run_rule(code, checked.view, checked.facts, [values])

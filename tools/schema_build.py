@@ -71,7 +71,7 @@ def load_sources(directory: Path) -> dict[str, Node]:
 
 
 def select_for_version(documents: Mapping[str, Node], release: str) -> dict[str, Node]:
-    """Return the sources as they apply to one Consul version.
+    """Return the schema sources for one Consul version.
 
     Values that the version lacks are dropped, and its image versions replace `{version}`, `{control_plane}` and
     `{dataplane}`. A value with `since: "2.1"` exists from that version on, and one with `until: "2.0"` up to and
@@ -107,7 +107,7 @@ def select_for_version(documents: Mapping[str, Node], release: str) -> dict[str,
 
 
 def build_values_schema(documents: Mapping[str, Node], release: str) -> Node:
-    """Build the JSON Schema (draft-07) of the values for a Consul version from the result of `load_sources`.
+    """Build the JSON Schema (draft-07) of the values for a Consul version. `documents` come from `load_sources`.
 
     Raise `KeyError` if a section or a definition is missing.
     """
@@ -129,7 +129,7 @@ def build_values_schema(documents: Mapping[str, Node], release: str) -> Node:
             },
             "additionalProperties": False,
             "$defs": {
-                name: _strip_copied_annotations(_build_node(_fill_subject(definitions[name]), definitions))
+                name: _strip_copied_annotations(_build_node(_substitute_subject(definitions[name]), definitions))
                 for name in definitions
             },
         }
@@ -194,7 +194,7 @@ def _resolve_reference(node: Node, definitions: Mapping[str, Node]) -> Node:
     If the node overrides defaults or descriptions of the definition's properties, the definition is copied. Otherwise
     the reference moves into an `allOf`. The definition's annotations are copied, so that editors show them.
     """
-    definition = _fill_subject(definitions[node["$ref"].removeprefix(_REF)], node.get(_SUBJECT))
+    definition = _substitute_subject(definitions[node["$ref"].removeprefix(_REF)], node.get(_SUBJECT))
     annotations = {keyword: definition[keyword] for keyword in _COPIED_KEYWORDS if keyword in definition}
     siblings = annotations | {keyword: value for keyword, value in node.items() if keyword not in ("$ref", _SUBJECT)}
     if not siblings:
@@ -204,7 +204,7 @@ def _resolve_reference(node: Node, definitions: Mapping[str, Node]) -> Node:
     return {"allOf": [{"$ref": node["$ref"]}], **siblings}
 
 
-def _fill_subject(definition: Node, subject: str | None = None) -> Node:
+def _substitute_subject(definition: Node, subject: str | None = None) -> Node:
     """Replace `{subject}` in a definition's strings. `subject` defaults to the definition's own `x-subject`."""
     subject = subject or definition.get(_SUBJECT)
     if subject is None:
@@ -222,7 +222,7 @@ def _fill_subject(definition: Node, subject: str | None = None) -> Node:
 
 
 def _strip_copied_annotations(definition: Node) -> Node:
-    """Return a definition without its title and the annotations that are copied to its references."""
+    """Return a definition without its title, description, examples and snippets."""
     dropped = {"title", "markdownDescription", *_COPIED_KEYWORDS}
     return {keyword: value for keyword, value in definition.items() if keyword not in dropped}
 
@@ -309,7 +309,7 @@ def strip_annotations(root: Node) -> Node:
 
 
 def find_unsupported_keywords(shape: Any) -> set[str]:
-    """Return the keywords in a schema that `fit` does not support."""
+    """Return the keywords in a schema that `fast_validator` does not support."""
     if isinstance(shape, bool):
         return set()
     unsupported = set(shape) - fast_validator.KEYWORD_VALIDATORS.keys()
@@ -323,7 +323,7 @@ def find_unsupported_keywords(shape: Any) -> set[str]:
     return unsupported
 
 
-def _format_shapes(root: Node) -> str:
+def _format_validation_schema(root: Node) -> str:
     stripped = strip_annotations(root)
     if unsupported := find_unsupported_keywords(stripped):
         sys.exit(
@@ -369,7 +369,7 @@ def extract_sections(root: Node) -> Node:
 
 
 def find_embedded_formats(root: Node) -> dict[str, str]:
-    """Return the format (`yaml` or `json`) of each map or list that may also be written as a string, by dotted path.
+    """Map each value that accepts both a string and a map or list to the string's format, `yaml` or `json`.
 
     `[]` in a path stands for every item of a list.
     """
@@ -386,7 +386,7 @@ def find_templated_paths(root: Node) -> list[str]:
 
 
 def find_unsupported_paths(root: Node) -> list[str]:
-    """Return the dotted paths of the values that are only accepted at their default."""
+    """Return the dotted paths of the values that chartgen accepts only at their default."""
     return [path for path, node in _iter_resolved_nodes(root) if node.get("not_built")]
 
 
@@ -421,7 +421,7 @@ def render_values_file(root: Node) -> str:
         "# Keep only the values that you change; omitted values use the defaults shown here.",
     ]
 
-    def comment(text: str, indent: str) -> None:
+    def append_comment(text: str, indent: str) -> None:
         prefix = f"{indent}# "
         lines.extend(textwrap.wrap(text, _WIDTH, initial_indent=prefix, subsequent_indent=prefix,
                                    break_long_words=False, break_on_hyphens=False))  # fmt: skip
@@ -435,7 +435,7 @@ def render_values_file(root: Node) -> str:
             text = child.get("description", "")
             if child.get("x-templated"):
                 text += f" {TEMPLATED_NOTE}"
-            comment(text, indent)
+            append_comment(text, indent)
             if "default" in child:
                 lines.extend(_format_entry(key, child["default"], indent))
             else:
@@ -561,7 +561,7 @@ def generate_files() -> dict[str, str]:
         "schema/renamed_options.json": _format_json(agent_options.collect_replacements(documents["_agent"])),
         "schema/vulnerabilities.json": _format_json(documents["_vulnerabilities"]["vulnerabilities"]),
         "schema/chartgen.schema.json": _format_json(build_project_schema(documents)),
-        "schema/build_file.json": _format_shapes(build_project_schema(documents)),
+        "schema/build_file.json": _format_validation_schema(build_project_schema(documents)),
     }
     newest = max(documents["_consul_versions"], key=parse_version_number)
     for release in documents["_consul_versions"]:
@@ -571,7 +571,7 @@ def generate_files() -> dict[str, str]:
             f"schema/{prefix}values.schema.json": _format_json(
                 build_editor_schema(root, documents["_removed"], documents["_words"]["names"])
             ),
-            f"schema/{prefix}shapes.json": _format_shapes(root),
+            f"schema/{prefix}shapes.json": _format_validation_schema(root),
             f"schema/{prefix}defaults.json": _format_json(extract_defaults(root)),
             f"schema/{prefix}sections.json": _format_json(extract_sections(root)),
             f"schema/{prefix}texts.json": _format_json(find_embedded_formats(root)),

@@ -17,11 +17,11 @@ _COPIED_SUFFIXES = (".svg", ".css")
 
 
 class BrokenLinkError(Exception):
-    """A page links to something that is not a file in the repository."""
+    """Raised when a page links to a path that is not a file in the repository."""
 
 
 def collect_sources(root: Path) -> dict[Path, str]:
-    """Return the content of every file in `docs/` and every file that they link to, by its path in the site."""
+    """Return the content of the files in `docs/` and of all linked files, keyed by path in the site."""
     sources: dict[Path, str] = {}
     pending = [path for path in (root / "docs").rglob("*") if path.suffix in (".md", *_COPIED_SUFFIXES)]
     while pending:

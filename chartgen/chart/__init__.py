@@ -41,7 +41,7 @@ def _read_install_helpers() -> str:
 
 
 def _use_chart_schema(method: Callable[..., T]) -> Callable[..., T]:
-    """Decorate a chart method to use the schema of the chart's Consul version and to export its rejections."""
+    """Run a chart method with the schema of the chart's Consul version, inside `exporting_rejections`."""
 
     @wraps(method)
     def wrapper(chart: "Chart", *args: Any, **kwargs: Any) -> T:
@@ -94,9 +94,9 @@ class Chart(ChartFields):
 
     @property
     def _build_command(self) -> str:
-        """The command that rebuilds the unpacked chart. The images in its values already have their digests."""
+        """The command that rebuilds the unpacked chart."""
         name = f" --name {self.name}" if self.name != names.CHART_NAME else ""
-        # omit flags for files that are not in the chart, such as `--digests sha256:…`
+        # omit flags for files that are not in the chart, such as `--digests sha256:…`; the values have the digests
         flags = re.sub(r" --[a-z]+ sha256:[0-9a-f]+", "", "".join(f" {word}" for word in self.flags))
         if "--consul" not in self.flags and inspect_values(self.values).consul not in (None, self.consul):
             flags += f" --consul {self.consul}"
@@ -125,7 +125,7 @@ class Chart(ChartFields):
         ]
 
     def rows(self) -> list[tuple[str, str]]:
-        """Return the kind and name of each object, as in `listed`."""
+        """Return the kind and name of each object, for a Helm release named RELEASE."""
         return [(row["kind"], row["name"]) for row in self.listed()]
 
     @property
@@ -196,7 +196,7 @@ class Chart(ChartFields):
         upgrade: bool = False,
         every_hook: bool = False,
     ) -> list[tuple[str, str]]:
-        """Return the template name and YAML of each object in `manifests`."""
+        """Return the objects of `manifests` as (template name, YAML) pairs."""
         evaluate = self._make_evaluator(release, namespace, upgrade)
         entries = [
             (
@@ -209,9 +209,9 @@ class Chart(ChartFields):
         return [(file, text) for order, file, text in sorted(entries) if every_hook or order[0] != document.ELSE]
 
     def write(self, directory: str | os.PathLike[str]) -> Path:
-        """Write the chart directory, replacing an unedited compiled chart, and return it.
+        """Write the chart directory and return its path.
 
-        Raise FileExistsError if anything else is there.
+        An unedited compiled chart at that path is replaced. Raise FileExistsError if anything else is there.
         """
         # imported lazily, because `check` writes nothing
         from chartgen.chart import publish
@@ -233,7 +233,7 @@ class Chart(ChartFields):
 
     @property
     def content(self) -> ChartContent:
-        """The chart as `publish` writes it."""
+        """The chart's files, metadata and archive, ready to be written."""
         return ChartContent(
             self.name, self.version, self.files, self.chart_yaml, self.archive(), self.digest, self.inputs
         )

@@ -33,7 +33,7 @@ def make_directory(path: Path) -> None:
 
 
 def write_files(files: Mapping[str, str], directory: Path) -> None:
-    """Write files to a new directory, by their relative paths."""
+    """Write files into a new directory. `files` maps each relative path to its content."""
     for parent in {name.rpartition("/")[0] for name in files}:
         (directory / parent).mkdir(parents=True, exist_ok=True)
     for name, text in files.items():
@@ -44,9 +44,9 @@ def write_files(files: Mapping[str, str], directory: Path) -> None:
 
 @contextmanager
 def use_staging_directory(parent: Path) -> Iterator[Path]:
-    """Yield the path of a hidden directory in `parent` for the caller to create, and delete it on exit."""
+    """Yield an unused hidden path in `parent`, and delete the directory at that path on exit."""
     with block_signals():
-        _delete_stale(parent)
+        _delete_stale_staging_directories(parent)
     staging = parent / f"{_STAGING_PREFIX}{os.urandom(8).hex()}"
     try:
         yield staging
@@ -55,7 +55,7 @@ def use_staging_directory(parent: Path) -> Iterator[Path]:
             shutil.rmtree(staging, ignore_errors=True)
 
 
-def _delete_stale(parent: Path) -> None:
+def _delete_stale_staging_directories(parent: Path) -> None:
     with suppress(OSError):
         for directory in parent.glob(_STAGING_PREFIX + "[0-9a-f]" * 16):
             if time.time() - directory.stat().st_mtime > _STALE_SECONDS:

@@ -15,9 +15,9 @@ _FIELD = r"(?P<name>\S+) from (?P<old>.{0,40}?) to (?P<new>.{0,40}?)(?=, (?:spec
 
 
 def redact_entry(entry: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return an index entry whose change list names secret fields without their values.
+    """Remove secret values from the change list of an index entry, keeping the field names.
 
-    The digest is that of the archive, so it stays valid. Entries of charts that other tools built are left alone.
+    The entry's digest covers only the archive, so it stays valid. Entries from other tools are returned unchanged.
     """
     annotations = entry.get("annotations")
     if not isinstance(annotations, Mapping) or metadata.COMPILER not in annotations:

@@ -20,7 +20,7 @@ def format_checksums(files: Mapping[str, str]) -> str:
 
 
 def parse_checksums(files: Mapping[str, bytes]) -> dict[str, str] | None:
-    """Return the checksum that a chart records for each file, or None if it predates chartgen 0.3.0."""
+    """Return the recorded checksum of each file, or None if the chart predates chartgen 0.3.0."""
     if FILE not in files:
         return None
     rows = (line.partition("  ") for line in files[FILE].decode(errors="replace").splitlines())

@@ -56,9 +56,9 @@ def format_schema_file(values: Mapping[str, Any], install_values: InstallValues)
 def format_frozen_file(
     values: Mapping[str, Any], install_values: InstallValues, renamed_images: Mapping[str, str]
 ) -> str:
-    """Return the JSON that the guard compares an installation's values with: the accepted forms of each value.
+    """Return the content of `frozen.json`, which lists the accepted forms of each value.
 
-    The values file of the build has the original image names, so these are accepted as well as the new ones.
+    For a renamed image, the original name is accepted too, because the user's values file still contains it.
     """
     values = _restore_install_values(values, install_values)
     original_names = {new: old for old, new in renamed_images.items()}
@@ -67,7 +67,7 @@ def format_frozen_file(
         if renamed_images
         else values
     )
-    return _format_json(_list_accepted(values, original, schema.load_sections(), install_values, ()))
+    return _format_json(_build_accepted_values(values, original, schema.load_sections(), install_values, ()))
 
 
 def is_accepted_override(
@@ -76,7 +76,7 @@ def is_accepted_override(
     install_paths: Sequence[KeyPath],
     chart_schema: Mapping[str, Any],
 ) -> bool:
-    """Return whether effective values differ from the built ones only in valid install-time values."""
+    """Return whether `values` differ from the build-time values only in valid install-time values."""
     for path in install_paths:
         section = tree.get_value(chart_schema, [step for key in path[:-1] for step in ("properties", key)])
         limits = {"allOf": tree.get_value(section, ("properties", path[-1], "allOf")) or []}
@@ -95,22 +95,22 @@ def find_rejected_keys(
     install_paths: Sequence[KeyPath],
     renamed_images: Mapping[str, str],
 ) -> tuple[KeyPath, ...]:
-    """Return the keys of an installation's effective values that the chart's guard rejects."""
+    """Return the key paths in `values` that the chart's guard template rejects."""
     accepted = json.loads(format_frozen_file(built, dict.fromkeys(install_paths, ()), renamed_images))
     without_anchors = {key: value for key, value in values.items() if not key.startswith("x-")}
-    return tuple(_find_unaccepted(drop_nulls(without_anchors), accepted, ()))
+    return tuple(_iter_rejected_paths(drop_nulls(without_anchors), accepted, ()))
 
 
-def _find_unaccepted(value: Any, accepted: Any, path: KeyPath) -> Iterator[KeyPath]:
+def _iter_rejected_paths(value: Any, accepted: Any, path: KeyPath) -> Iterator[KeyPath]:
     if isinstance(accepted, dict) and isinstance(value, dict | None):
         for key in sorted({*accepted, *(value or ())}):
-            yield from _find_unaccepted((value or {}).get(key), accepted.get(key, [None]), (*path, key))
+            yield from _iter_rejected_paths((value or {}).get(key), accepted.get(key, [None]), (*path, key))
     elif accepted != _ANY and (isinstance(accepted, dict) or value not in accepted):
         yield path
 
 
 def _restore_install_values(values: Mapping[str, Any], install_values: InstallValues) -> Mapping[str, Any]:
-    """Add a null for each install-time value whose default the build removed, so that it can still be set."""
+    """Add a null for each install-time value that is missing from `values`, so that Helm can still set it."""
     for path in install_values:
         if not tree.has_path(values, path):
             values = tree.replace_value(values, path, None)
@@ -142,7 +142,7 @@ def _build_schema(value: Any, install_values: InstallValues, path: KeyPath) -> d
 
 
 def _is_required(path: KeyPath, install_values: InstallValues) -> bool:
-    """Return whether templates require a key: a section with install-time values, or a value that cannot be empty.
+    """Return whether a key is a section with install-time values, or an install-time value that cannot be empty.
 
     Users clear a value by setting it to null, which removes its key.
     """
@@ -150,7 +150,7 @@ def _is_required(path: KeyPath, install_values: InstallValues) -> bool:
     return is_section or any("not" in entry for entry in install_values.get(path, ())[1:])
 
 
-def _list_accepted(
+def _build_accepted_values(
     value: Any, original: Any, sections: Mapping[str, Any] | None, install_values: InstallValues, path: KeyPath
 ) -> Any:
     if path in install_values:
@@ -160,6 +160,6 @@ def _list_accepted(
     ):
         return [*map(drop_nulls, [value] if value == original else [value, original])]
     return {
-        key: _list_accepted(item, original[key], (sections or {}).get(key), install_values, (*path, key))
+        key: _build_accepted_values(item, original[key], (sections or {}).get(key), install_values, (*path, key))
         for key, item in sorted(value.items())
     }

@@ -5,14 +5,17 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from chartgen.findings import KeyPath
-from chartgen.kubernetes import images as in_objects
 from chartgen.kubernetes.image_name import ImageReference, parse_reference
+from chartgen.kubernetes.images import find_images
 from chartgen.render.document import Document
 from chartgen.values.placeholders import PLACEHOLDER_START
 
 
 class ImageUsage(NamedTuple):
-    """A use of an image: its object (`Deployment/consul-gateway`), its location (`container consul`) and its path."""
+    """A reference to an image in a Kubernetes object.
+
+    `object` is a title such as `Deployment/consul-gateway`, and `by` is a location such as `container consul`.
+    """
 
     object: str
     by: str
@@ -45,20 +48,25 @@ def collect_images(objects: Iterable[Mapping[str, Any]]) -> tuple[Image, ...]:
     uses_by_image: dict[str, list[ImageUsage]] = {}
     for data in objects:
         owner = f"{data['kind']}/{data['metadata']['name']}"
-        for use in in_objects.find_images(data):
+        for use in find_images(data):
             uses_by_image.setdefault(use.image, []).append(ImageUsage(owner, use.location, use.path))
     return tuple(Image(image, parse_reference(image), tuple(uses)) for image, uses in sorted(uses_by_image.items()))
 
 
 def list_image_names(documents: Iterable[Document]) -> list[str]:
-    """Return the sorted image names in the documents, except those that contain install-time values."""
+    """Return the sorted image names in the documents, omitting names that contain install-time values."""
     return sorted(
-        {image for document in documents for image in _find_images(document) if PLACEHOLDER_START not in image}
+        {
+            image
+            for document in documents
+            for image in _collect_document_images(document)
+            if PLACEHOLDER_START not in image
+        }
     )
 
 
 # the charts of a fleet share most objects
 @lru_cache(2000)
-def _find_images(document: Document) -> frozenset[str]:
+def _collect_document_images(document: Document) -> frozenset[str]:
     # documents with pregenerated text are CRDs, which use no images
-    return frozenset() if document.text else frozenset(use.image for use in in_objects.find_images(document.data))
+    return frozenset() if document.text else frozenset(use.image for use in find_images(document.data))

@@ -37,7 +37,7 @@ class Index(NamedTuple):
         return next((entry for entry in self.entries.get(name, ()) if entry["version"] == version), None)
 
     def find_previous(self, name: str, version: str) -> Entry | None:
-        """Return the chart that a build of `version` follows: the newest up to that version, or overall for `auto`."""
+        """Return the newest entry whose version is at most `version`, or the newest entry if `version` is `auto`."""
         limit = try_parse_version(version)
         versions = ((try_parse_version(entry["version"]), entry) for entry in self.entries.get(name, ()))
         return next(
@@ -50,7 +50,7 @@ class Index(NamedTuple):
         )
 
     def with_entries(self, entries: Iterable[Entry]) -> "Index":
-        """Return a copy with `entries` added, replacing any of the same chart and version."""
+        """Return a copy with `entries` added. An entry replaces an existing entry with the same name and version."""
         versions: dict[str, dict[str, Entry]] = {}
         for entry in entries:
             name = entry["name"]
@@ -143,17 +143,17 @@ def read_source_date_epoch() -> int | None:
 
 
 def is_file_name(text: str) -> bool:
-    """Return whether a chart name or version stays inside the output directory when it is used as a file name."""
+    """Return whether a chart name or version is a plain file name that cannot escape the output directory."""
     return text not in ("", ".", "..") and not any(character in text for character in "/\\:\0")
 
 
 def is_entry(entry: Any) -> bool:
-    """Return whether data has a name and a version, as index entries and Chart.yaml do."""
+    """Return whether `entry` is a map with a string `name` and `version`."""
     return isinstance(entry, dict) and all(isinstance(entry.get(key), str) for key in ("name", "version"))
 
 
 def _sort_newest_first(entries: Iterable[Entry]) -> tuple[Entry, ...]:
-    """Sort entries as Helm does: newest first, and those without a semantic version last."""
+    """Sort entries by version, newest first. As in Helm, entries without a semantic version come last."""
 
     def sort_key(entry: Entry) -> tuple[bool, Any, str]:
         version = try_parse_version(entry["version"])

@@ -16,7 +16,7 @@ Renderer: TypeAlias = Callable[[str], str | None]
 
 def make_name_evaluator(values: Mapping[str, Any], release: str, namespace: str) -> ExpressionEvaluator:
     """Return a function that evaluates the placeholders in object names."""
-    results = _map_release_expressions(values, release, namespace)
+    results = _evaluate_release_expressions(values, release, namespace)
     return lambda expression: results[expression.text]
 
 
@@ -34,7 +34,10 @@ def make_install_evaluator(
 
     `helpers` are the contents of the chart's `.tpl` files, which the placeholders of install-time values call.
     """
-    known = _map_release_expressions(values, release, namespace) | {".Chart.Name": chart, ".Chart.Version": version}
+    known = _evaluate_release_expressions(values, release, namespace) | {
+        ".Chart.Name": chart,
+        ".Chart.Version": version,
+    }
     results: dict[Expression, Any] = {}
 
     @cache
@@ -59,12 +62,12 @@ def make_install_evaluator(
     def evaluate_install_value(expression: Expression) -> Any:
         text = load_renderer()(f"{{{{ {expression.text} }}}}")
         if text is None:
-            culprits = (
+            failing_templates = (
                 template
                 for _, template in templated.iter_templated_strings(values)
                 if load_renderer()(template) is None
             )
-            raise Rejected([_report_needs_helm(values, next(culprits, expression.text))])
+            raise Rejected([_report_needs_helm(values, next(failing_templates, expression.text))])
         return source.read_text(text, "text", any_shape=True).data if expression.plain else text
 
     def evaluate_template(expression: Expression) -> Any:
@@ -72,10 +75,10 @@ def make_install_evaluator(
         from chartgen.schema import template_results
 
         text = expression.template
-        installed = template_results.create_install_context(
+        context = template_results.create_install_context(
             values, release, namespace, upgrade=upgrade, chart=chart, version=version
         )
-        output = template_results.try_render(text, installed)
+        output = template_results.try_render(text, context)
         if output is None:
             raise Rejected([_report_needs_helm(values, text)])
         if expression.plain:
@@ -109,7 +112,7 @@ def make_renderer(
     return partial(interpreter.render_chart_template, data=data, helpers=tuple(helpers))
 
 
-def _map_release_expressions(values: Mapping[str, Any], release: str, namespace: str) -> dict[str, str]:
+def _evaluate_release_expressions(values: Mapping[str, Any], release: str, namespace: str) -> dict[str, str]:
     return {
         ".Release.Name": release,
         ".Release.Namespace": namespace,

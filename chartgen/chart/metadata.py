@@ -118,14 +118,14 @@ def get_consul_version(chart_yaml: Mapping[str, Any]) -> str | None:
 
 
 def inspect_chart(chart_yaml: Mapping[str, Any], origin: TargetOrigin = TargetOrigin.CHART) -> TargetCandidate:
-    """Return a chart's Consul version and, if it was built with a baseline, the Helm release of that baseline."""
+    """Return the target that a chart records: its Consul version and, if it has a baseline, the Helm release."""
     release, namespace = parse_baseline_release(get_map(chart_yaml, "annotations")) or (None, None)
     location = f"{chart_yaml.get('name')} {chart_yaml.get('version')}"
     return TargetCandidate(origin, location, get_consul_version(chart_yaml), release, namespace)
 
 
 def parse_renamed_images(annotations: Mapping[str, Any]) -> dict[str, str]:
-    """Return the image renames in a chart's annotations, old name → new name. Raise `Rejected` if they are invalid."""
+    """Map each original image name in a chart's annotations to its new name. Raise `Rejected` on invalid YAML."""
     text = annotations.get(RENAMED)
     return dict(source.read_text(text, RENAMED).data) if isinstance(text, str) and text else {}
 
@@ -149,7 +149,7 @@ def extract_overrides(values: Mapping[str, Any]) -> dict[str, Any]:
     """Return the effective values that differ from the defaults, with None for removed defaults.
 
     Together with the flags and the chartgen version, they determine the chart. A missing section does not count as
-    removed: only charts from older versions of chartgen lack sections, those that were added since.
+    removed, because a chart from an older chartgen lacks the sections that were added later.
     """
     return _diff_from_defaults(values, schema.load_defaults(), schema.load_sections())
 

@@ -17,7 +17,10 @@ SignKey = tuple[str, str]
 
 
 class ChartFields(NamedTuple):
-    """The fields of `Chart`. The subclass can cache properties, which a NamedTuple itself cannot."""
+    """The fields of `Chart`.
+
+    They are a separate class because a NamedTuple cannot have cached properties, but its subclass can.
+    """
 
     name: str
     version: str
@@ -46,7 +49,7 @@ class ChartFields(NamedTuple):
     late: Mapping[Any, Any] = {}
     # the paths of the values files as they were given; writing the chart never replaces them
     inputs: tuple[str, ...] = ()
-    # what the chart was compiled for, and where each part came from; only the Consul version affects its files
+    # what the chart was compiled for, and the origin of each field; only the Consul version affects its files
     target: Target = resolve_target()
 
 

@@ -30,27 +30,27 @@ _CHOOSE_ANOTHER = "or choose another output directory or chart name"
 
 
 def check_directory(directory: Path, inputs: Iterable[str] = (), archives: Iterable[Path] = ()) -> None:
-    """Raise FileExistsError unless `directory` is missing, is empty, or holds nothing but a chart that chartgen wrote.
+    """Raise FileExistsError unless `directory` is missing, is empty, or holds only an unedited compiled chart.
 
     `inputs` are the files that the build read. `archives` may include the archive of the chart in the directory.
     """
     if directory.is_symlink():
-        _reject(directory, f"is a symbolic link. Remove it, {_CHOOSE_ANOTHER}")
+        _reject_replacement(directory, f"is a symbolic link. Remove it, {_CHOOSE_ANOTHER}")
     if not directory.exists():
         return
     if not directory.is_dir():
-        _reject(directory, f"is a file, not a chart directory. Move it, {_CHOOSE_ANOTHER}")
+        _reject_replacement(directory, f"is a file, not a chart directory. Move it, {_CHOOSE_ANOTHER}")
     if inside := [name for name in inputs if Path(name).resolve().is_relative_to(directory.resolve())]:
-        _reject(
+        _reject_replacement(
             directory, f"contains {_format_names(inside)}, an input of this build. Move the input, {_CHOOSE_ANOTHER}"
         )
     if all(entry.name in _FILE_MANAGER_FILES for entry in directory.iterdir()):
         return
     chart_yaml = directory / "Chart.yaml"
     if not chart_yaml.is_file() or not is_compiled_by_chartgen(chart_yaml.read_text("utf-8", errors="replace")):
-        _reject(directory, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
+        _reject_replacement(directory, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
     if foreign := _find_foreign_files(directory, archives):
-        _reject(
+        _reject_replacement(
             directory,
             f"contains files that were added or edited after the build: {_format_names(foreign)}. Move or delete them "
             "and build again; to keep a change, put it in your values or in a --patches file",
@@ -62,11 +62,11 @@ def check_archive(archive: Path) -> None:
     if not archive.exists() or not archive.stat().st_size:
         return
     if not is_compiled_by_chartgen(_read_archive(archive).get("Chart.yaml", b"").decode(errors="replace")):
-        _reject(archive, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
+        _reject_replacement(archive, f"is not a chart that chartgen compiled. Move it, {_CHOOSE_ANOTHER}")
 
 
 def _find_foreign_files(directory: Path, archives: Iterable[Path]) -> list[str]:
-    """List the files and links in a compiled chart's directory that are not as chartgen wrote them."""
+    """Return the files and symlinks that were added to a chart directory, or edited, after the build."""
     files = {
         name: data
         for name, data in reader.read_directory_files(directory).items()
@@ -76,7 +76,7 @@ def _find_foreign_files(directory: Path, archives: Iterable[Path]) -> list[str]:
     recorded = checksums.parse_checksums(files) or _hash_matching_archive(files, archives)
     if recorded is None:
         # an older chart without its archive: only the file names can be checked
-        known = _list_legacy_files(files)
+        known = _collect_legacy_file_names(files)
         return sorted({*links, *(name for name in files if name not in known)})
     return sorted({*links, *(name for name, data in files.items() if not _has_checksum(data, recorded.get(name)))})
 
@@ -87,7 +87,7 @@ def _has_checksum(content: bytes, checksum: str | None) -> bool:
 
 
 def _hash_matching_archive(files: Mapping[str, bytes], archives: Iterable[Path]) -> dict[str, str] | None:
-    """Return the checksums of the files in the archive that has the same Chart.yaml, if there is one."""
+    """Return the file checksums of the first archive whose Chart.yaml matches `files`, or None."""
     for archive in archives:
         packed = _read_archive(archive)
         if packed.get("Chart.yaml") == files["Chart.yaml"]:
@@ -95,7 +95,7 @@ def _hash_matching_archive(files: Mapping[str, bytes], archives: Iterable[Path])
     return None
 
 
-def _list_legacy_files(files: Mapping[str, bytes]) -> set[str]:
+def _collect_legacy_file_names(files: Mapping[str, bytes]) -> set[str]:
     """List the file names that a chart without checksums can have."""
     manifests = [template.output for component in components.load_components() for template in component.templates]
     manifests += [crd.file for version in consul_versions.load_supported_versions() for crd in crds.load_crds(version)]
@@ -121,5 +121,5 @@ def _format_names(names: Sequence[str]) -> str:
     return ", ".join(names[:_MAX_LISTED]) + (f" and {more} more" if more > 0 else "")
 
 
-def _reject(path: Path, problem: str) -> NoReturn:
+def _reject_replacement(path: Path, problem: str) -> NoReturn:
     raise FileExistsError(errno.ENOTEMPTY, f"was not replaced because it {problem}", os.fspath(path))

@@ -14,7 +14,7 @@ from chartgen.chart.archive import pack_chart
 from chartgen.chart.models import ChartContent, Folder, Published
 from chartgen.chart.published import read_published_charts
 from chartgen.findings import Rejected
-from chartgen.values import files as user_files
+from chartgen.values.files import add_filename_to_errors
 from chartgen.values.findings import reject
 from chartgen.values.writing import write_file
 
@@ -36,9 +36,10 @@ class StagedChart(NamedTuple):
 
 
 def write_directory(files: Mapping[str, str], directory: str | os.PathLike[str], inputs: Sequence[str] = ()) -> Path:
-    """Write a chart directory, replacing an unedited compiled chart, and return it.
+    """Write a chart directory and return its path.
 
-    Raise FileExistsError if anything else is there, or if the directory contains one of the `inputs`.
+    An unedited compiled chart at that path is replaced. Raise FileExistsError if anything else is there, or if the
+    directory contains one of the `inputs`.
     """
     target = Path(directory)
     atomic.make_directory(target.parent)
@@ -60,15 +61,15 @@ def write_archive(name: str, files: Mapping[str, str], path: str | os.PathLike[s
 
 
 def publish(chart: ChartContent, directory: str | os.PathLike[str], *, folder: Folder = "version") -> Published:
-    """Write a chart's archive, index entry and, as `folder` specifies, chart directory to an output directory.
+    """Write a chart's archive, index entry and chart directory to an output directory.
 
-    Raise `Rejected` if this version is already published with different content, and FileExistsError if something other
-    than a compiled chart is in the way.
+    `folder` selects the location of the chart directory, or omits it. Raise `Rejected` if this version is already
+    published with different content, and FileExistsError if something other than a compiled chart is in the way.
     """
     root = Path(directory)
     atomic.make_directory(root)
     with (
-        user_files.add_filename_to_errors(root),
+        add_filename_to_errors(root),
         atomic.lock_directory(root),
         atomic.use_staging_directory(root) as staging,
     ):
@@ -85,17 +86,17 @@ def publish(chart: ChartContent, directory: str | os.PathLike[str], *, folder: F
 def stage_chart(
     chart: ChartContent, entry: index.Entry | None, staging: Path, root: Path, *, folder: Folder = "version"
 ) -> StagedChart | Published:
-    """Write a chart under `staging`, from where `move_staged_charts` moves it into `root`.
+    """Write a chart to a staging directory, ready for `move_staged_charts`.
 
     `entry` is the index entry of this version if it is already published. Return `Published` if the chart is already
     complete in `root`. Raise `Rejected` if it is published with different content.
     """
     if entry is not None:
-        _check_digest(entry, chart.digest, root)
-        if _is_complete(chart, root, folder=folder):
+        _require_same_digest(entry, chart.digest, root)
+        if _is_chart_written(chart, root, folder=folder):
             return Published(*get_chart_paths(entry, root, folder), chart.digest, written=False)
     atomic.make_directory(root)
-    with user_files.add_filename_to_errors(root):
+    with add_filename_to_errors(root):
         staging.mkdir(mode=0o700, exist_ok=True)
         chart_staging = Path(tempfile.mkdtemp(dir=staging))
         (chart_staging / _ARCHIVE).write_bytes(chart.archive)
@@ -106,7 +107,7 @@ def stage_chart(
 
 
 def stage_copy(entry: index.Entry, root: Path, staging: Path) -> StagedChart:
-    """Copy a chart from another output directory to `staging`, for `move_staged_charts`. Its chart directory is optional."""
+    """Copy a chart's archive, and its chart directory if it has one, from `root` to `staging`."""
     chart_staging = Path(tempfile.mkdtemp(dir=staging))
     _, archive = get_chart_paths(entry, root)
     shutil.copyfile(archive, chart_staging / _ARCHIVE)
@@ -127,7 +128,7 @@ def move_staged_charts(
     meantime, or OSError if it cannot be written. If the index cannot be written, roll back all charts and raise.
     """
     root = Path(directory)
-    with user_files.add_filename_to_errors(root), atomic.lock_directory(root):
+    with add_filename_to_errors(root), atomic.lock_directory(root):
         return _move_charts(charts, root, read_published_charts(root))
 
 
@@ -154,14 +155,14 @@ def _move_chart(
     folder, archive = get_chart_paths(chart.entry, root, chart.folder)
     try:
         if (entry := old_index.find_entry(chart.entry["name"], chart.entry["version"])) is not None:
-            _check_digest(entry, digest, root)
+            _require_same_digest(entry, digest, root)
         if archive.is_dir():
             raise FileExistsError(errno.EISDIR, "is a directory, so the archive cannot be written there", str(archive))
         if entry is None:
             ownership.check_archive(archive)
         with ExitStack() as chart_rollback:
             if (chart.staging / _DIRECTORY).exists():
-                _check_destination(folder, root, chart.inputs)
+                _require_replaceable_destination(folder, root, chart.inputs)
                 folder.parent.mkdir(parents=True, exist_ok=True)
                 chart_rollback.enter_context(
                     atomic.replace_with_rollback(folder, chart.staging / _DIRECTORY, chart.staging / "old")
@@ -176,7 +177,7 @@ def _move_chart(
 
 
 def get_chart_paths(entry: index.Entry, root: Path, folder: Folder = "version") -> tuple[Path, Path]:
-    """Return the paths of a chart's directory and archive. For a chart without a directory, the first is `root`."""
+    """Return the paths of a chart's directory and archive. If `folder` is "none", the directory is `root`."""
     name, version = entry["name"], entry["version"]
     for part in (name, version):
         if not index.is_file_name(part):
@@ -187,7 +188,7 @@ def get_chart_paths(entry: index.Entry, root: Path, folder: Folder = "version") 
     return root / name if folder == "name" else root / name / version, archive
 
 
-def _check_digest(entry: index.Entry, digest: str, root: Path) -> None:
+def _require_same_digest(entry: index.Entry, digest: str, root: Path) -> None:
     """Raise `Rejected` if the version is already published with different content."""
     if entry.get("digest") == digest:
         return
@@ -201,7 +202,7 @@ def _check_digest(entry: index.Entry, digest: str, root: Path) -> None:
     )
 
 
-def _is_complete(chart: ChartContent, root: Path, *, folder: Folder) -> bool:
+def _is_chart_written(chart: ChartContent, root: Path, *, folder: Folder) -> bool:
     """Return whether the index exists, and the chart's archive and directory have the expected content."""
     unpacked, archive = get_chart_paths(chart.metadata, root, folder)
     return (
@@ -215,7 +216,7 @@ def _is_complete(chart: ChartContent, root: Path, *, folder: Folder) -> bool:
     )
 
 
-def _check_destination(directory: Path, root: Path, inputs: Sequence[str]) -> None:
+def _require_replaceable_destination(directory: Path, root: Path, inputs: Sequence[str]) -> None:
     """Raise FileExistsError if writing `directory` would destroy or alter anything but a compiled chart."""
     if directory.parent != root:
         if (directory.parent / "Chart.yaml").is_file():

@@ -13,7 +13,7 @@ from chartgen.values import source
 
 
 def read_published_charts(root: Path) -> index.Index:
-    """Return the published charts of an output directory: those in its index.
+    """Return the index of the charts that are published in an output directory.
 
     A directory without an index may come from another tool. In that case, every archive and every chart directory that
     chartgen wrote counts as published. The same applies if the index is empty, as a full disk can leave it.
@@ -30,7 +30,7 @@ def read_published_charts(root: Path) -> index.Index:
 
 
 def read_branch_index(root: Path) -> index.Index:
-    """Return the index of an output directory, without the versions that other git branches left behind.
+    """Return the index of an output directory, omitting versions that were built on other git branches.
 
     A repository may commit only the directory NAME of each chart, and ignore the archives and the index. The index then
     still lists charts from previously checked-out branches, and NAME holds the newest version of this branch.
@@ -55,7 +55,10 @@ def read_branch_index(root: Path) -> index.Index:
 
 
 def _find_committed_entry(root: Path, name: str, stored_index: index.Index) -> index.Entry | None:
-    """Return the entry for the chart in the directory NAME; None if it is missing or the newest in the index."""
+    """Return the index entry for the chart at `root/name`.
+
+    Return None if there is no such chart, or if it is already the newest version in the index.
+    """
     directory = root / name
     if not (directory / "Chart.yaml").is_file():
         return None
@@ -67,7 +70,7 @@ def _find_committed_entry(root: Path, name: str, stored_index: index.Index) -> i
 
 
 def _find_git_ignored(root: Path, names: Iterable[str]) -> set[str]:
-    """Return the given files that git ignores; none outside a repository or without git."""
+    """Return the `names` that git ignores. The result is empty outside a repository or without git."""
     try:
         process = subprocess.run(
             ["git", "check-ignore", "--", *names], cwd=root, capture_output=True, text=True, check=False
@@ -78,7 +81,7 @@ def _find_git_ignored(root: Path, names: Iterable[str]) -> set[str]:
 
 
 def _iter_chart_entries(charts: Iterable[Path]) -> Iterator[index.Entry]:
-    """Yield index entries for archives, and for chart directories that chartgen wrote."""
+    """Yield an index entry for each chart archive and each compiled chart directory in `charts`."""
     for path in charts:
         try:
             files = reader.read_chart_files(path)
@@ -97,7 +100,7 @@ def _iter_chart_entries(charts: Iterable[Path]) -> Iterator[index.Entry]:
 
 
 def compute_digest(name: str, path: Path) -> str:
-    """Return the SHA-256 of an archive, or of the archive that a chart directory would produce."""
+    """Return the SHA-256 of a chart's archive. A chart directory is packed first."""
     if path.is_file():
         return hashlib.sha256(path.read_bytes()).hexdigest()
     contents = {file: data.decode(errors="replace") for file, data in sorted(reader.read_chart_files(path).items())}

@@ -4,7 +4,7 @@ import tarfile
 import zlib
 from pathlib import Path
 
-from chartgen.values import files as user_files
+from chartgen.values.files import read_input
 from chartgen.values.findings import reject
 
 # larger than any real chart; keeps a decompression bomb from exhausting memory
@@ -15,7 +15,7 @@ def read_chart_files(path: Path) -> dict[str, bytes]:
     """Return the content of each file, by its path in the chart. Raise `Rejected` if `path` is not a chart."""
     if not path.exists():
         # raises Rejected with a hint
-        user_files.read_input(str(path))
+        read_input(str(path))
     contents: dict[str, bytes] = {}
     if not path.is_dir():
         contents = _read_archive(path)
@@ -46,13 +46,13 @@ def _read_archive(path: Path) -> dict[str, bytes]:
                 if file is not None:
                     # the top-level directory of an archive is the chart itself
                     contents[member.name.removeprefix("./").partition("/")[2]] = file.read()
-            _check_end(archive)
+            _require_complete_archive(archive)
     except (tarfile.TarError, EOFError, OSError, zlib.error) as error:
         reject("no-chart", f"{path} is not a valid chart archive: {error}", str(path))
     return contents
 
 
-def _check_end(archive: tarfile.TarFile) -> None:
+def _require_complete_archive(archive: tarfile.TarFile) -> None:
     """Raise ReadError if an archive is truncated, which tarfile misses when the last member is complete."""
     if archive.fileobj is None or archive.fileobj.tell() == archive.offset:
         raise tarfile.ReadError("unexpected end of data")

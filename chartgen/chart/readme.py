@@ -29,7 +29,7 @@ def format_readme(
     rows = "".join(f"| {row['kind']} | {row['name']} |\n" for row in objects)
     value_rows = "".join(
         f"| {format_code_cell(path)} | {format_code_cell(formatted)} |\n"
-        for path, formatted in _diff_from_defaults(values, schema.load_defaults(), ())
+        for path, formatted in _iter_overrides(values, schema.load_defaults(), ())
     )
     values_table = (
         f"| key | value |\n|---|---|\n{value_rows}" if value_rows else "All values are the official chart's defaults.\n"
@@ -72,13 +72,13 @@ def _format_install_values_section(values: Mapping[str, Any], install_values: Se
     )
 
 
-def _diff_from_defaults(node: Any, default: Any, path: tuple[str, ...]) -> Iterator[tuple[str, str]]:
+def _iter_overrides(node: Any, default: Any, path: tuple[str, ...]) -> Iterator[tuple[str, str]]:
     """Yield the dotted path and the redacted, shortened form of each value that differs from its default."""
     if node is default:
         return
     if isinstance(node, dict) and node and isinstance(default, dict):
         for key, item in node.items():
-            yield from _diff_from_defaults(item, default.get(key), (*path, key))
+            yield from _iter_overrides(item, default.get(key), (*path, key))
     # Helm drops nulls from a chart's own values
     elif drop_nulls(node) != drop_nulls(default):
         yield format_path(path), scalar.format_truncated_json(redact(node, path))

@@ -6,7 +6,7 @@ Object names start with the release name, and Kubernetes limits their length.
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from chartgen.kubernetes import names as limits
+from chartgen.kubernetes.names import iter_length_limits
 from chartgen.render.document import Document
 from chartgen.schema import names
 from chartgen.values.placeholders import PLACEHOLDER, PLACEHOLDER_START, make_placeholder
@@ -50,15 +50,15 @@ class ReleaseNameLimit(NamedTuple):
 
 
 def find_release_name_limit(documents: Iterable[Document], app: str) -> ReleaseNameLimit | None:
-    """Return the tightest limit that the object names impose, or None if Helm's own limit is enough.
+    """Return the strictest limit that object names put on the release name, or None if Helm's limit is enough.
 
-    `app` is the name that follows the release name in object names.
+    `app` is the string after the release name in object names, such as `consul`.
     """
     fullname, release = make_placeholder(_FULLNAME), make_placeholder(_RELEASE)
     infix_length = len(app or names.CHART_NAME) + 1
     tightest: ReleaseNameLimit | None = None
     for document in documents:
-        for name, max_length in limits.iter_length_limits(document.head):
+        for name, max_length in iter_length_limits(document.head):
             if name.count(PLACEHOLDER_START) != 1 or not (fullname in name or release in name):
                 continue
             available = max_length - len(PLACEHOLDER.sub("", name)) - (infix_length if fullname in name else 0)

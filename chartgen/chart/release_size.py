@@ -25,7 +25,10 @@ _LARGE_CHARACTERS = 100_000
 
 
 def check_release_size(chart: Chart, merged: MergedValues) -> Iterator[Finding]:
-    """Report a release Secret that is near or over the limit, blaming the longest string value or the baseline."""
+    """Report a Helm release whose Secret will be near or over the size limit.
+
+    The finding points to the longest string value, unless the baseline is the cause.
+    """
     has_baseline = chart.done is not None and chart.done.kept is not None
     # other charts are far below the limit, and measuring takes as long as rendering
     if sum(len(text) for _, text in values.iter_strings(merged.user)) <= _LARGE_CHARACTERS and not has_baseline:
@@ -52,7 +55,10 @@ def check_release_size(chart: Chart, merged: MergedValues) -> Iterator[Finding]:
 
 
 def estimate_secret_size(chart: Chart, *, within: int = 0) -> int:
-    """Estimate the size of the Secret. Return a quick upper bound instead if that is at most `within`."""
+    """Estimate the size of the Helm release's Secret in bytes.
+
+    If a quickly computed upper bound is at most `within`, return that bound instead.
+    """
     upper_bound = _estimate_compressed_size(chart, 1)
     return upper_bound if upper_bound <= within else _estimate_compressed_size(chart, 9)
 

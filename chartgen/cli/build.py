@@ -26,8 +26,14 @@ from chartgen.findings import Rejected
 from chartgen.project import FILE, BuildFile
 from chartgen.project.build import Build
 from chartgen.project.targets import TargetFinder
-from chartgen.publishing import version as versions
-from chartgen.publishing.version import PublishOutcome, VersionBump
+from chartgen.publishing.version import (
+    AUTO,
+    PublishOutcome,
+    VersionBump,
+    choose_version,
+    publish_chart,
+    summarize_outcome,
+)
 from chartgen.report.finding import attach_fallback_locations
 from chartgen.report.formats import FORMATS
 from chartgen.target import TargetCandidate, resolve_target
@@ -93,7 +99,7 @@ def _parse_sign_key(
     "--name", default="consul", show_default=True, callback=common.validate_chart_name, help="The chart name."
 )
 @click.option(
-    "--version", default=versions.AUTO, show_default=True, metavar="VERSION",
+    "--version", default=AUTO, show_default=True, metavar="VERSION",
     help="The chart version. `auto` starts at 0.1.0, then bumps the version according to what changed.",
 )  # fmt: skip
 @click.option(
@@ -196,10 +202,10 @@ def build(
     try:
         finder = TargetFinder(build_file)
         requested = requested.with_candidates(target_flags, finder.inspect_build_file(requested.files))
-        alterations = _add_baseline(requested, adjustments.load())
+        transforms = _add_baseline(requested, adjustments.load())
         with _pull_newest(requested, plain_http=extra.plain_http) as pulled:
             chart = _compile_chart(
-                finder.add_previous_version(requested, pulled), inputs, alterations, build_file.selection
+                finder.add_previous_version(requested, pulled), inputs, transforms, build_file.selection
             )
             if extra.check:
                 # imported lazily: the multi-chart code takes as long to import as one chart takes to build
@@ -214,7 +220,7 @@ def build(
 
 def _reject_conflicting_options(requested: Build, extra: BuildOptions) -> None:
     """Raise UsageError for mutually exclusive options."""
-    has_version = requested.version != versions.AUTO
+    has_version = requested.version != AUTO
     for is_conflict, message in (
         (extra.bump and has_version, "--bump and --version cannot be used together."),
         (
@@ -263,20 +269,18 @@ def _build_charts(
     )
 
 
-def _compile_chart(
-    build: Build, inputs: ValuesArguments, alterations: Transforms | None, selection: Selection
-) -> Chart:
-    options = build._replace(baseline=None).make_options(selection)._replace(transforms=alterations)
-    if build.baseline is not None and alterations is not None and (baseline := alterations.baseline) is not None:
+def _compile_chart(build: Build, inputs: ValuesArguments, transforms: Transforms | None, selection: Selection) -> Chart:
+    options = build._replace(baseline=None).make_options(selection)._replace(transforms=transforms)
+    if build.baseline is not None and transforms is not None and (baseline := transforms.baseline) is not None:
         running = inspect_manifests(baseline.objects) if baseline.is_complete else baseline.helm_release
         options = options.with_candidates(running._replace(release=baseline.release, namespace=baseline.namespace))
     return pipeline.compile_sources(inputs.read(expected=True), options)
 
 
-def _add_baseline(requested: Build, alterations: Transforms | None) -> Transforms | None:
-    """Return the alterations with the baseline from --baseline, or else the one that an earlier build stored."""
+def _add_baseline(requested: Build, transforms: Transforms | None) -> Transforms | None:
+    """Return the transforms with a baseline added, from --baseline or from the stored baseline file."""
     if requested.baseline is None:
-        return baseline_file.add_stored_baseline(requested.files, alterations)
+        return baseline_file.add_stored_baseline(requested.files, transforms)
     if baseline_file.get_baseline_path(requested.files) is None:
         raise click.UsageError("--baseline requires a values file, next to which the baseline is saved. Pass -f FILE.")
     from chartgen.compiler import baseline
@@ -287,12 +291,12 @@ def _add_baseline(requested: Build, alterations: Transforms | None) -> Transform
     )
     target = resolve_target(requested.candidates)
     loaded = read_baseline(requested.baseline, target.sources["release"].release, target.sources["namespace"].namespace)
-    return (alterations or Transforms())._replace(baseline=loaded)
+    return (transforms or Transforms())._replace(baseline=loaded)
 
 
 @contextmanager
 def _pull_newest(build: Build, *, plain_http: bool) -> Iterator[Sequence[Entry]]:
-    """Pull the newest charts from the registry, if any, into a temporary directory that lasts for the block."""
+    """Yield the index entries of the newest charts in the build's registry, pulled to a temporary directory."""
     if build.registry is None:
         yield ()
         return
@@ -315,7 +319,7 @@ def _write_chart(
     fail_on: str,
 ) -> int:
     """Write the chart, print a summary, and return the exit code."""
-    decision = versions.choose_version(chart, requested.output, requested.version, bump, pulled=pulled)
+    decision = choose_version(chart, requested.output, requested.version, bump, pulled=pulled)
     findings = attach_fallback_locations(decision.collect_findings(selection), requested.files)
     if fail_on == "warning" and get_exit_code(findings, "warning"):
         output.report_rejection(findings)
@@ -326,7 +330,7 @@ def _write_chart(
     kept = chart.done.kept if chart.done is not None else None
     baseline_path = baseline_file.get_baseline_path(requested.files) if requested.baseline is not None else None
     with baseline_file.write_with_rollback(baseline_path, kept) if baseline_path is not None else nullcontext():
-        outcome = versions.publish_chart(
+        outcome = publish_chart(
             chart, requested.output, requested.version, bump, folder=requested.folder, decision=decision, pulled=pulled
         )
     if output.format == "json":
@@ -334,7 +338,7 @@ def _write_chart(
 
         output.write_json(
             outcome.decision.collect_findings(selection),
-            chart=charts.serialize_chart(versions.summarize_outcome(outcome)),
+            chart=charts.serialize_chart(summarize_outcome(outcome)),
         )
     elif output.format == "text" and not output.quiet:
         report_target(chart.target, output)

@@ -50,7 +50,7 @@ def resolve_charts(build_file: BuildFile, choice: ChartSelection, output: Output
 
 
 def list_charts(build_file: BuildFile) -> ProjectCharts:
-    """Return all charts of chartgen.yaml, with a warning if its entries define none."""
+    """Return all charts of chartgen.yaml, with a warning if its patterns match no files."""
     charts = expand_charts(build_file)
     if charts.builds or has_errors(charts.findings) or not build_file.has_charts:
         return charts
@@ -60,7 +60,7 @@ def list_charts(build_file: BuildFile) -> ProjectCharts:
 
 
 def apply_flags(build: Build) -> Build:
-    """Return a chart with the options of the command line in place of its keys in chartgen.yaml."""
+    """Return a build with its chartgen.yaml settings overridden by command-line options."""
     context = click.get_current_context()
     overrides = {option: context.params[option] for option in _OVERRIDING_OPTIONS if is_on_command_line(option)}
     if is_on_command_line("output_dir"):
@@ -92,7 +92,7 @@ def select_charts(all_charts: ProjectCharts, names: tuple[str, ...]) -> ProjectC
 
 
 def open_revision(since: str) -> tuple["Revision", list[Finding]]:
-    """Return the commit that --changed-since compares with, and a warning if it may not be the merge base.
+    """Return the revision for --changed-since, and a warning if its merge base with HEAD is unknown.
 
     Raise BadParameter if there is no such revision.
     """
@@ -130,7 +130,7 @@ def resolve_single_chart(
 ) -> Build:
     """Return the one chart of chartgen.yaml that matches `name`.
 
-    Raise UsageError if values or adjustments are also given, or unless exactly one chart matches. Raise `Rejected` if
+    Raise UsageError if values or transforms are also given, or unless exactly one chart matches. Raise `Rejected` if
     chartgen.yaml is invalid.
     """
     if adjustments != common.TransformFlags():
@@ -149,7 +149,7 @@ def resolve_single_chart(
 
 
 class ChartInput(NamedTuple):
-    """The input for one chart: either values and adjustments from the command line, or a name from chartgen.yaml."""
+    """The input for one chart: values and transforms from the command line, or a chart name from chartgen.yaml."""
 
     inputs: ValuesArguments
     adjustments: common.TransformFlags
@@ -158,20 +158,20 @@ class ChartInput(NamedTuple):
     def read(
         self, output: Output, *, require_values: bool = False, ignore: Sequence[str] = (), **fields: Any
     ) -> tuple[LoadedValues, Options]:
-        """Load the values, and return them with the options to compile them with.
+        """Load the values, and return them with their compiler options.
 
-        If values are `require_values`, the baseline next to them is applied, a finding is reported if there are none, and a
-        warning is printed if the current directory has an unused values file. `fields` are passed to `Options`, except
-        for a chart of chartgen.yaml. Errors from `resolve_single_chart`, `ValuesArguments.read` and `Adjustments.read` propagate.
+        With `require_values`, also apply the stored baseline, report missing values, and warn about an unused values
+        file in the current directory. `fields` are passed to `Options`, except for a chart of chartgen.yaml. Errors
+        from `resolve_single_chart`, `ValuesArguments.read` and `TransformFlags.load` propagate.
         """
         build_file = common.read_build_file(ignore=ignore)
         if self.chart_name is None:
             if require_values:
                 warn_about_unused_values(self.inputs, output)
             values_files = self.inputs.files if require_values else ()
-            alterations = baseline_file.add_stored_baseline(values_files, self.adjustments.load())
+            transforms = baseline_file.add_stored_baseline(values_files, self.adjustments.load())
             loaded = self.inputs.read(expected=require_values)
-            options = Options(selection=build_file.selection, transforms=alterations, **fields)
+            options = Options(selection=build_file.selection, transforms=transforms, **fields)
             return loaded, options.with_candidates(*TargetFinder(build_file).inspect_files(self.inputs.files))
         build = resolve_single_chart(build_file, self.chart_name, self.inputs, self.adjustments, output)
         return build.load_values(ValuesFiles(DiskFiles())), build.make_options(build_file.selection)

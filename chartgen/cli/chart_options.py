@@ -73,9 +73,10 @@ COMPARED_CHARTS_OPTION = click.option(
 def is_project_run(
     build_file: BuildFile, inputs: ValuesArguments, choice: ChartSelection, *, has_paths: bool = False
 ) -> bool:
-    """Return whether the command applies to charts of chartgen.yaml rather than to values (`inputs` or other `has_paths`).
+    """Return whether the command runs on the charts of chartgen.yaml instead of command-line values.
 
-    Raise UsageError if charts are selected together with values, or although chartgen.yaml lists none.
+    `has_paths` means that values were passed as positional arguments. Raise UsageError if charts are selected together
+    with values, or if they are selected but chartgen.yaml lists none.
     """
     has_values = has_paths or inputs != ValuesArguments()
     if choice != ChartSelection():

@@ -49,7 +49,7 @@ def check_charts(charts: ProjectCharts, output: Output) -> tuple[list[Finding], 
 
 
 def _escalate_empty_project(charts: ProjectCharts) -> list[Finding]:
-    """Return the findings about chartgen.yaml. Having no charts, a warning for a build, is an error for a check."""
+    """Return the findings about chartgen.yaml, with the warning about an empty chart list raised to an error."""
     return [
         replace(finding, weight="refused") if finding.code == "nothing-checked" else finding
         for finding in charts.findings

@@ -135,7 +135,7 @@ def _check_deployments(
 
 @contextmanager
 def _write_report_on_failure(output: Output) -> Iterator[None]:
-    """Write the requested report even if the check cannot run, so that CI never finds a missing or outdated one."""
+    """Write the requested report even if the block fails, so that CI never reads a missing or outdated report."""
     try:
         yield
     except (click.UsageError, OSError) as error:
@@ -145,7 +145,7 @@ def _write_report_on_failure(output: Output) -> Iterator[None]:
 
 
 def _check_inputs(inputs: ValuesArguments, options: Options, output: Output) -> list[Finding]:
-    """Check values that are merged together."""
+    """Merge the values files and flags in `inputs`, and return their findings."""
     loaded = inputs.read()
     if not inputs.flags and not loaded.findings and all(map(is_empty_pipe, inputs.files)):
         name, hint = (
@@ -167,8 +167,8 @@ def _print_conclusion(
     findings: Sequence[Finding], subjects: check_paths.CheckSubjects, unknown_count: str, output: Output
 ) -> None:
     if unknown_count:
-        suffix = "" if output.verbose else " (-v lists them)"
-        output.info(f"not checked because the repository does not determine them: {unknown_count}{suffix}")
+        suffix = "" if output.verbose else "; use -v to list them"
+        output.info(f"skipped {unknown_count} that cannot be resolved from the repository{suffix}")
     if not findings:
         output.info("the known values are valid" if unknown_count else "the values are valid")
     elif any(finding.fix for finding in flatten_findings(findings)):

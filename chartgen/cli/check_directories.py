@@ -27,7 +27,9 @@ def check_discovered_projects(
     *,
     skip_others: bool,
 ) -> tuple[list[str], list[Finding], bool]:
-    """Return the files that remain to be checked one by one, the findings, and whether any charts were checked.
+    """Search `paths` and check the charts of each chartgen.yaml that is found.
+
+    Return the files that remain to be checked individually, the findings, and whether any charts were checked.
 
     A layer of a chart can be valid alone and invalid with the other layers, or the reverse, so it is checked only as
     part of its charts. That does not apply to files that the user passed explicitly, or if `inputs` supplies other
@@ -60,7 +62,10 @@ def check_discovered_projects(
 def _check_project(
     read_build_file: Callable[[], BuildFile], wanted: Collection[Path] | None, output: Output
 ) -> tuple[Sequence[Finding], set[Path]]:
-    """Check the current directory's charts that use a wanted file. Return the findings and the files covered."""
+    """Check the charts of chartgen.yaml that use a file in `wanted`, or all charts if it is None.
+
+    Return the findings and the files that were checked.
+    """
     try:
         build_file = read_build_file()
     except Rejected as rejected:
@@ -83,7 +88,7 @@ def _check_project(
 
 
 def _relocate_finding(finding: Finding, directory: Path) -> Finding:
-    """Make the locations of a finding, which are relative to `directory`, relative to the current directory."""
+    """Prefix the file paths in a finding with `directory`."""
     if directory == Path():
         return finding
     spans = [

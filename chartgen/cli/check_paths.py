@@ -37,9 +37,12 @@ def resolve_paths(
     *,
     skip_others: bool,
 ) -> CheckSubjects:
-    """Find what the paths hold, and check the charts of each `chartgen.yaml` in them. Call it within `cache_pipes`."""
+    """Sort `paths` into values files and deployments, and check the charts of any `chartgen.yaml` among them.
+
+    Call this function within `cache_pipes`.
+    """
     directories = [path for path in paths if path and Path(path).is_dir()]
-    contents = {path: _peek(path) for path in paths if path not in directories}
+    contents = {path: _read_or_empty(path) for path in paths if path not in directories}
     plans = [path for path, content in contents.items() if declarations.is_terraform_plan(content)]
     declaring = [
         path
@@ -72,8 +75,8 @@ def resolve_paths(
     return CheckSubjects(remaining, search.deployments, findings, is_empty, search.snapshots)
 
 
-def _peek(path: str) -> bytes:
-    """Return a file's content, or nothing if it is unreadable, which the check of the file reports."""
+def _read_or_empty(path: str) -> bytes:
+    """Return a file's content, or empty bytes if it is unreadable. The error is reported later."""
     try:
         return files.read_input(path)
     except Rejected:

@@ -149,7 +149,7 @@ def _fetch_branch_base(branch: str) -> str:
 
 
 def _run_check(arguments: Sequence[str], *options: str, fail_on: str) -> int:
-    """Run `check`. Unless the arguments say what to check, search the current directory."""
+    """Run `chartgen check`, on the current directory unless `arguments` specify paths or charts."""
     parsed = _parse_arguments(check, arguments)
     paths = [] if any(parsed.get(name) for name in ("paths", *_CHART_OPTIONS)) else ["."]
     end = arguments.index("--") if "--" in arguments else len(arguments)
@@ -160,9 +160,9 @@ def _run_check(arguments: Sequence[str], *options: str, fail_on: str) -> int:
 def _run_diff(
     values: str, check_arguments: Sequence[str], diff_arguments: Sequence[str], fetch_base: Callable[[], str]
 ) -> tuple[int, str]:
-    """Run `diff --changed-since`. Return the exit code of the step, and the comment; "" if there is nothing to compare.
+    """Run `diff --changed-since`, and return the step's exit code and comment.
 
-    A comparison that the user did not ask for, with a file or with --fail-on, never fails the step.
+    The comment is "" if there is nothing to compare. The step can fail only if the user passed a file or --fail-on.
     """
     is_requested = bool(values) or _parse_arguments(diff, diff_arguments).get("fail_on", "never") != "never"
     if not is_requested and not _has_charts():
@@ -211,7 +211,7 @@ def _select_shared_options(check_arguments: Sequence[str], *, for_file: bool) ->
 
 
 def _parse_arguments(command: click.Command, arguments: Sequence[str]) -> dict[str, Any]:
-    """Return a command line's raw values by parameter name. The command itself reports invalid ones when it runs."""
+    """Return a command line's raw values by parameter name, without validating them."""
     context = click.Context(command, resilient_parsing=True)
     values, _, _ = command.make_parser(context).parse_args([*arguments])
     return {name: value for name, value in values.items() if isinstance(value, (str, bool, list, tuple))}

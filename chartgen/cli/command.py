@@ -70,7 +70,8 @@ command = partial(click.command, cls=GroupedHelpCommand)
 def format_command_line(*, extra_arguments: Sequence[str] = (), replacements: Mapping[str, str | None] = {}) -> str:
     """Return the current command line, with secrets redacted, for the user to run again.
 
-    `extra_arguments` is inserted after the command name. `replacements` maps arguments to their replacements, or to None to omit them.
+    `extra_arguments` is inserted after the command name. `replacements` maps arguments to their replacements, or to
+    None to omit them.
     """
     context = click.get_current_context()
     name, *arguments = context.obj or [context.info_name]
@@ -81,7 +82,7 @@ def format_command_line(*, extra_arguments: Sequence[str] = (), replacements: Ma
 
 
 def reject_input_as_output(output_file: str | None) -> None:
-    """Raise BadParameter if --output-file is a file that the command line also gives as an input."""
+    """Raise BadParameter if --output-file would overwrite one of the command's input files."""
     if output_file is None or not os.path.isfile(output_file):
         return
     for parameter, value in click.get_current_context().params.items():

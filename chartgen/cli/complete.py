@@ -7,11 +7,11 @@ from chartgen.project.entries import expand_charts
 
 
 def complete_assignments(prefix: str) -> list[str]:
-    """Complete a --set argument: `key=` for matching keys, or `key=value` once a key with few valid values is typed."""
+    """Complete a --set argument: the key before `=`, or an enum or boolean value after it."""
     path, equals, value = prefix.rpartition("=")
     if equals:
-        setting = find_key_by_name(path)
-        words = list_accepted_values(setting) if setting else ()
+        key_schema = find_key_by_name(path)
+        words = list_accepted_values(key_schema) if key_schema else ()
         return [f"{path}={word}" for word in words if word.startswith(value)]
     return [
         f"{name}="

@@ -15,7 +15,7 @@ from chartgen.values import files
 
 
 class DeploymentSearch(NamedTuple):
-    """The deployments that have a file among the searched paths, and the findings about reading those paths."""
+    """The deployments found under the searched paths, and the findings from reading them."""
 
     deployments: Sequence[Deployment] = ()
     findings: Sequence[Finding] = ()
@@ -30,7 +30,7 @@ class DeploymentSearch(NamedTuple):
 
 
 def find_deployments(paths: Sequence[str]) -> DeploymentSearch:
-    """Find the deployments that are read from one of these files, or from a file in one of these directories.
+    """Find the deployments that use any file at or under `paths`.
 
     Each repository is searched as a whole, because a deployment's module calls and sources may be anywhere in it.
     """
@@ -70,7 +70,7 @@ def add_plan(search: DeploymentSearch, name: str, content: bytes) -> DeploymentS
 
 
 def _open_repositories(paths: Sequence[str]) -> list[Repository]:
-    """Return the repositories that contain the paths, without those that are inside another one."""
+    """Return the repositories that contain the paths, omitting a plain directory inside another result."""
     directories: dict[Path, Path] = {}
     for path in map(Path, paths):
         directory = path if path.is_dir() else path.parent

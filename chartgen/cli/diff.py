@@ -142,7 +142,7 @@ def diff(
     if gaps:
         return FINDINGS
     if output.format == "text" and (stops := result.upgrade_path):
-        _print_first_stop(stops, new_state, output)
+        _print_first_upgrade_step(stops, new_state, output)
     elif (
         output.format == "text"
         and old_state.kind == "manifests"
@@ -157,7 +157,7 @@ def diff(
 
 @contextmanager
 def _comment_on_errors(output: Output) -> Iterator[None]:
-    """Write the errors as the comment, so that a pull request never keeps the verdict of an earlier push."""
+    """In Markdown format, write a rejection as the pull request comment, so that it replaces an outdated comment."""
     try:
         yield
     except Rejected as rejected:
@@ -169,7 +169,7 @@ def _comment_on_errors(output: Output) -> Iterator[None]:
 def _validate_states(
     old: str | None, new: str | None, inputs: ValuesArguments, *, has_revision: bool
 ) -> tuple[str, str]:
-    """Return the old and new state arguments, which are the same with a revision. Raise UsageError if invalid."""
+    """Return the OLD and NEW arguments, or FILE twice with --changed-since. Raise UsageError if they are invalid."""
     if has_revision and old is not None:
         if new is not None or comparison.has_only_assignments(old) or any(map(is_pipe, comparison.list_files(old))):
             raise click.UsageError("--changed-since takes one FILE in the repository, or none for all charts.")
@@ -182,7 +182,7 @@ def _validate_states(
 def _read_states(
     old: str, new: str, inputs: ValuesArguments, options: Options
 ) -> tuple[ReleaseState, ReleaseState, list[Finding]]:
-    """Return both states, and the reasons why a gate cannot trust them."""
+    """Return the old state, the new state, and findings that explain why the comparison is incomplete."""
     with cache_pipes():
         old_state, new_state = comparison.load_states(old, new, inputs, options, resolve_target(options.candidates))
         gaps = [
@@ -193,7 +193,7 @@ def _read_states(
 
 
 def _list_build_options(adjustments: common.TransformFlags, options: Options) -> tuple[str, ...]:
-    """Return the options that another command needs to build the same chart from the same values."""
+    """Return the --late and transform options that are needed to rebuild the same chart."""
     pairs = (
         *(("--late", key) for key in options.late),
         ("--mirror", adjustments.mirror),
@@ -204,14 +204,17 @@ def _list_build_options(adjustments: common.TransformFlags, options: Options) ->
 
 
 def _inspect_states(old: str, new: str, inputs: ValuesArguments, build_file: BuildFile) -> Iterator[TargetCandidate]:
-    """Yield what both states know about the target: the old one is what runs, the new one is what gets built."""
+    """Yield the target candidates from both states and from chartgen.yaml."""
     yield from (*comparison.inspect_state(old), *comparison.inspect_state(new))
     finder = TargetFinder(build_file)
     yield from finder.inspect_files(*([*inputs.files, *comparison.list_files(state)] for state in (new, old)))
 
 
 def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[ReleaseState, ReleaseState]:
-    """Return the states to compare: fresh builds of two charts, or one chart's newest version and a fresh build."""
+    """Return the old and new state for --chart.
+
+    Two charts are both built afresh. A single chart is compared with its newest published version.
+    """
     files = ValuesFiles(DiskFiles())
     new = compile_state(builds[-1], files, selection)
     if len(builds) == 2:
@@ -221,7 +224,7 @@ def _load_chart_states(builds: Sequence[Build], selection: Selection) -> tuple[R
     return charts.load_chart_state(archive, new.target, with_causes=True), new
 
 
-def _print_first_stop(stops: Sequence[str], new: ReleaseState, output: Output) -> None:
+def _print_first_upgrade_step(stops: Sequence[str], new: ReleaseState, output: Output) -> None:
     """Print the command for the first step of an upgrade path through several Consul versions."""
     name = ".".join(stops[0].split(".")[:2])
     if new.kind == "values" and name in consul_versions.load_supported_versions():
@@ -274,14 +277,17 @@ def _print_difference(
 
 
 def _format_text(output: Output, objects: Sequence[str], result: UpgradeDiff, *, spelling: bool) -> str:
-    colour, width = output.should_use_color(), output.get_width()
+    use_color, width = output.should_use_color(), output.get_width()
     return format_diff(
-        result, details=output.verbose, objects=objects, spelling=spelling, use_color=colour, width=width
+        result, details=output.verbose, objects=objects, spelling=spelling, use_color=use_color, width=width
     )
 
 
 def _format_chart_details(output: Output, objects: Sequence[str], result: UpgradeDiff, *, spelling: bool) -> Any:
-    """Format the difference of one of many charts. Plain text has only the table, unless an option asks for more."""
+    """Format one chart's diff for a multi-chart report.
+
+    In text format, return None unless --verbose, --object or --spelling asks for details.
+    """
     if output.format == "json":
         return difference.serialize_diff(result)
     if output.format == "markdown":

@@ -8,7 +8,7 @@ from dataclasses import replace
 from itertools import zip_longest
 from typing import Any
 
-from chartgen import diff as comparison
+from chartgen import diff
 from chartgen.cli.build_file import apply_flags, list_charts, open_revision, select_charts
 from chartgen.cli.chart_options import ChartSelection, is_project_run
 from chartgen.cli.exit_codes import FINDINGS, SUCCESS
@@ -70,7 +70,7 @@ def compare_charts(
 
 
 class _RevisionComparer:
-    """Compare charts with a git revision, keeping only what is printed, to limit memory use in a fleet."""
+    """A comparer of charts with a git revision. To limit memory use, it keeps only the printed summaries."""
 
     def __init__(
         self,
@@ -94,7 +94,7 @@ class _RevisionComparer:
             gc.collect(0)
 
     def list_errors(self) -> list[Finding]:
-        """Return the errors on both sides so far, each once with the names of its charts."""
+        """Return the old and new charts' errors so far, deduplicated and labeled with chart names."""
         build_file_errors = [gate.report_old_error(error, self._since) for error in self._old_errors]
         return [*build_file_errors, *fleet.merge_findings(self._failures)]
 
@@ -112,14 +112,14 @@ class _RevisionComparer:
         except Rejected as rejected:
             self._record_old_errors(build, gate.select_errors(rejected.diagnostics))
             return ChartChange(build.name, "unknown")
-        changes = comparison.compare_objects(old_state, new_state, new_state.target)
+        changes = diff.compare_objects(old_state, new_state, new_state.target)
         difference = upgrade.assess_upgrade(changes, old_state, new_state)
         chart = groups.summarize_chart(build.name, difference, groups.list_changed_values(new_state, old_state))
         chart = chart._replace(details=self._format_details(difference))
         return chart if old.name == build.name else chart._replace(what="new", is_changed=True, old_name=old.name)
 
     def _compile_old(self, old: Build, new: Build) -> ReleaseState:
-        """Compile a chart with the files of the revision. Raise `Rejected` if that fails even in lenient mode."""
+        """Compile a chart from the revision's files. Raise `Rejected` if it fails even in lenient mode."""
         # flags apply to both sides, but --consul must not hide the Consul version that the old chart is known to have
         old = apply_flags(old)._replace(consul=old.consul, candidates=())
         old = self._revision_targets.prepare_old(old, new)

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from chartgen import diff as comparison
+from chartgen import diff
 from chartgen.cli.build_file import open_revision
 from chartgen.cli.options import TransformFlags
 from chartgen.compiler.baseline import baseline_file
@@ -23,18 +23,19 @@ from chartgen.values.inputs import ValuesArguments
 def read_states(
     state: str, since: str, inputs: ValuesArguments, adjustments: TransformFlags, options: Options
 ) -> tuple[ReleaseState, ReleaseState, list[Finding]]:
-    """Return the old state, the new state, and the reasons why a gate cannot trust them. Raise `Rejected` on errors.
+    """Return a state at revision `since`, the same state in the working tree, and any gaps in the comparison.
 
-    For the old state, every file on the command line is read from the revision, under the name that it had there.
+    For the old state, every file on the command line is read from the revision, following renames. Raise `Rejected` on
+    errors.
     """
     revision, warnings = open_revision(since)
     target, label = resolve_target(options.candidates), groups.abbreviate_revision(since)
-    new = comparison.load_state(state, inputs, options, target, with_causes=True)
-    gaps = [*gate.find_gaps(new, comparison.list_files(state))]
+    new = diff.load_state(state, inputs, options, target, with_causes=True)
+    gaps = [*gate.find_gaps(new, diff.list_files(state))]
 
     state, inputs, adjustments = _make_relative(state, inputs, adjustments)
-    state_files = comparison.list_files(state)
-    old_paths = _find_old_paths(revision, _list_paths(state_files, inputs, adjustments))
+    state_files = diff.list_files(state)
+    old_paths = _find_old_paths(revision, _iter_input_paths(state_files, inputs, adjustments))
     if all(old_paths.get(path, "") is None for path in state_files):
         hint = "pass the old and the new state as two arguments"
         raise Rejected([Finding("cannot-compare", f"cannot compare: git does not track {new.name}", hint=hint)])
@@ -47,10 +48,10 @@ def read_states(
     try:
         with revision.check_out(old_paths, empty=placeholders):
             lenient = options._replace(strict=False, transforms=adjustments.load())
-            old = comparison.load_state(state, inputs, lenient, target, with_causes=True)
+            old = diff.load_state(state, inputs, lenient, target, with_causes=True)
             old = replace(old, name=_name_old_state(new.name, state_files, old_paths, has_base=bool(inputs.files)))
             # the files in the working tree hold the new values
-            old = replace(comparison.summarize_old_errors(old, is_strict=options.strict), input_options=None)
+            old = replace(diff.summarize_old_errors(old, is_strict=options.strict), input_options=None)
             gaps += gate.find_gaps(old, state_files)
     except Rejected as rejected:
         raise Rejected(
@@ -69,7 +70,7 @@ def read_states(
 
 
 def _has_build_file_changed(revision: Revision) -> bool:
-    """Return whether the `charts` or `defaults` of chartgen.yaml differ from those at the revision."""
+    """Return whether `charts` or `defaults` in chartgen.yaml has changed since the revision."""
     if not revision.has(FILE) and revision.is_unversioned(FILE):
         return False
     old = source.read_text(revision.read(FILE), FILE).data if revision.has(FILE) else {}
@@ -77,7 +78,7 @@ def _has_build_file_changed(revision: Revision) -> bool:
     return any(old.get(key) != new.get(key) for key in ("charts", "defaults"))
 
 
-def _list_paths(state_files: list[str], inputs: ValuesArguments, adjustments: TransformFlags) -> Iterator[str]:
+def _iter_input_paths(state_files: list[str], inputs: ValuesArguments, adjustments: TransformFlags) -> Iterator[str]:
     """Yield every path that compiling a state reads."""
     yield from (*inputs.files, *state_files, *adjustments.patches)
     yield from filter(None, (adjustments.digests, baseline_file.get_baseline_path([*inputs.files, *state_files])))
@@ -90,19 +91,22 @@ def _make_relative(
     state: str, inputs: ValuesArguments, adjustments: TransformFlags
 ) -> tuple[str, ValuesArguments, TransformFlags]:
     """Make absolute paths relative, so that they resolve to the checked-out revision and not the working tree."""
-    paths = _list_paths(comparison.list_files(state), inputs, adjustments)
+    paths = _iter_input_paths(diff.list_files(state), inputs, adjustments)
     absolute = [path for path in paths if Path(path).is_absolute() and not files.is_pipe(path)]
 
-    def rewrite(text: str) -> str:
+    def relativize_paths(text: str) -> str:
         for path in sorted(absolute, key=len, reverse=True):
             text = text.replace(path, os.path.relpath(path))
         return text
 
-    flags = tuple((kind, rewrite(text) if kind == "set-file" else text) for kind, text in inputs.flags)
-    digests, patches = adjustments.digests and rewrite(adjustments.digests), tuple(map(rewrite, adjustments.patches))
+    flags = tuple((kind, relativize_paths(text) if kind == "set-file" else text) for kind, text in inputs.flags)
+    digests, patches = (
+        adjustments.digests and relativize_paths(adjustments.digests),
+        tuple(map(relativize_paths, adjustments.patches)),
+    )
     return (
-        rewrite(state),
-        ValuesArguments(tuple(map(rewrite, inputs.files)), flags),
+        relativize_paths(state),
+        ValuesArguments(tuple(map(relativize_paths, inputs.files)), flags),
         TransformFlags(adjustments.mirror, digests, patches),
     )
 

@@ -209,7 +209,7 @@ def tidy(
 
 
 def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ()) -> str:
-    """Return a sentence saying how many findings `chartgen fix` corrects, or "" for none, based on a dry run."""
+    """Return a sentence on how many findings `chartgen fix` would correct, or "" if it would correct none."""
     fixable = {
         (finding.spans[0].source, finding.code, finding.path)
         for finding in flatten_findings(findings)
@@ -231,7 +231,7 @@ def suggest_fix(findings: Sequence[Finding], snapshots: Sequence[Snapshot] = ())
 
 
 def _read_build_file(output: Output) -> BuildFile:
-    """Load chartgen.yaml. An invalid one is ignored, because values can be edited without it."""
+    """Load chartgen.yaml, falling back to the defaults with a warning if it is invalid."""
     try:
         return read_build_file()
     except Rejected as rejected:

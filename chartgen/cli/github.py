@@ -17,11 +17,11 @@ _MARKER = "<!-- chartgen diff -->\n"
 
 
 class ApiError(Exception):
-    """A request to GitHub failed. The message says why."""
+    """Raised when a request to GitHub fails."""
 
 
 def fetch_base(base: str, head: str) -> str:
-    """Fetch the commit that a pull request changes, and return it as an argument for `--changed-since`."""
+    """Fetch a pull request's base commit, and return its ID for `--changed-since`."""
     parents = git.list_parents("HEAD")
     # GitHub checks out a merge into the base branch, which may be ahead of the event's base commit
     if len(parents) == 2 and git.resolve_commit("HEAD") != head:
@@ -50,7 +50,7 @@ def append_to_summary(text: str) -> None:
 
 
 def publish_comment(number: str, text: str, key: Sequence[str]) -> None:
-    """Comment on a pull request, or update an earlier run's comment with the same key. Raise ApiError on failure."""
+    """Post a pull request comment, or update the earlier comment with the same `key`. Raise ApiError on failure."""
     # short enough to reveal nothing about a secret among the arguments
     digest = hashlib.sha256(json.dumps(key).encode()).hexdigest()[:6]
     marker = f"{_MARKER}<!-- {digest} -->\n"
@@ -70,7 +70,10 @@ def publish_comment(number: str, text: str, key: Sequence[str]) -> None:
 
 
 def _is_own_comment(comment: dict[str, Any]) -> bool:
-    """Return whether the token wrote a comment. The token of a job or an app has no user, and writes as a bot."""
+    """Return whether a comment was written with the current token.
+
+    A job or app token has no user, so any bot's comment counts.
+    """
     with suppress(ApiError):
         return bool(comment["user"]["login"] == _call_api("user", "--jq", ".login").strip())
     return bool(comment["user"]["type"] == "Bot")

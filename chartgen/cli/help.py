@@ -53,11 +53,11 @@ def print_version() -> int:
     images = schema.load_defaults()["global"]
     consul, control_plane = (str(images[key]).rpartition(":")[2] for key in ("image", "imageK8S"))
     Output().write(f"chartgen {__version__}\nConsul {consul}, control plane {control_plane}\n\n")
-    for release in reversed(consul_versions.load_supported_versions().values()):
-        oldest, newest = release.kubernetes
+    for consul_version in reversed(consul_versions.load_supported_versions().values()):
+        oldest, newest = consul_version.kubernetes
         Output().write(
-            f"--consul {release.name}  images {release.version}, Kubernetes {oldest} to {newest}"
-            + (" (default)\n" if release == consul_versions.get_newest_version() else "\n")
+            f"--consul {consul_version.name}  images {consul_version.version}, Kubernetes {oldest} to {newest}"
+            + (" (default)\n" if consul_version == consul_versions.get_newest_version() else "\n")
         )
     end_of_life = " and ".join(bundle.load_table("versions")["end_of_life"])
     Output().write(f"\nConsul {end_of_life} have reached end of life and no longer receive security fixes.\n")

@@ -5,10 +5,8 @@ from typing import Any
 
 import click
 
-from chartgen import diff as comparison
-from chartgen import optional_deps
-from chartgen.chart import images as chart_images
-from chartgen.chart.images import Image
+from chartgen import diff, optional_deps
+from chartgen.chart.images import Image, collect_images
 from chartgen.cli.build_file import ChartInput, chart_input_options
 from chartgen.cli.command import command
 from chartgen.cli.options import KUBE_VERSION, STRICT, output_options
@@ -44,14 +42,14 @@ def images(chart_input: ChartInput, output: Output, kube_version: str | None, st
         raise click.UsageError("--chart and the CHART argument cannot be used together.")
     loaded, options = chart_input.read(output, require_values=chart is None, strict=strict, kube_version=kube_version)
     if chart is None:
-        state = comparison.compile_values_state(options.name, loaded, options, target)
+        state = diff.compile_values_state(options.name, loaded, options, target)
     else:
         if is_empty_pipe(chart):
             # a scanner must not get the default images in place of those that run
             hint = "check the command that feeds the pipe; to use the defaults, pass `{}`"
             raise Rejected([Finding("nothing-checked", f"{get_display_name(chart)} is empty", hint=hint)])
-        state = comparison.load_state(chart, chart_input.inputs, options, target)
-    _print_images(state, chart_images.collect_images(state.objects), output)
+        state = diff.load_state(chart, chart_input.inputs, options, target)
+    _print_images(state, collect_images(state.objects), output)
     return 0
 
 

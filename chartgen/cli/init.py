@@ -86,15 +86,15 @@ def _create_starter(file: str | None, location: str | None, *, full: bool, force
     output = Output()
     path = Path(file) if file else Path("values.yaml")
     # whether to add the schema comment to an existing file instead of writing a new file
-    adds_line = bool(file and location and path.exists() and not full)
-    if file and path.exists() and not force and not adds_line:
+    only_adds_comment = bool(file and location and path.exists() and not full)
+    if file and path.exists() and not force and not only_adds_comment:
         raise click.UsageError(
             f"{file} already exists. Pass --schema to add the schema comment, or --force to overwrite the file."
         )
     kind = starter.detect_file_type(path)
     if full and kind is starter.BUILD_FILE:
         raise click.UsageError("--full applies only to values files.")
-    if adds_line and path.suffix == ".json":
+    if only_adds_comment and path.suffix == ".json":
         raise click.UsageError(
             f"{file} is JSON, which has no comments. Map the file to the schema in the editor's settings."
         )
@@ -108,7 +108,7 @@ def _create_starter(file: str | None, location: str | None, *, full: bool, force
         location = starter.format_relative_path(schema, path)
     elif location is None and (nearest_schema := starter.find_nearest_schema(kind, path.parent)):
         location = starter.format_relative_path(nearest_schema, path)
-    if adds_line and location:
+    if only_adds_comment and location:
         try:
             before = decode_text(read_input(str(path)), str(path))
         except Rejected as rejected:

@@ -49,7 +49,7 @@ def _read_install_values(path: str, *, is_gate: bool) -> Mapping[str, Any]:
 
 
 def require_install_values(old: ReleaseState, new: ReleaseState) -> None:
-    """Raise `Rejected` if the release may have install-time values that the comparison does not know."""
+    """Raise `Rejected` if the running release may have install-time values and none were passed."""
     if keys := _list_unknown_keys(old, new):
         message = f"cannot compare: the release's install-time values are unknown ({', '.join(keys)})"
         raise Rejected([Finding("cannot-compare", message, hint=_format_hint(new))])
@@ -68,7 +68,7 @@ def check_install_values(old: ReleaseState, new: ReleaseState) -> list[Finding]:
 
 
 def _list_unknown_keys(old: ReleaseState, new: ReleaseState) -> list[str]:
-    """Return the install-time keys that a running release may override. Two charts are compared at their defaults."""
+    """Return the install-time keys whose values in the running release are unknown."""
     # `chart.tgz,values.yaml` has the values already
     has_own_values = new.kind == "chart" and not charts.is_chart_path(new.name)
     if has_own_values or old.kind != "manifests" or not old.objects or new.target.install_values is not None:

@@ -18,7 +18,7 @@ _MAX_DIRECTORIES = 500
 
 
 def _has_top_level_key(file: Path) -> bool:
-    """Return whether a YAML or JSON file has a line that starts with a top-level key of Consul's values."""
+    """Return whether a YAML or JSON file mentions a top-level Consul key at the start of a line."""
     if file.suffix not in (".yaml", ".yml", ".json") or not file.is_file():
         return False
     keys = "|".join(schema.load_defaults())
@@ -43,7 +43,7 @@ def find_local_values_files() -> list[str]:
 
 
 def warn_about_unused_values(inputs: ValuesArguments, output: Output) -> None:
-    """Print a warning and the corrected command if no values file is given although there is one here."""
+    """Warn if no values file was given but the current directory has a values file or deployments."""
     if files := find_local_values_files() if not inputs.files else []:
         command = format_command_line(extra_arguments=("-f", files[0]))
         output.info(f"warning: {files[0]} is not used because no values file was given. To use it:\n\n  {command}\n")
@@ -53,7 +53,7 @@ def warn_about_unused_values(inputs: ValuesArguments, output: Output) -> None:
 
 def _warn_about_deployments(output: Output) -> None:
     """List the deployments under the current directory, whose values the command does not use."""
-    if not Path(".git").exists() and _is_large(Path()):
+    if not Path(".git").exists() and _has_many_subdirectories(Path()):
         return
     # imported lazily: only a command without any values gets here
     from chartgen.cli.deployment_search import find_deployments
@@ -68,12 +68,12 @@ def _warn_about_deployments(output: Output) -> None:
         )
 
 
-def _is_large(directory: Path) -> bool:
+def _has_many_subdirectories(directory: Path) -> bool:
     return next(islice(os.walk(directory), _MAX_DIRECTORIES, None), None) is not None
 
 
 def reject_defaults_as_next_version(inputs: ValuesArguments, output_directory: str, name: str) -> None:
-    """Raise UsageError if a build without any values would succeed a chart version that was built from values."""
+    """Raise UsageError if no values were given but the previous chart version was built from values."""
     if inputs.files or inputs.flags:
         return
     from chartgen.chart import metadata, published

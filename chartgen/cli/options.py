@@ -1,8 +1,8 @@
 """Options that several commands share, and the decorators that pass their values to a command."""
 
+import fnmatch
 import functools
 from collections.abc import Callable, Iterable, Sequence
-from fnmatch import filter as matching
 from pathlib import Path
 from typing import Any, NamedTuple, TypeAlias
 
@@ -28,7 +28,7 @@ CommandFunction: TypeAlias = Callable[..., int]
 def bundle_options(**groups: Any) -> Callable[[CommandFunction], CommandFunction]:
     """Return a decorator that bundles a command's options into named tuples.
 
-    `grouped(choice=Choice)` passes the options that are fields of `Choice` as the single parameter `choice`.
+    `bundle_options(choice=Choice)` passes the options that are fields of `Choice` as the single parameter `choice`.
     """
 
     def decorate(command: CommandFunction) -> CommandFunction:
@@ -45,7 +45,7 @@ def bundle_options(**groups: Any) -> Callable[[CommandFunction], CommandFunction
 
 
 def add_options(command: CommandFunction, *options: Callable[[CommandFunction], CommandFunction]) -> CommandFunction:
-    """Add options to a command, in the order in which its help lists them."""
+    """Add options to a command. Its help lists them in the given order."""
     for option in reversed(options):
         command = option(command)
     return command
@@ -208,10 +208,10 @@ class TransformFlags(NamedTuple):
             registry = images.validate_mirror(self.mirror) if self.mirror is not None else ""
         except ValueError as error:
             raise click.BadParameter(str(error), param_hint="--mirror") from None
-        renaming = None
+        image_rewrite = None
         if registry or self.digests is not None:
-            renaming = images.ImageRewrite(registry, images.read_digests(self.digests) if self.digests else None)
-        return Transforms(renaming, tuple(map(patch_files.read_patch_file, self.patches)))
+            image_rewrite = images.ImageRewrite(registry, images.read_digests(self.digests) if self.digests else None)
+        return Transforms(image_rewrite, tuple(map(patch_files.read_patch_file, self.patches)))
 
 
 def transform_options(command: CommandFunction) -> CommandFunction:
@@ -309,9 +309,9 @@ def _parse_codes(arguments: Iterable[str], option: str) -> tuple[str, ...]:
     codes = [code.strip() for text in arguments for code in text.split(",") if code.strip()]
     known_codes = [*rules.list_finding_kinds()] if codes else []
     for code in [*codes]:
-        if matching(known_codes, code):
+        if fnmatch.filter(known_codes, code):
             continue
-        old_codes = matching(OLD_CODES, code)
+        old_codes = fnmatch.filter(OLD_CODES, code)
         if not old_codes:
             suggestion = suggest.find_closest(code, known_codes)
             hint = f"did you mean {suggestion}?" if suggestion else "run `chartgen rules` to list the codes."

@@ -26,7 +26,10 @@ class Output(NamedTuple):
     parts: list[str] | None = None
 
     def write(self, text: str) -> None:
-        """Write the result, or a part of it inside `buffer_result`. Raise OSError with the file's name."""
+        """Write text to standard output or the output file. Inside `buffer_result`, file output is buffered.
+
+        Raise OSError if the file cannot be written.
+        """
         if self.file is None:
             sys.stdout.write(text)
         elif self.parts is not None:
@@ -38,7 +41,10 @@ class Output(NamedTuple):
 
     @contextmanager
     def buffer_result(self) -> Iterator["Output"]:
-        """Collect everything that the block writes, and write it to the output file at once unless the block fails."""
+        """Buffer the block's output, and write it to the output file in one step.
+
+        Nothing is written if the block raises anything other than a usage error.
+        """
         parts: list[str] = []
         try:
             yield self._replace(parts=parts)
@@ -63,21 +69,21 @@ class Output(NamedTuple):
             print(message, file=sys.stderr)
 
     def write_findings(self, findings: Sequence[Finding]) -> None:
-        """Write findings as the result. In text format, no findings means an empty file or no output."""
+        """Write findings as the command's result. In text format, an empty list produces empty output."""
         if self.format != "text":
             self.write(formats.format_findings(self.format, findings))
         elif findings or self.file is not None:
             self.write(self._format_findings(findings, None if self.file else sys.stdout))
 
     def write_check_report(self, findings: Sequence[Finding], deployments: Sequence[Mapping[str, Any]] = ()) -> None:
-        """Write the result of `check`, which in JSON also lists the deployments."""
+        """Write the findings of `check`. JSON output also lists the deployments."""
         if self.format == "json":
             self.write_json(findings, deployments=deployments)
         else:
             self.write_findings(findings)
 
     def warn(self, findings: Sequence[Finding]) -> None:
-        """Print findings to standard error, or as the result if the format holds only findings, such as SARIF."""
+        """Print findings to standard error. In a findings-only format such as SARIF, write them as the result."""
         if self.format in formats.FORMATS and self.format not in ("text", "json"):
             self.write_findings(findings)
         elif findings:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import click
 
-from chartgen import diff as comparison
+from chartgen import diff
 from chartgen.cli.build_file import ChartInput, chart_input_options
 from chartgen.cli.command import command
 from chartgen.cli.options import IGNORE, CompileFlags, compile_options, output_options, target_options
@@ -44,14 +44,12 @@ def page(
       chartgen page -f values.yaml --format svg --output-file consul.svg
     """
     loaded, options = chart_input.read(output, require_values=True, ignore=ignore, **compiling._asdict())
-    options = options.with_candidates(target_flags, *(comparison.inspect_state(old) if old is not None else ()))
+    options = options.with_candidates(target_flags, *(diff.inspect_state(old) if old is not None else ()))
     target = options.resolve_target(loaded.sources)
     name = chart_input.chart_name or ", ".join(chart_input.inputs.files) or options.name
-    new = comparison.compile_values_state(name, loaded, options, target)
+    new = diff.compile_values_state(name, loaded, options, target)
     old_state = (
-        None
-        if old is None
-        else comparison.load_state(old, chart_input.inputs._replace(files=(), flags=()), options, target)
+        None if old is None else diff.load_state(old, chart_input.inputs._replace(files=(), flags=()), options, target)
     )
     if output.format == "svg":
         old_installation = topology.derive_topology(old_state.objects) if old_state is not None else None
@@ -60,7 +58,7 @@ def page(
     difference = (
         None
         if old_state is None
-        else upgrade.assess_upgrade(comparison.compare_states(old_state, new, target), old_state, new)
+        else upgrade.assess_upgrade(diff.compare_states(old_state, new, target), old_state, new)
     )
     with target.use_consul():
         output.write(html_report.render_report(new, difference, old_state))

@@ -7,7 +7,7 @@ from typing import Any
 
 import click
 
-from chartgen.chart.index import FILE as INDEX
+from chartgen.chart.index import FILE as INDEX_FILE
 from chartgen.cli.build_file import resolve_charts
 from chartgen.cli.chart_options import ChartSelection, chart_options, is_project_run
 from chartgen.cli.command import command
@@ -95,7 +95,7 @@ def _push_all(
     initial_findings: Sequence[Finding] = (),
     without_registry: int = 0,
 ) -> int:
-    """Push several charts, continuing after a rejected one. `without_registry` counts those that were skipped."""
+    """Push several charts, continuing after a rejection. `without_registry` is the number of skipped charts."""
     findings = [*initial_findings]
     pushed: dict[str, PushResult] = {}
     rejected = []
@@ -199,10 +199,10 @@ def merge_indexes(output: Output, output_dir: str, directories: Sequence[str]) -
     added = [(str(entry["name"]), str(entry["version"])) for entry in merged.added]
     if output.format == "json":
         rows = [{"name": name, "version": version} for name, version in added]
-        output.write_json((), merged={"index": f"{output_dir}/{INDEX}", "added": rows})
+        output.write_json((), merged={"index": f"{output_dir}/{INDEX_FILE}", "added": rows})
         return SUCCESS
     if added and not output.quiet:
         output.write(format_table(("chart", "version"), added) + "\n")
     count = sum(len(versions) for versions in merged.index.entries.values())
-    output.info(f"added {len(added)} to {output_dir}/{INDEX} ({count} in total)")
+    output.info(f"added {len(added)} to {output_dir}/{INDEX_FILE} ({count} in total)")
     return SUCCESS

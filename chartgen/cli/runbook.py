@@ -138,7 +138,7 @@ def _list_build_arguments(chart_input: ChartInput, build: Build | None, options:
 
 
 def _replace_pipe(path: str) -> str:
-    """Return a placeholder for a pipe, which a later command cannot read again."""
+    """Return a placeholder if `path` is a pipe, which cannot be read twice, and otherwise `path`."""
     return runbooks.PIPE_PLACEHOLDER if is_pipe(path) else path
 
 

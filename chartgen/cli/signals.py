@@ -11,7 +11,7 @@ from chartgen.cli.exit_codes import TERMINATED
 
 
 class Terminated(SystemExit):
-    """The process received SIGTERM. Unwinding the stack removes unfinished files."""
+    """Raised when the process receives SIGTERM, so that unwinding the stack removes unfinished files."""
 
 
 def install_handlers() -> None:
@@ -22,7 +22,10 @@ def install_handlers() -> None:
 
 @contextmanager
 def unwrap_interrupts() -> Iterator[None]:
-    """Restore a signal's exception that Python 3.11 wrapped because it arrived while a class was being created."""
+    """Re-raise an interrupt that Python wrapped in a RuntimeError.
+
+    Python 3.11 does that if the signal arrives while a class is being created.
+    """
     try:
         yield
     except RuntimeError as error:
@@ -36,7 +39,7 @@ def _terminate(*_: Any) -> NoReturn:
 
 
 def _resend_discarded_signal(unraisable: "sys.UnraisableHookArgs") -> None:
-    """Raise a signal again if its handler ran where Python ignores exceptions.
+    """Send a signal again if Python discarded the exception from its handler.
 
     That happens in finalizers and weakref callbacks, and every import runs such a callback. Exceptions in this hook are
     ignored too, so a profile function sends the signal at the first call or return after the hook.

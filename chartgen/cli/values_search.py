@@ -44,12 +44,11 @@ def find_values_files(
     include_probable: bool = False,
     known: Mapping[Path, FileClassification] | None = None,
 ) -> SearchResult:
-    """Return each path that is a file, and the values files in each path that is a directory, sorted by name.
+    """Expand `paths` into values files, searching directories. Also return skipped files and build files.
 
-    With `for_writing`, discovered symlinks are skipped, because they may point anywhere. With `skip_others`, a path
-    that is a file is filtered like a discovered file. With `include_probable`, files that are probably Consul's are
-    included, and the caller reports the skipped files; otherwise they are printed here. `known` classifies files by
-    their resolved paths, unless a chartgen.yaml lists them.
+    `for_writing` skips discovered symlinks, which may point anywhere. `skip_others` also filters the files that are
+    passed directly. `include_probable` includes likely Consul values files, and leaves reporting skipped files to the
+    caller. `known` classifies files by resolved path, unless a chartgen.yaml lists them.
     """
     results: list[SearchResult] = []
     options = _SearchOptions(for_writing, include_probable, known or {})
@@ -72,9 +71,9 @@ def find_values_files(
 
 
 def _filter_file(path: str, listed: Collection[Path], output: Output, options: _SearchOptions) -> SearchResult:
-    """Keep a file that a hook passed only if it has values for Consul."""
+    """Return a search result that includes `path` only if it is a Consul values file."""
     file = Path(path)
-    verdict, reason, _ = _look_up(file.resolve(), listed, options) or _classify_file(
+    verdict, reason, _ = _find_known_classification(file.resolve(), listed, options) or _classify_file(
         file, Path(), file.resolve() in listed, chosen=True, include_probable=options.include_probable
     )
     if options.for_writing and file.is_symlink():
@@ -82,16 +81,18 @@ def _filter_file(path: str, listed: Collection[Path], output: Output, options: _
     if verdict == "ours":
         return SearchResult([path])
     if options.include_probable and verdict == "uncertain":
-        return SearchResult(skipped=[_report_skipped(file, reason)])
+        return SearchResult(skipped=[_report_skipped_file(file, reason)])
     output.info(f"skipped {file.as_posix()}: {reason}")
     return SearchResult()
 
 
-def _look_up(real_path: Path, listed: Collection[Path], options: _SearchOptions) -> FileClassification | None:
+def _find_known_classification(
+    real_path: Path, listed: Collection[Path], options: _SearchOptions
+) -> FileClassification | None:
     return None if real_path in listed else options.known.get(real_path)
 
 
-def _report_skipped(file: Path, reason: str) -> Finding:
+def _report_skipped_file(file: Path, reason: str) -> Finding:
     name = file.as_posix()
     hint = f"if it contains Consul values, pass the file directly or list it in {project.FILE}"
     return Finding("file-skipped", f"{name} was not checked: {reason}", spans=(Span(name, 0, 0),), hint=hint)
@@ -116,14 +117,14 @@ def _search_directory(directory: Path, output: Output, options: _SearchOptions) 
             output.info(f"skipped {file.as_posix()}: {owners[file].reason}")
         output.info("If one of these files contains Consul values, pass it directly.")
     noun, others = ("file" if len(consul_files) == 1 else "files"), ("other" if len(skipped) == 1 else "others")
-    suffix = "" if output.verbose or not skipped else " (-v lists them)"
+    suffix = "" if output.verbose or not skipped else "; use -v to list them"
     output.info(f"{directory}: {len(consul_files)} values {noun}, skipped {len(skipped)} {others}{suffix}")
-    notes = [_report_skipped(file, owners[file].reason) for file in uncertain]
+    notes = [_report_skipped_file(file, owners[file].reason) for file in uncertain]
     return SearchResult(consul_files, notes, [file for file in owners if file.name == project.FILE])
 
 
 def _classify_files(directory: Path, options: _SearchOptions) -> dict[Path, FileClassification]:
-    """Classify each file under a directory by whose values it holds."""
+    """Classify each YAML and JSON file under a directory as Consul values or something else."""
     walked, real_directory = [file for file in walk_files(directory) if file.suffix in _SUFFIXES], directory.resolve()
     links = {file for file in walked if file.is_symlink()}
     real_paths = {
@@ -135,7 +136,7 @@ def _classify_files(directory: Path, options: _SearchOptions) -> dict[Path, File
     owners = {
         file: FileClassification("none", f"symlink to {file.readlink()}")
         if file in links and (options.for_writing or real_path in regular_files)
-        else _look_up(real_path, listed, options)
+        else _find_known_classification(real_path, listed, options)
         or _classify_file(file, directory, real_path in listed, include_probable=options.include_probable)
         for file, real_path in real_paths.items()
     }
@@ -158,9 +159,9 @@ def _collect_listed_files(directories: Iterable[Path]) -> frozenset[Path]:
 def _classify_file(
     file: Path, root: Path, is_listed: bool, *, chosen: bool = False, include_probable: bool = False
 ) -> FileClassification:
-    """Determine whose values a file holds.
+    """Classify a file as Consul values, another chart's values, or neither.
 
-    A file that cannot be parsed is classified by the keys in its text. One that cannot be read counts as Consul's.
+    A file that cannot be parsed is classified by the keys in its text. An unreadable file counts as Consul values.
     """
     if baseline_file.is_baseline_file(file.name):
         return FileClassification("none", "a baseline file")

@@ -16,8 +16,7 @@ from chartgen.schema import removed, templated
 from chartgen.schema.facts import Facts
 from chartgen.secrets.findings import redact_findings
 from chartgen.transforms import Transforms
-from chartgen.validation import embedded as text_values
-from chartgen.validation import install_time, schema_errors, unexpanded_variables, validator
+from chartgen.validation import embedded, install_time, schema_errors, unexpanded_variables, validator
 from chartgen.values import MergedValues, tree
 from chartgen.values.access_tracking import Section
 from chartgen.values.inputs import LoadedValues
@@ -25,7 +24,7 @@ from chartgen.values.source import Source
 
 # findings about values that have a different type than templates and rules expect
 TYPE_SUBJECTS = ("type", "entry")
-# those, plus all other schema findings about a single value
+# `TYPE_SUBJECTS`, plus all other schema findings about a single value
 SCHEMA_SUBJECTS = (*TYPE_SUBJECTS, "value")
 
 
@@ -35,10 +34,12 @@ class CheckResult(NamedTuple):
     `expanded` is `merged` with embedded YAML strings parsed into data, and `parsed` has the content of each valid YAML
     string, by path. `view` and `facts` are what templates read. `reads` has the paths that each rule read, by code.
 
-    `invalid_paths` has the paths of the invalid values, and `blocking_paths` those that caused rules to be skipped. `is_readable`
-    is false if the intended values cannot be determined, so that no conclusions can be drawn from them.
+    `invalid_paths` has the paths of the invalid values, and `blocking_paths` the invalid paths that caused rules to be
+    skipped. `is_readable` is false if the intended values cannot be determined, so that no conclusions can be drawn
+    from them.
 
-    `original_images` maps each image renamed by `transforms` to its original names. `chart` is set if there are no errors.
+    `original_images` maps each image renamed by `transforms` to its original names. `chart` is set if there are no
+    errors.
     """
 
     merged: MergedValues
@@ -75,8 +76,8 @@ def validate_schema(merged: MergedValues, loaded: LoadedValues, options: Options
     selection = create_selector(options.selection, sources)
     schema_findings = find_schema_findings(merged.effective, sources)
     is_for_this_chart = all(finding.about != "other file" for finding in schema_findings)
-    embedded = text_values.parse_embedded_documents(merged.user, merged.effective, sources)
-    embedded_findings = text_values.check_embedded_documents(embedded, sources) if is_for_this_chart else []
+    embedded_documents = embedded.parse_embedded_documents(merged.user, merged.effective, sources)
+    embedded_findings = embedded.check_embedded_documents(embedded_documents, sources) if is_for_this_chart else []
     findings = [
         # read errors and unknown flag values explain most of what follows, so they come first
         *kube_version.check_kube_version(options.kube_version),
@@ -101,13 +102,13 @@ def validate_schema(merged: MergedValues, loaded: LoadedValues, options: Options
     facts = Facts(view)
     return CheckResult(
         merged=merged,
-        expanded=MergedValues((*sources, *embedded.sources), embedded.values, merged.effective),
+        expanded=MergedValues((*sources, *embedded_documents.sources), embedded_documents.values, merged.effective),
         view=view,
         facts=facts,
         findings=tuple(_escalate_yaml_syntax(finding, facts) for finding in findings),
         selection=selection,
         strict=options.strict,
-        parsed=text_values.select_valid_yaml(embedded, embedded_findings),
+        parsed=embedded.select_valid_yaml(embedded_documents, embedded_findings),
         invalid_paths=frozenset(invalid_paths),
         is_readable=is_for_this_chart and (not loaded.findings or loaded.unreadable_paths is not None),
     )
@@ -116,7 +117,7 @@ def validate_schema(merged: MergedValues, loaded: LoadedValues, options: Options
 def find_schema_findings(
     effective: Mapping[str, Any], sources: Sequence[Source], limit: int = MAX_FINDINGS
 ) -> list[Finding]:
-    """Return the schema errors, or only their root cause if the input is not a Consul values file."""
+    """Return the schema errors. If the input is not a Consul values file, report that instead."""
     findings = validator.find_schema_errors(effective, sources, limit)
     if findings:
         findings = other_files.summarize_wrong_file(findings, values.merge_sources(sources), sources)
@@ -124,7 +125,7 @@ def find_schema_findings(
 
 
 def run_rules(checked: CheckResult) -> CheckResult:
-    """Add the findings of the rules, and drop all ignored findings.
+    """Run the rules, and return the result with their findings added and ignored findings removed.
 
     Rules that read an invalid value are skipped. All rules are skipped if it is unknown which values could not be read,
     or if the values are for a different chart.
@@ -136,7 +137,7 @@ def run_rules(checked: CheckResult) -> CheckResult:
         rule_results = rules.check(facts.values, facts, checked.expanded.sources)
         checked = checked._replace(reads=rule_results.reads, blocking_paths=rule_results.invalid_paths)
         findings = [
-            *_deduplicate(findings, rule_results.findings),
+            *_deduplicate_findings(findings, rule_results.findings),
             *report_skipped_rules(rule_results.invalid_paths),
             *string_coercion.check(user, sources),
         ]
@@ -155,7 +156,7 @@ def run_rules(checked: CheckResult) -> CheckResult:
 
 
 def _prepare_rule_facts(checked: CheckResult) -> Facts:
-    """Return the values as rules read them: with YAML strings parsed and invalid values marked."""
+    """Return the `Facts` for the rules, with YAML strings parsed and invalid values marked."""
     if not checked.invalid_paths and not checked.parsed:
         return checked.facts
     complete = schema.fill_removed_defaults(checked.merged.effective)
@@ -166,14 +167,14 @@ def _prepare_rule_facts(checked: CheckResult) -> Facts:
 
 
 def check_patches(checked: CheckResult, options: Options) -> CheckResult:
-    """Add the warnings about secrets in patches files."""
+    """Return the result with warnings about plaintext secrets in patch files added."""
     return checked.with_findings(
         finding for file in _list_patches(options) for finding in plain_secrets.check_patches(file)
     )
 
 
 def redact_secrets(checked: CheckResult, options: Options) -> CheckResult:
-    """Remove the secrets of all values and patches from the findings."""
+    """Redact the secrets in the values and patches wherever they appear in the findings."""
     patches = _list_patches(options)
     data = [checked.expanded.user, *(source.data for source in (*checked.merged.sources, *patches))]
     texts = ["\n".join(file.lines) for file in patches]
@@ -191,7 +192,7 @@ def replace_values(checked: CheckResult, effective: dict[str, Any]) -> CheckResu
 
 
 def _find_unreliable_paths(finding: Finding, user: Mapping[str, Any], *, strict: bool) -> list[KeyPath]:
-    """Return the paths whose values a finding makes unreliable.
+    """Return the key paths that rules must not read because of a finding.
 
     In lenient mode, only rejected values and values of the wrong type count; with `strict`, all invalid values do.
     """
@@ -203,7 +204,10 @@ def _find_unreliable_paths(finding: Finding, user: Mapping[str, Any], *, strict:
 
 
 def _find_intended_paths(finding: Finding, user: Mapping[str, Any]) -> list[KeyPath]:
-    """Return the path of an invalid value or, for a wrong key, the paths that the values under it were meant for."""
+    """Return the key paths that a finding invalidates.
+
+    For a misspelled or misplaced key, these are the paths that the user meant to set.
+    """
     if finding.about not in schema_errors.KEY_SUBJECTS:
         return [finding.path]
     subtree, known = tree.get_value(user, finding.path), schema.index_defaults()
@@ -215,7 +219,7 @@ def _find_intended_paths(finding: Finding, user: Mapping[str, Any]) -> list[KeyP
 
 
 def _escalate_yaml_syntax(finding: Finding, facts: Facts) -> Finding:
-    """Reject a string with invalid YAML even in lenient mode if Helm would insert it into a manifest."""
+    """Make a YAML syntax finding fatal, even in lenient mode, if Helm inserts the string into a manifest."""
     if finding.code != "yaml-syntax" or not finding.path:
         return finding
     breaks_manifest = templated.format_path_pattern(
@@ -224,7 +228,7 @@ def _escalate_yaml_syntax(finding: Finding, facts: Facts) -> Finding:
     return replace(finding, weight="refused") if breaks_manifest else finding
 
 
-def _deduplicate(findings: Sequence[Finding], rule_findings: Sequence[Finding]) -> Iterable[Finding]:
+def _deduplicate_findings(findings: Sequence[Finding], rule_findings: Sequence[Finding]) -> Iterable[Finding]:
     """Yield schema and rule findings, reporting each mistake once and in the schema's wording.
 
     A key that a rule also rejects by name gets the rule's code and severity. If the schema and a rule both have an
@@ -256,7 +260,7 @@ def _deduplicate(findings: Sequence[Finding], rule_findings: Sequence[Finding]) 
 
 
 def report_skipped_rules(paths: Iterable[KeyPath]) -> Iterable[Finding]:
-    """Yield one finding that lists the invalid values that caused rules to be skipped.
+    """Yield a note that some rules were skipped because the values at `paths` are invalid, if there are any.
 
     It neither counts nor names the rules, so that adding a rule does not change it.
     """
@@ -267,7 +271,7 @@ def report_skipped_rules(paths: Iterable[KeyPath]) -> Iterable[Finding]:
 
 
 def _unquote_values(effective: dict[str, Any], findings: Iterable[Finding]) -> dict[str, Any]:
-    """Replace quoted integers and lists in `effective` with real ones, because no program accepts them as strings."""
+    """Convert quoted integers and lists in `effective` to real integers and lists, as the findings' fixes suggest."""
     for fix in (finding.fix for finding in findings if finding.fix):
         if fix.action == "replace" and type(fix.to) in (int, list):
             effective = tree.replace_value(effective, fix.path, fix.to)

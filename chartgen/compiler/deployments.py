@@ -28,7 +28,7 @@ class DeploymentResult(NamedTuple):
 
 def check_deployment(deployment: Deployment, options: Options) -> DeploymentResult:
     """Check a deployment's merged values against its chart version, skipping the checks that read unknown values."""
-    layers = _reject_conflicting_assignments(deployment.layers)
+    layers = _replace_conflicting_layers(deployment.layers)
     unknown = unknown_values.collect_unknown(layers)
     unknown_paths = frozenset(value.path for value in unknown)
     sources = [layer.source for layer in layers]
@@ -41,7 +41,7 @@ def check_deployment(deployment: Deployment, options: Options) -> DeploymentResu
         _add_location(finding, deployment) for finding in unknown_values.select_certain_findings(checked, unknown_paths)
     ]
     if options.chart_version is None and deployment.chart_version is None:
-        findings = [*_qualify_unpinned(findings, is_unknown=deployment.chart_version_span is not None)]
+        findings = [*_adjust_unpinned_findings(findings, is_unknown=deployment.chart_version_span is not None)]
     return DeploymentResult(deployment, _redact_secrets(findings, layers), unknown)
 
 
@@ -65,29 +65,37 @@ def _add_target(options: Options, deployment: Deployment) -> Options:
     return options.with_candidates(candidate)
 
 
-def _qualify_unpinned(findings: Iterable[Finding], *, is_unknown: bool) -> Iterator[Finding]:
-    """Adapt the findings for the latest chart to a deployment whose version is not pinned, or pinned but unknown."""
+def _adjust_unpinned_findings(findings: Iterable[Finding], *, is_unknown: bool) -> Iterator[Finding]:
+    """Adjust the findings for a deployment whose chart version is unpinned or unknown.
+
+    If the version is unknown, findings that depend on the version become warnings or are dropped.
+    """
     for finding in findings:
         if finding.code == "chart-version-assumed":
             reason = (
-                "the repository does not determine the chart version" if is_unknown else "no chart version is pinned"
+                "the chart version cannot be resolved from the repository"
+                if is_unknown
+                else "no chart version is pinned"
             )
             yield replace(finding, message=f"{reason}; checked against chart {resolve_pin('*').version}")
-        elif not is_unknown or not _depends_on_version(finding):
+        elif not is_unknown or not _is_version_dependent(finding):
             yield finding
         elif finding.code != "chart-outdated":
             message = f"{finding.message.partition('; you pin ')[0]} (not verified: the chart version is unknown)"
             yield replace(finding, message=message, weight="unwise", fix=None, parts=())
 
 
-def _depends_on_version(finding: Finding) -> bool:
+def _is_version_dependent(finding: Finding) -> bool:
     if finding.code in ("chart-outdated", "key-not-in-chart", "removed-value"):
         return True
     return finding.severity == "error" and bool(finding.path) and finding.about in ("chart", "object", "value")
 
 
-def _reject_conflicting_assignments(layers: Iterable[Layer]) -> list[Layer]:
-    """Replace each layer that assigns a key below an earlier scalar or list, which Helm rejects, with an error."""
+def _replace_conflicting_layers(layers: Iterable[Layer]) -> list[Layer]:
+    """Replace each layer that Helm would reject with an unknown layer that carries the error.
+
+    Helm rejects an assignment to a key below an earlier scalar or list.
+    """
     accepted: list[Layer] = []
     merged: dict[str, object] = {}
     for layer in layers:
@@ -111,7 +119,7 @@ def _reject_conflicting_assignments(layers: Iterable[Layer]) -> list[Layer]:
 
 
 def _redact_secrets(findings: Sequence[Finding], layers: Sequence[Layer]) -> tuple[Finding, ...]:
-    """Remove the values that the deployment marks as sensitive, and the secrets in the files that embed its values."""
+    """Redact the deployment's sensitive values, and any secrets in its files, from the findings."""
     sensitive = [
         Secret(path, "a sensitive value", text)
         for layer in layers
@@ -123,7 +131,7 @@ def _redact_secrets(findings: Sequence[Finding], layers: Sequence[Layer]) -> tup
 
 
 def merge_findings(results: Sequence[DeploymentResult]) -> list[Finding]:
-    """Return the findings of several deployments, reporting those that they share once.
+    """Return the findings of several deployments without duplicates.
 
     An ignore comment is unused only if no deployment that reads its file needs it.
     """

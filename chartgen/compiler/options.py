@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from chartgen.compiler.selection import Selection
 from chartgen.findings import Span
-from chartgen.kubernetes import kube_version as kube_versions
+from chartgen.kubernetes.kube_version import parse_kube_version
 from chartgen.schema import consul_versions
 from chartgen.target import Target, TargetCandidate, TargetOrigin, inputs, resolve_target
 from chartgen.transforms import Transforms
@@ -48,7 +48,7 @@ class Options(NamedTuple):
     chart_version_span: Span | None = None
 
     def with_candidates(self, *candidates: TargetCandidate) -> "Options":
-        """Return the options with more candidates for the target."""
+        """Return a copy with `candidates` added to the target candidates."""
         return self._replace(candidates=(*self.candidates, *candidates))
 
     def resolve_target(self, sources: Sequence[Source]) -> Target:
@@ -74,11 +74,11 @@ class Options(NamedTuple):
     @property
     def parsed_kube_version(self) -> tuple[int, int] | None:
         """`kube_version` as (major, minor). Raises `Rejected` if it is not a valid version."""
-        return kube_versions.parse_kube_version(self.kube_version)
+        return parse_kube_version(self.kube_version)
 
     @property
     def flags(self) -> tuple[str, ...]:
-        """The `build` flags that affect the chart compiled from a given set of values."""
+        """The `build` flags that affect the compiled chart."""
         consul_version = (
             consul_versions.get_supported_version(self.consul) if self.consul else consul_versions.get_current_version()
         )
@@ -86,6 +86,6 @@ class Options(NamedTuple):
             ("--consul", consul_version.name) if consul_version != consul_versions.get_newest_version() else ()
         )
         version_flags = (*consul_flags, *(("--kube-version", self.kube_version) if self.kube_version else ()))
-        alteration_flags = self.transforms.flags if self.transforms is not None else ()
+        transform_flags = self.transforms.flags if self.transforms is not None else ()
         late_flags = (part for key in sorted(set(self.late)) for part in ("--late", key))
-        return (*(() if self.strict else ("--lenient",)), *version_flags, *late_flags, *alteration_flags)
+        return (*(() if self.strict else ("--lenient",)), *version_flags, *late_flags, *transform_flags)

@@ -74,7 +74,7 @@ def _validate_values(merged: values.MergedValues, loaded: LoadedValues, options:
 
 
 def _build_chart(checked: CheckResult, options: Options) -> CheckResult:
-    """Turn valid values into a chart, or report why that fails."""
+    """Render and package valid values. Return a result with the chart, or with the errors that prevented it."""
     # before rendering, because templates also write image references into flags
     checked = transform_stages.rewrite_value_images(checked, options.transforms)
     try:

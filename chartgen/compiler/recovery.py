@@ -16,9 +16,9 @@ from chartgen.values.source import Source
 
 
 def check_remaining_values(checked: CheckResult, options: Options) -> list[Finding]:
-    """Report what Kubernetes would reject in the remaining values when some values are invalid.
+    """Render with the invalid values reset to their defaults, and report what Kubernetes would reject.
 
-    Invalid values are replaced by their defaults. Findings that this could cause are omitted: cross-field checks and
+    Findings that the reset could cause are omitted: cross-field checks and
     anything on a path that overlaps an invalid value. Nothing is reported if a boolean or a whole section is invalid,
     because that may affect every object.
     """
@@ -79,7 +79,7 @@ def explain_render_failure(
 
 
 def _find_enclosing_strings(findings: Sequence[Finding], effective: Mapping[str, Any]) -> list[KeyPath]:
-    """Return the paths of the strings that the findings are about or inside of.
+    """Return the paths of the string values that contain the findings.
 
     Lenient mode does not mark a string as invalid because of the YAML in it.
     """
@@ -88,7 +88,7 @@ def _find_enclosing_strings(findings: Sequence[Finding], effective: Mapping[str,
 
 
 def _locate_at_value(finding: Finding, sources: Sequence[Source]) -> Finding:
-    """Move a rendering finding about a value to the location where the user wrote that value."""
+    """Point a rendering finding at the line where the user set the offending value."""
     if finding.code == "bad-pods":
         return replace(finding, spans=values.find_key_spans(finding.path, sources))
     if finding.code == "unwritable-value":

@@ -39,7 +39,10 @@ class Selector:
     seen: set[str] = field(default_factory=set)
 
     def should_report(self, finding: Finding) -> bool:
-        """Return whether to report a finding, and record it as seen. "refused" findings cannot be ignored."""
+        """Return whether to report a finding, and record its code and the ignore comments that match it.
+
+        Errors that prevent a build are always reported.
+        """
         self.seen.add(finding.code)
         if finding.weight == "refused":
             return True
@@ -84,10 +87,10 @@ class Selector:
         No comment is reported as unused if rules were skipped, because it may be meant for one of them. The same holds
         for comments about objects unless all objects were validated (`has_chart`).
         """
-        unused = self._find_unused(has_chart) if "rules-wait" not in self.seen else ()
+        unused = self._report_unused_comments(has_chart) if "rules-wait" not in self.seen else ()
         yield from limit_findings(chain(self.invalid_comments, unused))
 
-    def _find_unused(self, has_chart: bool) -> Iterator[Finding]:
+    def _report_unused_comments(self, has_chart: bool) -> Iterator[Finding]:
         for index, ignore in enumerate(self.ignores):
             for code in ignore.codes:
                 about_objects = code in KINDS and KINDS[code].about == "object"

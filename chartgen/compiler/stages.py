@@ -12,11 +12,11 @@ from chartgen.findings import Finding, KeyPath, has_errors
 from chartgen.render import RenderResult
 from chartgen.schema import consul_versions
 from chartgen.transforms import TransformResult
-from chartgen.values import files as user_files
+from chartgen.values.files import make_portable_names
 
 
 class Draft(NamedTuple):
-    """A chart in the making: its validated values, its objects so far, and all findings about those objects."""
+    """A partly built chart: its validated values, its objects so far, and the findings about those objects."""
 
     checked: CheckResult
     rendered: RenderResult
@@ -52,7 +52,7 @@ def add_install_values(draft: Draft, options: Options) -> Draft:
 
 
 def check_manifests(draft: Draft, options: Options) -> Draft:
-    """Validate the objects, unless some are missing: the remaining objects may refer to them."""
+    """Validate the rendered objects. Skip validation if `only` or an earlier error left the chart incomplete."""
     if options.only or has_errors(draft.findings):
         return draft
     removed = draft.transformed.removed if draft.transformed is not None else ()
@@ -65,7 +65,7 @@ def check_manifests(draft: Draft, options: Options) -> Draft:
 
 
 def apply_baseline(draft: Draft, options: Options) -> Draft:
-    """Keep the formatting of the running release for the objects that are equivalent to it."""
+    """Preserve the running release's formatting in each object that is equivalent to its baseline object."""
     rendered, transformed = transform_stages.attach_baseline(draft.rendered, draft.transformed, draft.checked, options)
     return draft._replace(rendered=rendered, transformed=transformed)
 
@@ -82,7 +82,7 @@ def package_chart(draft: Draft, options: Options) -> CheckResult:
         flags=(*options.flags, *(draft.transformed.flags if draft.transformed is not None else ())),
         done=draft.transformed,
         sign_key=options.sign_key,
-        values_files=user_files.make_portable_names(options.values_files),
+        values_files=make_portable_names(options.values_files),
         inputs=options.values_files,
         about=options.about,
         consul=consul_versions.get_current_version().name,

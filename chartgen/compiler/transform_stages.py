@@ -83,7 +83,7 @@ def transform_documents(
 
 
 def _get_fixed_names(effective: Mapping[str, Any]) -> dict[str, str]:
-    """Return the names that the values specify, keyed by the Helm expression that yields each."""
+    """Return the names that do not depend on the Helm release, keyed by their Helm expression."""
     fixed = {FULL_NAME: names.get_static_fullname(effective), 'include "consul.name" .': names.get_app_label(effective)}
     return {expression: name for expression, name in fixed.items() if name}
 
@@ -98,9 +98,9 @@ def attach_baseline(
     # imported lazily: it loads the object comparison of `diff`, and few charts have a baseline
     from chartgen.compiler.baseline import objects
 
-    settled = schema.normalize_values(checked.merged.effective)
+    normalized = schema.normalize_values(checked.merged.effective)
     evaluate = install_time.make_install_evaluator(
-        settled, baseline.release, baseline.namespace, upgrade=True, chart=options.name, version=options.version
+        normalized, baseline.release, baseline.namespace, upgrade=True, chart=options.name, version=options.version
     )
     documents, kept = objects.adopt_equivalent_objects(rendered.documents, baseline, evaluate)
     return rendered._replace(documents=documents), transformed._replace(kept=kept, baseline=baseline)

@@ -1,4 +1,4 @@
-"""Check values of which some are unknown. Unknown is not wrong: a finding that depends on such a value is dropped."""
+"""Check values that are partly unknown, dropping each finding that depends on an unknown value."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
@@ -49,7 +49,7 @@ def build_null_sources(layers: Sequence[Layer], user: Mapping[str, Any]) -> Iter
 
 
 def select_certain_findings(checked: CheckResult, unknown_paths: Collection[KeyPath]) -> list[Finding]:
-    """Return the findings that hold whatever the unknown values are."""
+    """Return the findings that do not depend on any unknown value."""
     if not unknown_paths:
         return list(checked.findings)
     findings = [finding for finding in checked.findings if _is_certain(finding, checked, unknown_paths)]

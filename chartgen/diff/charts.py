@@ -11,9 +11,9 @@ from chartgen.chart import frozen, install_time, metadata, reader
 from chartgen.diff import causes, recompile
 from chartgen.diff.state import ReleaseState
 from chartgen.findings import KeyPath, Rejected
-from chartgen.kubernetes import images as image_values
 from chartgen.kubernetes import manifest_reader
 from chartgen.kubernetes.accessors import as_map
+from chartgen.kubernetes.images import find_images
 from chartgen.schema import consul_versions
 from chartgen.secrets.redact import redact_text
 from chartgen.target import Target, TargetCandidate, resolve_target
@@ -176,7 +176,7 @@ def _add_build_details(
         return state
     old_names = {new: old for old, new in metadata.parse_renamed_images(meta["annotations"]).items()}
     renamed: dict[str, list[tuple[Any, str]]] = {}
-    for use in image_values.find_images(chart.values):
+    for use in find_images(chart.values):
         if use.image in old_names:
             set_by = images.format_rewrite_flags(
                 old_names[use.image], use.image, recompile.select_image_flags(chart.flags)

@@ -8,7 +8,6 @@ from jinja2 import Environment, FileSystemLoader, Template
 from markupsafe import Markup
 
 from chartgen import bundle
-from chartgen import values as merging
 from chartgen.chart import images, metadata
 from chartgen.diagram.svg import render_svg
 from chartgen.diagram.topology import Objects, Topology, derive_topology, get_component_label
@@ -23,7 +22,7 @@ from chartgen.kubernetes.pod_template import get_pod_spec
 from chartgen.render import scalar
 from chartgen.schema import bundled_paths, consul_versions
 from chartgen.secrets.redact import redact
-from chartgen.values import tree
+from chartgen.values import find_origin, tree
 from chartgen.values.user_text import replace_nonprintable
 
 # the cells of a row in a table
@@ -109,7 +108,7 @@ def _build_finding_row(finding: Finding) -> Row:
 def _iter_value_rows(state: ReleaseState) -> Iterator[Row]:
     """Yield a row for each value that differs from its default: its key, value and source."""
     for path, value in tree.collect_leaves(redact(metadata.extract_overrides(state.values or {}))).items():
-        origin = merging.find_origin(path, state.sources)
+        origin = find_origin(path, state.sources)
         yield (
             format_path(path),
             replace_nonprintable(scalar.format_truncated_json(value)),

@@ -11,9 +11,8 @@ from chartgen.compiler.selection import Selection
 from chartgen.kubernetes.accessors import get_map
 from chartgen.schema import consul_versions
 from chartgen.transforms import Baseline, Transforms
-from chartgen.transforms import patch_files as patches
 from chartgen.transforms.images import ImageRewrite
-from chartgen.transforms.patch_files import PatchFile
+from chartgen.transforms.patch_files import PatchFile, parse_patch_file
 from chartgen.values import source
 from chartgen.values.inputs import LoadedValues
 
@@ -88,5 +87,5 @@ def _read_patches(path: str, files: Mapping[str, bytes]) -> tuple[PatchFile, ...
     patch_files: list[PatchFile] = []
     while (name := f"{PATCHES}/{len(patch_files) + 1}.yaml") in files:
         text = files[name].decode("utf-8", errors="replace")
-        patch_files.append(patches.parse_patch_file(source.read_text(files[name], f"{path}/{name}"), text))
+        patch_files.append(parse_patch_file(source.read_text(files[name], f"{path}/{name}"), text))
     return tuple(patch_files)

@@ -32,17 +32,17 @@ _MAX_RULES = 25
 
 
 def describe_types(node: Mapping[str, Any]) -> str:
-    """Describe the types that a schema accepts in a few words."""
+    """Return a short description of the types that a schema node accepts."""
     return describe.format_type_name(node, schema.load_full_schema()["$defs"]).replace("`", "")
 
 
-def find_related_rules(setting: KeySchema) -> Iterator[tuple[str, str]]:
-    """Yield (code, summary) for each rule that reads the value, part of it, or a section that contains it.
+def find_related_rules(key_schema: KeySchema) -> Iterator[tuple[str, str]]:
+    """Yield (code, summary) for each rule that reads a key, one of its children or one of its parents.
 
     Rules that read the fewest values come first.
     """
-    ancestors = {format_path(path) for path in tree.iter_ancestors(setting.path)}
-    prefix = f"{format_path(setting.path)}."
+    ancestors = {format_path(path) for path in tree.iter_ancestors(key_schema.path)}
+    prefix = f"{format_path(key_schema.path)}."
     for code, read_paths in sorted(
         bundle.load_table("rule_reads").items(), key=lambda entry: (len(entry[1]), entry[0])
     ):
@@ -84,20 +84,22 @@ def explain_as_text(
 
 
 def format_key_details(
-    setting: KeySchema, checked: CheckResult | None, width: int, limit: int | None = None
+    key_schema: KeySchema, checked: CheckResult | None, width: int, limit: int | None = None
 ) -> list[str]:
-    """Format the facts about a key as table lines.
+    """Format a key's type, default and related rules as table lines.
 
-    With `checked`, include its current value and the objects that it affects. `limit` limits the number of objects and
-    of rules listed.
+    With `checked`, also include the key's current value and affected objects. `limit` caps the number of objects and
+    rules listed.
     """
-    rows = [*list_schema_facts(setting)]
+    rows = [*list_schema_facts(key_schema)]
     if checked is not None:
-        rows += [("value", _format_effective_value(setting, *row)) for row in list_effective_values(setting, checked)]
-        objects, reason = list_affected_objects(setting, checked)
+        rows += [
+            ("value", _format_effective_value(key_schema, *row)) for row in list_effective_values(key_schema, checked)
+        ]
+        objects, reason = list_affected_objects(key_schema, checked)
         rows += _truncate_rows("affects", [f"{name}  {file}" for name, file in objects] or [reason], limit)
     rows += _truncate_rows(
-        "rules", [f"{code}: {text}" for code, text in find_related_rules(setting)], limit or _MAX_RULES
+        "rules", [f"{code}: {text}" for code, text in find_related_rules(key_schema)], limit or _MAX_RULES
     )
     lines = []
     for (previous_label, _), (label, text) in pairwise([("", ""), *rows]):
@@ -113,7 +115,10 @@ def _truncate_rows(label: str, items: Sequence[str], limit: int | None) -> list[
 
 
 def explain_as_data(query: str, checked: CheckResult, field: str = "") -> dict[str, Any]:
-    """Return the content of `explain_as_text` as data (schema/answers/explain.schema.json). Raise `Rejected` likewise."""
+    """Describe a key, section, finding code or object as data (schema/answers/explain.schema.json).
+
+    Raise `Rejected` with suggestions if nothing matches.
+    """
     subject = _resolve_query(query, checked, field)
     if isinstance(subject, ObjectTrace):
         return origins.serialize_trace(subject)
@@ -179,21 +184,21 @@ def _resolve_query(
     code = OLD_CODES.get(query, query)
     if code in rules.list_finding_kinds():
         return code
-    if (setting := find_key_by_name(query)) is not None:
-        return setting
+    if (key_schema := find_key_by_name(query)) is not None:
+        return key_schema
     if (removal := removed.find_removal(tuple(split_key_name(query)))) is not None:
         return removal
-    candidates = _find_by_suffix(query)
+    candidates = _find_keys_by_suffix(query)
     if not candidates:
-        raise Rejected([_report_unknown(query)])
+        raise Rejected([_report_unknown_query(query)])
     return candidates if len(candidates) > 1 else candidates[0]
 
 
-def _find_by_suffix(name: str) -> list[KeySchema]:
+def _find_keys_by_suffix(name: str) -> list[KeySchema]:
     """Return the keys whose paths end with a dotted name, ignoring case."""
     suffix = [key.lower() for key in split_key_name(name)]
     paths = (path for path in schema.index_defaults() if [str(key).lower() for key in path][-len(suffix) :] == suffix)
-    return [setting for setting in map(find_key_by_name, map(format_path, paths)) if setting is not None]
+    return [key_schema for key_schema in map(find_key_by_name, map(format_path, paths)) if key_schema is not None]
 
 
 def _describe_replacement(removal: removed.RemovedValue) -> str:
@@ -214,33 +219,33 @@ def _format_row(label: str, text: str, width: int) -> list[str]:
     return [f"  {label:<{_LABEL_WIDTH}}{rows[0]}", *(margin + row for row in rows[1:])]
 
 
-def list_schema_facts(setting: KeySchema) -> Iterator[tuple[str, str]]:
-    """Yield (label, text) for the type, default, example and similar facts in a key's schema."""
-    node = setting.schema
-    is_section = bool(setting.keys) and "items" not in node and "default" not in node
+def list_schema_facts(key_schema: KeySchema) -> Iterator[tuple[str, str]]:
+    """Yield a (label, text) row for each property of a key, such as its type, default and example."""
+    node = key_schema.schema
+    is_section = bool(key_schema.keys) and "items" not in node and "default" not in node
     if not is_section:
         bounds = [f"{text} {node[keyword]}" for keyword, text in describe.BOUND_PHRASES.items() if keyword in node]
         yield "type", ", ".join([describe_types(node), *bounds])
         if "patternErrorMessage" in node:
             yield "written as", node["patternErrorMessage"].removeprefix(schema.EXPECTED_PREFIX)
         if "default" in node:
-            yield "default", format_json_or_yaml(setting.default)
+            yield "default", format_json_or_yaml(key_schema.default)
     examples = [*node.get("examples", ()), *nodes.expand_snippets(node)]
     if examples:
         yield "example", format_json_or_yaml(examples[0])
     if node.get("x-templated"):
         yield "templates", "strings are evaluated as Helm templates"
-    if setting.path in install_time.list_value_paths():
-        reason = bundle.load_table("install_time").get(setting.name)
+    if key_schema.path in install_time.list_value_paths():
+        reason = bundle.load_table("install_time").get(key_schema.name)
         restriction = f"must be known at build time: {reason}"
-        yield "install", restriction if reason else f"can be an install-time value: --late {setting.name}"
+        yield "install", restriction if reason else f"can be an install-time value: --late {key_schema.name}"
     if node.get("deprecationMessage"):
         yield "deprecated", str(node["deprecationMessage"])
 
 
-def list_effective_values(setting: KeySchema, checked: CheckResult) -> list[tuple[KeyPath, Any, str]]:
+def list_effective_values(key_schema: KeySchema, checked: CheckResult) -> list[tuple[KeyPath, Any, str]]:
     """Return (path, value, origin) for the effective value, or for each non-default value in a section."""
-    merged, path = checked.merged._replace(effective=redact(checked.merged.effective)), setting.path
+    merged, path = checked.merged._replace(effective=redact(checked.merged.effective)), key_schema.path
     value = tree.get_value(merged.effective, path)
     if isinstance(value, list):
         # `origins` has a row for each item
@@ -249,29 +254,29 @@ def list_effective_values(setting: KeySchema, checked: CheckResult) -> list[tupl
     return [row for row in rows if row[0] == path or (row[0][: len(path)] == path and row[2] != "default")]
 
 
-def _format_effective_value(setting: KeySchema, path: KeyPath, value: Any, set_by: str) -> str:
+def _format_effective_value(key_schema: KeySchema, path: KeyPath, value: Any, set_by: str) -> str:
     """Format the effective value of a key, or of one value in a section."""
-    if path != setting.path:
+    if path != key_schema.path:
         return f"{format_path(path)}: {format_json_or_yaml(value)}  ({set_by})"
     return "the default" if set_by == "default" else f"{format_json_or_yaml(value)}\nset by: {set_by}"
 
 
-def list_affected_objects(setting: KeySchema, checked: CheckResult) -> tuple[list[tuple[str, str]], str]:
+def list_affected_objects(key_schema: KeySchema, checked: CheckResult) -> tuple[list[tuple[str, str]], str]:
     """Return the (object, file) pairs that the key affects with these values, and a reason if there are none."""
     if has_errors(checked.findings):
         files = [source.name for source in checked.merged.sources]
         return [], f"unknown because the values have errors; run {format_file_command('check', files)}"
-    if objects := affected_objects.find_affected_objects(setting.path, checked.merged.effective):
+    if objects := affected_objects.find_affected_objects(key_schema.path, checked.merged.effective):
         return objects, ""
-    toggles = [(*ancestor, "enabled") for ancestor in tree.iter_ancestors(setting.path[:-1])]
+    toggles = [(*ancestor, "enabled") for ancestor in tree.iter_ancestors(key_schema.path[:-1])]
     disabled = next((toggle for toggle in toggles if tree.get_value(checked.view, toggle) is False), None)
     return [], "nothing with these values" + (f", because {format_path(disabled)} is false" if disabled else "")
 
 
-def _format_keys(setting: KeySchema, width: int) -> list[str]:
-    """Format a line for each key, with its default and the first sentence of its description."""
-    title = "keys of each item" if "items" in setting.schema else "keys"
-    rows = [_summarize_key(key, nodes.resolve_refs(child)) for key, child in setting.keys.items()]
+def _format_keys(key_schema: KeySchema, width: int) -> list[str]:
+    """Format a table of a section's keys, with the default and a one-sentence description of each."""
+    title = "keys of each item" if "items" in key_schema.schema else "keys"
+    rows = [_summarize_key(key, nodes.resolve_refs(child)) for key, child in key_schema.keys.items()]
     return ["", f"  {title}", *_format_table(rows, width)]
 
 
@@ -304,7 +309,7 @@ def format_json_or_yaml(value: Any) -> str:
     return (value if isinstance(value, str) else format_block_yaml(value)).rstrip("\n")
 
 
-def _report_unknown(query: str) -> Finding:
+def _report_unknown_query(query: str) -> Finding:
     """Return the finding for an unknown key or finding code, with suggestions."""
     if "-" in query and "." not in query:
         codes = [*rules.list_finding_kinds()]
@@ -319,10 +324,10 @@ def _report_unknown(query: str) -> Finding:
     # report the first key that does not exist
     keys, siblings = split_key_name(query), schema.load_full_schema()["properties"]
     for length in range(1, len(keys)):
-        setting = find_key_by_name(".".join(keys[:length]))
-        if setting is None:
+        key_schema = find_key_by_name(".".join(keys[:length]))
+        if key_schema is None:
             return unknown_keys.explain_unknown_key(tuple(keys[:length]), siblings)
-        siblings = setting.keys
+        siblings = key_schema.keys
     return unknown_keys.explain_unknown_key(tuple(query.split(".")), siblings)
 
 

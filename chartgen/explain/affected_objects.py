@@ -42,9 +42,9 @@ def find_affected_objects(path: KeyPath, effective: dict[str, Any]) -> list[tupl
 
 
 def iter_alternative_values(effective: Mapping[str, Any], path: KeyPath) -> Iterator[Any]:
-    """Yield a few alternative values for a key, or none for a section that is in the defaults."""
-    value, setting = tree.get_value(effective, path), find_key_by_path(path)
-    node = setting.schema if setting is not None else {}
+    """Yield a few values for a key that differ from its current value. Yield nothing for a section with defaults."""
+    value, key_schema = tree.get_value(effective, path), find_key_by_path(path)
+    node = key_schema.schema if key_schema is not None else {}
     if "properties" in node and "default" not in node:
         if not tree.has_path(schema.load_defaults(), path):
             # a section such as `pods.server`: its first key shows what it is for

@@ -35,15 +35,15 @@ class KeySchema:
 
 def find_key_by_name(name: str) -> KeySchema | None:
     """Look up a key by a name such as `server.replicas` or `ingressGateways.gateways[].name`; None if unknown."""
-    return _look_up(split_key_name(name))
+    return _find_key(split_key_name(name))
 
 
 def find_key_by_path(path: KeyPath) -> KeySchema | None:
     """Look up the key at a values path; None if it is unknown."""
-    return _look_up(["[]" if isinstance(key, int) else key for key in path])
+    return _find_key(["[]" if isinstance(key, int) else key for key in path])
 
 
-def _look_up(keys: Iterable[str]) -> KeySchema | None:
+def _find_key(keys: Iterable[str]) -> KeySchema | None:
     """Follow keys through the schema. A list's `[]` is optional: `gateways.name` means `gateways[].name`."""
     node: Mapping[str, Any] = resolve_refs(schema.load_full_schema())
     default: Any = schema.load_defaults()
@@ -70,9 +70,9 @@ def split_key_name(name: str) -> list[str]:
     return re.sub(r"\.?\[\d*\]", ".[]", name).split(".")
 
 
-def list_accepted_values(setting: KeySchema) -> list[str]:
-    """Return the allowed values of an enum or boolean key, or an empty list for any other."""
-    if "enum" in setting.schema:
-        words = list_display_options(setting.schema["enum"])
+def list_accepted_values(key_schema: KeySchema) -> list[str]:
+    """Return the allowed values of an enum or boolean key, or an empty list for other types."""
+    if "enum" in key_schema.schema:
+        words = list_display_options(key_schema.schema["enum"])
         return [word if isinstance(word, str) else json.dumps(word) for word in words]
-    return ["true", "false"] if setting.schema.get("type") in ("boolean", ["boolean", "null"]) else []
+    return ["true", "false"] if key_schema.schema.get("type") in ("boolean", ["boolean", "null"]) else []

@@ -26,11 +26,11 @@ OBJECT_REFERENCE = re.compile(r"([A-Za-z]+)/([a-zA-Z0-9.-]+)")
 
 @dataclass(frozen=True, slots=True)
 class ObjectTrace:
-    """The (path, value, origin) of each value behind an object or one of its fields.
+    """The values that produce an object or one of its fields, as (path, value, origin) rows.
 
-    For an object, `values` holds the non-default values that its template reads, and `default_count` counts the others. For
-    a field, `values` holds those that affect it. `altered` holds (path, value, patch or flag) for each field that a
-    patch or flag changed.
+    For an object, `values` holds the non-default values that its template reads, and `default_count` counts the
+    defaults. For a field, `values` holds the values that affect the field. `transformed` has a row for each field that
+    a patch or flag changed.
     """
 
     name: str
@@ -70,7 +70,7 @@ def trace_object(query: str, field: str, checked: CheckResult) -> ObjectTrace:
         written = (path, tree.get_value(redacted, path), f"{span.source}:{span.line}")
         return ObjectTrace(name, file, field, (), transformed=(written,))
     altered = tuple(mark for mark in altered if paths_overlap(mark[0], path))
-    affecting = tuple(_trace_value(read, checked) for read in _find_affecting_values(document, path, effective))
+    affecting = tuple(_trace_value(read, checked) for read in _iter_affecting_paths(document, path, effective))
     return ObjectTrace(name, file, field, affecting, transformed=altered)
 
 
@@ -78,36 +78,36 @@ def _format_expression(expression: Expression) -> str:
     return "{{ " + expression.text + " }}"
 
 
-def format_trace(traced: ObjectTrace) -> str:
-    """Format origins as a table."""
-    origins = (*traced.values, *traced.transformed)
+def format_trace(trace: ObjectTrace) -> str:
+    """Format a trace as a table of paths, values and origins."""
+    origins = (*trace.values, *trace.transformed)
     rows = [
-        tuple(map(replace_nonprintable, (format_path(path), _abbreviate(value), set_by)))
+        tuple(map(replace_nonprintable, (format_path(path), _abbreviate_value(value), set_by)))
         for path, value, set_by in origins
     ]
     path_width, value_width = (max((len(row[column]) for row in rows), default=0) for column in (0, 1))
-    lines = [f"{traced.name}  {traced.file}" + (f"  {traced.field}" if traced.field else ""), ""]
+    lines = [f"{trace.name}  {trace.file}" + (f"  {trace.field}" if trace.field else ""), ""]
     lines += [f"  {path:<{path_width}}  {value:<{value_width}}  {set_by}" for path, value, set_by in rows]
-    if traced.field and not rows:
+    if trace.field and not rows:
         lines.append("  no value affects this field")
-    elif not traced.field and (traced.default_count or not rows):
-        lines.append(f"  {'and ' if rows else ''}{traced.default_count} default values")
+    elif not trace.field and (trace.default_count or not rows):
+        lines.append(f"  {'and ' if rows else ''}{trace.default_count} default values")
     return "\n".join(lines) + "\n"
 
 
-def serialize_trace(traced: ObjectTrace) -> dict[str, Any]:
-    """Convert origins to data in the shape of schema/answers/explain.schema.json."""
+def serialize_trace(trace: ObjectTrace) -> dict[str, Any]:
+    """Convert a trace to JSON data (schema/answers/explain.schema.json)."""
     return {
         "kind": "object",
-        "object": traced.name,
-        "file": traced.file,
-        "field": traced.field,
+        "object": trace.name,
+        "file": trace.file,
+        "field": trace.field,
         "values": [
-            {"path": format_path(path), "value": value, "setBy": set_by} for path, value, set_by in traced.values
+            {"path": format_path(path), "value": value, "setBy": set_by} for path, value, set_by in trace.values
         ],
-        "defaults": traced.default_count,
+        "defaults": trace.default_count,
         "altered": [
-            {"path": format_path(path), "value": value, "by": set_by} for path, value, set_by in traced.transformed
+            {"path": format_path(path), "value": value, "by": set_by} for path, value, set_by in trace.transformed
         ],
     }
 
@@ -153,8 +153,8 @@ def _report_unknown_field(field: str, document: Document, path: KeyPath) -> Find
     return Finding("unknown-field", f"the {document.kind} has no field {field}", found=field, hint=hint)
 
 
-def _find_affecting_values(document: Document, path: KeyPath, effective: Mapping[str, Any]) -> Iterator[KeyPath]:
-    """Yield the paths of the values that, when changed, alter the field or remove the object."""
+def _iter_affecting_paths(document: Document, path: KeyPath, effective: Mapping[str, Any]) -> Iterator[KeyPath]:
+    """Yield the path of each value whose change would alter the field or remove the object."""
     before = probe_render.render_probe(effective, affected_objects.PLACEHOLDER_TARGET, only=document.template)
     if before is None:
         return
@@ -176,7 +176,10 @@ def _find_affecting_values(document: Document, path: KeyPath, effective: Mapping
 
 
 def _trace_value(path: KeyPath, checked: CheckResult) -> tuple[KeyPath, Any, str]:
-    """Return (path, redacted value, origin). A partly overridden default takes the origin of an override."""
+    """Return the path, redacted value and origin of a value.
+
+    For a map that is only partly overridden, the origin is the location of an override.
+    """
     value, sources = tree.get_value(checked.merged.effective, path), checked.merged.sources
     set_by = values.describe_origin(path, sources)
     if set_by == "default" and value != tree.get_value(schema.load_defaults(), path):
@@ -185,6 +188,6 @@ def _trace_value(path: KeyPath, checked: CheckResult) -> tuple[KeyPath, Any, str
     return path, redact(value, path), set_by
 
 
-def _abbreviate(value: Any) -> str:
+def _abbreviate_value(value: Any) -> str:
     text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
     return text if len(text) <= 60 else text[:57] + "..."

@@ -120,7 +120,7 @@ def _make_workspace_edit(analysis: DocumentAnalysis, new_text: str) -> lsp.Works
 
 
 def _make_ignore_action(analysis: DocumentAnalysis, finding: Finding, analyze: Analyzer) -> Iterator[lsp.CodeAction]:
-    """Yield an action that adds the first ignore comment that works: inline, above the line, or file-wide."""
+    """Yield an action that suppresses a finding with an ignore comment, if any position for the comment works."""
     if (
         finding.weight in ("refused", "note")
         or finding.code in _IGNORE_COMMENT_CODES
@@ -129,7 +129,7 @@ def _make_ignore_action(analysis: DocumentAnalysis, finding: Finding, analyze: A
         or not analysis.is_consul_values
     ):
         return
-    for label, text in _propose_ignore_comments(analysis.text, _find_line(analysis, finding), finding.code):
+    for label, text in _propose_ignore_comments(analysis.text, _find_comment_line(analysis, finding), finding.code):
         if _is_suppressed(finding, analyze(text)):
             if edit := _make_workspace_edit(analysis, text):
                 yield _make_quick_fix(label, edit, analysis, finding)
@@ -145,8 +145,8 @@ def _is_suppressed(finding: Finding, after: DocumentAnalysis) -> bool:
     )
 
 
-def _find_line(analysis: DocumentAnalysis, finding: Finding) -> int:
-    """Return the line of the finding's key, else that of the finding, else 0."""
+def _find_comment_line(analysis: DocumentAnalysis, finding: Finding) -> int:
+    """Return the line number of a finding's key, falling back to the finding's own line and then to 0."""
     span = diagnostics.find_local_span(analysis, finding)
     if analysis.source is not None:
         span = analysis.source.spans.get(finding.path, span)

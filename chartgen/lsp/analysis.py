@@ -75,7 +75,7 @@ class ProjectContext:
 
 
 def find_project_context(file: Path, roots: Sequence[Path]) -> ProjectContext:
-    """Locate the nearest build file above a file, falling back to an empty one at the workspace root.
+    """Return a file's project context, based on the nearest build file or else the workspace root.
 
     An invalid build file is treated as empty. Its own findings appear when it is open.
     """
@@ -103,7 +103,7 @@ class SurroundingLayers:
 
 
 def load_layers(context: ProjectContext, settings: ClientSettings) -> SurroundingLayers:
-    """Load the layers around a file from the client's settings, or else from the build file.
+    """Load the values that are merged below and above a file, from the client's settings or the build file.
 
     A file used by one chart gets all of that chart's layers. A file used by several charts gets the lower layers that
     they all share.
@@ -145,7 +145,7 @@ def _build_options(context: ProjectContext, settings: ClientSettings) -> Options
 
 
 def _inspect_target(context: ProjectContext) -> tuple[TargetCandidate, ...]:
-    """Return what the build file and the built charts know about a document's target."""
+    """Return a document's target candidates from the build file and previously built charts."""
     finder = TargetFinder(context.build_file, str(context.directory))
     return tuple(finder.inspect_files([str(context.directory / context.name)]))
 
@@ -160,8 +160,8 @@ class DocumentAnalysis:
     """A document's values and findings.
 
     `checked` is None if the document was not checked as a values file. `values` falls back to the last readable state
-    where the text is currently unreadable. `consul` is the targeted Consul version. `is_consul_values` is false for a file that
-    is unrelated to this chart. `release` is what a fix is assessed against. If the findings are those of
+    where the text is currently unreadable. `consul` is the targeted Consul version. `is_consul_values` is false for a
+    file that is unrelated to this chart. `release` is what a fix is assessed against. If the findings are those of
     `deployments`, fixes are assessed against those instead, with `options`.
     """
 
@@ -269,7 +269,7 @@ def _analyze_values(
 
 
 def _filter_visible_findings(checked: CheckResult, restored: Collection[KeyPath]) -> Iterator[Finding]:
-    """Yield the findings, except those about restored (invisible) values or about rules skipped only for them."""
+    """Yield the findings, except any that are caused only by values restored from an earlier parse."""
     is_explained = any(not tolerant_reader.is_below(path, restored) for path in checked.blocking_paths)
     for finding in checked.findings:
         if not tolerant_reader.is_below(finding.path, restored) and (finding.code != "rules-wait" or is_explained):
@@ -294,7 +294,7 @@ def _is_consul_values(
     settings: ClientSettings,
     previous: DocumentAnalysis | None,
 ) -> bool:
-    """Return whether a file holds this chart's values, keeping the previous result while it is unreadable."""
+    """Return whether a document is a Consul values file. An empty or unreadable document keeps its last result."""
     if settings.files == "all":
         return True
     data = parsed.source.data if parsed.source is not None else classify.recover_key_outline(text.text)

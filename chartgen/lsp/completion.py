@@ -51,8 +51,8 @@ def _complete_key(
     stop = offset + len(after_cursor) - len(after_key)
     edit_range = analysis.text.to_range(offset - len(match["typed"]), stop)
     yield from _suggest_keys(analysis, parent, edit_range, has_value=after_key.lstrip().startswith(":"))
-    if parent and isinstance(parent[-1], int) and (setting := analysis.find_key(parent)) is not None:
-        yield from _suggest_values(setting, edit_range)
+    if parent and isinstance(parent[-1], int) and (key_schema := analysis.find_key(parent)) is not None:
+        yield from _suggest_values(key_schema, edit_range)
 
 
 def _complete_value(
@@ -67,21 +67,21 @@ def _complete_value(
         return
     parent = indentation.find_parent_path(lines, len(lines) - 1, column)
     value = _PARTIAL_VALUE.fullmatch(prefix[end:])
-    if parent is None or value is None or (setting := analysis.find_key((*parent, str(key)))) is None:
+    if parent is None or value is None or (key_schema := analysis.find_key((*parent, str(key)))) is None:
         return
     edit_range = analysis.text.to_range(offset - len(value["typed"]), offset)
-    yield from _suggest_values(setting, edit_range, gap="" if value[0][:1] == " " else " ")
+    yield from _suggest_values(key_schema, edit_range, gap="" if value[0][:1] == " " else " ")
 
 
 def _suggest_keys(
     analysis: DocumentAnalysis, parent: KeyPath, edit_range: lsp.Range, *, has_value: bool
 ) -> Iterator[lsp.CompletionItem]:
     """Yield the keys that a map accepts, omitting existing keys unless the line already has a value."""
-    setting = analysis.find_key(parent)
-    if setting is None:
+    key_schema = analysis.find_key(parent)
+    if key_schema is None:
         return
     existing = as_map(tree.get_value(analysis.source.data, parent) if analysis.source is not None else None)
-    keys: Mapping[str, Any] = setting.schema.get("properties", {})
+    keys: Mapping[str, Any] = key_schema.schema.get("properties", {})
     for number, (key, child) in enumerate(keys.items()):
         node = nodes.resolve_refs(child)
         if (key in existing and not has_value) or node.get("deprecated"):
@@ -91,7 +91,7 @@ def _suggest_keys(
         text = node.get("markdownDescription") or node.get("description")
         documentation = lsp.MarkupContent(lsp.MarkupKind.Markdown, str(text)) if text else None
         yield _make_snippet_item(key, kind, f"{number:04}", edit, documentation=documentation)
-        for label, detail, text in () if has_value else _list_snippets(node):
+        for label, detail, text in () if has_value else _iter_snippets(node):
             edit = lsp.TextEdit(edit_range, f"{_escape_scalar(key)}:{text}")
             yield _make_snippet_item(
                 f"{key} ({label})", lsp.CompletionItemKind.Snippet, f"{number:04}s", edit, detail=detail
@@ -103,7 +103,7 @@ def _suggest_keys(
 def _suggest_aliases(
     parent: KeyPath, keys: Mapping[str, Any], existing: Mapping[str, Any], edit_range: lsp.Range
 ) -> Iterator[lsp.CompletionItem]:
-    """Yield the names that other charts use for keys that fit here. Each inserts this chart's name."""
+    """Yield completions for other charts' key names, each of which inserts this chart's equivalent key."""
     for alias, name in bundle.load_table("words")["names"].items():
         if name in keys and name not in existing and alias not in keys:
             yield _make_alias_item(
@@ -117,10 +117,10 @@ def _suggest_aliases(
         rest = path[len(parent) :]
         if not path[: len(parent)] == alias_path[: len(parent)] == parent or not rest or rest[0] in existing:
             continue
-        if (setting := find_key_by_path(path)) is None:
+        if (key_schema := find_key_by_path(path)) is None:
             continue
         lines = [f"{'  ' * depth}{_escape_scalar(key)}:" for depth, key in enumerate(rest)]
-        value = _format_initial_value(setting.schema).replace("\n", "\n" + "  " * (len(rest) - 1))
+        value = _format_initial_value(key_schema.schema).replace("\n", "\n" + "  " * (len(rest) - 1))
         yield _make_alias_item(".".join(alias_path[len(parent) :]), target, "\n".join(lines) + value, edit_range)
 
 
@@ -129,10 +129,10 @@ def _make_alias_item(alias: str, name: str, text: str, edit_range: lsp.Range) ->
     return _make_snippet_item(alias, kind, f"z{alias}", edit, detail=f"called {name} in this chart", filter_text=alias)
 
 
-def _suggest_values(setting: KeySchema, edit_range: lsp.Range, gap: str = "") -> Iterator[lsp.CompletionItem]:
+def _suggest_values(key_schema: KeySchema, edit_range: lsp.Range, gap: str = "") -> Iterator[lsp.CompletionItem]:
     """Yield a key's default, allowed values, examples and snippets."""
-    node = setting.schema
-    default = [_format_scalar(setting.default)] if _is_scalar(setting.default) and "default" in node else []
+    node = key_schema.schema
+    default = [_format_scalar(key_schema.default)] if _is_scalar(key_schema.default) and "default" in node else []
     allowed = [_format_scalar(choice) for choice in _list_allowed_values(node)]
     examples = [_format_scalar(example) for example in node.get("examples", ()) if _is_scalar(example)]
     for number, text in enumerate(dict.fromkeys((*default, *allowed, *examples))):
@@ -144,12 +144,12 @@ def _suggest_values(setting: KeySchema, edit_range: lsp.Range, gap: str = "") ->
             preselect=True if text in default else None,
             text_edit=lsp.TextEdit(edit_range, gap + text),
         )
-    for number, (label, description, text) in enumerate(_list_snippets(node)):
+    for number, (label, description, text) in enumerate(_iter_snippets(node)):
         edit = lsp.TextEdit(edit_range, text.removeprefix(" "))
         yield _make_snippet_item(label, lsp.CompletionItemKind.Snippet, f"s{number:04}", edit, detail=description)
 
 
-def _list_snippets(node: Mapping[str, Any]) -> Iterator[tuple[str, str | None, str]]:
+def _iter_snippets(node: Mapping[str, Any]) -> Iterator[tuple[str, str | None, str]]:
     """Yield (label, description, text after the key's colon) for each of a key's snippets."""
     for snippet in node.get("defaultSnippets", ()):
         body = [snippet["body"]] if snippet.get("type") == "array" else snippet["body"]
@@ -177,7 +177,7 @@ def _is_section(node: Mapping[str, Any]) -> bool:
 
 
 def _format_initial_value(node: Mapping[str, Any]) -> str:
-    """Return the snippet after a new key's colon: the preselected default, or an indented line for a section."""
+    """Return the snippet to insert after a new key's colon, such as the key's default."""
     if _is_section(node):
         return "\n  $0"
     if "default" not in node or node["default"] is None:
@@ -200,7 +200,7 @@ def _escape_strings(value: Any) -> Any:
 
 
 def _format_block(body: Any, indent: str) -> str:
-    """Format a snippet body in block style to follow its key's colon. Strings are not escaped."""
+    """Format a snippet body as block-style YAML, to be inserted after a key's colon. Strings are not escaped."""
     if isinstance(body, dict) and body:
         return "".join(f"\n{indent}{key}:{_format_block(item, indent + '  ')}" for key, item in body.items())
     if isinstance(body, list) and body:
@@ -209,7 +209,7 @@ def _format_block(body: Any, indent: str) -> str:
 
 
 def _format_list_item(body: Any, indent: str) -> str:
-    """Format a list item to follow its dash. A map starts on the same line as the dash."""
+    """Format a list item, to be inserted after its dash. A map starts on the same line as the dash."""
     text = _format_block(body, indent + "  ")
     return " " + text.lstrip() if isinstance(body, dict) and body else text
 

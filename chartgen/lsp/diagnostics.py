@@ -29,10 +29,10 @@ def list_diagnostics(analysis: DocumentAnalysis) -> list[lsp.Diagnostic]:
         if local_span is None and any(span.line for span in finding.spans):
             continue
         diagnostics.append(_make_diagnostic(analysis, finding, local_span))
-    return [*diagnostics, *_find_deprecations(analysis)]
+    return [*diagnostics, *_iter_deprecation_hints(analysis)]
 
 
-def _find_deprecations(analysis: DocumentAnalysis) -> Iterator[lsp.Diagnostic]:
+def _iter_deprecation_hints(analysis: DocumentAnalysis) -> Iterator[lsp.Diagnostic]:
     """Yield hints for deprecated keys that still work. Clients strike them through."""
     if analysis.source is None or analysis.checked is None:
         return
@@ -89,7 +89,7 @@ def _list_related_spans(finding: Finding, local_span: Span | None) -> list[tuple
 
 
 def convert_spans(analysis: DocumentAnalysis, spans: Iterable[Span]) -> Iterator[lsp.Location]:
-    """Convert spans to LSP locations, skipping those outside the document and its layers."""
+    """Yield an LSP location for each span in the document or one of its layers."""
     layers = {layer.name: layer for layer in (*analysis.layers.below, *analysis.layers.above)}
     for span in spans:
         if span.line and span.source == analysis.project.name:

@@ -26,13 +26,13 @@ def describe_key_at(analysis: DocumentAnalysis, line: int, column: int) -> tuple
     if analysis.source is None or (match := find_path_at(analysis.source, line, column)) is None:
         return None
     path, span = match
-    if (setting := analysis.find_key(path)) is None:
+    if (key_schema := analysis.find_key(path)) is None:
         return None
-    description = str(setting.schema.get("markdownDescription") or setting.schema.get("description", ""))
+    description = str(key_schema.schema.get("markdownDescription") or key_schema.schema.get("description", ""))
     table = format_code_block(
-        line.removeprefix("  ") for line in explain.format_key_details(setting, analysis.checked, _WIDTH, _MAX_ITEMS)
+        line.removeprefix("  ") for line in explain.format_key_details(key_schema, analysis.checked, _WIDTH, _MAX_ITEMS)
     )
-    paragraphs = [f"**{setting.name}**", description, _describe_charts(analysis), "\n".join(table)]
+    paragraphs = [f"**{key_schema.name}**", description, _describe_charts(analysis), "\n".join(table)]
     return "\n\n".join(part for part in paragraphs if part), span
 
 

@@ -65,7 +65,10 @@ def _find_anchor_group(
 
 
 def find_definition(analysis: DocumentAnalysis, offset: int) -> list[lsp.Location]:
-    """Locate an alias's anchor, a finding's other locations, or the lower layer that sets the value."""
+    """Return the go-to-definition targets at an offset.
+
+    An alias leads to its anchor, a finding to its other locations, and a value to the lower layer that sets it.
+    """
     current, group = _find_anchor_group(analysis, offset)
     if current is not None and not current.is_anchor:
         return [lsp.Location(analysis.text.uri, occurrence.range) for occurrence in group if occurrence.is_anchor]
@@ -89,7 +92,7 @@ def _find_in_lower_layers(analysis: DocumentAnalysis, line: int, column: int) ->
 
 
 def find_references(analysis: DocumentAnalysis, offset: int, *, include_declaration: bool = True) -> list[lsp.Location]:
-    """Return the locations of an anchor's aliases or, for a value, where a lower layer sets it.
+    """Return the references at an offset: an anchor's aliases, or the lower layer that sets a value.
 
     With `include_declaration`, include the anchor itself.
     """

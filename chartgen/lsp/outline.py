@@ -78,7 +78,7 @@ def _name_item(value: Any, index: int, secrets: Sequence[Secret]) -> str:
 
 
 def _preview_scalar(scalar: Any, secrets: Sequence[Secret]) -> str:
-    """Return the beginning of a scalar, or its length if one of the document's secrets is in it."""
+    """Return the beginning of a scalar, or only its length if it contains a secret."""
     if any(secret.start < scalar.end_mark.index and scalar.start_mark.index < secret.end for secret in secrets):
         return describe_length(len(scalar.value))
     return str(scalar.value)[:60].split("\n")[0]

@@ -69,7 +69,7 @@ class ValuesLanguageServer(LanguageServer):
             timer.cancel()
 
     def check(self, uri: str) -> None:
-        """Check a document and publish its diagnostics. If the check fails, the client keeps the previous ones."""
+        """Check a document and publish its diagnostics. If the check crashes, the previous diagnostics remain."""
         self._cancel_pending_check(uri)
         if uri not in self.documents:
             return
@@ -85,7 +85,7 @@ class ValuesLanguageServer(LanguageServer):
         self.text_document_publish_diagnostics(lsp.PublishDiagnosticsParams(uri, published, document.version))
 
     def analyze(self, uri: str, source: str) -> DocumentAnalysis:
-        """Analyze a document as if it had this text."""
+        """Analyze `source` as the text of the document at `uri`."""
         file, roots = Path(uris.to_fs_path(uri) or "untitled.yaml"), self.list_roots()
         text = DocumentText(source, self.workspace.position_codec, uri)
         open_texts = {Path(document.path): document.source for document in self.workspace.text_documents.values()}
@@ -99,7 +99,7 @@ class ValuesLanguageServer(LanguageServer):
         self.check_all()
 
     async def request_settings(self) -> None:
-        """Request the client's settings, if it supports that."""
+        """Request the client's settings if it supports `workspace/configuration`, and recheck on a change."""
         if not get_capability(self.client_capabilities, "workspace.configuration"):
             return
         item = lsp.ConfigurationItem(section="chartgen")

@@ -28,8 +28,8 @@ _ANCHOR = re.compile(r"&([^\s\[\]{},]+)")
 class PartialParse:
     """The readable values in a text, and the findings for the rest.
 
-    Unreadable lines are blank in `text`. `unread` holds the paths of their values, or None if they are unknown.
-    `lost_section` is true if one of those lines may be the key of a section.
+    Unreadable lines are blank in `text`. `unreadable_paths` holds the paths of their values, or None if they are
+    unknown. `has_lost_section` is true if one of those lines may be the key of a section.
     """
 
     source: Source | None
@@ -48,11 +48,11 @@ def parse_tolerantly(text: str, name: str) -> PartialParse:
     # skipping lines does not help
     if any(finding.about == "whole text" for finding in findings):
         return PartialParse(None, text, findings)
-    return _read_partly(text, name, findings)
+    return _parse_readable_lines(text, name, findings)
 
 
-def _read_partly(text: str, name: str, findings: tuple[Finding, ...]) -> PartialParse:
-    """Parse a text that failed with `findings`, blanking the invalid lines."""
+def _parse_readable_lines(text: str, name: str, findings: tuple[Finding, ...]) -> PartialParse:
+    """Parse the readable lines of an invalid text. `findings` are the errors from parsing the whole text."""
     lines = _LINE.findall(text)
     blank, syntax_errors = _find_unreadable_lines(lines, name)
     fatal_errors: list[Finding] = []
@@ -86,16 +86,16 @@ def _read_partly(text: str, name: str, findings: tuple[Finding, ...]) -> Partial
     return PartialParse(partial_source, readable, reported, frozenset(unread), lost_section)
 
 
-def restore_unreadable_values(reading: PartialParse, before: Source | None) -> tuple[Source | None, frozenset[KeyPath]]:
+def restore_unreadable_values(parsed: PartialParse, before: Source | None) -> tuple[Source | None, frozenset[KeyPath]]:
     """Fill in unreadable values from the last readable state; return the source and the restored paths.
 
     A line is often unreadable while it is being typed. Keeping its old value keeps the rules' findings stable.
     """
-    source = reading.source
-    if source is None or reading.unreadable_paths is None:
+    source = parsed.source
+    if source is None or parsed.unreadable_paths is None:
         return source, frozenset()
-    missing, old = set(reading.unreadable_paths), before.data if before is not None else {}
-    if reading.has_lost_section:
+    missing, old = set(parsed.unreadable_paths), before.data if before is not None else {}
+    if parsed.has_lost_section:
         missing |= {(key,) for key in old if key not in source.data}
     data = source.data
     paths: set[KeyPath] = set()
@@ -130,7 +130,7 @@ def _has_key(data: Any, path: KeyPath) -> bool:
 
 
 def _blank_lines(lines: Sequence[str], blank: Collection[int]) -> list[str]:
-    """Return the lines with those in `blank` reduced to their line endings."""
+    """Return `lines` with each line number in `blank` emptied, keeping the line endings."""
     return [
         line[len(line.rstrip("\r\n\x85\u2028\u2029")) :] if number in blank else line
         for number, line in enumerate(lines)
@@ -194,7 +194,7 @@ def _choose_lines_to_skip(lines: Sequence[str], margin: int) -> set[int]:
 
 
 def _find_suspect_lines(lines: Sequence[str], error: tuple[int, ...]) -> Iterator[int]:
-    """Yield the lines that may cause an error: those the parser reports, and the nonblank line before each."""
+    """Yield the line numbers in a parse error, and the nonblank line before each."""
     for row in error:
         if row < len(lines):
             yield row
@@ -203,7 +203,10 @@ def _find_suspect_lines(lines: Sequence[str], error: tuple[int, ...]) -> Iterato
 
 
 def _find_first_error(lines: Sequence[str], margin: int) -> tuple[int, ...] | None:
-    """Return the zero-based lines of the first parse error, or None for a map indented by at most `margin`."""
+    """Return the zero-based line numbers of the first parse error, or None if there is no error.
+
+    A top-level node that is not a map, or is indented by more than `margin`, counts as an error.
+    """
     text = "".join(lines)
     try:
         events = YamlLoader(text)

@@ -21,14 +21,20 @@ from chartgen.project.build import Build
 from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.pulls import PullResult
 from chartgen.project.stale import StalenessResult
-from chartgen.publishing import version as versions
-from chartgen.publishing.version import FIRST_VERSION, ChartSummary, VersionBump
+from chartgen.publishing.version import (
+    FIRST_VERSION,
+    ChartSummary,
+    PublishOutcome,
+    VersionBump,
+    choose_version,
+    summarize_outcome,
+)
 
 T = TypeVar("T")
 
 
 class Batch(NamedTuple):
-    """A batch of builds, with the settings from the build file and the command line that apply to all of them.
+    """A group of builds and the settings that they share.
 
     `indexes` maps each output directory to its index, or to the error from reading it. `pulled` maps an output
     directory and chart name to the newest charts in the registry, or to the error from pulling them. `stagings` maps
@@ -51,12 +57,12 @@ class Batch(NamedTuple):
         raise index
 
     def get_pulled_charts(self, build: Build) -> tuple[Entry, ...]:
-        """Return the newest charts in a build's registry, or none if the registry could not be read."""
+        """Return the index entries pulled from a build's registry; empty if the registry could not be read."""
         pulled = self.pulled.get((build.output, build.name), ())
         return () if isinstance(pulled, Rejected) else pulled
 
     def check_registry(self, build: Build) -> tuple[Finding, ...]:
-        """Report an unreadable registry: as errors if the chart version depends on it, otherwise as warnings.
+        """Report an unreadable registry. The findings are errors only if the chart version depends on the registry.
 
         A build file may specify a registry only for `push` and be built offline. The next version then follows the
         earlier charts in the output directory. If there are none, only the registry knows the next version: a build
@@ -96,7 +102,7 @@ class BuildResult(NamedTuple):
 
 
 def map_builds(function: Callable[[Build, Batch, ValuesFiles], T], batch: Batch) -> list[T]:
-    """Call a function of this module for each build and return the results. Shared files are read once."""
+    """Call `function` for each build in a batch and return the results. Shared values files are read once."""
     files = ValuesFiles(DiskFiles())
     results = []
     for build in batch.builds:
@@ -117,7 +123,7 @@ def check_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult:
 
 
 def compare_build(build: Build, batch: Batch, files: ValuesFiles) -> StalenessResult:
-    """Compare a build with its published chart. Raise `OSError` if that chart cannot be read."""
+    """Return whether a build's published chart is stale. Raise `OSError` if the chart cannot be read."""
     try:
         return stale.check_staleness(compile_chart(build, batch, files), build, batch.get_index(build.output))
     except Rejected as rejected:
@@ -138,7 +144,7 @@ def compile_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult
     try:
         compiled = compile_chart(build, batch, files)
         index = batch.get_index(build.output)
-        decision = versions.choose_version(
+        decision = choose_version(
             compiled, build.output, build.version, batch.step, index, batch.get_pulled_charts(build)
         )
         findings = (*batch.check_registry(build), *decision.collect_findings(batch.selection))
@@ -154,13 +160,16 @@ def compile_build(build: Build, batch: Batch, files: ValuesFiles) -> BuildResult
     destinations = publish.get_chart_paths(content.metadata, Path(build.output), build.folder)
     published = Published(*destinations, content.digest, written=True)
     return stage_result(
-        BuildResult(build, findings, versions.summarize_outcome(versions.PublishOutcome(decision, published)), content),
+        BuildResult(build, findings, summarize_outcome(PublishOutcome(decision, published)), content),
         batch,
     )
 
 
 def stage_result(result: BuildResult, batch: Batch) -> BuildResult:
-    """Write a chart to its staging directory, if there is one, so that `publish.move_staged_charts` only has to rename it."""
+    """Write a result's chart to the batch's staging directory, and return the updated result.
+
+    A result without a chart or a staging directory is returned unchanged.
+    """
     build, findings, summary, content, *_ = result
     staging = batch.stagings.get(build.output)
     if content is None or summary is None or staging is None:

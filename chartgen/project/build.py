@@ -29,9 +29,9 @@ T = TypeVar("T")
 class Build(NamedTuple):
     """A chart to build, with its values files and its settings from `chartgen.yaml`.
 
-    `inline_values` holds the values under `set`, which override the files. `variables` are the chart's path variables. `span` is
-    its location in `chartgen.yaml`, and `findings` are the errors in its entry. `candidates` hold what flags and the
-    previous chart version specify about the target.
+    `inline_values` holds the values under `set`, which override the files. `variables` are the chart's path variables.
+    `span` is its location in `chartgen.yaml`, and `findings` are the errors in its entry. `candidates` hold what flags
+    and the previous chart version specify about the target.
     """
 
     name: str
@@ -70,11 +70,11 @@ class Build(NamedTuple):
         )
 
     def with_candidates(self, *candidates: TargetCandidate) -> "Build":
-        """Return the build with more candidates for its target."""
+        """Return a copy with `candidates` added to the target candidates."""
         return self._replace(candidates=(*self.candidates, *candidates))
 
     def with_previous_version(self, index: "Index", pulled: Sequence["Entry"] = ()) -> "Build":
-        """Add the target of the previous chart version, from the output directory or a registry, as a candidate."""
+        """Return a copy with the previous chart version, from `index` or `pulled`, added as a target candidate."""
         previous = index.with_entries(pulled).find_previous(self.name, self.version)
         if previous is None:
             return self
@@ -84,13 +84,13 @@ class Build(NamedTuple):
         """Return the compiler options. Raise `Rejected` on an invalid mirror, patch, digests file or baseline."""
         return Options(
             strict=self.strict, kube_version=self.kube_version, validate=self.validate, name=self.name,
-            late=self.late, selection=selection, transforms=self._load_alterations(),
+            late=self.late, selection=selection, transforms=self._load_transforms(),
             sign_key=(self.sign_key["fingerprint"], self.sign_key["url"]) if self.sign_key else None,
             values_files=self.files, candidates=(*self.candidates, self.configured_target),
             about={"maintainers": self.maintainers, "home": self.home, "sources": self.sources, "icon": self.icon},
         )  # fmt: skip
 
-    def _load_alterations(self) -> Transforms | None:
+    def _load_transforms(self) -> Transforms | None:
         if not (self.mirror or self.digests or self.patches or self.baseline):
             return None
         try:
@@ -100,10 +100,10 @@ class Build(NamedTuple):
             finding = Finding("bad-format", str(error), path=("mirror",), spans=spans, found=str(self.mirror))
             raise Rejected([finding]) from None
         digests = _read_if_changed(images.read_digests, self.digests) if self.digests else None
-        renaming = images.ImageRewrite(registry, digests) if registry or digests is not None else None
+        image_rewrite = images.ImageRewrite(registry, digests) if registry or digests is not None else None
         loaded_baseline = _read_if_changed(baseline.read_baseline, self.baseline) if self.baseline else None
         return Transforms(
-            renaming,
+            image_rewrite,
             tuple(_read_if_changed(patch_files.read_patch_file, path) for path in self.patches),
             loaded_baseline,
         )
@@ -139,7 +139,7 @@ FILE_FIELDS = ("digests", "patches", "baseline")
 
 
 class ProjectCharts(NamedTuple):
-    """All charts of a build file, in file order. `findings` are not specific to any one chart."""
+    """All charts of a build file, in file order, and the findings about the file as a whole."""
 
     builds: tuple[Build, ...] = ()
     findings: tuple[Finding, ...] = ()

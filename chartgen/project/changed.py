@@ -17,14 +17,14 @@ from chartgen.values.tree import is_identical
 
 
 class ChangedChart(NamedTuple):
-    """A chart and its counterpart at the revision. `old` is None for a new chart; a rename changes the name."""
+    """A chart and the same chart at the git revision. `old` is None for a new chart, and may have another name."""
 
     new: Build
     old: Build | None
 
 
 class ProjectChanges(NamedTuple):
-    """The changed and removed charts. `old_errors` explain why the list of charts at the revision is incomplete."""
+    """The charts that were changed or removed since a revision, and the errors in the revision's build file."""
 
     changed: Sequence[ChangedChart]
     removed: Sequence[Build]
@@ -32,7 +32,7 @@ class ProjectChanges(NamedTuple):
 
 
 def find_changes(charts: ProjectCharts, revision: Revision) -> ProjectChanges:
-    """Compare the inputs of all charts with their inputs at a revision.
+    """Return the charts whose inputs have changed since a git revision, and the removed charts.
 
     The inputs are the merged values, the chart's keys in `chartgen.yaml` and the selection of findings. Moving a value
     to another file is not a change, and neither is editing a comment that ignores no finding. If `chartgen.yaml` has
@@ -78,8 +78,8 @@ def _pair_by_name(builds: Sequence[Build], old_builds: Sequence[Build]) -> tuple
     pairs = []
     for build in builds:
         old = old_by_key.get(_get_chart_key(build))
-        if old is None and (namesakes := [other for other in unpaired if other.name == build.name]):
-            old = next((other for other in namesakes if other.files == build.files), namesakes[0])
+        if old is None and (same_name := [other for other in unpaired if other.name == build.name]):
+            old = next((other for other in same_name if other.files == build.files), same_name[0])
             unpaired.remove(old)
         pairs.append(ChangedChart(build, old))
     return pairs, unpaired
@@ -125,6 +125,6 @@ def _list_ignores(sources: Iterable[Source]) -> list[tuple[tuple[str, ...], str]
 
 
 def _has_same_content(files: str | Iterable[str] | None, new: FileSource, old: FileSource) -> bool:
-    """Return whether the given file or files have the same content in both trees."""
+    """Return whether each of `files` exists and has the same content in `new` and `old`."""
     paths = [files] if isinstance(files, str) else files or ()
     return all(new.has(path) and old.has(path) and new.read(path) == old.read(path) for path in paths)

@@ -20,8 +20,8 @@ from chartgen.project import batch, pool
 from chartgen.project.batch import Batch, BuildResult
 from chartgen.project.build import FILE_FIELDS, Build
 from chartgen.project.file_source import normalize_path
-from chartgen.publishing import version as versions
-from chartgen.values import files as user_files
+from chartgen.publishing.version import list_comparison_entries
+from chartgen.values.files import read_input
 from chartgen.version import __version__
 
 # seconds to wait for the scheduler to respond, and again for its first worker
@@ -33,7 +33,7 @@ _MAX_ERROR_LENGTH = 300
 
 
 class VersionMismatchError(Exception):
-    """The worker runs a different version of chartgen or Python. The message holds its versions."""
+    """Raised when a worker runs a different chartgen or Python version. The message holds the worker's versions."""
 
 
 def describe_runtime() -> str:
@@ -42,7 +42,10 @@ def describe_runtime() -> str:
 
 
 def connect(address: str) -> Client:
-    """Connect to a scheduler. Raise `ConnectionError` if it is unreachable, or has no or incompatible workers."""
+    """Connect to a Dask scheduler.
+
+    Raise `ConnectionError` if the scheduler is unreachable, has no workers, or has an incompatible worker.
+    """
     try:
         client = Client(address, timeout=_TIMEOUT_SECONDS, set_as_default=False)
     except (OSError, ValueError, TypeError) as error:
@@ -99,18 +102,18 @@ def _read_batch_files(batch: Batch) -> dict[str, bytes] | None:
     if any(Path(path).is_absolute() for path in paths | batch.indexes.keys()):
         return None
     try:
-        return {normalize_path(path): user_files.read_input(path) for path in paths}
+        return {normalize_path(path): read_input(path) for path in paths}
     except Rejected:
         return None
 
 
 def _iter_input_paths(build: Build, batch: Batch) -> Iterator[str]:
-    """Yield the paths of a build's values files, digests, patches, baseline, and the archives it is compared with."""
+    """Yield the path of every file that a build reads, including the archives of earlier chart versions."""
     yield from build.files
     for field_value in (getattr(build, field) for field in FILE_FIELDS):
         yield from [field_value] if isinstance(field_value, str) else field_value or ()
     index = batch.indexes[build.output]
-    for entry in versions.list_comparison_entries(index, build.name, build.version) if isinstance(index, Index) else ():
+    for entry in list_comparison_entries(index, build.name, build.version) if isinstance(index, Index) else ():
         archive = Path(build.output, f"{build.name}-{entry['version']}.tgz")
         if archive.is_file():
             yield str(archive)

@@ -39,7 +39,7 @@ def expand_charts(build_file: BuildFile, tree: FileSource | None = None) -> Proj
     # each entry reports the errors in `defaults` again
     findings = [*build_file.source.warnings, *dict.fromkeys(findings)]
     return ProjectCharts(
-        tuple(_report_duplicate_names(builds)), tuple(findings), build_file.selection, build_file.fail_on
+        tuple(_mark_duplicate_names(builds)), tuple(findings), build_file.selection, build_file.fail_on
     )
 
 
@@ -52,7 +52,7 @@ class _ValuesLayer(NamedTuple):
 
 
 class _ChartEntry:
-    """An entry of `charts`, combined with `defaults`. Iterating over `builds()` adds errors to `findings`."""
+    """An entry of `charts`, combined with `defaults`. `iter_builds` adds the entry's errors to `findings`."""
 
     def __init__(self, build_file: Source, position: int, tree: FileSource) -> None:
         self.build_file, self.tree = build_file, tree
@@ -79,7 +79,7 @@ class _ChartEntry:
             else:
                 yield _ValuesLayer(normalize_path(item["file"]), item.get("optional", False), (*item_path, "file"))
 
-    def _report(self, findings: list[Finding], code: str, path: KeyPath, message: str, **details: Any) -> None:
+    def _add_finding(self, findings: list[Finding], code: str, path: KeyPath, message: str, **details: Any) -> None:
         span = self.build_file.value_spans.get(path) or self.build_file.spans.get(path)
         findings.append(Finding(code, message, path=path, spans=(span,) if span else (), **details))
 
@@ -92,7 +92,7 @@ class _ChartEntry:
             if set(patterns.list_variables(layer.pattern)) == set(self.variable_names):
                 return self._extract_variables(layer)
         placeholders = [f"{{{name}}}" for name in self.variable_names]
-        self._report(
+        self._add_finding(
             self.findings,
             "no-deciding-layer",
             with_variables[0].path,
@@ -112,9 +112,9 @@ class _ChartEntry:
             if patterns.is_ambiguous(layer.pattern, path):
                 message = f"{path} matches the path variables in more than one way"
                 hint = "separate the variables with / or with a character that none of their values contains"
-                self._report(self.findings, "ambiguous-path", layer.path, message, hint=hint)
+                self._add_finding(self.findings, "ambiguous-path", layer.path, message, hint=hint)
         if not bindings and not layer.optional:
-            self._report_missing(self.findings, layer, layer.pattern)
+            self._report_missing_file(self.findings, layer, layer.pattern)
         return [*bindings]
 
     def _find_values_files(self, pattern: str) -> list[str]:
@@ -122,13 +122,13 @@ class _ChartEntry:
         matching = self.tree.find_matches(pattern)
         return [normalize_path(path) for path in matching if not baseline_file.is_baseline_file(path)]
 
-    def _report_missing(self, findings: list[Finding], layer: _ValuesLayer, pattern: str) -> None:
+    def _report_missing_file(self, findings: list[Finding], layer: _ValuesLayer, pattern: str) -> None:
         optional = f"{{file: {_quote_for_flow_style(layer.pattern)}, optional: true}}"
         hint = f"paths are relative to the directory of {FILE}; for an optional file, write {optional}"
-        self._report(findings, "values-missing", layer.path, f"no file matches {pattern}", hint=hint)
+        self._add_finding(findings, "values-missing", layer.path, f"no file matches {pattern}", hint=hint)
 
     def _report_unknown_variables(self) -> None:
-        """Report each variable that the entry's settings use but none of its paths defines."""
+        """Report each path variable that the entry uses without defining it in a `values` path."""
         settings = [((*self.path, key), self.entry.get(key)) for key in ("name", "set", *FIELDS_BY_KEY)]
         used_defaults = ("set", *(key for key in FIELDS_BY_KEY if self.entry.get(key) is None))
         settings += [(("defaults", key), self.defaults.get(key)) for key in used_defaults]
@@ -141,7 +141,7 @@ class _ChartEntry:
     def _report_unknown_variable(self, name: str, path: KeyPath) -> None:
         suggestion = suggest.find_closest(name, self.variable_names)
         literal_braces_hint = "for literal braces, set the value in a values file instead"
-        self._report(
+        self._add_finding(
             self.findings,
             "unknown-variable",
             path,
@@ -158,7 +158,7 @@ class _ChartEntry:
         files = list(self._iter_values_files(values, findings))
         name = patterns.substitute(self.entry["name"], values)
         if not names.CHART.is_valid(name):
-            self._report(
+            self._add_finding(
                 findings,
                 "bad-chart-name",
                 (*self.path, "name"),
@@ -169,17 +169,19 @@ class _ChartEntry:
         settings: dict[str, Any] = {}
         for key, value in (*self.defaults.items(), *self.entry.items()):
             if key in FIELDS_BY_KEY and value is not None:
-                filled = patterns.substitute_in_data(value, values)
-                settings[FIELDS_BY_KEY[key]] = tuple(filled) if isinstance(filled, list) else filled
+                substituted = patterns.substitute_in_data(value, values)
+                settings[FIELDS_BY_KEY[key]] = tuple(substituted) if isinstance(substituted, list) else substituted
         self._validate_helm_release(settings, findings)
         baseline_path = baseline_file.get_baseline_path(files)
         if baseline_path is not None and self.tree.has(baseline_path):
             settings.setdefault("baseline", baseline_path)
-        sets = [_load_set_values(self.build_file, path, values, findings) for path in (("defaults",), self.path)]
+        inline_sources = [
+            _load_set_values(self.build_file, path, values, findings) for path in (("defaults",), self.path)
+        ]
         return Build(
             name=name,
             files=tuple(files),
-            inline_values=tuple(source for source in sets if source is not None),
+            inline_values=tuple(source for source in inline_sources if source is not None),
             variables=variables,
             span=self.build_file.value_spans.get((*self.path, "name")),
             findings=tuple(findings),
@@ -193,7 +195,7 @@ class _ChartEntry:
             if name is not None and not rule.is_valid(name):
                 path = (*self.path, key) if self.entry.get(key) is not None else ("defaults", key)
                 message = f"{name} is not a valid {key} name"
-                self._report(findings, "bad-target-name", path, message, found=name, expected=rule.expected)
+                self._add_finding(findings, "bad-target-name", path, message, found=name, expected=rule.expected)
 
     def _iter_values_files(self, values: Mapping[str, str], findings: list[Finding]) -> Iterator[str]:
         """Yield the chart's values files. Add an error to `findings` for each required path that matches no file."""
@@ -204,7 +206,7 @@ class _ChartEntry:
             else:
                 matches = [pattern] if self.tree.has(pattern) else []
             if not matches and not layer.optional:
-                self._report_missing(findings, layer, pattern)
+                self._report_missing_file(findings, layer, pattern)
             yield from matches
 
 
@@ -216,7 +218,7 @@ def _quote_for_flow_style(pattern: str) -> str:
 def _load_set_values(
     build_file: Source, parent: KeyPath, variables: Mapping[str, str], findings: list[Finding]
 ) -> Source | None:
-    """Return the values under `set` of a chart or of `defaults`, with their locations, or None if there are none.
+    """Load the `set` values of a chart or of `defaults` as a source. Return None if there are none.
 
     Dotted keys are expanded: `{server.replicas: 3}` becomes `{server: {replicas: 3}}`.
     """
@@ -254,7 +256,7 @@ def _load_set_values(
 def _merge_in_place(
     data: dict[str, Any], additions: Mapping[str, Any], path: tuple[str, ...] = ()
 ) -> Iterator[tuple[str, ...]]:
-    """Merge values into `data` in place. Yield the path of each conflict, where the existing value is kept."""
+    """Merge `additions` into `data`, and yield the path of each conflict. On a conflict, `data` keeps its value."""
     for key, value in additions.items():
         if key not in data:
             data[key] = value
@@ -264,8 +266,8 @@ def _merge_in_place(
             yield (*path, key)
 
 
-def _report_duplicate_names(builds: Iterable[Build]) -> Iterator[Build]:
-    """Yield the builds, adding an error to each that repeats the name and output directory of an earlier build."""
+def _mark_duplicate_names(builds: Iterable[Build]) -> Iterator[Build]:
+    """Yield the builds, adding an error to every duplicate of an earlier build's name and output directory."""
     builds_by_name: dict[tuple[str, str], Build] = {}
     for build in builds:
         first = builds_by_name.setdefault((normalize_path(build.output), build.name), build)

@@ -42,14 +42,14 @@ class DiskFiles:
 
 
 class CachedFileSource:
-    """A tree that caches which files exist, because many charts ask for the same ones."""
+    """A `FileSource` that caches globs and existence checks, because many charts share the same paths."""
 
     def __init__(self, tree: FileSource) -> None:
         self.find_matches, self.has, self.read = cache(tree.find_matches), cache(tree.has), tree.read
 
 
 class ValuesFiles:
-    """The values files in a tree. A file that several charts share is read once."""
+    """A loader for the values files in a `FileSource` that reads each file only once."""
 
     def __init__(self, tree: FileSource) -> None:
         self.tree = tree
@@ -61,5 +61,5 @@ class ValuesFiles:
 
 
 def normalize_path(path: str) -> str:
-    """Normalize a path and use forward slashes, as findings print it."""
+    """Normalize a path and convert its separators to forward slashes."""
     return os.path.normpath(path).replace(os.sep, "/")

@@ -24,8 +24,7 @@ from chartgen.project.build import Build, ProjectCharts
 from chartgen.project.file_source import DiskFiles, ValuesFiles
 from chartgen.project.stale import StalenessResult
 from chartgen.project.targets import TargetFinder
-from chartgen.publishing import version as versions
-from chartgen.publishing.version import VersionBump
+from chartgen.publishing.version import VersionBump, publish_chart, summarize_outcome
 
 T = TypeVar("T")
 # Builds per batch, for a local process and for a remote worker. A batch reads shared files only once, but an interrupt
@@ -34,7 +33,7 @@ _LOCAL_BATCH_SIZE, _REMOTE_BATCH_SIZE = 4, 8
 
 
 class SchedulerUnavailableError(Exception):
-    """No Dask scheduler with compatible workers is available. The message gives the reason."""
+    """Raised when no Dask scheduler with compatible workers is available."""
 
 
 def check_all(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[BuildResult]:
@@ -47,7 +46,7 @@ def check_all(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[
 
 
 def compare_all(charts: ProjectCharts, *, workers: int | None = None) -> Iterator[StalenessResult]:
-    """Compare the charts with those in their output directories and yield the results in order. Write nothing.
+    """Yield a staleness result for each chart, in order, without writing anything.
 
     Raise `OSError` if the published charts cannot be read.
     """
@@ -65,13 +64,13 @@ def build_all(
     plain_http: bool = False,
     on_built: Callable[[Build], object] = lambda build: None,
 ) -> list[BuildResult]:
-    """Build all charts and write those that are not rejected to their output directories.
+    """Build all charts, and write the accepted charts to their output directories.
 
     All charts of a directory appear at the end, together with its index. After an interrupt, the finished charts still
     appear. `on_built` is called after each build. `scheduler` is the address of a Dask scheduler to compile on.
 
-    If a chart cannot be written, write the others and then raise `OSError`. Raise `SchedulerUnavailableError` if the scheduler is
-    unavailable.
+    If a chart cannot be written, write the others and then raise `OSError`. Raise `SchedulerUnavailableError` if the
+    scheduler is unavailable.
     """
     template = Batch((), charts.selection, step, fail_on, _read_indexes(charts.builds))
     ready: list[BuildResult] = []
@@ -113,7 +112,7 @@ def _get_chart_key(build: Build) -> tuple[str, str]:
 
 
 def _split_into_batches(builds: Sequence[Build], template: Batch, size: int = _LOCAL_BATCH_SIZE) -> list[Batch]:
-    """Split the builds into batches: copies of `template` with a few builds and only their published versions."""
+    """Split the builds into copies of `template`, each limited to the index entries of its own charts."""
     return [
         template._replace(
             builds=batch,
@@ -141,7 +140,7 @@ def _filter_indexes(
 def _run_batches(
     function: Callable[[Build, Batch, ValuesFiles], T], batches: Sequence[Batch], workers: int | None
 ) -> Generator[T, None, None]:
-    """Call a function of the `batch` module for each build and yield the results in order."""
+    """Call `function` for each build in worker processes, and yield the results in order."""
     # `build --check` of one chart imports this module, but starts no processes
     from chartgen.project import pool
 
@@ -176,12 +175,12 @@ def _move_staged_charts(ready: Sequence[BuildResult], template: Batch) -> list[B
             for position, chart in enumerate(ready)
             if chart.staged is not None and chart.build.output == output
         }
-        placed = publish.move_staged_charts([*staged.values()], output) if staged else []
-        for position, result in zip(staged, placed, strict=True):
+        outcomes = publish.move_staged_charts([*staged.values()], output) if staged else []
+        for position, result in zip(staged, outcomes, strict=True):
             summary = results[position].summary
             if isinstance(result, Rejected):
                 # another process has published this version in the meantime
-                results[position] = _rebuild(results[position].build, template)
+                results[position] = _rebuild_chart(results[position].build, template)
             elif isinstance(result, OSError):
                 results[position] = results[position]._replace(summary=None, io_error=result)
             elif summary is not None:
@@ -189,11 +188,11 @@ def _move_staged_charts(ready: Sequence[BuildResult], template: Batch) -> list[B
     return results
 
 
-def _rebuild(build: Build, template: Batch) -> BuildResult:
+def _rebuild_chart(build: Build, template: Batch) -> BuildResult:
     """Build one chart again and write it to its output directory, choosing its version anew."""
     try:
         chart = batch.compile_chart(build, template, ValuesFiles(DiskFiles()))
-        outcome = versions.publish_chart(
+        outcome = publish_chart(
             chart,
             build.output,
             build.version,
@@ -205,9 +204,7 @@ def _rebuild(build: Build, template: Batch) -> BuildResult:
         return BuildResult(build, rejected.diagnostics)
     except OSError as error:
         return BuildResult(build, io_error=error)
-    return BuildResult(
-        build, outcome.decision.collect_findings(template.selection), versions.summarize_outcome(outcome)
-    )
+    return BuildResult(build, outcome.decision.collect_findings(template.selection), summarize_outcome(outcome))
 
 
 def merge_findings(results: Iterable[BuildResult | StalenessResult]) -> tuple[Finding, ...]:

@@ -6,11 +6,11 @@ from typing import NamedTuple
 
 
 class GitError(Exception):
-    """A git command failed, or git is not installed. The message says why."""
+    """Raised when a git command fails or git is not installed."""
 
 
 class ComparisonBase(NamedTuple):
-    """The commit that `--changed-since` compares with. `is_fallback` means that it replaces an unknown merge base."""
+    """The commit that `--changed-since` compares with. `is_fallback` is true if the merge base was not found."""
 
     commit: str
     is_fallback: bool = False
@@ -33,12 +33,12 @@ def read_line(*arguments: str) -> str:
 
 
 def read_fields(*arguments: str) -> list[str]:
-    """Run a git command with `-z` among its arguments, and return the fields of its output."""
+    """Run a git command and split its output at NUL characters. `arguments` must include `-z`."""
     return [field for field in os.fsdecode(run(*arguments)).split("\0") if field]
 
 
 def is_successful(*arguments: str) -> bool:
-    """Return whether a git command exits with 0."""
+    """Run a git command and return whether it exits with 0."""
     try:
         run(*arguments)
     except GitError:
@@ -63,7 +63,7 @@ def list_parents(commit: str) -> list[str]:
 
 
 def find_merge_base(commit: str) -> str | None:
-    """Return the commit where HEAD branched off from a commit, or None if the clone does not show it."""
+    """Return the merge base of `commit` and HEAD, or None if the clone's history does not contain it."""
     try:
         return commit if commit in list_parents("HEAD") else read_line("merge-base", commit, "HEAD")
     except GitError:
@@ -88,7 +88,7 @@ def find_base(revision: str) -> ComparisonBase:
 
 
 def find_old_path(commit: str, path: str) -> str | None:
-    """Return the path that a file of the working tree had at a commit, or None if git sees no rename.
+    """Return the path of a renamed file at `commit`, or None if git detects no rename.
 
     Both paths are relative to the root of the repository.
     """
@@ -114,7 +114,7 @@ def fetch_branch(branch: str) -> str:
 
 
 def fetch_merge_base(commit: str) -> None:
-    """Fetch a commit, and deepen a shallow clone until it shows where HEAD branched off."""
+    """Fetch a commit, and deepen a shallow clone until it contains the merge base with HEAD."""
     fetch_commit(commit)
     for depth in ("--deepen=100", "--unshallow"):
         if _is_shallow() and find_merge_base(commit) is None:

@@ -29,7 +29,7 @@ def is_glob(pattern: str) -> bool:
 
 
 def substitute(text: str, values: Mapping[str, str]) -> str:
-    """Substitute the variables in a string, leaving those without a value unchanged."""
+    """Substitute the path variables in a string. Variables missing from `values` are left unchanged."""
     return VARIABLE.sub(lambda match: values.get(match[1], match[0]), text)
 
 
@@ -50,7 +50,7 @@ def substitute_in_data(data: Any, values: Mapping[str, str]) -> Any:
 
 
 def convert_to_glob(pattern: str) -> str:
-    """Return a glob that matches a superset of the files that the pattern matches."""
+    """Convert a pattern to a glob by replacing each variable with `*`."""
     return VARIABLE.sub("*", pattern)
 
 
@@ -105,5 +105,5 @@ def extract_variables(pattern: str, path: str, *, shortest: bool = True) -> Vari
 
 
 def is_ambiguous(pattern: str, path: str) -> bool:
-    """Return whether a path matches with more than one set of bindings, as `x-y-z` does for `{a}-{b}`."""
+    """Return whether a path matches a pattern in more than one way, as `x-y-z` matches `{a}-{b}`."""
     return extract_variables(pattern, path, shortest=False) != extract_variables(pattern, path)

@@ -69,7 +69,7 @@ def submit_in_order(
 
 
 def initialize_worker() -> None:
-    """Initialize a child process: leave interrupts to the parent, and exit when the parent does."""
+    """Make a worker process ignore SIGINT and exit when its parent exits."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     threading.Thread(target=_exit_with_parent, daemon=True).start()

@@ -29,13 +29,16 @@ class PreviousChart(NamedTuple):
     entry: Mapping[str, Any]
 
     def inherit_flags(self, options: Options) -> Options:
-        """Fill in the flags that `options` omit from those that the chart records. It records no file names."""
+        """Return `options` with omitted flags filled in from this chart.
+
+        Flags that take a file are not inherited, because the chart does not record their paths.
+        """
         recorded = recompile.parse_flag_arguments(recompile.read_build_flags(self.entry))
-        alterations = options.transforms or Transforms()
-        images = alterations.images or ImageRewrite()
+        transforms = options.transforms or Transforms()
+        images = transforms.images or ImageRewrite()
         if "--mirror" in recorded and not images.mirror:
             options = options._replace(
-                transforms=alterations._replace(images=images._replace(mirror=recorded["--mirror"]))
+                transforms=transforms._replace(images=images._replace(mirror=recorded["--mirror"]))
             )
         return options._replace(
             strict=options.strict and "--lenient" not in recorded,
@@ -52,16 +55,19 @@ class PreviousChart(NamedTuple):
         )
         if flags := [flag for flag in _COMPARED_FLAGS if recorded.get(flag) != passed.get(flag)]:
             return (
-                f"the steps would change the release, because {name} was built with different {' and '.join(flags)} "
-                "(pass the flags and files of that build, or build and install a new version first)"
+                f"these steps will change the release because {name} was built with different {' and '.join(flags)}. "
+                "Pass the flags and files of that build, or build and install a new version first"
             )
         if "--baseline" in recorded and (options.transforms is None or options.transforms.baseline is None):
-            return f"the steps would restart pods, because the baseline of {name} is missing (restore *.adopted.yaml)"
+            return (
+                f"these steps will restart pods because the baseline of {name} is missing. "
+                "Restore the *.adopted.yaml file that the chart was built with"
+            )
         if keys := self._find_changed_keys(checked, overrides):
             listed = ", ".join(keys[:_MAX_KEYS]) + (", …" if len(keys) > _MAX_KEYS else "")
             return (
-                f"the steps would change the release, because {name} has different values ({listed}; pass the values "
-                "of that build, or build and install a new version first)"
+                f"these steps will change the release because {name} has different values ({listed}). Pass the values "
+                "of that build, or build and install a new version first"
             )
         return ""
 
@@ -93,7 +99,7 @@ class PreviousChart(NamedTuple):
 
 
 def find_previous_charts(finder: TargetFinder, build: Build | None, files: Sequence[str]) -> list[PreviousChart]:
-    """Return the previous version of a chart of `chartgen.yaml`, or else of each chart that uses the values files."""
+    """Return the previous chart version of `build` or, without a build, of every chart that uses `files`."""
     builds = [build] if build is not None else finder.find_builds(files)
     previous = [(chart.output, entry) for chart in builds if (entry := finder.find_previous_version(chart))]
     return [PreviousChart(*found) for found in previous or finder.find_charts_built_from(files)]

@@ -30,7 +30,7 @@ def parse_and_validate(content: bytes, name: str) -> Source:
 
 
 def _add_quoting_hint(finding: Finding) -> Finding:
-    """Add a hint to a syntax error that an unquoted variable in a flow-style list caused."""
+    """Add a quoting hint to a syntax error about an unquoted path variable in a `[...]` list."""
     if finding.code == "yaml-syntax" and any(re.search(_VARIABLE_IN_FLOW_LIST, span.text) for span in finding.spans):
         return replace(finding, hint="quote any string that contains { inside a [...] list")
     return finding

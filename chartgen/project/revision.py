@@ -21,7 +21,7 @@ _MAX_LINKS = 20
 
 
 class _TreeEntry(NamedTuple):
-    """A file, link or submodule in the repository at `repository`. Without `object_id`, its content is unavailable."""
+    """A file, symlink or submodule in a commit. `object_id` is empty if the content was not fetched."""
 
     mode: str
     object_id: str
@@ -51,10 +51,10 @@ class Revision:
         return sorted(path for path in self._walk("/".join(start), depth) if patterns.is_match(normalized, path))
 
     def has(self, path: str) -> bool:
-        return self._resolve(path) in self._entries
+        return self._resolve_symlinks(path) in self._entries
 
     def read(self, path: str) -> bytes:
-        entry = self._entries.get(self._resolve(path))
+        entry = self._entries.get(self._resolve_symlinks(path))
         if entry is None:
             reject("file-not-found", f"{path} does not exist in this revision", path)
         if not entry.object_id:
@@ -62,15 +62,15 @@ class Revision:
         return _read_blob(entry)
 
     def find_old_path(self, path: str) -> str | None:
-        """Return the path that a working tree file or directory had in this commit, or None if it did not exist."""
-        if self.has(path) or self._resolve(path) in self._children:
+        """Return the path of a working tree file or directory in this commit, or None if it did not exist yet."""
+        if self.has(path) or self._resolve_symlinks(path) in self._children:
             return path
-        in_repository = self._locate(path)
+        in_repository = self._to_repository_path(path)
         old = None if in_repository.startswith("../") else git.find_old_path(self.commit, in_repository)
         return posixpath.relpath(old, self.directory) if old is not None and old in self._entries else None
 
     def list_deleted(self, name: str) -> list[str]:
-        """Return the paths of the files with this name that the working tree no longer has."""
+        """Return the paths of the files called `name` that were deleted since this commit."""
         paths = (path for path in self._entries if posixpath.basename(path) == name)
         deleted = (path for path in paths if not os.path.lexists(os.path.join(self._root, path)))
         return [posixpath.relpath(path, self.directory) for path in deleted]
@@ -82,10 +82,10 @@ class Revision:
 
     @contextmanager
     def check_out(self, old_paths: Mapping[str, str | None], empty: Sequence[str] = ()) -> Iterator[None]:
-        """Run the block in a temporary directory where each relative path has the content of its old path.
+        """Run the block in a temporary directory with files from this commit.
 
-        A path whose old path is None keeps its current content, and the paths in `empty` become empty values files.
-        Raise `Rejected` if a file cannot be read.
+        `old_paths` maps each path to create to its path in the commit, or to None to copy it from the working tree. The
+        paths in `empty` become empty values files. Raise `Rejected` if a file cannot be read.
         """
         with tempfile.TemporaryDirectory() as temporary:
             # nested so that no path with `..` leaves the temporary one
@@ -94,23 +94,23 @@ class Revision:
             directory.mkdir(parents=True, exist_ok=True)
             for path, old_path in old_paths.items():
                 if not os.path.isabs(path):
-                    self._export(path, old_path, directory)
+                    self._export_path(path, old_path, directory)
             for path in filterfalse(os.path.isabs, empty):
                 _create_file(directory / path, b"{}")
             with chdir(directory):
                 yield
 
-    def _export(self, path: str, old_path: str | None, destination: Path) -> None:
+    def _export_path(self, path: str, old_path: str | None, destination: Path) -> None:
         if old_path is None:
             _create_file(destination / path, files.read_input(path))
-        elif self._resolve(old_path) not in self._children:
+        elif self._resolve_symlinks(old_path) not in self._children:
             _create_file(destination / path, self.read(old_path))
         else:
             for file in self._walk(normalize_path(old_path), None):
                 _create_file(destination / path / posixpath.relpath(file, old_path), self.read(file))
 
     def _add_commit(self, commit: str, prefix: str) -> None:
-        """Add the files of the repository, or of the submodule at `prefix`."""
+        """Index the files of a commit under `prefix`, which is "." or the path of a submodule."""
         repository = os.path.join(self._root, prefix)
         for row in git.read_fields("-C", repository, "ls-tree", "-r", "-z", "--full-tree", commit):
             # `100644 blob 8baef1b4…<tab>values.yaml`
@@ -143,15 +143,15 @@ class Revision:
             path = parent or "."
             self._children.setdefault(path, set()).add(name)
 
-    def _locate(self, path: str) -> str:
-        """Return a path relative to the root of the repository."""
+    def _to_repository_path(self, path: str) -> str:
+        """Make a path relative to the root of the repository."""
         if os.path.isabs(path):
             return normalize_path(os.path.relpath(path, self._root))
         return normalize_path(posixpath.join(self.directory, normalize_path(path)))
 
-    def _resolve(self, path: str) -> str:
+    def _resolve_symlinks(self, path: str) -> str:
         """Return a path relative to the repository root with all links followed, or "" if the links form a cycle."""
-        resolved, remaining, links = ".", self._locate(path).split("/"), 0
+        resolved, remaining, links = ".", self._to_repository_path(path).split("/"), 0
         while remaining:
             candidate = normalize_path(posixpath.join(resolved, remaining.pop(0)))
             entry = self._entries.get(candidate)
@@ -163,13 +163,13 @@ class Revision:
             if links > _MAX_LINKS:
                 return ""
             if os.path.isabs(target):
-                resolved, target = ".", self._locate(target)
+                resolved, target = ".", self._to_repository_path(target)
             remaining = [*target.split("/"), *remaining]
         return resolved
 
     def _walk(self, directory: str, depth: int | None, parents: tuple[str, ...] = ()) -> Iterator[str]:
-        """Yield the files in a directory, and in at most `depth` levels below it."""
-        resolved = self._resolve(directory)
+        """Yield the files under a directory, descending at most `depth` levels."""
+        resolved = self._resolve_symlinks(directory)
         if resolved in parents:
             return
         for name in self._children.get(resolved, ()):

@@ -7,7 +7,7 @@ from chartgen.chart import Chart, index, publish, published, reader
 from chartgen.chart.index import Index
 from chartgen.findings import Finding, Span
 from chartgen.project.build import Build
-from chartgen.publishing import version as versions
+from chartgen.publishing.version import choose_version
 
 
 class StalenessResult(NamedTuple):
@@ -20,9 +20,9 @@ class StalenessResult(NamedTuple):
 
 
 def check_staleness(chart: Chart, build: Build, output_index: Index | None = None) -> StalenessResult:
-    """Compare a chart with the one in its output directory. Pass `output_index` if the index is already loaded.
+    """Return a chart's findings and whether its copy in the output directory is stale.
 
-    Raise `Rejected` in the same cases as `versions.decided`.
+    Pass `output_index` if the index is already loaded. Raise `Rejected` in the same cases as `choose_version`.
     """
     reason = _explain_staleness(chart, build, output_index or published.read_published_charts(Path(build.output)))
     if not reason:
@@ -38,7 +38,7 @@ def check_staleness(chart: Chart, build: Build, output_index: Index | None = Non
 def _explain_staleness(chart: Chart, build: Build, output_index: Index) -> str:
     """Return why the chart in the output directory is stale, or "" if it is up to date."""
     root = Path(build.output)
-    decision = versions.choose_version(chart, root, build.version, output_index=output_index)
+    decision = choose_version(chart, root, build.version, output_index=output_index)
     if decision.published_content is not None:
         return ""
     expected = decision.chart

@@ -18,7 +18,10 @@ from chartgen.values import source
 def compile_state(
     build: Build, files: ValuesFiles, selection: Selection, *, name: str = "", target: Target | None = None
 ) -> ReleaseState:
-    """Compile a build and render it for its own Helm release, or for that of `target`. Raise `Rejected` on errors."""
+    """Compile a build into a release state for `target`, which defaults to the build's target.
+
+    Raise `Rejected` on errors.
+    """
     values, options = build.load_values(files), build.make_options(selection)
     return diff.compile_values_state(
         name or build.name, values, options, target or options.resolve_target(values.sources)
@@ -26,28 +29,28 @@ def compile_state(
 
 
 class RevisionTargets:
-    """A resolver of targets for comparing charts with their counterparts at a git revision."""
+    """A helper that adds target candidates to both sides of a comparison with a git revision."""
 
     def __init__(self, revision: FileSource) -> None:
         self._revision, self._finder = revision, TargetFinder()
         self._indexes: dict[str, Index] = {}
 
     def prepare_new(self, new: Build, old: Build | None) -> Build:
-        """Return the current build with the candidates for its target."""
-        return self._finder.add_previous_version(new if old is None else _share_helm_release(new, old))
+        """Return the working tree's build with its target candidates added."""
+        return self._finder.add_previous_version(new if old is None else _inherit_helm_release(new, old))
 
     def prepare_old(self, old: Build, new: Build) -> Build:
-        """Return the revision's build with the candidates for its target.
+        """Return the revision's build with its target candidates added.
 
         --consul does not override the Consul version that the revision specifies. Charts committed at the revision take
-          precedence over those on disk, which may already include the change.
+        precedence over those on disk, which may already include the change.
         """
         flags = [
             candidate._replace(consul=old.consul)
             for candidate in new.candidates
             if candidate.origin is TargetOrigin.FLAG
         ]
-        old = _share_helm_release(old, new).with_candidates(*flags, *self._inspect_committed_chart(old))
+        old = _inherit_helm_release(old, new).with_candidates(*flags, *self._inspect_committed_chart(old))
         return self._finder.add_previous_version(old.with_previous_version(self._read_index(old.output)))
 
     def _inspect_committed_chart(self, build: Build) -> list[TargetCandidate]:
@@ -66,6 +69,9 @@ class RevisionTargets:
         return self._indexes[output]
 
 
-def _share_helm_release(build: Build, other: Build) -> Build:
-    """Fill in the release name and namespace from the other side: adding or removing these keys moves nothing."""
+def _inherit_helm_release(build: Build, other: Build) -> Build:
+    """Return `build` with a missing release name or namespace taken from `other`.
+
+    Adding or removing these keys in `chartgen.yaml` does not move the Helm release.
+    """
     return build._replace(release=build.release or other.release, namespace=build.namespace or other.namespace)

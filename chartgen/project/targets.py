@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class TargetFinder:
-    """A finder of target candidates for the project in `root`. It reads each output directory once."""
+    """A lookup of target candidates in the project at `root` that caches each output directory's index."""
 
     def __init__(self, build_file: BuildFile | None = None, root: str = ".") -> None:
         self._build_file, self._root = build_file or BuildFile(), root
@@ -28,16 +28,19 @@ class TargetFinder:
         self._indexes: dict[str, Index] = {}
 
     def add_previous_version(self, build: Build, pulled: Sequence["Entry"] = ()) -> Build:
-        """Add the target of the previous chart version, from the output directory or a registry, as a candidate."""
+        """Return `build` with its previous chart version, from disk or from `pulled`, added as a target candidate."""
         return build.with_previous_version(self._read_index(build.output), pulled)
 
     def inspect_files(self, *file_lists: Sequence[str]) -> list[TargetCandidate]:
-        """Return the candidates for values files given on the command line, as one list of files per state."""
+        """Return the target candidates for values files. Each argument lists the files of one release state."""
         charts_first = sorted(file_lists, key=lambda files: not self.find_builds(files))
         return [*map(self.inspect_build_file, charts_first), *map(self._inspect_previous_version, file_lists)]
 
     def inspect_build_file(self, files: Sequence[str]) -> TargetCandidate:
-        """Return the target that all charts using the last file agree on, or `defaults` if no chart uses it."""
+        """Return the target that `chartgen.yaml` specifies for the last of `files`.
+
+        This is the common target of the charts that use the file, or the target in `defaults` if no chart uses it.
+        """
         if builds := self.find_builds(files):
             return find_agreement([build.configured_target for build in builds])
         consul, release, namespace = (self._get_default(key) for key in ("consul", "release", "namespace"))
@@ -64,12 +67,12 @@ class TargetFinder:
                 yield output, entries[0]
 
     def _get_default(self, key: str) -> str | None:
-        """Return a key of `defaults`, unless it has path variables, which only a chart can fill in."""
+        """Return a value from `defaults`, or None if it is unset or contains path variables."""
         value: str | None = self._defaults.get(key)
         return None if value is None or patterns.list_variables(value) else value
 
     def find_builds(self, files: Sequence[str]) -> Sequence[Build]:
-        """Return the charts of `chartgen.yaml` that use the last file."""
+        """Return the charts of `chartgen.yaml` that use the last of `files`."""
         return (
             self._builds_by_file.get(normalize_path(os.path.relpath(files[-1], self._root)), ())
             if any(files[-1:])
@@ -85,7 +88,7 @@ class TargetFinder:
         return builds
 
     def _read_index(self, output: str) -> "Index":
-        """Return the charts in an output directory; none if it is unreadable, which `build` reports."""
+        """Return an output directory's index, or an empty index if it is unreadable. `build` reports that error."""
         # a check of values that belong to no chart does not need these
         from chartgen.chart.index import Index
         from chartgen.chart.published import read_published_charts

@@ -45,7 +45,7 @@ def merge_directories(directories: Sequence[str], into: str) -> IndexMergeResult
         for entry in entries:
             first_directory, first = charts.setdefault((entry["name"], entry["version"]), (directory, entry))
             if first is entry:
-                findings += _validate_archive(entry, directory)
+                findings += _check_archive(entry, directory)
             elif first.get("digest") != entry.get("digest"):
                 findings.append(_report_conflict(entry, directory, first, first_directory))
     if findings:
@@ -78,8 +78,8 @@ def _read_entries(directory: Path) -> list[Entry]:
     return [entry for entries in index.read_index(directory).entries.values() for entry in entries]
 
 
-def _validate_archive(entry: Entry, directory: Path) -> Iterator[Finding]:
-    """Validate that an entry's archive exists in the directory and matches its digest."""
+def _check_archive(entry: Entry, directory: Path) -> Iterator[Finding]:
+    """Report an index entry with an unsafe name, or whose archive is missing or has a different digest."""
     name, version = entry["name"], entry["version"]
     if Path(name).name != name or Path(version).name != version:
         yield Finding(

@@ -41,6 +41,6 @@ class NextStep(NamedTuple):
 
 
 def format_install_values_flag(target: Target) -> str:
-    """Return the option of `diff` that passes the release's install-time values."""
+    """Return the `--install-values` option that passes the Helm release's values to `diff`."""
     release = f"{target.printed_release} --namespace {target.printed_namespace}"
     return f"--install-values <(helm get values {release} --output yaml)"

@@ -31,7 +31,7 @@ class Verification(NamedTuple):
 
     @property
     def same(self) -> bool:
-        """Whether the chart is exactly what its inputs compile to."""
+        """Whether the chart is identical to a rebuild from its inputs."""
         return not self.findings
 
 
@@ -50,7 +50,7 @@ def verify_chart(path: str) -> Verification:
             path,
             expected=f"the annotations {metadata.COMPILER} and {metadata.INPUTS} in its Chart.yaml",
         )
-    altered = _find_altered_files(path, files)
+    altered = _verify_checksums(path, files)
     compiler = str(annotations[metadata.COMPILER])
     if compiler != __version__:
         if not altered:
@@ -77,8 +77,8 @@ def verify_chart(path: str) -> Verification:
     return Verification(chart.name, chart.version, inputs, tuple(findings), chart.flags)
 
 
-def _find_altered_files(path: str, files: Mapping[str, bytes]) -> list[Finding]:
-    """Compare a chart's files with the checksums that its compiler recorded, if it recorded any."""
+def _verify_checksums(path: str, files: Mapping[str, bytes]) -> list[Finding]:
+    """Report each file that was modified, added or removed, according to the chart's recorded checksums."""
     recorded = checksums.parse_checksums(files)
     if recorded is None:
         return []
@@ -92,7 +92,7 @@ def _find_altered_files(path: str, files: Mapping[str, bytes]) -> list[Finding]:
 
 
 def _describe_compiler(version: str, files: Mapping[str, bytes]) -> str:
-    """Name the chartgen that compiled a chart, with its commit if that is known."""
+    """Describe the chartgen version that compiled a chart, including the commit if it is known."""
     commit = {"0.1.0": "3bb8a56", "0.2.0": "d029a6f7"}.get(version)
     # two released commits call themselves 0.2.0; only the later one declares this variable
     if version == "0.2.0" and b"$last :=" in files.get("templates/zzz-frozen.yaml", b""):

@@ -99,7 +99,7 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: SigningKey
                     f"`{_format_build_command(chart_yaml, remote, plain_http)}`",
                 )
             if key is not None:
-                _sign(engine, archive, copy, key)
+                _sign_archive(engine, archive, copy, key)
             has_provenance = Path(f"{copy}.prov").is_file()
             if (declared_key := metadata.parse_sign_key(chart_yaml.get("annotations") or {})) is not None:
                 _validate_signer(archive, declared_key[0], Path(f"{copy}.prov") if has_provenance else None, key)
@@ -116,7 +116,7 @@ def push(archive: str, remote: str, *, plain_http: bool = False, key: SigningKey
 
 
 def _format_build_command(chart_yaml: Mapping[str, Any], remote: str, plain_http: bool) -> str:
-    """Return the command that builds the chart version after the newest one in a registry."""
+    """Return the `chartgen build` command that builds the next chart version for a registry."""
     files = metadata.parse_values_files(chart_yaml.get("annotations") or {}) or ("values.yaml",)
     arguments = [argument for file in files for argument in ("-f", file)]
     if chart_yaml["name"] != names.CHART_NAME:
@@ -127,10 +127,10 @@ def _format_build_command(chart_yaml: Mapping[str, Any], remote: str, plain_http
 
 
 def pull_newest(remote: str, name: str, directory: str, *, root: str, plain_http: bool = False) -> tuple[Entry, ...]:
-    """Pull the newest version of a chart into `directory`, and also the newest stable version if that is a prerelease.
+    """Pull the newest version and the newest stable version of a chart into `directory`.
 
-    Return their index entries, with URLs relative to `root`, or none if the registry does not have the chart. Raise
-    `Rejected` if the registry cannot be read.
+    Return their index entries, with URLs relative to `root`. The result is empty if the registry does not have the
+    chart. Raise `Rejected` if the registry cannot be read.
     """
     remote, engine = _parse_registry_url(remote), load_engine(remote)
     reference = f"{remote}/{name}"
@@ -258,7 +258,7 @@ def _pull_digest(client: Any, reference: str, version: str, plain_http: bool) ->
         return hashlib.sha256(pulled.read_bytes()).hexdigest()
 
 
-def _sign(engine: Any, archive: str, copy: Path, key: SigningKey) -> None:
+def _sign_archive(engine: Any, archive: str, copy: Path, key: SigningKey) -> None:
     """Sign the copy, and write the signature to a .prov file next to it."""
     try:
         engine.sign(str(copy), key=key.name, keyring=key.keyring, passphrase_file=key.passphrase_file)
@@ -267,7 +267,7 @@ def _sign(engine: Any, archive: str, copy: Path, key: SigningKey) -> None:
 
 
 def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | None, key: SigningKey | None) -> None:
-    """Reject a chart that declares a signing key but is unsigned, or was just signed with a different `key`."""
+    """Raise `Rejected` if a chart is unsigned, or if `key` signed it and does not match `fingerprint`."""
     if provenance_file is None:
         reject(
             "signature-missing",
@@ -288,7 +288,10 @@ def _validate_signer(archive: str, fingerprint: str, provenance_file: Path | Non
 
 
 def _is_signed_by(provenance: str, fingerprint: str) -> bool:
-    """Return whether a signature contains a key's ID, the end of its fingerprint (OpenPGP, RFC 9580, 5.2.3.12)."""
+    """Return whether a signature contains the key ID of `fingerprint`.
+
+    The key ID is the last eight bytes of the fingerprint (OpenPGP, RFC 9580, 5.2.3.12).
+    """
     _, _, armored = provenance.partition("-----BEGIN PGP SIGNATURE-----")
     # an empty line ends the headers, and the checksum begins with =
     lines = armored.partition("-----END")[0].partition("\n\n")[2].split("\n")

@@ -75,7 +75,7 @@ def _fetch_authorization(challenge: str, credentials: str, *, plain_http: bool) 
 
 
 def _find_credentials(host: str) -> str:
-    """Return the credentials that Helm or Docker has for a host, encoded for HTTP Basic authentication, or ""."""
+    """Return Helm's or Docker's credentials for a host, encoded for HTTP Basic authentication, or "" if none."""
     for config in _read_credentials_files():
         if encoded := config.get("auths", {}).get(host, {}).get("auth"):
             return str(encoded)

@@ -42,8 +42,8 @@ _MAX_ATTEMPTS = 20
 class VersionDecision(NamedTuple):
     """A chart with its chosen version, the previous version, the bump between them, and the reason for the bump.
 
-    `unchanged` is true if the newest published version is the same chart. `published_content` holds that version if only its
-    descriptive files differ. `warnings` concern the previous version and the running Helm release.
+    `unchanged` is true if the newest published version is the same chart. `published_content` holds that version if
+    only its descriptive files differ. `warnings` concern the previous version and the running Helm release.
     """
 
     chart: Chart
@@ -61,7 +61,7 @@ class VersionDecision(NamedTuple):
         return self.published_content or self.chart.content
 
     def collect_findings(self, selection: Selection) -> tuple[Finding, ...]:
-        """Return the chart's findings, plus the warnings that the selection includes."""
+        """Return the chart's findings and the selected versioning warnings."""
         return (*self.chart.diagnostics, *filter(Selector(selection, ()).should_report, self.warnings))
 
 
@@ -114,9 +114,12 @@ def publish_chart(
     decision: VersionDecision | None = None,
     pulled: Sequence[Entry] = (),
 ) -> PublishOutcome:
-    """Write a chart to an output directory. The version `auto` is bumped by `step`, or according to the changes.
+    """Choose a chart's version, and write the chart to an output directory.
 
-    Pass `decision` if `choose_version` was already called. `pulled` are charts from a registry, as for `choose_version`.
+    The version `auto` is bumped by `step`, or according to the changes.
+
+    Pass `decision` if `choose_version` was already called. `pulled` are charts from a registry, as for
+    `choose_version`.
 
     Raise `Rejected` if the version is invalid or already published with different content, or if the previous chart
     cannot be read. Raise `FileExistsError` if something other than a chart occupies the destination.
@@ -142,9 +145,10 @@ def choose_version(
     output_index: Index | None = None,
     pulled: Sequence[Entry] = (),
 ) -> VersionDecision:
-    """Choose the chart version that `published` will write. Pass `output_index` if the index is already loaded.
+    """Choose a chart's version, and the command to suggest after the build.
 
-    `pulled` are the newest charts in a registry (`registry.pull_newest`), which the version `auto` also follows.
+    Pass `output_index` if the index is already loaded. `pulled` are the newest charts in a registry
+    (`registry.pull_newest`), which the version `auto` also takes into account.
     """
     root = Path(directory)
     output_index = read_published_charts(root) if output_index is None else output_index
@@ -155,7 +159,7 @@ def choose_version(
 
 
 def _choose_next_step(chart: Chart, root: Path, *, is_first: bool) -> tuple[tuple[Finding, ...], NextStep]:
-    """Return a warning if upgrading the running Helm release is harmful, and the step to suggest after the build."""
+    """Return any warnings about an unsafe upgrade from the baseline, and the step to suggest after the build."""
     # earlier chart versions do not show which one is running, and Helm rejects installing an existing release
     step = NextStep("install" if is_first else "diff", chart.target, has_install_values=bool(chart.late))
     baseline = chart.done.baseline if chart.done is not None else None
@@ -187,8 +191,8 @@ def _resolve_requested_version(
     if requested == AUTO:
         # a chart that was never pushed may have the version of a different one in the registry
         taken = any(
-            (own := output_index.find_entry(chart.name, entry["version"])) is not None
-            and own.get("digest") != entry["digest"]
+            (local_entry := output_index.find_entry(chart.name, entry["version"])) is not None
+            and local_entry.get("digest") != entry["digest"]
             for entry in pulled
         )
         return _choose_auto_version(chart, root, output_index.with_entries(pulled), step, taken=taken)
@@ -205,7 +209,7 @@ def _resolve_requested_version(
 
 
 def list_comparison_entries(output_index: Index, name: str, requested: str = AUTO) -> list[Entry]:
-    """Return the index entries of the charts that `choose_version` may compare a new chart with."""
+    """Return the index entries of the earlier versions that `choose_version` needs for comparison."""
     entries = [entry for entry in output_index.entries.get(name, ()) if index.try_parse_version(entry["version"])]
     if requested == AUTO:
         stable = [entry for entry in entries if index.parse_version(entry["version"]).prerelease is None]
@@ -219,7 +223,10 @@ def list_comparison_entries(output_index: Index, name: str, requested: str = AUT
 def _choose_auto_version(
     chart: Chart, root: Path, output_index: Index, step: VersionBump | None, *, taken: bool
 ) -> VersionDecision:
-    """Choose the next version, or the newest if the chart is unchanged and that version is not `taken`."""
+    """Reuse the newest version if the chart is unchanged, and otherwise bump it.
+
+    `taken` forces a bump: it means that a registry has the same version with different content.
+    """
     entries = [entry for entry in output_index.entries.get(chart.name, ()) if index.try_parse_version(entry["version"])]
     if not entries:
         return VersionDecision(chart._replace(version=_choose_first_version(step)), step=step)
@@ -246,7 +253,7 @@ def _choose_auto_version(
 
 
 def _list_warnings(changes: "VersionChanges", previous: Entry, version: str) -> tuple[Finding, ...]:
-    """Return the warnings about the previous chart, plus one if --version or --bump hides a Consul version change."""
+    """Return the warnings in `changes`, adding a warning if the Consul version changes without a major bump."""
     old, new = index.parse_version(previous["version"]), index.parse_version(version)
     # all prereleases of 2.0.0 belong to one major version, which is not published yet
     is_major = new.major > old.major or (old.prerelease is not None and (old.minor, old.patch) == (0, 0))
@@ -265,10 +272,10 @@ def _choose_first_version(step: VersionBump | None) -> str:
 def _bump_version(
     entries: list[Entry], bump: VersionBump, step: VersionBump | None, chart: Chart, root: Path
 ) -> Version:
-    """Return the version after the newest one.
+    """Return the version that comes after the newest of `entries`.
 
-    A prerelease stays one unless `step` is given. Its base version rises if the changes since the last stable version
-    need a larger bump.
+    A prerelease is followed by another prerelease unless `step` is given. Its base version rises if the changes since
+    the last stable version need a larger bump.
     """
     newest = index.parse_version(entries[0]["version"])
     if step is not None or newest.prerelease is None:
@@ -292,7 +299,7 @@ def _parse_semver(text: str) -> str:
 
 
 def _find_published_chart(root: Path, entry: Entry) -> Path:
-    """Return the archive of a published chart, or a directory with the same content.
+    """Return the path of a published chart's archive, or of a chart directory with the same digest.
 
     Raise `Rejected` if neither exists.
     """
@@ -324,7 +331,7 @@ def _compare_with_published(chart: Chart, root: Path, entry: Entry) -> "VersionC
 
 
 def _read_published_content(root: Path, entry: Entry) -> ChartContent:
-    """Read a published chart as it was written."""
+    """Read a published chart's files and archive from the output directory."""
     path = _find_published_chart(root, entry)
     files = {name: data.decode(errors="replace") for name, data in sorted(reader.read_chart_files(path).items())}
     chart_yaml = source.read_text(files["Chart.yaml"].encode(), f"{path}/Chart.yaml").data
@@ -333,7 +340,7 @@ def _read_published_content(root: Path, entry: Entry) -> ChartContent:
 
 
 def _strip_descriptive_files(files: Mapping[str, str]) -> dict[str, Any]:
-    """Keep only the files that determine what is installed. The others may differ between chartgen versions.
+    """Drop the files that do not affect what Helm installs, such as README.md.
 
     values.yaml is reduced to its non-default values, because new versions of chartgen add values.
     """

@@ -23,8 +23,8 @@ _MAX_FIELDS, _MAX_CHANGES = 5, 60
 class VersionChanges(NamedTuple):
     """The changes since a published chart version.
 
-    `changes` is None if another tool built that chart and Helm's engine cannot render it. `opened` lists the values
-    that became install-time values, and `closed` those that no longer are.
+    `changes` is None if another tool built that chart and Helm's engine cannot render it. The other fields list
+    the warnings, the added and removed install-time values, and any change of the Consul version.
     """
 
     changes: tuple[Change, ...] | None
@@ -56,7 +56,7 @@ class VersionChanges(NamedTuple):
             *((("changed", str(self.consul_change)),) if self.consul_change else ()),
             *(("removed", f"{name} can no longer be set at install time") for name in self.removed_install_values),
             *(("added", f"{name} can be set at install time") for name in self.added_install_values),
-            *_list_changes(self.changes),
+            *_build_changelog_entries(self.changes),
         )
 
 
@@ -71,14 +71,16 @@ def compare_with_chart(chart: Chart, path: str, entry: Entry) -> VersionChanges:
         raise
     new = [data for _, data in chart.objects(target.release, target.namespace, upgrade=True)]
     old_names, new_names = recompile.read_install_time_keys(entry), sorted(map(format_path, chart.late))
-    opened, closed = (
+    added_keys, removed_keys = (
         tuple(name for name in names if name not in others)
         for names, others in ((new_names, old_names), (old_names, new_names))
     )
     warnings = _check_same_cluster(chart, entry, old.values)
     differences = diff_objects(old.objects, new, target.namespace)
     new_state = ReleaseState(chart.name, "values", tuple(new), target=target.with_consul_of(chart.target))
-    return VersionChanges(differences, warnings, opened, closed, find_consul_change(differences, old, new_state))
+    return VersionChanges(
+        differences, warnings, added_keys, removed_keys, find_consul_change(differences, old, new_state)
+    )
 
 
 def _check_same_cluster(chart: Chart, previous: Entry, old_values: Mapping[str, Any] | None) -> tuple[Finding, ...]:
@@ -100,7 +102,7 @@ def _check_same_cluster(chart: Chart, previous: Entry, old_values: Mapping[str, 
     return (finding,)
 
 
-def _list_changes(changes: Iterable[Change] | None) -> ChangelogEntries:
+def _build_changelog_entries(changes: Iterable[Change] | None) -> ChangelogEntries:
     """Return changelog entries for Artifact Hub, without secrets."""
     rows = [(change.what, _describe_change(change)) for change in changes or () if change.weight != "stored"]
     if len(rows) > _MAX_CHANGES:

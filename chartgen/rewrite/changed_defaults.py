@@ -21,7 +21,7 @@ _MAX_CHANGE_LENGTH = 60
 
 
 def find_chart_key(path: KeyPath) -> KeyPath:
-    """Return the chart's key that a path belongs to: `server.resources` for `server.resources.limits.cpu`."""
+    """Return the chart key that contains a path, such as `server.resources` for `server.resources.limits.cpu`."""
     return next(
         (
             ancestor
@@ -33,13 +33,13 @@ def find_chart_key(path: KeyPath) -> KeyPath:
 
 
 def find_default_changes(sources: Sequence[Source], old_user: Mapping[str, Any], version: str) -> Iterator[Finding]:
-    """Yield a warning for each default in use that an upgrade from a chart version changes.
+    """Yield a warning for each default that the values rely on and that has changed since chart `version`.
 
     `sources` hold the migrated values, and `old_user` the values before the migration.
     """
     _, user, new = values.merge_values(sources, schema.load_defaults())
     old = merging.apply_defaults(user, chart_versions.get_default((), version))
-    errors = _list_errors(sources)
+    errors = _collect_error_codes(sources)
     for key in list_keys():
         if not chart_versions.has_key(key, version) or not is_in_use(key, old):
             continue
@@ -56,7 +56,7 @@ def find_default_changes(sources: Sequence[Source], old_user: Mapping[str, Any],
 
 
 def summarize_unset_defaults(user: Mapping[str, Any]) -> Iterator[Finding]:
-    """Yield one note about the defaults in use that differ in older charts.
+    """Yield a note if the values rely on defaults that differ in older chart versions.
 
     The note suggests no value, because none fits all chart versions.
     """
@@ -98,9 +98,9 @@ def list_keys() -> list[KeyPath]:
 def _suggest_old_default(
     key: KeyPath, old: Mapping[str, Any], new: Mapping[str, Any], sources: Sequence[Source], errors: set[str]
 ) -> Hint:
-    """Return the hint that keeps a key's old value, unless the current chart rejects that value."""
+    """Return a hint on how to keep a key's old default, or on why the current chart rejects it."""
     change = tree.get_value(tree.diff_from_defaults(old, new), key)
-    if added := _list_errors([*sources, source.read_mapping(tree.replace_value({}, key, change))]) - errors:
+    if added := _collect_error_codes([*sources, source.read_mapping(tree.replace_value({}, key, change))]) - errors:
         return Hint(f"the current chart rejects the old default with these values ({', '.join(sorted(added))})")
     text = f"to keep the old default, set {format_path(key)}: {json.dumps(change)}"
     if key == _INJECTOR:
@@ -108,6 +108,6 @@ def _suggest_old_default(
     return Hint(text, [(Edit(key, change),)])
 
 
-def _list_errors(sources: Sequence[Source]) -> set[str]:
+def _collect_error_codes(sources: Sequence[Source]) -> set[str]:
     findings = pipeline.check(LoadedValues(tuple(sources)), Options()).findings
     return {finding.code for finding in flatten_findings(findings) if finding.severity == "error"}

@@ -32,7 +32,7 @@ def read_sources(files: Sequence[str]) -> Sequence[Source]:
 
 
 class EditContext:
-    """The surroundings of the files at `paths`.
+    """The other values files, targets and Helm releases that are relevant to editing the files at `paths`.
 
     `others` are the release's other values files, if the user passed any. `since` is the deployed chart version, if the
     user passed it. `deployments` are those of the repository.
@@ -83,7 +83,7 @@ class EditContext:
         return read_sources([other for other in self._others if not _is_same_file(other, file)])
 
     def list_overrides(self, file: str) -> list[KeyPath]:
-        """Return the defaults that are changed by the files that `file` may be merged over."""
+        """Return the key paths whose defaults are overridden by other values files that may precede `file`."""
         if (others := self.read_others(file)) is not None:
             return [*tidy.find_changed_defaults(merge_sources(others))]
         own_paths = self._changed_defaults.get(os.path.realpath(file), ())
@@ -91,7 +91,11 @@ class EditContext:
         return [*in_neighbors, *self._list_lower_paths(file)]
 
     def list_releases(self, file: str) -> list[ReleaseContext]:
-        """Return the releases that use a file: that of the other files, those of `chartgen.yaml`, or an unknown one."""
+        """Return the Helm releases that use a file.
+
+        If the user passed other values files, they form one release. Otherwise each chart of `chartgen.yaml` that uses
+        the file is a release. Failing that, return one release whose layers are unknown.
+        """
         options, since = self._get_options(file), self.find_chart_version(file)
         if (others := self.read_others(file)) is not None:
             return [ReleaseContext(others, since=since, options=options)]

@@ -80,7 +80,7 @@ def fix_text(
         ]
         if since is not None:
             sources = [*base_sources, source.read_text(draft, name)]
-            candidates = _reassess_removed(candidates, sources, since, convert=convert)
+            candidates = _adjust_removed_value_fixes(candidates, sources, since, convert=convert)
         return [
             candidate
             for candidate in candidates
@@ -163,10 +163,10 @@ def describe_fix(fix: Fix, *, is_done: bool = False) -> str:
     return f"{verb}{'d' if is_done else ''} {details}"
 
 
-def _reassess_removed(
+def _adjust_removed_value_fixes(
     findings: Sequence[Finding], sources: Sequence[Source], since: str, *, convert: bool
 ) -> list[Finding]:
-    """Update the fixes for removed values to those that chart version `since` allows.
+    """Return the findings with each fix for a removed value adjusted to chart version `since`.
 
     A normal check has to assume any chart version.
     """
@@ -197,10 +197,10 @@ def migrate_text(
     """Convert values written for chart version `since` to the current chart.
 
     Return the new text, the findings for the values that were moved or removed, and the remaining findings, including
-    changed defaults. Without `since`, make only changes that affect no chart version. The other arguments are those of
+    changed defaults. Without `since`, make only changes that affect no chart version. For the other arguments, see
     `fix_text`.
     """
-    codes = {"removed-value", *(slug for slug in rules.rules_by_code() if slug.startswith("removed-"))}
+    codes = {"removed-value", *(code for code in rules.rules_by_code() if code.startswith("removed-"))}
     new_text, resolved, remaining = fix_text(
         text, name, codes, others, since=since, set_elsewhere=set_elsewhere, releases=releases
     )
@@ -227,7 +227,7 @@ def migrate_text(
 
 
 def _report_oldest_chart(converted: Sequence[Finding], name: str, since: str) -> Iterator[Finding]:
-    """Report the minimum chart version for the converted values, unless they still work with `since`."""
+    """Report the minimum chart version that the converted values require, if any were converted."""
     entries = [entry for finding in converted if (entry := removed.find_removal(finding.path))]
     if entries:
         oldest = chart_versions.get_next_version(
@@ -261,7 +261,7 @@ def apply_fixes(text: str, fixes: Sequence[Fix]) -> str:
     bom = "\ufeff" if text.startswith("\ufeff") else ""
     text = text.removeprefix("\ufeff")
     # deeper keys first, because renaming a parent changes their paths
-    new_text = _apply_verified(text, sorted(fixes, key=lambda fix: -len(fix.path)))
+    new_text = _apply_and_verify(text, sorted(fixes, key=lambda fix: -len(fix.path)))
     return bom + (
         yaml_edits.quote_plain_scalars(new_text) if new_text != text and yaml_edits.is_json(text) else new_text
     )
@@ -274,8 +274,8 @@ def format_unified_diff(before: str, after: str, name: str, *, context: int = 3)
     return "".join(line if line.endswith("\n") else f"{line}\n\\ No newline at end of file\n" for line in lines)
 
 
-def _apply_verified(text: str, fixes: Sequence[Fix]) -> str:
-    """Apply the fixes together or, if that fails, recursively apply each half."""
+def _apply_and_verify(text: str, fixes: Sequence[Fix]) -> str:
+    """Apply fixes and verify the result by parsing it. On failure, retry each half of the fixes separately."""
     if not fixes:
         return text
     try:
@@ -290,7 +290,7 @@ def _apply_verified(text: str, fixes: Sequence[Fix]) -> str:
     if len(fixes) == 1:
         return text
     half = len(fixes) // 2
-    return _apply_verified(_apply_verified(text, fixes[:half]), fixes[half:])
+    return _apply_and_verify(_apply_and_verify(text, fixes[:half]), fixes[half:])
 
 
 def apply_to_data(data: Any, fix: Fix) -> bool:

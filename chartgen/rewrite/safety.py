@@ -54,7 +54,7 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
             return risk
     except Rejected as rejected:
         return f"{_UNDETERMINED}: {_list_errors(rejected)[0].message}"
-    for condition, inherited in _list_inherited_values(
+    for condition, inherited in _iter_inherited_values(
         [path for path in changed if not tree.has_path(old, path)], release
     ):
         layered = (
@@ -70,7 +70,7 @@ def find_upgrade_risk(before: UserValues, after: UserValues, release: ReleaseCon
 
 
 def find_unsafe_fixes(fixes: Sequence[Fix], assess: Callable[[Collection[Fix]], str]) -> list[tuple[Fix, str]]:
-    """Return the fixes to skip so that the others are safe together, with the risk of each.
+    """Return each fix that must be skipped to keep the edit safe, with its risk.
 
     `assess` takes the fixes to skip, and returns the risk of applying all others.
     """
@@ -100,14 +100,17 @@ def find_changed_paths(old: UserValues, new: UserValues) -> list[KeyPath]:
 
 
 def _is_equivalent(old: Any, new: Any) -> bool:
-    """Return whether templates print two values alike and treat them alike in conditions, such as `"3"` and `3`."""
+    """Return whether two values render the same and have the same truthiness, such as `"3"` and `3`."""
     if isinstance(old, (str, int)) and isinstance(new, (str, int)):
         return helm_scalar.format_go_value(old) == helm_scalar.format_go_value(new) and bool(old) == bool(new)
     return tree.is_identical(old, new)
 
 
-def _list_inherited_values(paths: Sequence[KeyPath], release: ReleaseContext) -> Iterator[tuple[str, UserValues]]:
-    """Yield (condition, values) for what these unset paths may be today: a neighbor's values or an older default."""
+def _iter_inherited_values(paths: Sequence[KeyPath], release: ReleaseContext) -> Iterator[tuple[str, UserValues]]:
+    """Yield (condition, values) for each set of values that the unset `paths` may inherit.
+
+    The values come from a neighboring values file or from the defaults of an older chart version.
+    """
     alternatives = [
         (f"if it is merged over {neighbor.name}", {path: tree.get_value(neighbor.data, path) for path in paths})
         for neighbor in release.neighbors

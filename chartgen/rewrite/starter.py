@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from chartgen import bundle, project
-from chartgen import schema as values_schema
+from chartgen.schema import read_schema_file
 
 _STARTER_VALUES = """\
 # Consul Helm values. Validate them with `chartgen check FILE`; look up a key with `chartgen explain server.replicas`.
@@ -48,7 +48,7 @@ def create_starter_text(kind: StarterFileType, location: str | None, *, full: bo
 
     If `location` (a path or URL) is given, the first line points to the schema there.
     """
-    content = values_schema.read_schema_file("values.yaml").decode() if full else kind.starter
+    content = read_schema_file("values.yaml").decode() if full else kind.starter
     return set_schema_comment(content, location) if location else content
 
 
@@ -79,7 +79,7 @@ def format_relative_path(schema: Path, file: Path) -> str:
 
 
 def is_schema(file: Path) -> bool:
-    """Return whether a file is a JSON Schema, and can therefore be overwritten with a newer one."""
+    """Return whether a file is a JSON object with a `$schema` key."""
     try:
         document = json.loads(file.read_bytes())
     except (OSError, ValueError):
@@ -90,7 +90,7 @@ def is_schema(file: Path) -> bool:
 def read_schema(kind: StarterFileType) -> bytes:
     """Return the JSON Schema for a file type."""
     return (
-        values_schema.read_schema_file("values.schema.json")
+        read_schema_file("values.schema.json")
         if kind is VALUES
         else bundle.read_bundled_file("schema/chartgen.schema.json")
     )

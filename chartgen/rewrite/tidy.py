@@ -71,7 +71,7 @@ def tidy_text(
 def _find_pinned_defaults(
     data: Mapping[str, Any], base: Mapping[str, Any], lower: Mapping[str, Any], since: str | None
 ) -> dict[KeyPath, str]:
-    """Map each value that repeats the current default to the last chart version whose default differs, if any."""
+    """Map each value that repeats a version-dependent default to the last chart version with another default."""
     pinned = {}
     for path, value in tree.collect_leaves(data).items():
         is_default = (
@@ -87,10 +87,12 @@ def _find_pinned_defaults(
 
 def find_changed_defaults(user: Mapping[str, Any]) -> frozenset[KeyPath]:
     """Return the paths at which values differ from the defaults. A removed key is compared with its old defaults."""
-    return frozenset(path for path, value in tree.collect_leaves(user).items() if path and not _is_default(path, value))
+    return frozenset(
+        path for path, value in tree.collect_leaves(user).items() if path and not _is_default_value(path, value)
+    )
 
 
-def _is_default(path: KeyPath, value: Any) -> bool:
+def _is_default_value(path: KeyPath, value: Any) -> bool:
     if removal := removed.find_removal(path):
         return not chart_versions.list_affected_versions(path, value, removal.path)
     return tree.is_identical(value, schema.index_defaults().get(path))

@@ -16,7 +16,7 @@ _MAX_VALUE_LENGTH = 30
 
 
 def describe_upgrade_steps(user: Mapping[str, Any], since: str) -> Iterator[Finding]:
-    """Yield a note for each change on the way from chart version `since` to the newest, or for a step without any.
+    """Yield notes on what changes at each step of the upgrade path from chart version `since`.
 
     `user` holds the values before their conversion.
     """
@@ -24,12 +24,12 @@ def describe_upgrade_steps(user: Mapping[str, Any], since: str) -> Iterator[Find
     path = upgrades.find_upgrade_path(since, enterprise=image_versions.is_enterprise(str(image)))
     for number, (old, new) in enumerate(pairwise([since, *path]), 1):
         step = f"step {number} of {len(path)} (chart {old} → {new})"
-        changes = [*_list_key_changes(user, old, new), *((text, "") for text in _list_default_changes(user, old, new))]
+        changes = [*_iter_key_changes(user, old, new), *((text, "") for text in _iter_default_changes(user, old, new))]
         for change, hint in changes or [("no keys or defaults change for these values", "")]:
             yield Finding("upgrade-step", f"{step}: {change}", hint=hint)
 
 
-def _list_key_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[tuple[str, str]]:
+def _iter_key_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[tuple[str, str]]:
     """Yield a message and a hint for each of the user's keys that only one of two chart versions reads."""
     old_pin, new_pin = chart_pin.resolve_pin(old), chart_pin.resolve_pin(new)
     reported: set[KeyPath] = set()
@@ -45,8 +45,8 @@ def _list_key_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[t
             yield f"{format_path(path)} takes effect", f"chart {old} ignores it; review the value before this step"
 
 
-def _list_default_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[str]:
-    """Describe the defaults in use that differ between two chart versions."""
+def _iter_default_changes(user: Mapping[str, Any], old: str, new: str) -> Iterator[str]:
+    """Yield a message for each default that the values rely on and that differs between two chart versions."""
     before, after = (merging.apply_defaults(user, chart_versions.get_default((), version)) for version in (old, new))
     for key in changed_defaults.list_keys():
         is_shared = chart_versions.has_key(key, old) and chart_versions.has_key(key, new)

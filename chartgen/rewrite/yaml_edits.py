@@ -21,7 +21,7 @@ _PROPERTY = re.compile(r"([&!][^\s,\[\]{}]*)((?:\s+#.*)*\s*)")
 
 
 class NotEditable(Exception):
-    """The text uses YAML that these edits do not support, such as an alias or `- key:`."""
+    """Raised when the text uses YAML that cannot be edited safely, such as an alias or `- key:`."""
 
 
 def edit_yaml(text: str, fixes: Sequence[Fix]) -> str:
@@ -87,7 +87,7 @@ def _apply_structural_fix(text: str, fix: Fix) -> str:
 
 
 def _restore_comments(before: str, after: str, path: KeyPath) -> str:
-    """Write the comments that an edit dropped, such as those of an emptied section, above the entry at a path."""
+    """Reinsert the comments that an edit dropped, above the entry at `path`."""
     lost = Counter(_find_comments(before)) - Counter(_find_comments(after)) if "#" in before else Counter()
     if not lost:
         return after
@@ -97,7 +97,7 @@ def _restore_comments(before: str, after: str, path: KeyPath) -> str:
 
 
 def _find_comments(text: str) -> Iterator[str]:
-    """Yield the comments, which are between the tokens."""
+    """Yield the text of each YAML comment."""
     end = 0
     for token in yaml.scan(comment_out_helm_title(text), YamlLoader):
         yield from (comment.rstrip() for comment in re.findall("#.*", text[end : token.start_mark.index]))
@@ -169,7 +169,10 @@ def _measure_indent(line: str) -> int:
 
 
 def find_entry_lines(text: str, key: Any, value: Any) -> tuple[int, int]:
-    """Return the offsets of an entry's lines, including comments directly above it and indented ones below it."""
+    """Return the start and end offsets of an entry's lines, including the comments that belong to it.
+
+    A comment belongs to the entry if it is directly above the key, or indented below the value.
+    """
     column = key.start_mark.column
     start = key.start_mark.index - column
     if text[start : key.start_mark.index].strip(" "):

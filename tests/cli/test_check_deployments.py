@@ -84,7 +84,7 @@ def test_another_chart_named_consul_is_no_error_but_does_not_pass(capsys: pytest
 def test_summary_counts_what_is_unknown(capsys: pytest.CaptureFixture[str]) -> None:
     write_release("data.external.values.result")
     assert commands.run(["check", "."]) == 0
-    assert "does not determine them: 1 source" in capsys.readouterr().err
+    assert "skipped 1 source that cannot be resolved" in capsys.readouterr().err
 
 
 def test_plan_is_checked(capsys: pytest.CaptureFixture[str]) -> None:

@@ -155,7 +155,7 @@ def test_compiled_charts_are_not_read_as_input(tmp_path: Path) -> None:
     (tmp_path / "values.yaml").write_text("server: {replicas: 3}\n")
     assert run_chartgen("build", "-q", "-f", "values.yaml", cwd=tmp_path).returncode == 0
     done = run_chartgen("fix", "--diff", ".", cwd=tmp_path)
-    assert done.stderr.splitlines()[0] == ".: 1 values file, skipped 1 other (-v lists them)", done
+    assert done.stderr.splitlines()[0] == ".: 1 values file, skipped 1 other; use -v to list them", done
     assert run_chartgen("verify", "charts/consul/0.1.0", cwd=tmp_path).returncode == 0
 
 

@@ -33,8 +33,8 @@ def main(names: Sequence[str], files: Sequence[str], *, show_all: bool, consul: 
     chart in that directory.
     """
     try:
-        officials = [charts.OfficialChart(path) for path in _resolve_charts(names)]
-        matches = [_compare_chart(official, consul, files, show_all) for official in officials]
+        official_charts = [charts.OfficialChart(path) for path in _resolve_charts(names)]
+        matches = [_compare_chart(official, consul, files, show_all) for official in official_charts]
     except (charts.ChartReadError, Rejected) as error:
         raise click.UsageError(str(error)) from error
     sys.exit(0 if all(matches) else 1)
@@ -42,13 +42,13 @@ def main(names: Sequence[str], files: Sequence[str], *, show_all: bool, consul: 
 
 def _resolve_charts(names: Sequence[str]) -> list[Path]:
     if names:
-        return [Path(name) if Path(name).exists() else _find_version(name) for name in names]
+        return [Path(name) if Path(name).exists() else _find_chart_by_version(name) for name in names]
     if downloaded := charts.find_charts():
         return [*downloaded.values()]
     raise click.UsageError(charts.describe_missing_chart())
 
 
-def _find_version(name: str) -> Path:
+def _find_chart_by_version(name: str) -> Path:
     if not name.replace(".", "").isdecimal():
         raise click.UsageError(f"{name} is neither an existing path nor a chart version")
     if path := charts.find_charts().get(name):
@@ -71,10 +71,10 @@ def _compare_chart(official: charts.OfficialChart, consul: str | None, files: Se
 
 
 def _is_older_patch(official: charts.OfficialChart, consul: str) -> bool:
-    """Return whether chartgen follows a later chart version, which may have added values."""
+    """Return whether an official chart is older than the chart version that chartgen implements for `consul`."""
     version = str(official.metadata["version"]).partition("-")[0]
-    followed = consul_versions.get_supported_version(consul).control_plane
-    return consul_versions.parse_version_number(version) < consul_versions.parse_version_number(followed)
+    implemented = consul_versions.get_supported_version(consul).control_plane
+    return consul_versions.parse_version_number(version) < consul_versions.parse_version_number(implemented)
 
 
 if __name__ == "__main__":

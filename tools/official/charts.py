@@ -21,11 +21,11 @@ _REPOSITORY = "https://helm.releases.hashicorp.com"
 
 
 class ChartReadError(Exception):
-    """A directory or archive is not a readable Helm chart."""
+    """Raised when a directory or archive is not a readable Helm chart."""
 
 
 class RenderError(Exception):
-    """The official chart rejects the values, or renders invalid manifests from them."""
+    """Raised when the official chart rejects the values or renders invalid manifests."""
 
 
 def get_directory() -> Path:
@@ -47,7 +47,7 @@ def find_charts(directory: Path | None = None) -> dict[str, Path]:
 
 
 def describe_missing_chart(version: str = "") -> str:
-    """Report that a chart version, or any official chart, is missing, with the command that downloads it."""
+    """Return the error message for a missing official chart, including the command that downloads it."""
     directory = get_directory()
     subject, flag = (f"official chart {version}", f" --version {version}") if version else ("official chart", "")
     return (

@@ -16,7 +16,10 @@ _JSON_TYPES = {bool: "boolean", int: "integer", float: "number", str: "string", 
 
 
 class DefaultDifference(NamedTuple):
-    """A value that only one side has, or whose default differs. "rejected" means that chartgen rejects the default."""
+    """A key that only one chart has, or whose default differs.
+
+    The kind "rejected" means that chartgen rejects the official default.
+    """
 
     kind: Literal["added", "removed", "changed", "rejected"]
     path: KeyPath
@@ -50,7 +53,7 @@ class DefaultDifference(NamedTuple):
 def compare_defaults(official: Mapping[str, Any], consul_version: str) -> list[DefaultDifference]:
     """Return the values that differ between an official chart's defaults and the schema, except for the images."""
     return [
-        difference._replace(kind="rejected") if _is_rejected(difference, consul_version) else difference
+        difference._replace(kind="rejected") if _is_default_rejected(difference, consul_version) else difference
         for difference in _compare_sections(official, schema.load_defaults(), ())
         if difference.path not in _IMAGE_PATHS
     ]
@@ -77,8 +80,8 @@ def _compare_sections(
             yield DefaultDifference("changed", key_path, official_value, chartgen_value)
 
 
-def _is_rejected(difference: DefaultDifference, consul_version: str) -> bool:
-    """Return whether a default has changed to one that chartgen rejects."""
+def _is_default_rejected(difference: DefaultDifference, consul_version: str) -> bool:
+    """Return whether chartgen rejects the official chart's changed default."""
     if difference.kind != "changed":
         return False
     try:

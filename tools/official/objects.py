@@ -23,7 +23,7 @@ PRESENT = "present"
 
 
 class ObjectDifference(NamedTuple):
-    """An object or field that differs between the charts. "" means that it is absent on that side."""
+    """An object or field that differs between the charts. `official` or `chartgen` is "" where it is absent."""
 
     object: str
     template: str
@@ -33,7 +33,7 @@ class ObjectDifference(NamedTuple):
 
 
 class TrialResult(NamedTuple):
-    """The result of one trial. A side's error is "" if it accepts the values."""
+    """The result of rendering both charts with one set of values. An error is "" if that chart accepts the values."""
 
     trial: str
     values: Mapping[str, Any]
@@ -84,7 +84,7 @@ def compare_trial(official: OfficialChart, trial: Trial, consul_version: str) ->
 
 
 def _render_chartgen(outcome: Chart | Rejected) -> tuple[list[tuple[str, Mapping[str, Any]]], str]:
-    """Return a chart's (template, object) pairs, or else the codes of the errors."""
+    """Return a compiled chart's (template, object) pairs, and the error codes if the values were rejected."""
     if isinstance(outcome, Rejected):
         return [], _summarize_rejection(outcome)
     try:
@@ -138,7 +138,7 @@ def _compare_fields(official_json: str, chartgen_json: str) -> list[tuple[str, s
 
 
 def _format_both_sides(official: Any, chartgen: Any) -> tuple[str, str]:
-    """Format two differing values. For strings and lists, keep only the lines that the other side lacks, if any."""
+    """Format two differing values. For strings and lists, show only the lines that differ."""
     if not (isinstance(official, str | list) and isinstance(chartgen, str | list)):
         return _format_json(official), _format_json(chartgen)
     official_lines, chartgen_lines = Counter(_iter_lines(official)), Counter(_iter_lines(chartgen))
@@ -149,7 +149,7 @@ def _format_both_sides(official: Any, chartgen: Any) -> tuple[str, str]:
 
 
 def _iter_lines(value: Any) -> Iterator[str]:
-    """Yield the lines of a string or list without quotes and line continuations, which would hide the difference."""
+    """Yield the lines of a string or list, with quotes and line continuations removed."""
     if isinstance(value, list):
         for item in value:
             yield from _iter_lines(item)

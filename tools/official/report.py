@@ -63,14 +63,17 @@ def _format_list(rows: Sequence[str], show_all: bool) -> str:
 
 
 class _DifferenceGroup(NamedTuple):
-    """One difference that several objects share, with each object's template and the trials that show it."""
+    """The objects that share a difference, with their templates, and the trials in which it occurs."""
 
     objects: dict[str, str]
     trials: dict[str, TrialResult]
 
 
 def _format_differences(results: Sequence[TrialResult]) -> tuple[list[str], list[str]]:
-    """Return the rows for ordinary objects, with differences under the defaults first, and the rows for CRDs."""
+    """Return the report rows for ordinary objects and for CRDs.
+
+    Differences that occur with the default values come first.
+    """
     groups: dict[tuple[str, ...], _DifferenceGroup] = defaultdict(lambda: _DifferenceGroup({}, {}))
     for result in results:
         for difference in result.differences:
@@ -106,7 +109,7 @@ def _format_value(text: str) -> str:
 
 
 def _describe_cause(trials: Mapping[str, TrialResult]) -> str:
-    """Name the smallest trial that shows a difference, or return "" if the defaults show it."""
+    """Describe the smallest trial that reproduces a difference, or return "" if the defaults reproduce it."""
     if DEFAULTS in trials:
         return ""
     smallest = min(trials.values(), key=lambda result: (len(json.dumps(result.values)), result.trial))

@@ -61,14 +61,14 @@ def compile_trial(
     """
     global_values = {**get_images(official_defaults), **(trial.values.get("global") or {})}
     values = stringify_embedded_values({**trial.values, "global": global_values}, official_defaults)
-    outcome = _compile(values, consul_version)
+    outcome = _compile_leniently(values, consul_version)
     for _ in range(_MAX_FIX_ROUNDS if trial.path else 0):
         edits = find_prerequisites(trial.path, outcome.diagnostics)
         if not edits:
             break
         for edit in edits:
             values = tree.replace_value(values, edit.path, edit.value)
-        outcome = _compile(values, consul_version)
+        outcome = _compile_leniently(values, consul_version)
     return values, outcome
 
 
@@ -84,7 +84,7 @@ def stringify_embedded_values(values: Mapping[str, Any], official_defaults: Mapp
     return values
 
 
-def _compile(values: Mapping[str, Any], consul_version: str) -> Chart | Rejected:
+def _compile_leniently(values: Mapping[str, Any], consul_version: str) -> Chart | Rejected:
     try:
         return pipeline.compile_sources(pipeline.load_values(values), Options(strict=False, consul=consul_version))
     except Rejected as rejected:
@@ -92,26 +92,29 @@ def _compile(values: Mapping[str, Any], consul_version: str) -> Chart | Rejected
 
 
 def find_prerequisites(path: KeyPath, findings: Sequence[Finding]) -> tuple[Edit, ...]:
-    """Return the first suggested edits that leave the value at `path` in effect, preferring those that disable nothing."""
+    """Return the edits that the findings suggest to make the value at `path` valid.
+
+    Edits that undo the value are skipped, and edits that disable nothing are preferred.
+    """
     candidates = [
         edits
         for finding in flatten_findings(findings)
         if isinstance(finding.hint, Hint) and (finding.severity == "error" or finding.code == "settings-of-what-is-off")
         for edits in finding.hint.alternatives
-        if not any(_undoes_trial(edit, path) for edit in edits)
+        if not any(_is_trial_undone_by(edit, path) for edit in edits)
     ]
     # by identity, because 0 == False
     return min(candidates, key=lambda edits: any(edit.value is False for edit in edits), default=())
 
 
-def _undoes_trial(edit: Edit, path: KeyPath) -> bool:
+def _is_trial_undone_by(edit: Edit, path: KeyPath) -> bool:
     """Return whether an edit removes a value, changes the value at `path`, or disables a section around it."""
     disables_section = edit.value is False and _is_under(path, [edit.path[:-1]])
     return edit.value is REMOVED or disables_section or _is_under(edit.path, [path])
 
 
 def find_nearest_version(app_version: str) -> str:
-    """Return the Consul version to compare with: the chart's own, else the newest earlier one, else the oldest."""
+    """Return the newest supported Consul version up to `app_version`, or the oldest if all are newer."""
     minor = consul_versions.parse_version_number(".".join(app_version.split(".")[:2]))
     older = [name for name, version in consul_versions.load_supported_versions().items() if version.sort_key <= minor]
     return older[-1] if older else next(iter(consul_versions.load_supported_versions()))

@@ -74,7 +74,7 @@ def write_with_rollback(path: str, kept: KeptBaseline | None) -> Iterator[None]:
 
 
 def _is_written_by_chartgen(content: bytes) -> bool:
-    """Return whether a file has the header comment of a baseline, or its keys if the comment was removed."""
+    """Return whether a file has a baseline's header comment or a baseline's top-level keys."""
     keys = {line.partition(b":")[0] for line in content.splitlines()}
     return b"`chartgen build --baseline`" in content or {b"release", b"namespace", b"objects"} <= keys
 

@@ -23,7 +23,9 @@ from chartgen.values import tree
 def adopt_equivalent_objects(
     documents: tuple[Document, ...], baseline: Baseline, evaluate: ExpressionEvaluator
 ) -> tuple[tuple[Document, ...], KeptBaseline | None]:
-    """Attach equivalent baseline objects to the documents; return the documents and what was kept (None if nothing).
+    """Attach to each document the baseline object that differs from it only in formatting.
+
+    Return the documents, and a record of the kept objects or None if there are none.
 
     `evaluate` evaluates placeholders for the baseline's Helm release.
 
@@ -49,7 +51,7 @@ def adopt_equivalent_objects(
         for index, live in equivalent.items()
         if live != installed[index]
         and live.get("kind") != "Secret"
-        and changed_maps.isdisjoint(_list_config_maps(installed[index]))
+        and changed_maps.isdisjoint(_find_config_map_names(installed[index]))
     }
     if not adopted:
         return documents, None
@@ -58,7 +60,7 @@ def adopt_equivalent_objects(
         baseline_object = BaselineObject(baseline.release, baseline.namespace, live)
         updated[index] = replace(documents[index], baseline=baseline_object)
     # a later build compares the ConfigMaps of these objects, to find out whether the pods must restart
-    referenced = {name for index in adopted for name in _list_config_maps(installed[index])}
+    referenced = {name for index in adopted for name in _find_config_map_names(installed[index])}
     same_maps = [live for index, live in equivalent.items() if index not in adopted and live.get("kind") == "ConfigMap"]
     maps = sorted(
         (live for live in same_maps if document.get_object_name(live) in referenced), key=document.get_object_name
@@ -70,9 +72,9 @@ def adopt_equivalent_objects(
 
 
 def _resolve_object(rendered: Document, evaluate: ExpressionEvaluator) -> dict[str, Any]:
-    """Return the object as Helm installs it.
+    """Return a document's object with its placeholders evaluated.
 
-    If only Helm can evaluate a template in it, return it unresolved, so that it equals no live object.
+    If a template needs Helm, the placeholders are left in place, so that the object matches no live object.
     """
     try:
         data: dict[str, Any] = document.resolve_placeholders(rendered.data, evaluate)
@@ -81,6 +83,6 @@ def _resolve_object(rendered: Document, evaluate: ExpressionEvaluator) -> dict[s
     return data
 
 
-def _list_config_maps(data: Mapping[str, Any]) -> set[str]:
+def _find_config_map_names(data: Mapping[str, Any]) -> set[str]:
     """Return the names of the ConfigMaps that a workload's pods reference."""
     return find_referenced_names(get_pod_spec(data), "ConfigMap")

@@ -42,18 +42,18 @@ def render_install_values(
     paths: list[KeyPath] = [tuple(name.split(".")) for name in sorted(set(options.late))]
     if errors := [*_check_parents(paths, schema.normalize_values(checked.merged.effective))]:
         raise Rejected(errors)
-    limits = Constraints()
+    constraints = Constraints()
     try:
         installed = render_with_expressions(
-            checked.merged.effective, paths, limits, options.only, options.parsed_kube_version
+            checked.merged.effective, paths, constraints, options.only, options.parsed_kube_version
         )
     except Rejected:
-        if not limits.reasons:
+        if not constraints.reasons:
             raise
-    if limits.reasons:
-        raise Rejected([_report_needed_at_build(path, reason) for path, reason in limits.reasons.items()])
+    if constraints.reasons:
+        raise Rejected([_report_build_time_value(path, reason) for path, reason in constraints.reasons.items()])
     patched, _, _ = transform_stages.transform_documents(installed, checked, at_install=True)
-    schemas = {path: [nodes.find_node(path) or {}, *limits.schemas.get(path, ())] for path in paths}
+    schemas = {path: [nodes.find_node(path) or {}, *constraints.schemas.get(path, ())] for path in paths}
     documents = tuple(attach_template_data(rendered.documents, patched.documents))
     findings = (
         *_report_build_only_rules(checked, paths),
@@ -76,7 +76,7 @@ def _check_parents(paths: Iterable[KeyPath], values: Mapping[str, Any]) -> Itera
             )
 
 
-def _report_needed_at_build(path: KeyPath, reason: BuildTimeReason) -> Finding:
+def _report_build_time_value(path: KeyPath, reason: BuildTimeReason) -> Finding:
     return Finding(
         "install-value-decides",
         f"{format_path(path)} cannot be an install-time value because {reason.text}",
@@ -87,7 +87,7 @@ def _report_needed_at_build(path: KeyPath, reason: BuildTimeReason) -> Finding:
 
 
 def _report_build_only_rules(checked: CheckResult, paths: Sequence[KeyPath]) -> Iterator[Finding]:
-    """Yield a note that lists the rules that read install-time values but only run at build time."""
+    """Yield a note that rules will not check the install-time values, listing the affected rules."""
     codes = [
         code
         for code, read_paths in checked.reads.items()
@@ -103,7 +103,7 @@ def _report_build_only_rules(checked: CheckResult, paths: Sequence[KeyPath]) -> 
 def _report_ineffective_values(
     paths: Iterable[KeyPath], documents: Iterable[Document], patched: Iterable[Document]
 ) -> Iterator[Finding]:
-    """Warn about install-time values that no object contains, or that a patch replaces in some object."""
+    """Warn about each install-time value that is unused or overridden by a patch."""
     before, after = _join_expressions(documents), _join_expressions(patched)
     for path in paths:
         pattern = re.compile(rf"{re.escape(format_go_operand(path))}(?!\w)")
@@ -142,24 +142,24 @@ def format_go_operand(path: KeyPath) -> str:
 def render_with_expressions(
     effective: Mapping[str, Any],
     paths: Iterable[KeyPath],
-    limits: Constraints,
+    constraints: Constraints,
     only: str = "",
     kube_version: tuple[int, int] | None = None,
 ) -> RenderResult:
-    """Render the documents with install-time values at `paths`, recording the templates' constraints in `limits`."""
+    """Render the documents with install-time values at `paths`, and fill in `constraints`."""
     complete = schema.fill_removed_defaults(effective)
     for path in paths:
         built = tree.get_value(complete, path)
-        value = InstallValue(format_go_operand(path), built, {path: built}, limits, is_single_value=True)
+        value = InstallValue(format_go_operand(path), built, {path: built}, constraints, is_single_value=True)
         complete = tree.replace_value(complete, path, value)
         if path in _NAME_PATHS:
-            limits.schemas[path] = [_NAME_SCHEMA]
+            constraints.schemas[path] = [_NAME_SCHEMA]
     view = schema.create_values_view(complete)
     return render.render(view, Facts(view), only, kube_version, templates.get_environment())
 
 
 def attach_template_data(documents: Sequence[Document], installed: Sequence[Document]) -> Iterator[Document]:
-    """Yield the documents, with `template_data` set on those that contain install-time values."""
+    """Yield the documents, setting `template_data` on each document that contains install-time values."""
     for document, counterpart in zip(documents, installed, strict=True):
         yield (
             replace(document, template_data=omit_null_entries(counterpart.head))

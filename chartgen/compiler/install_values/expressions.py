@@ -71,7 +71,10 @@ def merge_maps(*maps: Any) -> InstallValue:
 
 
 def update_map(into: dict[Any, Any], more: Any) -> None:
-    """Implement `into.update(more)` for templates. An install-time map is stored as a key, which `collapse_map` resolves."""
+    """Implement `into.update(more)` for templates.
+
+    An install-time map is stored as a marker key, which `collapse_map` resolves later.
+    """
     if isinstance(more, InstallValue):
         into[more] = _ENTRIES
         return
@@ -83,7 +86,7 @@ def update_map(into: dict[Any, Any], more: Any) -> None:
 
 
 def collapse_map(data: Any) -> Any:
-    """Collapse a dict to one install-time value if `update_map` added install-time maps to it; otherwise return `data`."""
+    """Merge a dict that contains install-time maps into one `InstallValue`. Return other data unchanged."""
     if not isinstance(data, dict) or all(item is not _ENTRIES for item in data.values()):
         return data
     maps: list[Any] = [{}]
@@ -107,7 +110,7 @@ def insert_placeholders(data: Any) -> Any:
 
 
 def omit_null_entries(data: Any) -> Any:
-    """Rewrite a rendered object so that Helm omits each key whose install-time value is null, as the compiler does."""
+    """Rewrite a rendered object so that Helm omits each key whose install-time value is null."""
     if not isinstance(data, dict):
         return _map_children(data, omit_null_entries)
     late_expressions = {key: go for key, item in data.items() if (go := _get_expression(item))}
@@ -129,7 +132,7 @@ def omit_null_entries(data: Any) -> Any:
 
 
 def _get_expression(data: Any) -> str:
-    """Return the Go expression behind a placeholder of `insert_placeholders`; "" for any other data."""
+    """Return the Go expression in a placeholder from `insert_placeholders`, or "" for any other data."""
     if not isinstance(data, str) or not placeholders.PLACEHOLDER.fullmatch(data):
         return ""
     parsed = placeholders.decode_placeholder(data)
@@ -146,17 +149,20 @@ def finalize(value: Any) -> Any:
 def rewrite_json_strings(text: str) -> str:
     """Rewrite JSON so that Helm renders each string that contains an install-time value."""
 
-    def replace_string(found: re.Match[str]) -> str:
-        if not placeholders.can_yield_more_than("word", found[0]):
-            return found[0]
-        action = placeholders.convert_scalar_to_template(found[0])
+    def replace_string(match: re.Match[str]) -> str:
+        if not placeholders.can_yield_more_than("word", match[0]):
+            return match[0]
+        action = placeholders.convert_scalar_to_template(match[0])
         return make_placeholder(action.removeprefix("{{ ").removesuffix(" }}"), yields="line")
 
     return _STRING.sub(replace_string, text)
 
 
 def prepare_for_json(data: Any) -> Any:
-    """Prepare `data` for JSON embedded in a string, where null keys must be omitted at build time."""
+    """Replace the install-time values in `data` with placeholders for a JSON string.
+
+    Null keys are omitted from the JSON at build time, so each value in a map must stay non-null.
+    """
     data = collapse_map(data)
     if isinstance(data, InstallValue):
         return insert_placeholders(data)

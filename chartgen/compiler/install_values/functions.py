@@ -17,29 +17,28 @@ from chartgen.compiler.install_values.expressions import (
 )
 from chartgen.compiler.install_values.value import NEEDED_AT_BUILD, Constraints, InstallValue, iter_install_values
 from chartgen.render import scalar
-from chartgen.render.filters import FILTERS
-from chartgen.render.filters import concatenate_strings as usual_joined
+from chartgen.render.filters import FILTERS, concatenate_strings
 from chartgen.values import helm_scalar, placeholders
 from chartgen.values.placeholders import make_placeholder, quote_go_string
 
 # for strings with placeholders, which do not record the values that they came from
-_NO_LIMITS = Constraints()
+_NO_CONSTRAINTS = Constraints()
 
 
 def _wrap_placeholders(data: Any) -> Any:
     """Convert a string that contains install-time values to an `InstallValue`; return other data unchanged."""
     if not isinstance(data, str) or not placeholders.can_yield_more_than("word", data):
         return data
-    return InstallValue(placeholders.convert_to_go_expression(data), data, {}, _NO_LIMITS, yields="text")
+    return InstallValue(placeholders.convert_to_go_expression(data), data, {}, _NO_CONSTRAINTS, yields="text")
 
 
-def require_build_time_value(usual: Callable[..., Any]) -> Callable[..., Any]:
+def require_build_time_value(original: Callable[..., Any]) -> Callable[..., Any]:
     """Wrap a filter or function that needs its argument at build time, so that it rejects install-time values."""
 
     def wrapper(value: Any, *args: Any, **kwargs: Any) -> Any:
         for install_value in iter_install_values(value):
             install_value.reject(NEEDED_AT_BUILD)
-        return usual(resolve_build_values(value), *args, **kwargs)
+        return original(resolve_build_values(value), *args, **kwargs)
 
     return wrapper
 
@@ -51,10 +50,10 @@ def _make_shell_filter(helper: str) -> Callable[..., InstallValue]:
     return lambda value: value.derive(format_include(helper, value.text), value.at_build, yields="line")
 
 
-def _make_string_filter(function: str, usual: Callable[[str], str]) -> Callable[[InstallValue], InstallValue]:
+def _make_string_filter(function: str, original: Callable[[str], str]) -> Callable[[InstallValue], InstallValue]:
     """Create a string filter from the name of a Helm function and its Python equivalent."""
     return lambda value: value.derive(
-        f"({function} {value.text})", usual(helm_scalar.format_go_value(value.at_build)), yields="text"
+        f"({function} {value.text})", original(helm_scalar.format_go_value(value.at_build)), yields="text"
     )
 
 
@@ -74,9 +73,11 @@ def _format_each(value: InstallValue, before: Any, after: Any = "", globs: bool 
     return value.derive(go, FILTERS["sh_lines"](value.at_build or [], "", ""), before, after, yields="lines")
 
 
-def _join(value: InstallValue, between: str) -> InstallValue:
+def _join(value: InstallValue, separator: str) -> InstallValue:
     return value.derive(
-        f"(join {quote_go_string(between)} {value.go})", FILTERS["join"](value.at_build or [], between), yields="text"
+        f"(join {quote_go_string(separator)} {value.go})",
+        FILTERS["join"](value.at_build or [], separator),
+        yields="text",
     )
 
 
@@ -99,8 +100,8 @@ INSTALL_TIME_FILTERS: dict[str, Callable[..., Any]] = {
     "sh_expand": _make_shell_filter("shExpand"),
     "sh_noglob": _make_shell_filter("shNoglob"),
     "string": _convert_to_string,
-    "suffix": lambda value, ending: value.derive(
-        f"(print {value.text} {quote_go_string(ending)})", f"{value.at_build}{ending}", yields="text"
+    "suffix": lambda value, suffix: value.derive(
+        f"(print {value.text} {quote_go_string(suffix)})", f"{value.at_build}{suffix}", yields="text"
     ),
     "trim": _trim,
     "upper": _make_string_filter("upper", str.upper),
@@ -109,16 +110,16 @@ INSTALL_TIME_FILTERS: dict[str, Callable[..., Any]] = {
 _ENCODERS = frozenset(("lower", "sh", "sh_bare", "sh_expand", "sh_noglob", "upper"))
 
 
-def extend_filter(name: str, usual: Callable[..., Any]) -> Callable[..., Any]:
+def extend_filter(name: str, original: Callable[..., Any]) -> Callable[..., Any]:
     """Wrap a filter so that it also accepts install-time values."""
-    install_filter = INSTALL_TIME_FILTERS.get(name, require_build_time_value(usual))
+    install_filter = INSTALL_TIME_FILTERS.get(name, require_build_time_value(original))
 
     def wrapper(value: Any, *args: Any, **kwargs: Any) -> Any:
         value = _wrap_placeholders(value) if name in _ENCODERS else value
         return (
             install_filter(value, *args, **kwargs)
             if isinstance(value, InstallValue)
-            else usual(resolve_build_values(value), *args, **kwargs)
+            else original(resolve_build_values(value), *args, **kwargs)
         )
 
     return wrapper
@@ -129,7 +130,7 @@ def concatenate(parts: Iterable[Any]) -> Any:
     parts = [*map(_wrap_placeholders, parts)]
     first = next((part for part in parts if isinstance(part, InstallValue)), None)
     if first is None:
-        return usual_joined(parts)
+        return concatenate_strings(parts)
     operands = [
         part.text
         if isinstance(part, InstallValue)
@@ -137,7 +138,7 @@ def concatenate(parts: Iterable[Any]) -> Any:
         for part in parts
     ]
     return first.derive(
-        f"(print {' '.join(operands)})", usual_joined(resolve_build_values(parts)), parts, yields="text"
+        f"(print {' '.join(operands)})", concatenate_strings(resolve_build_values(parts)), parts, yields="text"
     )
 
 
@@ -145,13 +146,13 @@ def concatenate(parts: Iterable[Any]) -> Any:
 
 
 def _extend_function(
-    usual: Callable[[Any], Any], go: Callable[[InstallValue], str], yields: str = ""
+    original: Callable[[Any], Any], go: Callable[[InstallValue], str], yields: str = ""
 ) -> Callable[[Any], Any]:
-    """Wrap `usual` so that, for an install-time value, Helm evaluates the expression that `go` returns."""
+    """Wrap a template function so that it accepts an install-time value. `go` builds the equivalent Go expression."""
     return lambda value: (
-        value.derive(go(value), usual(value.at_build), yields=yields)
+        value.derive(go(value), original(value.at_build), yields=yields)
         if isinstance(value, InstallValue)
-        else usual(value)
+        else original(value)
     )
 
 
@@ -159,27 +160,29 @@ def _make_structure_expression(kind: str) -> Callable[[InstallValue], str]:
     return lambda value: f'(include "consul.structure" (list $ {value.go} "{kind}") | fromJson | dig "v" nil)'
 
 
-def extend_functions(usual: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the versions of the template functions that accept install-time values."""
+def extend_functions(original: Mapping[str, Any]) -> dict[str, Any]:
+    """Return replacements for the template functions that also accept install-time values."""
     # copy it, because the caller updates this same dict with the result
-    usual = dict(usual)
+    original = dict(original)
 
-    def json_string(value: Any, indent: int | None = 2) -> Any:
+    def format_json_string(value: Any, indent: int | None = 2) -> Any:
         if isinstance(value, InstallValue):
             return value.derive(
-                format_include("yaml", value.go), usual["json_string"](value.at_build, indent), yields="line"
+                format_include("yaml", value.go), original["json_string"](value.at_build, indent), yields="line"
             )
-        return rewrite_json_strings(usual["json_string"](prepare_for_json(value), indent))
+        return rewrite_json_strings(original["json_string"](prepare_for_json(value), indent))
 
-    def entry(of: str, key: Any) -> Any:
+    def format_go_entry(of: str, key: Any) -> Any:
         if not isinstance(key, InstallValue):
-            return usual["go_entry"](of, key)
+            return original["go_entry"](of, key)
         return key.derive(
-            format_include("goEntry", quote_go_string(of), key.text), usual["go_entry"](of, key.at_build), yields="text"
+            format_include("goEntry", quote_go_string(of), key.text),
+            original["go_entry"](of, key.at_build),
+            yields="text",
         )
 
-    def checksum(*sources: str) -> Any:
-        text = scalar.format_inline_json([usual["objects"](source) for source in sources])
+    def compute_checksum(*sources: str) -> Any:
+        text = scalar.format_inline_json([original["objects"](source) for source in sources])
         digest = hashlib.sha256(placeholders.convert_to_template(text).encode()).hexdigest()
         expressions = dict.fromkeys(
             expression.text for expression in placeholders.decode_placeholders(text) if expression.yields != "word"
@@ -191,21 +194,23 @@ def extend_functions(usual: Mapping[str, Any]) -> dict[str, Any]:
 
     return {
         "as_config": _extend_function(
-            usual["as_config"], lambda value: f'(include "consul.config" (list $ {value.go}))', "text"
+            original["as_config"], lambda value: f'(include "consul.config" (list $ {value.go}))', "text"
         ),
-        "as_list": _extend_function(usual["as_list"], _make_structure_expression("list")),
-        "as_map": _extend_function(usual["as_map"], _make_structure_expression("map")),
-        "checksum": checksum,
-        "go_entry": entry,
-        "go_quote": _extend_function(usual["go_quote"], lambda value: format_include("yaml", value.text), "line"),
-        "json_string": json_string,
-        "image_tag": require_build_time_value(usual["image_tag"]),
+        "as_list": _extend_function(original["as_list"], _make_structure_expression("list")),
+        "as_map": _extend_function(original["as_map"], _make_structure_expression("map")),
+        "checksum": compute_checksum,
+        "go_entry": format_go_entry,
+        "go_quote": _extend_function(original["go_quote"], lambda value: format_include("yaml", value.text), "line"),
+        "json_string": format_json_string,
+        "image_tag": require_build_time_value(original["image_tag"]),
         "merge": lambda *maps: (
-            merge_maps(*maps) if any(isinstance(each, InstallValue) for each in maps) else usual["merge"](*maps)
+            merge_maps(*maps)
+            if any(isinstance(operand, InstallValue) for operand in maps)
+            else original["merge"](*maps)
         ),
         # expressions cannot create objects, so these use the build-time values
-        "searched_namespaces": lambda *args: usual["searched_namespaces"](*map(resolve_build_values, args)),
-        "has_wan_pod_discovery": lambda config: usual["has_wan_pod_discovery"](resolve_build_values(config)),
+        "searched_namespaces": lambda *args: original["searched_namespaces"](*map(resolve_build_values, args)),
+        "has_wan_pod_discovery": lambda config: original["has_wan_pod_discovery"](resolve_build_values(config)),
         "range": _extend_function(lambda count: [*range(count or 0)], lambda count: f"(until (int {count.go}))"),
-        "yaml_string": require_build_time_value(usual["yaml_string"]),
+        "yaml_string": require_build_time_value(original["yaml_string"]),
     }

@@ -23,7 +23,7 @@ from chartgen.render.scalar import Markup
 
 
 def evaluate_or(left: Any, right: Callable[[], Any]) -> Any:
-    """Evaluate `left or right`, in Go `(left | default right)`, since an empty value may be set at install time."""
+    """Evaluate `left or right`. If `left` is an empty or boolean install-time value, use Go's `default`."""
     if not isinstance(left, InstallValue) or (left.at_build and not isinstance(left.at_build, bool)):
         return left or right()
     fallback = right()
@@ -33,7 +33,7 @@ def evaluate_or(left: Any, right: Callable[[], Any]) -> Any:
 
 
 def evaluate_conditional(test: Any, yes: Callable[[], Any], no: Callable[[], Any]) -> Any:
-    """Evaluate `yes if test else no`, in Go `(ternary yes no test)` if the test is an install-time boolean."""
+    """Evaluate `yes if test else no`. If `test` is an install-time boolean, use Go's `ternary`."""
     if not isinstance(test, InstallValue) or not isinstance(test.at_build, bool):
         return yes() if test else no()
     if_true, if_false = yes(), no()
@@ -68,7 +68,7 @@ def get_environment() -> environment.ValuesEnvironment:
     env.filters["indented"] = lambda value, width: Markup(str(finalize(value)).replace("\n", "\n" + " " * width))
     env.tests.update(
         {
-            name: _wrap_test(cast(Any, usual))
+            name: _extend_jinja_test(cast(Any, usual))
             for name, usual in env.tests.items()
             if name in ("mapping", "none", "sequence", "string")
         }
@@ -76,7 +76,7 @@ def get_environment() -> environment.ValuesEnvironment:
     return env
 
 
-def _wrap_test(usual: Callable[[Any], bool]) -> Callable[[Any], bool]:
+def _extend_jinja_test(usual: Callable[[Any], bool]) -> Callable[[Any], bool]:
     def test(value: Any) -> bool:
         if isinstance(value, InstallValue) and value.at_build is None:
             value.reject(UNSET_AT_BUILD)

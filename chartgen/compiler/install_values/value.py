@@ -38,7 +38,7 @@ class BuildTimeReason(NamedTuple):
 
     @property
     def is_missing(self) -> bool:
-        """Whether specifying a value at build time would remove this reason."""
+        """Whether the value is rejected only because it is unset at build time."""
         return self.template == UNSET_AT_BUILD
 
     @property
@@ -59,12 +59,12 @@ class Constraints:
         self.reasons: dict[KeyPath, BuildTimeReason] = {}
         self.schemas: dict[KeyPath, list[Mapping[str, Any]]] = {}
 
-    def reject(self, setting: KeyPath, why: str) -> None:
+    def reject(self, path: KeyPath, reason: str) -> None:
         if location := _find_template_location():
-            self.reasons.setdefault(setting, BuildTimeReason(why, location))
+            self.reasons.setdefault(path, BuildTimeReason(reason, location))
 
-    def require(self, setting: KeyPath, schema: Mapping[str, Any]) -> None:
-        schemas = self.schemas.setdefault(setting, [])
+    def require(self, path: KeyPath, schema: Mapping[str, Any]) -> None:
+        schemas = self.schemas.setdefault(path, [])
         if schema not in schemas and _find_template_location():
             schemas.append(schema)
 
@@ -108,23 +108,25 @@ class InstallValue:
         self, go: str, at_build: Any, *others: Any, yields: str = "", is_single_value: bool = False
     ) -> "InstallValue":
         """Return the `InstallValue` for the expression `go`, which is built from this value and `others`."""
-        settings = dict(self.chart_values)
+        chart_values = dict(self.chart_values)
         for other in iter_install_values(others):
-            settings |= other.chart_values
-        return InstallValue(go, at_build, settings, self.constraints, is_single_value=is_single_value, yields=yields)
+            chart_values |= other.chart_values
+        return InstallValue(
+            go, at_build, chart_values, self.constraints, is_single_value=is_single_value, yields=yields
+        )
 
     @property
     def text(self) -> str:
         """The Go expression that converts the value to a string."""
         return self.go if self.yields else f'(include "consul.text" (list {self.go}))'
 
-    def reject(self, why: str) -> None:
+    def reject(self, reason: str) -> None:
         """Record why the chart values in this expression cannot be set at install time."""
-        for setting in self.chart_values:
-            self.constraints.reject(setting, why)
+        for path in self.chart_values:
+            self.constraints.reject(path, reason)
 
     def require_at_build(self) -> Any:
-        """Return the build-time value for a template that inspects it, and reject it as an install-time value."""
+        """Return the build-time value, and record that it cannot be set at install time."""
         self.reject(NEEDED_AT_BUILD)
         return self.at_build
 
@@ -132,18 +134,20 @@ class InstallValue:
         return placeholders.make_placeholder(self.text, yields=self.yields or "text")
 
     def __bool__(self) -> bool:
-        """Return whether the value is truthy at build time; if so, require it to be truthy at install time too."""
-        for setting, at_build in self.chart_values.items():
+        """Return whether the build-time value is truthy, and record the constraints that keep that result valid."""
+        for path, at_build in self.chart_values.items():
             if isinstance(at_build, bool):
-                self.constraints.reject(setting, USED_IN_CONDITION)
+                self.constraints.reject(path, USED_IN_CONDITION)
             elif at_build:
-                self.constraints.require(setting, TRUTHY_SCHEMA)
+                self.constraints.require(path, TRUTHY_SCHEMA)
             elif not self.at_build:
-                self.constraints.reject(setting, UNSET_AT_BUILD)
+                self.constraints.reject(path, UNSET_AT_BUILD)
         return bool(self.at_build)
 
     def __eq__(self, other: object) -> Any:
-        """Return a `ConstantComparison` for Helm to evaluate, or compare at build time and reject the value if Helm cannot.
+        """Return a `ConstantComparison` that Helm evaluates at install time.
+
+        If Helm cannot evaluate the comparison, compare the build-time values and reject the install-time value.
 
         If a template branches on the `ConstantComparison`, the value must differ from `other` at install time.
         """
@@ -213,8 +217,8 @@ class ConstantComparison(InstallValue):
     def __bool__(self) -> bool:
         if self.at_build:
             self.reject(USED_IN_CONDITION)
-        for setting in self.chart_values:
-            self.constraints.require(setting, {"not": {"const": self.constant}})
+        for path in self.chart_values:
+            self.constraints.require(path, {"not": {"const": self.constant}})
         return bool(self.at_build)
 
 

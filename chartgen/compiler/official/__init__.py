@@ -40,7 +40,7 @@ def check_pinned_values(
 
 
 def _load_defaults(pin: ChartPin) -> dict[str, Any]:
-    """Return the schema's defaults, replaced by the pinned chart's for the keys that both have."""
+    """Return the schema's defaults, overridden by the pinned chart's defaults for shared keys."""
     defaults = schema.load_defaults()
     for path, default in tree.collect_leaves(chart_versions.get_default((), pin.version)).items():
         is_section = tree.has_path(schema.load_sections(), path)

@@ -24,7 +24,7 @@ _MAX_LISTED_KEYS = 12
 def check_keys(
     user: Mapping[str, Any], sources: Sequence[Source], pin: ChartPin
 ) -> tuple[Mapping[str, Any], list[Finding]]:
-    """Return the values that are left for the schema to validate, and the findings about all others."""
+    """Check keys against the pinned chart. Return the values left for schema validation, and the findings."""
     effective = merging.apply_defaults(user, chart_versions.get_default((), pin.version))
     described, findings = user, []
     for path, finding in _check_section(user, (), effective, pin):
@@ -34,12 +34,15 @@ def check_keys(
 
 
 def get_table_path(path: KeyPath) -> KeyPath:
-    """Return the path under which a key is recorded. A gateway has the keys of its section's `defaults`."""
+    """Return a key's path in the chart version table. A gateway's keys are recorded under `defaults`."""
     return (path[0], "defaults", *path[3:]) if path[:2] in _GATEWAY_LISTS and len(path) > 2 else path
 
 
 def is_in_chart(path: KeyPath, pin: ChartPin) -> bool:
-    """Return false for a key that only chartgen or other chart versions have, and for the keys below it."""
+    """Return whether the pinned chart may read a key.
+
+    The result is False if the key or one of its parents exists only in chartgen or in other chart versions.
+    """
     key = get_table_path(path)
     return not chart_versions.is_chartgen_only(key) and not any(
         _is_section(ancestor[:-1], pin) and chart_versions.list_versions_reading(ancestor) and not pin.reads(ancestor)
@@ -58,7 +61,7 @@ def suggest_key(path: KeyPath, pin: ChartPin) -> str:
 def _check_section(
     section: Mapping[str, Any], parent: KeyPath, effective: Mapping[str, Any], pin: ChartPin
 ) -> Iterator[tuple[KeyPath, Finding | None]]:
-    """Yield the path of each value that the schema must not validate, with its finding if it has one."""
+    """Yield (path, finding or None) for each value in a section that is excluded from schema validation."""
     for name, value in section.items():
         path = (*parent, name)
         key = get_table_path(path)
@@ -67,7 +70,7 @@ def _check_section(
         elif not pin.reads(key):
             if versions := chart_versions.list_versions_reading(key):
                 yield path, _report_other_version(path, versions, pin)
-            elif not _is_described(key[:-1]):
+            elif not _is_in_schema(key[:-1]):
                 yield path, _report_unknown_key(path, pin)
         elif path in _GATEWAY_LISTS and isinstance(value, list):
             for index, gateway in enumerate(value):
@@ -83,14 +86,14 @@ def _check_value(
     key = get_table_path(path)
     if isinstance(value, Mapping) and _is_section(key, pin):
         yield from _check_section(value, path, effective, pin)
-        if not _is_described(key):
+        if not _is_in_schema(key):
             yield path, None
     elif all(chart_versions.requires_string(key, version) for version in pin.candidates):
         if value and isinstance(value, (Mapping, list)):
             yield path, _report_non_string(path, value, effective, pin)
-        elif not _is_described(key) or (isinstance(value, str) and not _accepts_strings(key)):
+        elif not _is_in_schema(key) or (isinstance(value, str) and not _can_be_string(key)):
             yield path, None
-    elif not _is_described(key) or (tree.has_path(schema.load_sections(), key) and not _is_section(key, pin)):
+    elif not _is_in_schema(key) or (tree.has_path(schema.load_sections(), key) and not _is_section(key, pin)):
         yield path, _check_type(path, value, pin)
 
 
@@ -100,24 +103,24 @@ def _list_keys(section: KeyPath, pin: ChartPin) -> list[str]:
 
 def _is_section(key: KeyPath, pin: ChartPin) -> bool:
     """Return whether a key holds a map with fixed keys in the pinned chart."""
-    if key and (key[-1] in _OPEN_MAPS or (_is_described(key) and not tree.has_path(schema.load_sections(), key))):
+    if key and (key[-1] in _OPEN_MAPS or (_is_in_schema(key) and not tree.has_path(schema.load_sections(), key))):
         return False
     children = [(*key, name) for name in chart_versions.list_keys(key)]
     return any(chart_versions.has_key(child, version) for child in children for version in pin.candidates)
 
 
-def _is_described(key: KeyPath) -> bool:
-    """Return whether chartgen's schema has a key and supports all its values."""
+def _is_in_schema(key: KeyPath) -> bool:
+    """Return whether a key is in chartgen's schema and outside its unsupported sections."""
     return not key or (nodes.find_node(key) is not None and schema.find_unsupported_section(key) is None)
 
 
-def _accepts_strings(key: KeyPath) -> bool:
+def _can_be_string(key: KeyPath) -> bool:
     types = nodes.get_types(nodes.get_keywords(key))
     return not types or "string" in types
 
 
 def _check_type(path: KeyPath, value: Any, pin: ChartPin) -> Finding | None:
-    """Compare a value with the type of its default. Values that Helm treats alike pass, such as `1` and `"1"`."""
+    """Return a finding if a value's type differs from its default's type. Helm treats `1` and `"1"` alike."""
     key = get_table_path(path)
     default = chart_versions.get_default(key, pin.version)
     if value is None or value == "-":
@@ -138,7 +141,7 @@ def _check_type(path: KeyPath, value: Any, pin: ChartPin) -> Finding | None:
 
 
 def _report_non_string(path: KeyPath, value: Any, effective: Mapping[str, Any], pin: ChartPin) -> Finding:
-    """Report plain YAML where only chartgen accepts it. The chart does not read the values of disabled components."""
+    """Report a map or list where the pinned chart requires a string. It is a warning if the component is disabled."""
     finding = Finding(
         "wrong-type",
         f"{format_path(path)} must be a string in chart {pin.name}",
@@ -168,7 +171,7 @@ def _report_unknown_key(path: KeyPath, pin: ChartPin) -> Finding:
 
 
 def _report_other_version(path: KeyPath, versions: Sequence[str], pin: ChartPin) -> Finding:
-    """Report a key that only other chart versions read: the next one that does, or else the last."""
+    """Report a key that the pinned chart lacks because it was added later or removed earlier."""
     pinned = f"you pin {pin.text}" + (f", which resolves to {pin.version}" if pin.resolution == "range" else "")
     later = [version for version in versions if parse_version_number(version) > parse_version_number(pin.version)]
     if later:
@@ -180,7 +183,7 @@ def _report_other_version(path: KeyPath, versions: Sequence[str], pin: ChartPin)
 
 
 def describe_replacement(key: KeyPath, pin: ChartPin) -> Hint:
-    """Say what to do about a removed key in the pinned chart."""
+    """Return the hint for a key that was removed before the pinned chart version."""
     removal = removed.find_removal(key)
     if removal is None or (removal.to and not pin.reads(removal.to)):
         return Hint("remove it")

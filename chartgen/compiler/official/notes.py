@@ -9,7 +9,7 @@ from chartgen.schema.chart_pin import ChartPin
 
 
 def explain_pin(pin: ChartPin, spans: tuple[Span, ...]) -> Iterator[Finding]:
-    """Yield the notes about a pin. A recorded version from 0.33 on needs none."""
+    """Yield notes on how a pinned chart version was resolved and which checks were skipped."""
     if pin.resolution == "unknown":
         message = (
             f"no known version of the official chart matches {truncate_text(pin.text)}; "

@@ -56,7 +56,7 @@ _FIRST_CHARTS = {code: version for version, codes in _RULES_BY_FIRST_CHART.items
 def select_findings(
     findings: Iterable[Finding], user: Mapping[str, Any], pin: ChartPin, *, read_errors: Sequence[Finding]
 ) -> list[Finding]:
-    """Return the findings that apply to the pinned chart. Those that may not hold for it become warnings."""
+    """Return the findings that apply to the pinned chart, downgrading unverified errors to warnings."""
     read_codes = {finding.code for finding in read_errors}
     selected = []
     for finding in findings:
@@ -66,7 +66,7 @@ def select_findings(
             selected.append(_adapt_structure_finding(finding, pin))
         elif _is_relevant(finding, user, pin):
             adapted = _restrict_hint(finding, pin)
-            selected.append(adapted if pin.is_compiled else _downgrade(adapted, pin))
+            selected.append(adapted if pin.is_compiled else _downgrade_to_warning(adapted, pin))
     return selected
 
 
@@ -78,7 +78,7 @@ def _is_about_input(finding: Finding) -> bool:
 
 
 def _is_about_structure(finding: Finding) -> bool:
-    """Return whether a finding is about the chart's keys and types. Agent options depend on the Consul version."""
+    """Return whether a finding is about the chart's keys and types, excluding agent options in `extraConfig`."""
     # booleans that also accept "-" are enums in the schema
     is_boolean = finding.code == "bad-enum" and True in nodes.get_keywords(finding.path).get("enum", ())
     is_structural = is_boolean or finding.about in ("key", "type", "entry") or finding.code in _STRUCTURE_CODES
@@ -87,17 +87,17 @@ def _is_about_structure(finding: Finding) -> bool:
 
 def _adapt_structure_finding(finding: Finding, pin: ChartPin) -> Finding:
     if finding.code != "unknown-key":
-        return _downgrade(finding, pin) if pin.is_before(FIRST_CHART_WITH_RULES) else finding
+        return _downgrade_to_warning(finding, pin) if pin.is_before(FIRST_CHART_WITH_RULES) else finding
     targets = [finding.meant, *(edit.path for edits in _get_alternatives(finding) for edit in edits)]
     is_misleading = not all(keys.is_in_chart(target, pin) for target in targets)
     # without a target, the hint for a key in a section offers the current chart's keys, or a patch
     if is_misleading or (not any(targets) and len(finding.path) > 1 and pin.reads(finding.path[:-1])):
         finding = replace(finding, hint=keys.suggest_key(finding.path, pin), fix=None, meant=())
-    return _downgrade(finding, pin) if pin.resolution == "newer" else finding
+    return _downgrade_to_warning(finding, pin) if pin.resolution == "newer" else finding
 
 
 def _is_relevant(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
-    """Return whether a finding of a rule or manifest check can be true of the pinned chart."""
+    """Return whether a finding from a rule or manifest check can apply to the pinned chart."""
     if finding.code in _NEVER_RELEVANT or not keys.is_in_chart(finding.path, pin):
         return False
     if finding.code == "value-template-malformed" and _OFFICIAL_TEMPLATE.search(
@@ -108,18 +108,18 @@ def _is_relevant(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bo
         # the flags that containers get change between patch versions
         return pin.is_compiled and pin.version == pin.nearest_supported.control_plane
     if finding.code in _IMAGE_CODES:
-        return pin.is_compiled and _is_changed(finding.path, user, pin)
+        return pin.is_compiled and _is_overridden(finding.path, user, pin)
     kind = rules.list_finding_kinds().get(finding.code, finding.kind)
-    if kind.about == "no effect" and not _is_changed(finding.path, user, pin):
+    if kind.about == "no effect" and not _is_overridden(finding.path, user, pin):
         return False
-    return pin.is_compiled or _may_hold(finding, user, pin)
+    return pin.is_compiled or _can_apply_to_uncompiled_chart(finding, user, pin)
 
 
-def _may_hold(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
-    """Return whether a finding may hold for a chart that chartgen does not compile."""
+def _can_apply_to_uncompiled_chart(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
+    """Return whether a finding can apply to a chart version that chartgen does not compile."""
     is_rule = finding.code in rules.rules_by_code() or finding.code in _FIRST_CHARTS
     if finding.about == "object":
-        return finding.code in _PORTABLE_OBJECT_CODES and _is_changed(finding.path, user, pin)
+        return finding.code in _PORTABLE_OBJECT_CODES and _is_overridden(finding.path, user, pin)
     if not is_rule:
         return True
     if pin.resolution == "unknown" or pin.is_before(_FIRST_CHARTS.get(finding.code, FIRST_CHART_WITH_RULES)):
@@ -128,7 +128,7 @@ def _may_hold(finding: Finding, user: Mapping[str, Any], pin: ChartPin) -> bool:
     return bool(finding.spans) and (not _get_alternatives(finding) or bool(_list_usable_alternatives(finding, pin)))
 
 
-def _is_changed(path: KeyPath, user: Mapping[str, Any], pin: ChartPin) -> bool:
+def _is_overridden(path: KeyPath, user: Mapping[str, Any], pin: ChartPin) -> bool:
     """Return whether the user sets a value to something other than its default in the pinned chart."""
     leaves = tree.collect_leaves(tree.get_value(user, path), path)
     defaults = chart_versions.get_default((), pin.version)
@@ -144,7 +144,7 @@ def _list_usable_alternatives(finding: Finding, pin: ChartPin) -> list[tuple[Edi
 
 
 def _restrict_hint(finding: Finding, pin: ChartPin) -> Finding:
-    """Remove the alternatives from a hint that need a key that the pinned chart lacks."""
+    """Drop each alternative in a finding's hint whose keys are missing from the pinned chart."""
     usable = _list_usable_alternatives(finding, pin)
     if len(usable) == len(_get_alternatives(finding)):
         return finding
@@ -158,10 +158,10 @@ def _describe_edit(edit: Edit) -> Hint:
     return set_to_choice(edit.path, edit.value) if edit.is_example else set_to(edit.path, edit.value)
 
 
-def _downgrade(finding: Finding, pin: ChartPin) -> Finding:
-    """Turn an error into a warning that says why it is one."""
+def _downgrade_to_warning(finding: Finding, pin: ChartPin) -> Finding:
+    """Turn an error into a warning marked as not verified for the pinned chart."""
     if finding.weight not in ("refused", "harmful"):
         return finding
     message = f"{finding.message} (not verified for chart {pin.name})"
-    parts = tuple(_downgrade(part, pin) for part in finding.parts)
+    parts = tuple(_downgrade_to_warning(part, pin) for part in finding.parts)
     return replace(finding, message=message, weight="unwise", parts=parts, fix=None)

@@ -44,10 +44,10 @@ def report_outdated_chart(pin: ChartPin, checked: CheckResult, spans: tuple[Span
     overridden = [key for key, image in images.items() if image != _get_value(defaults, key)]
     yield Finding(
         "chart-outdated",
-        ". ".join([_summarize(pin, vulnerabilities), *_list_limits(pin, unassessed, checked)]),
+        ". ".join([_summarize_vulnerabilities(pin, vulnerabilities), *_iter_caveats(pin, unassessed, checked)]),
         "unwise" if vulnerabilities else "note",
         spans=spans,
-        found=_list_by_image(assessed, vulnerabilities),
+        found=_format_cves_by_image(assessed, vulnerabilities),
         hint=_suggest_upgrade(pin, path, overridden),
     )
 
@@ -83,7 +83,7 @@ def _list_image_keys(checked: CheckResult, pin: ChartPin) -> list[str]:
 
 
 def _find_vulnerabilities(images: Mapping[str, str], effective: Mapping[str, Any]) -> dict[str, Mapping[str, Any]]:
-    """Return the vulnerabilities that apply to the values by CVE ID, most severe first."""
+    """Return the vulnerabilities that apply to these values, keyed by CVE ID, most severe first."""
     rows = [
         (cve, vulnerability)
         for image in images.values()
@@ -93,7 +93,7 @@ def _find_vulnerabilities(images: Mapping[str, str], effective: Mapping[str, Any
     return dict(sorted(rows, key=lambda row: -row[1].get("cvss", 0)))
 
 
-def _summarize(pin: ChartPin, vulnerabilities: Mapping[str, Mapping[str, Any]]) -> str:
+def _summarize_vulnerabilities(pin: ChartPin, vulnerabilities: Mapping[str, Mapping[str, Any]]) -> str:
     if not vulnerabilities:
         return f"chart {pin.name} is not the latest; no known vulnerability applies to these values"
     (cve, worst), count = next(iter(vulnerabilities.items())), len(vulnerabilities)
@@ -101,7 +101,7 @@ def _summarize(pin: ChartPin, vulnerabilities: Mapping[str, Mapping[str, Any]]) 
     return f"with these values, chart {pin.name} runs images with {summary} {cve} ({worst['what']})"
 
 
-def _list_by_image(images: Mapping[str, str], vulnerabilities: Mapping[str, Any]) -> str:
+def _format_cves_by_image(images: Mapping[str, str], vulnerabilities: Mapping[str, Any]) -> str:
     by_image = {
         image: [cve for cve in image_versions.find_vulnerabilities(image) if cve in vulnerabilities]
         for image in images.values()
@@ -109,14 +109,14 @@ def _list_by_image(images: Mapping[str, str], vulnerabilities: Mapping[str, Any]
     return "; ".join(f"{image}: {', '.join(cves)}" for image, cves in by_image.items() if cves)
 
 
-def _list_limits(pin: ChartPin, unassessed: list[str], checked: CheckResult) -> Iterator[str]:
+def _iter_caveats(pin: ChartPin, unassessed: list[str], checked: CheckResult) -> Iterator[str]:
     """Yield a sentence for each reason why the list of vulnerabilities may be wrong or incomplete."""
     if unassessed:
         yield f"Not assessed, because the image or its version is unknown: {', '.join(unassessed)}"
     if () in checked.invalid_paths:
         yield "A values source that could not be read may override the images"
     if pin.resolution == "unrecorded":
-        yield f"The default images are assumed to be those of chart {pin.version}"
+        yield f"The default images are assumed to match chart {pin.version}"
     if not pin.reads(tuple(_DATAPLANE.split("."))):
         first_year = min(cve.split("-")[1] for cve in bundle.load_table("vulnerabilities"))
         yield f"There may be more: chartgen has no data from before {first_year}, and none on this chart's Envoy image"
