@@ -81,7 +81,8 @@ def _suggest_deployment(name: str) -> Hint:
     """Return the hint for a deployment tool's file that was passed as a values file."""
     if running_command.get_command_name() in ("check", *_EDITING_COMMANDS):
         return suggest_command("chartgen check .", "list and check the repository's releases of the Consul chart: ")
-    return suggest_command(f"chartgen init --from {shlex.quote(name)}", "extract the Consul chart's values first: ")
+    command = f"chartgen init --from {shlex.quote(name)} consul-chart/values.yaml"
+    return suggest_command(command, "extract the Consul chart's values first: ")
 
 
 def _detect_non_values_file(user: Mapping[str, Any], name: str) -> Finding | None:
